@@ -15,7 +15,7 @@ import { notationField } from '../language/print/notation.js';
 import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
 import { inEngineSymbols, parameterText } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
-import { isOfFamily } from '../simulation/hypotheses.js';
+import { expectWholeClasses, isOfFamily } from '../simulation/hypotheses.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { withParameters } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
@@ -66,6 +66,7 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  */
 export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: Control): AskResult[] {
   const { displayName, ...underTest } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
+  expectWholeClasses(underTest.theorem);
   const { claimIndex, steps, proof } = options;
   const set = inEngineSymbols(underTest.theorem, options.set);
   const query = withUnknownParameters(withoutFamilies(underTest.theorem), underTest.id, set);

@@ -15,6 +15,7 @@ import { type Minimized, minimize } from '../pep/minimize.js';
 import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
 import { claimStatement, inEngineSymbols, statedValues } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import { expectWholeClasses } from '../simulation/hypotheses.js';
 import type { Claim } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -107,6 +108,7 @@ const DEFAULT_STEPS = [10, 5, 2, 1];
 export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {}, control?: Control): WorstCaseResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
+  expectWholeClasses(underTest.theorem);
   const { claimIndex = 0 } = options;
   const claim = underTest.theorem.claims[claimIndex];
   if (!claim || !hasPlaceholder(claim.right)) {

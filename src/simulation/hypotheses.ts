@@ -1,5 +1,6 @@
 /** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
 
+import { UnsupportedError } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
 import { evaluate, operation } from '../language/ir/formula.js';
 import { asInequality } from '../language/ir/inequalities.js';
@@ -92,4 +93,22 @@ export function conditionsBeyondRanges({ statement, parameters, where, proposals
       when ? operation('or', operation('not', when), original) : original,
     );
   return [...conditions, ...where];
+}
+
+/** Explains why a test problem on which a claim fails is no counterexample, if the assumptions demand more than its class. */
+export function unmetAssumption({ statement }: Theorem): string | undefined {
+  const found = statement.recognitions?.find(({ isImpliedByClass }) => !isImpliedByClass);
+  return found && `the problems of the class ${found.tested} need not satisfy ${found.text}; write it with <= or >=`;
+}
+
+/** Explains why passing tests show little, if they cover a smaller class than the assumptions allow. */
+export function untestedAssumption({ statement }: Theorem): string | undefined {
+  const found = statement.recognitions?.find(({ isClassTooSmall }) => isClassTooSmall);
+  return found && `only the class ${found.tested} is modeled, but the hypothesis ${found.text} allows more problems`;
+}
+
+/** @throws {@link UnsupportedError} if the worst case over the recognized classes is not that of the theorem. */
+export function expectWholeClasses(theorem: Theorem): void {
+  const reason = untestedAssumption(theorem) ?? unmetAssumption(theorem);
+  if (reason) throw new UnsupportedError(reason);
 }

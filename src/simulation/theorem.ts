@@ -476,6 +476,7 @@ export function withParameters(theorem: Theorem, rules: Theorem['parameters']): 
     ...theorem,
     parameters: { ...theorem.parameters, ...rules },
     statement: {
+      ...theorem.statement,
       symbols: new Map([...theorem.statement.symbols, ...added.symbols]),
       hypotheses: [...others, ...added.hypotheses],
     },

@@ -11,6 +11,7 @@ import { claimStatement, quantifiedText } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
+import { untestedAssumption } from '../simulation/hypotheses.js';
 import type { Library } from '../simulation/registry.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
@@ -177,7 +178,7 @@ function checkStages(
     return claim.expected === 'violated' ? refutedByClimbing(runner, claim, result) : result;
   });
   const outcomes = results.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
-  const coverageWarning = untestedGenerality(underTest);
+  const coverageWarning = untestedAssumption(theorem) ?? untestedGenerality(underTest);
   if (coverageWarning)
     finish('randomTests', { outcome: worstStage([...outcomes, 'inconclusive']), why: coverageWarning });
   else if (results.length > 0 || theorem.worstCaseClaims.length > 0)

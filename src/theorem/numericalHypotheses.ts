@@ -5,17 +5,18 @@ import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import { COUNTER, conditional, HORIZON, literal } from '../language/ir/build.js';
 import { expand } from '../language/ir/expand.js';
 import { leavesOf, symbolic } from '../language/ir/formula.js';
-import { asInequality, directLimit } from '../language/ir/inequalities.js';
-import { type Interval, type Intervals, intervalOf, NON_NEGATIVE } from '../language/ir/intervals.js';
+import { asInequality, directLimit, type Limit } from '../language/ir/inequalities.js';
+import { type Interval, type Intervals, intervalOf, NON_NEGATIVE, REALS, signOf } from '../language/ir/intervals.js';
 import type { Expr, Variable } from '../language/ir/nodes.js';
-import { narrowIntervals } from '../language/ir/solveInequality.js';
-import type { Hypothesis, Statement } from '../language/ir/statement.js';
+import { narrowIntervals, solveInequality } from '../language/ir/solveInequality.js';
+import type { Hypothesis, Recognition, Statement } from '../language/ir/statement.js';
 import { userName } from '../language/ir/symbols.js';
 import { availableAfter, isOfRun } from '../language/ir/time.js';
 import { contains, isApply, mentions, references, rewrite } from '../language/ir/traverse.js';
 import { statementTexts } from '../language/print/statement.js';
 import { TextPrinter } from '../language/print/text.js';
 import { fail } from '../language/syntax/source.js';
+import { requirement } from '../problems/assumption.js';
 import { checkRule, ruleOf } from '../simulation/parameterRules.js';
 import { type Proposals, statementOfRules } from '../simulation/theorem.js';
 import { type Proposal, proposeRanges, rejectEquation } from '../testing/proposals/ranges.js';
@@ -65,7 +66,7 @@ export class NumericalHypotheses {
       if (selectsIterations(holds)) this.ofClaims.push(holds);
       else this.ofWhen.set(text, { holds, original: holds, origin: holds.span });
     }
-    const intervals = freeSymbols.length > 0 ? this.intervalsOf(ofRanges) : new Map();
+    const intervals = freeSymbols.length + conditions.length > 0 ? this.intervalsOf(ofRanges) : new Map();
     const { statement, ofClaims } = checkConditions(
       freeSymbols.map((symbol) => this.withVariable(symbol)),
       conditions,
@@ -80,6 +81,7 @@ export class NumericalHypotheses {
     this.statement = {
       symbols: new Map([...ofRanges.symbols, ...statement.symbols]),
       hypotheses: [...ofRanges.hypotheses, ...statement.hypotheses, ...this.ofWhen.values()],
+      recognitions: spec.recognitions?.map((recognition) => this.withSigns(recognition, intervals)),
     };
     const isConstant = (expr: Expr): boolean => this.isConstant(expr);
     const print = (expr: Expr): string => this.print(runs?.withConstants(expr) ?? expr);
@@ -199,6 +201,23 @@ export class NumericalHypotheses {
       else if (sort.kind === 'choice') intervals.set(symbol, [Math.min(...sort.values), Math.max(...sort.values)]);
       else intervals = new Map(narrowIntervals(inequalities, [symbol], intervals));
     return intervals;
+  }
+
+  /** The constants of a class are positive. A formula such as `mu*I ⪯ ∇²f(x)` with `mu >= -L` allows more. */
+  private withSigns(recognition: Recognition, intervals: Intervals): Recognition {
+    const conditions = this.ofWhere.hypotheses.map(({ holds }) => holds);
+    const inequalities = conditions.flatMap((condition) => asInequality(condition) ?? []);
+    const free = [...this.ofWhere.symbols.keys()];
+    const mayBeNegative = (symbol: string): boolean => {
+      const limited = narrowIntervals(inequalities, [symbol, ...free], new Map(intervals).set(symbol, REALS));
+      const limits = inequalities.flatMap((inequality) => solveInequality(inequality, symbol, limited) ?? []);
+      const allowsNegative = ({ side, value }: Limit): boolean =>
+        side === 'lower' ? signOf(value, limited) <= 0 : intervalOf(value, limited)[1] <= 0;
+      return limited.get(symbol)![0] < 0 && limits.some(allowsNegative);
+    };
+    return requirement(recognition.tested).symbols.some(mayBeNegative)
+      ? { ...recognition, impliesClassOn: 'nothing', isClassTooSmall: true }
+      : recognition;
   }
 
   private withVariable(symbol: FreeSymbol): CheckedSymbol {

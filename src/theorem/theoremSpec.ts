@@ -7,6 +7,7 @@
 import { type Check, code, either, formula, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import type { Key, Property, Standard } from '../language/check/names.generated.js';
 import type { Notation } from '../language/ir/nodes.js';
+import type { Recognition } from '../language/ir/statement.js';
 import type { Node } from '../language/syntax/ast.js';
 import type { Experiment } from '../library/experiments/experiment.js';
 import type { CaseInput } from '../simulation/caseSpec.js';
@@ -306,6 +307,7 @@ export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where'> {
   readonly inferred: readonly string[];
   /** The assumptions in the author's constants. */
   readonly stated?: readonly string[];
+  readonly recognitions?: readonly Recognition[];
   readonly freeSymbols?: readonly FreeSymbol[];
   readonly conditions?: readonly WrittenCondition[];
   /** The smoothness constant for each step size of the method, or '' if there is none. */

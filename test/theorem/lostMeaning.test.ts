@@ -1,6 +1,5 @@
 /** Changes the meaning of a hypothesis in one way at a time. The reading must change too, or the input be rejected. */
 
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';
 import type { Node, QuantifierNode, SetNode } from '../../src/language/syntax/ast.js';
@@ -56,9 +55,6 @@ const SYNTAX: Record<Node['kind'] | SetNode['kind'] | QuantifierNode['kind'], Va
   ],
 };
 
-/** The known failures, which may only get fewer. All are about points and functions, which the statement does not hold yet. */
-const FAILURES = JSON.parse(readFileSync(new URL('lostMeaning.json', import.meta.url), 'utf8'));
-
 it('notices a change in each field of each kind of syntax', () => {
   const read = (text: string) =>
     readingOf({
@@ -68,9 +64,7 @@ it('notices a change in each field of each kind of syntax', () => {
     });
   const all = Object.values(SYNTAX);
   expect(all.map(([original]) => original).filter((original) => !read(original))).toEqual([]);
-  expect(all.flatMap(([original, ...changed]) => changed.filter((text) => read(text) === read(original)))).toEqual(
-    FAILURES.syntax,
-  );
+  expect(all.flatMap(([original, ...changed]) => changed.filter((text) => read(text) === read(original)))).toEqual([]);
 });
 
 const atPoint = (point: string) => (formula: string) => [formula.replaceAll(/\bx\b(?!\*)/g, point)];
@@ -108,5 +102,5 @@ it('notices each change of the formula of a built-in assumption', () => {
       .map(({ name }) => name);
     return names.length > 0 ? [[kind, names.join(' ')]] : [];
   });
-  expect(Object.fromEntries(lost)).toEqual(FAILURES.assumptions);
+  expect(Object.fromEntries(lost)).toEqual({});
 });

@@ -25,9 +25,6 @@ const STATEMENTS: Readonly<Record<string, InlineSpec>> = {
 
 const BUILT_IN = ['L', 'mu', 'G', 'beta', 'theta', 'eta', 'kappa', 'sigma2', 'D', 'Delta', 'gap', 'd', 'n'];
 
-/** The renamings that still change the reading. This list may only shrink. */
-const KNOWN_FAILURES: readonly string[] = ['interval: d'];
-
 const rename = <T>(value: T, name: string): T => JSON.parse(JSON.stringify(value).replaceAll('Q', name));
 
 /** Returns the parts of the reading in alphabetical order. */
@@ -57,7 +54,7 @@ it('reads a symbol with a built-in name like any other, or rejects it', () => {
   });
   const accepted = results.filter(({ actual }) => actual);
   const changed = accepted.filter(({ actual, expected }) => String(actual) !== String(expected));
-  expect(changed.map(({ label }) => label)).toEqual(KNOWN_FAILURES);
+  expect(changed.map(({ label }) => label)).toEqual([]);
   expect(accepted.length).toBeGreaterThan(0.85 * results.length);
 });
 

@@ -35,4 +35,21 @@ export interface Statement {
   /** The parameters by their symbols, in an order in which they can be chosen. */
   readonly symbols: ReadonlyMap<string, Sort>;
   readonly hypotheses: readonly Hypothesis[];
+  readonly recognitions?: readonly Recognition[];
+}
+
+/**
+ * How an assumption that is written as a formula relates to the class of problems that was recognized in it. The search
+ * needs "the class implies the formula", and a proof needs the converse.
+ */
+export interface Recognition {
+  /** The formula as it was written. */
+  readonly text: string;
+  /** The entry of the theorem's `assumptions` from which test problems are drawn. */
+  readonly tested: string;
+  readonly isImpliedByClass: boolean;
+  /** Where the formula implies the inequality of the class: at all points, at feasible ones, or at a variable of the method. */
+  readonly impliesClassOn: 'space' | 'feasible set' | { readonly variable: string } | 'nothing';
+  /** Whether the theorem depends on something that the class restricts and the formula leaves free. */
+  readonly isClassTooSmall: boolean;
 }

@@ -4,7 +4,9 @@ import { type CheckedCondition, checkCondition, START } from '../../language/che
 import { parseFormula } from '../../language/check/formula.js';
 import { apply, COUNT, HORIZON, literal, reference } from '../../language/ir/build.js';
 import { symbolic } from '../../language/ir/formula.js';
+import { usesSymbol } from '../../language/ir/inequalities.js';
 import type { Expr } from '../../language/ir/nodes.js';
+import type { Recognition } from '../../language/ir/statement.js';
 import { conjuncts, contains, isQuery, mentions, rewrite } from '../../language/ir/traverse.js';
 import { assumptions as BUILT_IN } from '../../library/assumptions/index.generated.js';
 import * as table from '../../library/interpolation.js';
@@ -16,6 +18,8 @@ export interface Condition extends CheckedCondition {
   /** The function that f, or the operator A, stands for in it: '', 'each', or a name such as 'h' or 'B'. */
   readonly target: string;
   readonly isOnSet: boolean;
+  /** Set if it holds only at the values of one variable of the method. */
+  readonly onlyAt?: string;
   /** Whether it holds for every subgradient, and not only for those that the oracle returns. */
   readonly anySubgradient: boolean;
   /** The assumptions that it rests on. */
@@ -66,12 +70,32 @@ const instantiated = ({ holds, when }: CheckedCondition, values: ReadonlyMap<str
  * @param bounds - The constants of hypotheses such as `|x_0 - x*| <= R`.
  * @throws {@link UnsupportedError} for an assumption that proofs do not model.
  */
-export function readAssumptions(texts: readonly string[], bounds: readonly string[]): Assumptions {
-  const declared = texts.map(requirement);
+export function readAssumptions(
+  texts: readonly string[],
+  bounds: readonly string[],
+  recognitions: readonly Recognition[] = [],
+): Assumptions {
+  const restricted = recognitions.filter(({ impliesClassOn }) => impliesClassOn !== 'space');
+  const declared = texts.filter((text) => !restricted.some(({ tested }) => tested === text)).map(requirement);
   const { facts, constants, domain, definitions } = readConstants(declared);
   addImpliedFacts(facts, declared);
   const conditions = definingConditions(facts, declared);
   addDerivedConditions(conditions, facts);
+  // An assumption on some points gives only its own inequality there, and none of the consequences of its class.
+  for (const [i, { tested, impliesClassOn }] of restricted.entries()) {
+    const own = readConstants([requirement(tested)]);
+    for (const name of own.constants) constants.add(name);
+    if (impliesClassOn === 'nothing') continue;
+    domain.push(...own.domain);
+    const points =
+      typeof impliesClassOn === 'object' ? { onlyAt: impliesClassOn.variable, isOnSet: false } : { isOnSet: true };
+    for (const [name, condition] of definingConditions(own.facts, [requirement(tested)]))
+      conditions.set(conditions.has(name) ? `restricted${i + 1}` : name, {
+        ...condition,
+        ...points,
+        anySubgradient: false,
+      });
+  }
   removeInapplicable(conditions, facts);
   const has = (fact: string): boolean => facts.has(fact);
   const hasFixedPoint = has('fixed-point') || has('fixed-point@T');
@@ -88,7 +112,10 @@ export function readAssumptions(texts: readonly string[], bounds: readonly strin
     constants: [...constants],
     definitions,
     domain,
-    nondegenerate: nondegenerate(facts, [...constants, ...bounds]),
+    nondegenerate: nondegenerate(facts, [
+      ...[...constants].filter((name) => domain.some((range) => usesSymbol(range, name)) || name === COUNT.symbol),
+      ...bounds,
+    ]),
     conditions,
   };
 }

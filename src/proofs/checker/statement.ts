@@ -82,7 +82,11 @@ export function readStatement(theorem: Theorem, claim: Claim): Statement {
     : { rule: expanded(method.checked, expandOne), expand: expandOne };
   const numerical = readHypotheses(theorem.statement, expand, checked.withConstants);
   const { sequences, choices, integers, hypotheses, bounds } = numerical;
-  const assumptions = readAssumptions([...theorem.assumptions, ...claim.assumes], [...bounds.keys()]);
+  const assumptions = readAssumptions(
+    [...theorem.assumptions, ...claim.assumes],
+    [...bounds.keys()],
+    theorem.statement.recognitions,
+  );
   expectOneInexactOracle(method.checked, assumptions);
   const read = (formula: Expr): Expr => expand(checked.expressionOf(formula) ?? unfold(formula));
   const [left, right] = [claim.left, claim.right].map(read);

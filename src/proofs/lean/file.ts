@@ -3,6 +3,7 @@
  * definitions, lemmas and tactics in `Boundlab/`.
  */
 
+import { UnsupportedError } from '../../common/errors.js';
 import type { Proof } from '../../simulation/proof.js';
 import type { Theorem } from '../../simulation/theorem.js';
 import { readStatement } from '../checker/statement.js';
@@ -37,6 +38,8 @@ export function preludeText(): string {
  * @throws {@link UnsupportedError} if the theorem or the proof uses something that the export does not translate.
  */
 export function theoremText(id: string, theorem: Theorem, index: number, proof: Proof): string {
+  const restricted = theorem.statement.recognitions?.find(({ impliesClassOn }) => impliesClassOn !== 'space');
+  if (restricted) throw new UnsupportedError(`the export would assume ${restricted.text} at all points`);
   const name = `${id.replace(/[«»\n]/g, '')}${index > 0 ? `, claim ${index + 1}` : ''}`;
   return [
     `\n/-! Written by boundlab for Lean ${LEAN_VERSION}. Read the statement of the theorem: Lean checks the rest. -/`,

@@ -16,6 +16,7 @@ import { edited, nodesOfSource } from './sourceEdits.js';
 export interface Comparators {
   /** The lines to add to the method. */
   readonly lines: readonly string[];
+  readonly names: readonly string[];
   /** Gives a comparator another name if it has that of a variable, as the plain x next to x_t has. */
   readonly rewrite: (source: Source) => string;
 }
@@ -83,6 +84,7 @@ export function comparatorsOf(
     );
   return {
     lines: [...names.values()].map((name) => `any ${name}0`),
+    names: [...names.values()],
     rewrite: names.size > 0 ? rewrite : ({ text }) => text,
   };
 }

@@ -13,27 +13,38 @@ import { flattened, offsetOf, scriptsOf, symbolsOfStatement, targetNodes } from 
 import { oracleIndices, POINT } from '../../language/ir/build.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../language/ir/rewrites.js';
+import type { Recognition } from '../../language/ir/statement.js';
 import { isReserved } from '../../language/ir/symbols.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
 import { fail, spanText, wholeSpan } from '../../language/syntax/source.js';
+import { conditionAssumption } from '../../problems/assumption.js';
 import { type ConfiguredMethod, type Method, methodOf } from '../../simulation/method.js';
 import { RATE } from '../asymptotics.js';
 import { canonicalName } from '../declarations.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
+import { namedAssumption } from '../namedAssumptions.js';
 import type { FieldName } from '../subject.js';
 import { isPositive } from '../testRanges.js';
 import type { AssumptionText, ClaimSpec, CompleteSpec, FreeSymbol, Rules, TheoremSpec } from '../theoremSpec.js';
-import { Constants, describeProperty, mayBeNoise, type Property, withoutRepeats } from './assumptions.js';
+import {
+  Constants,
+  consequencesOf,
+  describeProperty,
+  mayBeNoise,
+  type Property,
+  withoutRepeats,
+} from './assumptions.js';
 import { Conditions } from './conditions.js';
 import { baseOf } from './distinctSymbols.js';
+import { Domains, type QualifiedRecognition } from './domains.js';
 import { Equations, type RelationSetting } from './equations.js';
 import { hasRounds, isAboutLosses, partsOf, withImplied } from './implied.js';
 import { constantsOf, type Lines, type ParsedTheorem, parseLines, parseTheorem } from './parse.js';
 import { headOf, isRandomQuantity, linksOf, type Relation, sidesOf } from './relations.js';
 import { excerpt, printed, symbolsIn } from './scalars.js';
 import { stepSizesOf } from './stepSizes.js';
-import { extractAssumptions } from './writtenOut.js';
+import { extractAssumptions, type RecognizedFormula } from './writtenOut.js';
 
 /** `ask` fits its formulas for step sizes up to 1/L. */
 const LONGEST_ASKED_STEP = 1;
@@ -73,6 +84,7 @@ class Completion {
   private readonly given: readonly (Property | string)[];
   private readonly assumptions: readonly (Property | string)[];
   private readonly hasNoise: boolean;
+  private readonly formulas: readonly RecognizedFormula[];
   private readonly constants: Constants;
   private readonly equations: Equations;
   private readonly conditions: Conditions;
@@ -90,11 +102,12 @@ class Completion {
     const isFunction = (name: string): boolean =>
       ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
       `${name}(u)` in parsed.definitions;
-    const { relations, assumptions, hasNoise, boundsNoise, boundsBias, boundsSet } = extractAssumptions(
+    const { relations, assumptions, formulas, hasNoise, boundsNoise, boundsBias, boundsSet } = extractAssumptions(
       parsed,
       isFunction,
     );
     this.hasNoise = hasNoise;
+    this.formulas = formulas;
     this.parsed = parsed;
     this.given = withoutRepeats([...parsed.assumptions, ...assumptions]);
     const properties = this.given.filter((one) => typeof one !== 'string');
@@ -119,7 +132,9 @@ class Completion {
       notation: subject === 'data' ? undefined : roles,
       variables,
       isVarying,
+      isConstant: (name) => assumptions.flatMap(constantsOf).includes(name),
       usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),
+      isDimensionBuiltIn: subject === 'method' && ![...named, ...this.given.flatMap(constantsOf)].includes('d'),
       hasOptimum: subject === 'method',
       isObjective: (terms) => isWholeObjective(terms, parsed, isFunction),
       namesCounter: parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),
@@ -171,7 +186,20 @@ class Completion {
     const { counter, horizon } = parsed.roles;
     const symbols = [...conditions.symbols.values()];
     const numbers = symbols.flatMap((symbol) => (symbol.isSequence ? [] : [[symbol.name, wholeRange(symbol)]]));
-    const described = assumptions.map((one) => (typeof one === 'string' ? one : describeProperty(one)));
+    const facts = consequencesOf(assumptions.filter((one) => typeof one !== 'string'));
+    const domains = new Domains(
+      parsed,
+      this.rule,
+      facts.has('constrained') || facts.has('feasible-set') || this.problem.isOnline!,
+    );
+    const lines =
+      parsed.subject === 'method' && !parsed.points
+        ? this.withLines([...domains.arbitraryStarts(), ...equations.lines])
+        : this.lines;
+    const recognitions = assumptions.map((assumption) => this.recognize(assumption, domains, facts.has('unbiased')));
+    const described = assumptions.map((one, i) =>
+      `${typeof one === 'string' ? one : describeProperty(one)} ${recognitions[i]?.qualifier ?? ''}`.trim(),
+    );
     const fields = {
       assumes: [
         ...new Set(assumptions.map((one) => (typeof one === 'string' ? one : constants.spell(one)))),
@@ -196,7 +224,8 @@ class Completion {
       ...(Object.fromEntries(
         Object.entries(fields).map(([name, value]) => [name, Object.keys(value).length > 0 ? value : undefined]),
       ) as Partial<typeof fields>),
-      ...(this.lines.texts.length > 0 && { method: this.lines.texts }),
+      ...(lines.texts.length > 0 && { method: lines.texts }),
+      recognitions: recognitions.flatMap((recognition) => recognition ?? []),
       ...this.problemOf(assumptions.filter((one) => typeof one !== 'string')),
       inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
       stated: [...new Set(described)],
@@ -208,6 +237,21 @@ class Completion {
       tunedToHorizon: equations.tuned,
       points: parsed.points,
     } as CompleteSpec;
+  }
+
+  private recognize(
+    assumption: Property | string,
+    domains: Domains,
+    isUnbiased: boolean,
+  ): (Recognition & QualifiedRecognition) | undefined {
+    // A property keeps its list of constants if it is moved to the losses or to the feasible set.
+    const identity = (one: Property | string) => (typeof one === 'string' ? one : one.constants);
+    const formula = this.formulas.find((other) => identity(other.assumption) === identity(assumption));
+    if (!formula) return undefined;
+    const isText = typeof assumption === 'string';
+    const isOfNoise = isText ? conditionAssumption(assumption).axis === 'noise' : mayBeNoise(assumption);
+    const tested = isText ? namedAssumption(assumption) : this.constants.spell(assumption);
+    return { ...domains.recognize(formula, isOfNoise, isUnbiased), tested };
   }
 
   undefinedSymbols(): UndefinedSymbols {

@@ -4,6 +4,7 @@
  */
 
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
+import { DIMENSION } from '../../language/ir/build.js';
 import { isReserved } from '../../language/ir/symbols.js';
 import {
   allNodes,
@@ -109,6 +110,8 @@ export class Conditions {
     if (!isOfNumbers) rejectSet(set, span);
     if (set.name === 'Naturals') return this.integers(relation, numeral(1, span));
     if (parameter && set.sizes.length > 0) this.declareArray(parameter.name, set.sizes);
+    if (set.name === 'Reals' && this.setting.isConstant(symbolOf(left)!))
+      return [comparison('<', { kind: 'negate', operand: nameNode('Infinity', span), span }, left, span)];
     if (set.name === 'Reals') return this.withSort(left, { isSigned: true });
     return this.inequality(numeral(0, span), entryOf(left, set.sizes.length), set.name === 'PositiveReals', span);
   }
@@ -214,10 +217,25 @@ export class Conditions {
     return !isConstant && !equations.constant.has(node.name) && parts.some(isTimed);
   }
 
+  /** A condition introduces any other symbol as a parameter, but the dimension only has its name from ℝ^d. */
+  private mayBeDimension(node: Node): boolean {
+    const isDimension = (symbol: Node): boolean => bareName(symbol) === DIMENSION.name;
+    const isNamed = this.relations.some(
+      (other) => other.kind === 'member' && other.set.kind === 'named' && other.set.sizes.some(isDimension),
+    );
+    return isDimension(node) && this.setting.isDimensionBuiltIn && !isNamed;
+  }
+
   /** Rejects what can only be recognized when all free symbols are known. */
   private expectUnambiguous(relation: Relation): void {
     const { left, span } = relation;
     const name = bareName(left);
+    if (relation.kind === 'inequality' && sidesOf(relation).some((side) => this.mayBeDimension(side)))
+      fail(
+        span,
+        'it is not clear whether d is the dimension or a parameter',
+        'Add x ∈ ℝ^d for the dimension, or rename the parameter.',
+      );
     if (relation.kind === 'equation' && name?.length === 2 && [...name].every((factor) => this.symbols.has(factor)))
       fail(left.span, 'it is not clear whether this is a product or a new symbol', 'Write a * between two factors.');
     if (relation.kind !== 'member' || relation.set.kind !== 'named' || !this.setting.notation) return;

@@ -105,8 +105,13 @@ function propertiesOfClass(
   if (set.kind !== 'named' || !set.subscripts || !bareName(left)) return undefined;
   const { name, subscripts, sizes } = set;
   const names = ownValue(CLASSES, name.replace(/cal$/, '') + subscripts.length);
-  // The second superscript is the order of the derivative that is Lipschitz continuous.
-  if (!names || (sizes[1] && offsetOf(sizes[1])?.offset !== 1) || functions.some((one) => one !== bareName(left)))
+  // The superscripts are the number of derivatives, and the order of the one that is Lipschitz continuous.
+  if (
+    !names ||
+    (sizes[0]?.kind === 'number' && Number(sizes[0].digits) === 0) ||
+    (sizes[1] && offsetOf(sizes[1])?.offset !== 1) ||
+    functions.some((one) => one !== bareName(left))
+  )
     return fail(
       span,
       'this class of functions is not supported here',

@@ -4,7 +4,7 @@
  */
 
 import { flattened, offsetOf, readTargets, scriptsOf } from '../../language/check/targets.js';
-import { allNodes, type Node, type StatementNode } from '../../language/syntax/ast.js';
+import { allNodes, childNodes, type Node, type StatementNode } from '../../language/syntax/ast.js';
 import { fail, type Source, type Span } from '../../language/syntax/source.js';
 import { parseStatements } from '../../language/syntax/statements.js';
 import { edited, nodesOfStatement, statementsOfSource } from './sourceEdits.js';
@@ -44,13 +44,29 @@ export function initialPointOf(
     const use = scriptsOf(node);
     return use !== undefined && [name, `${name}bar`, `${name}hat`].includes(use.head.name);
   };
+  /** How far a formula moves if all points move by 1. It is NaN for a multiple of a point. */
+  const weightOf = (node: Node): number => {
+    if (isPoint(node)) return 1;
+    const weights = childNodes(node).map(weightOf);
+    if (node.kind === 'group') return weights[0];
+    if (node.kind === 'negate') return -weights[0];
+    if (node.kind === 'product') return weights.every((weight) => weight === 0) ? 0 : Number.NaN;
+    if (node.kind !== 'binary') return 0;
+    // The other term of a difference may be a point with another name, such as an average.
+    return node.operator === '-' ? 0 * (weights[0] + weights[1]) : weights[0] + weights[1];
+  };
   const rewrite = (source: Source): string => {
     const edits = statementsOfSource(source).flatMap((statement) => {
       if (startOf(statement)) return { ...statement.span, text: `${counter} >= ${index}` };
       return nodesOfStatement(statement).flatMap((node) => {
         if (node.kind === 'inner' && [node.left, node.right].some(isPoint))
           fail(node.span, 'an inner product with a point is not supported', `Write ${name} - ${name}_${index}.`);
-        if (node.kind !== 'bars' || !isPoint(node.operand)) return [];
+        if (node.kind !== 'bars' || weightOf(node.operand) === 0) return [];
+        if (!isPoint(node.operand))
+          fail(
+            node.span,
+            'with a fixed initial point, only the norms of a point and of a difference of points are supported',
+          );
         const { from } = node.operand.span;
         return { from, to: from, text: ` ${name}_{${index}} - ` };
       });

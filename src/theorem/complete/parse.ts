@@ -80,6 +80,8 @@ export interface ParsedTheorem {
   /** The names of the functions that assumptions are about, other than the objective. */
   readonly functions: readonly string[];
   readonly variables: ReadonlySet<string>;
+  /** The variables that are arbitrary points of the claims, such as the u of a regret bound. */
+  readonly comparators: readonly string[];
   /** The roles that differ from the defaults, and all roles. */
   readonly notation: Partial<Notation>;
   readonly roles: Notation;
@@ -126,7 +128,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
   });
   const renamed = (source: Source): Source => ({ ...source, text: rename(source) });
 
-  const ofMethod = [...(comparators?.lines ?? []), ...method.map((source) => withStart(source).text)];
+  const ofMethod = [...comparators.lines, ...method.map((source) => withStart(source).text)];
   const written = withCalledFunctions(parseLines(ofMethod, at('method')), where.map(withStart), at('method'));
   const { counter } = isFlow ? DEFAULT_NOTATION : readTargets(flattened(written.statements), spec.notation?.counter);
   const claims = claimSources.map(renamed).flatMap(claimNodes);
@@ -220,6 +222,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     declared,
     functions: functions.length > 0 ? [...functions, ...definedFunctions.filter((name) => name !== 'f')] : [],
     variables: names,
+    comparators: comparators.names,
     notation,
     roles: { ...DEFAULT_NOTATION, counter, ...notation },
     isFirstGuessed,
@@ -269,8 +272,8 @@ function renamingOf(
   const comparators =
     method.length > 0 && spec.parameters?.x0 === undefined && canHaveComparators
       ? comparatorsOf(method.map(withStart), where.map(withStart), claimSources.map(withStart), spec.notation?.counter)
-      : undefined;
-  const rename = (source: Source): string => comparators?.rewrite(withStart(source)) ?? withStart(source).text;
+      : { lines: [], names: [], rewrite: ({ text }: Source) => text };
+  const rename = (source: Source): string => comparators.rewrite(withStart(source));
   return { start, comparators, withStart, rename };
 }
 
@@ -360,8 +363,12 @@ const isFormula = (source: Source): boolean =>
 /** Tests for a condition on the points x and y without an expectation, which the library reads itself. */
 function isStandardCondition(source: Source): boolean {
   const nodes = claimNodes(source).flatMap((node) => allNodes(node));
+  const hasDomain = tokenize(source).some(({ text }) => text === 'in');
   return (
-    !isLatex(source.text) && !nodes.some(isExpectation) && nodes.some((node) => ['x', 'y'].includes(bareName(node)!))
+    !hasDomain &&
+    !isLatex(source.text) &&
+    !nodes.some(isExpectation) &&
+    nodes.some((node) => ['x', 'y'].includes(bareName(node)!))
   );
 }
 

@@ -1,6 +1,7 @@
 /** Keeps a quantifier such as `∀ k >= 3` with the formulas in the same entry of `where`. */
 
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
+import type { Notation } from '../../language/ir/nodes.js';
 import { allNodes, type Binder, bareName, type Node, nameNode } from '../../language/syntax/ast.js';
 import { fail } from '../../language/syntax/source.js';
 import type { Equations, RelationSetting } from './equations.js';
@@ -62,7 +63,7 @@ export class Quantifiers {
       const { lower, upper } = limits;
       const k = nameNode(counter, quantifier.span);
       const isFromStart = !lower || firstIndex(lower) <= this.setting.notation!.first;
-      const isToEnd = !upper || this.reachesEnd(upper, Number(isInClaim));
+      const isToEnd = !upper || reachesEnd(this.setting.notation!, upper, Number(isInClaim));
       return [
         ...(isFromStart ? [] : [comparison(lower.isStrict ? '>' : '>=', k, lower.value, k.span)]),
         ...(isToEnd ? [] : [comparison(upper.isStrict ? '<' : '<=', k, upper.value, k.span)]),
@@ -146,14 +147,7 @@ export class Quantifiers {
     let firstMissing = this.setting.notation!.first + Math.max(0, offset);
     while (singleTerms.includes(firstMissing)) firstMissing++;
     const isFromStart = !limits.lower || firstIndex(limits.lower) + offset <= firstMissing;
-    return isFromStart && (!limits.upper || this.reachesEnd(limits.upper, -offset));
-  }
-
-  /** Tests whether an upper limit includes the last iteration of the run, and some more. */
-  private reachesEnd({ value, isStrict }: NonNullable<Limits['upper']>, beyond: number): boolean {
-    const { horizon, first } = this.setting.notation!;
-    const last = offsetOf(value);
-    return last?.symbol === horizon && last.offset - Number(isStrict) >= Math.min(0, first - 1 + beyond);
+    return isFromStart && (!limits.upper || reachesEnd(this.setting.notation!, limits.upper, -offset));
   }
 
   /** `a <= ε, ∀ ε > 0` may mean a <= 0, or may introduce ε for the whole theorem. */
@@ -208,4 +202,22 @@ function asCondition(relation: Relation): Node {
   if (relation.kind === 'equation') return comparison('=', left, relation.right, span);
   if (relation.kind === 'inequality') return comparison(relation.isStrict ? '<' : '<=', left, relation.right, span);
   return sidesOf(relation)[0];
+}
+
+/** Tests whether an upper limit includes the last iteration of the run, and some more. */
+function reachesEnd(
+  { horizon, first }: Notation,
+  { value, isStrict }: NonNullable<Limits['upper']>,
+  beyond: number,
+): boolean {
+  const last = offsetOf(value);
+  return last?.symbol === horizon && last.offset - Number(isStrict) >= Math.min(0, first - 1 + beyond);
+}
+
+/** Tests whether a range of the counter has all iterations of the run. Returns undefined for any other relation. */
+export function coversRun(relation: Relation, notation: Notation): boolean | undefined {
+  const limits = limitsOf(relation, notation.counter);
+  if (!limits) return undefined;
+  const isFromStart = !limits.lower || firstIndex(limits.lower) <= notation.first;
+  return isFromStart && (!limits.upper || reachesEnd(notation, limits.upper, 0));
 }

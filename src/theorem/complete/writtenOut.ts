@@ -21,18 +21,21 @@ import {
   ungrouped,
 } from '../../language/syntax/ast.js';
 import { fail, type Span } from '../../language/syntax/source.js';
+import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import { isCondition } from '../../problems/assumption.js';
 import { inStandardForm } from '../libraryQuantities.js';
 import { namedAssumption } from '../namedAssumptions.js';
 import { consequencesOf, expectConstant, mayBeNoise, type Property, parseProperty } from './assumptions.js';
 import type { ParsedTheorem } from './parse.js';
-import { headOf, isEquation, isExpectation, linksOf, parseRelations, type Relation, sidesOf } from './relations.js';
+import { coversRun } from './quantifiers.js';
+import { headOf, isEquation, isExpectation, parseRelations, type Relation, sidesOf } from './relations.js';
 import { checkNumbers, printed, squareRoot, symbolOf, symbolsIn } from './scalars.js';
 
 /** What the symbols of an assumption stand for. */
 interface AssumptionRoles {
   readonly counter: string;
   readonly horizon: string;
+  readonly isUndefinedFunction: (name: string) => boolean;
   /** The variables of the method. */
   readonly variables: ReadonlySet<string>;
   /** The names of a stochastic gradient or a subgradient, such as g. */
@@ -57,7 +60,24 @@ const isVariance = (node: Node): boolean =>
 
 const isMoment = (node: Node): boolean => isExpectation(node) || isVariance(node);
 
+/** An assumption that is written as a formula, and the class that was recognized in it. */
+export interface RecognizedFormula {
+  readonly relation: Relation;
+  readonly assumption: Property | string;
+  /** The other relations in the same text. */
+  readonly quantifiers: readonly Relation[];
+  /** The arguments of its functions: arbitrary points, and variables of the method in iteration k. */
+  readonly points: readonly string[];
+  readonly iterates: readonly string[];
+  readonly isAlongRun: boolean;
+  /** Whether it measures the noise from its own mean, while the class measures it from the gradient. */
+  readonly isOfVariance: boolean;
+  /** How it demands more than the class. */
+  readonly strengthening?: 'strictly' | 'with equality';
+}
+
 export interface ExtractedAssumptions {
+  readonly formulas: readonly RecognizedFormula[];
   /** The relations that are about numbers. */
   readonly relations: readonly Relation[];
   /** A string is a condition in the standard symbols that the library has no name for. */
@@ -82,7 +102,7 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
   const conditions =
     parsed.subject === 'data' ? [] : relations.filter((one) => 'right' in one).filter((one) => !isDefinition(one));
   if (conditions.length === 0)
-    return { relations, assumptions: [], hasNoise: false, boundsNoise: false, boundsBias: false };
+    return { relations, formulas: [], assumptions: [], hasNoise: false, boundsNoise: false, boundsBias: false };
   const boundsNoise = conditions.some((one) => sidesOf(one).some((side) => allNodes(side).some(isMoment)));
   const hasNoise = boundsNoise || conditions.some((one) => isAboutError(one, parsed));
   const roles = rolesOf(
@@ -100,6 +120,7 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
   );
   const expanded = (side: Node): Node => replaceNodes(side, (part) => abbreviations.get(structureOf(part)));
   const found = new Map<Relation, Property | string>();
+  const nodes = new Map<Relation, Node>();
   const added: Relation[] = [];
   let boundsBias = false;
   for (const relation of conditions) {
@@ -108,20 +129,38 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     const node: Node = { kind: 'binary', operator: relation.kind === 'equation' ? '=' : '<=', left, right, span };
     const ofSet = setBoundOf(relation, parsed);
     const lowerBound = lowerBoundOf(relation, roles, declared);
-    if (lowerBound) added.push(...parseRelations({ ...span.source, text: `${lowerBound} = f*` }));
+    if (lowerBound)
+      added.push(
+        ...parseRelations({ ...span.source, text: `${lowerBound} = f* - ${lowerBound}Gap; ${lowerBound}Gap >= 0` }),
+      );
     const known =
       ofSet ?? curvatureBoundOf(left, right, roles) ?? (lowerBound && { name: 'bounded-below', constants: [] });
     if (!known && span.source.where === parsed.whereField) expectNoPoint(node, parsed.points);
     const condition = !known && isAboutProblem(node, roles) ? checkWrittenOut(node, roles) : undefined;
     const assumption = known ?? (condition && (gradientBoundOf(condition) ?? byName(printed(condition), span)));
-    if (relation.kind === 'equation') expectUpperBounds(assumption, parsed.claims, span);
-    boundsBias ||= typeof assumption === 'string' && contains(condition!, isMeanGradient);
+    boundsBias ||= typeof assumption === 'string' && contains(condition!, isFirstMoment);
     if (assumption) found.set(relation, assumption);
+    if (!ofSet) nodes.set(relation, node);
   }
   const boundsSet = conditions.find((one) => setBoundOf(one, parsed))?.span;
+  const assumptions = withSmoothness([...found.values()], parsed.assumptions);
+  const formulas = [...found.keys()].flatMap((relation, i) =>
+    nodes.has(relation) ? describeFormula(relation, nodes.get(relation)!, assumptions[i], parsed, roles) : [],
+  );
+  // A range of the counter belongs to its assumption, and does not restrict the claim.
+  const isAbsorbed = (relation: Relation): boolean =>
+    found.has(relation) ||
+    (coversRun(relation, parsed.roles) !== undefined &&
+      formulas.some(
+        ({ isAlongRun, quantifiers }) =>
+          isAlongRun &&
+          quantifiers.includes(relation) &&
+          quantifiers.every((other) => found.has(other) || coversRun(other, parsed.roles) !== undefined),
+      ));
   return {
-    relations: [...relations.filter((one) => !found.has(one)), ...added],
-    assumptions: withSmoothness([...found.values()], parsed.assumptions),
+    relations: [...relations.filter((relation) => !isAbsorbed(relation)), ...added],
+    assumptions,
+    formulas,
     hasNoise,
     boundsNoise,
     boundsBias,
@@ -140,28 +179,46 @@ function expectNoPoint(condition: Node, points: readonly string[] = []): void {
     );
 }
 
-const isMeanGradient = ({ op, type }: Expr): boolean => op === 'statistic' && type.kind === 'vector';
-
-/** `E|g|^2 = G^2` is tested as `E|g|^2 <= G^2`. That admits less noise, which could refute a true lower bound. */
-function expectUpperBounds(assumption: Property | string | undefined, claims: readonly Node[], span: Span): void {
-  const boundsNoise = typeof assumption === 'object' && assumption.constants.length > 0 && mayBeNoise(assumption);
-  if (boundsNoise && !claims.every(isUpperBound))
-    fail(
-      span,
-      'an equality for the size of the noise is supported only as an upper bound',
-      'State an upper bound as the claim.',
-    );
+/** Tests for the expectation of a formula that has the stochastic gradient outside every norm. */
+function isFirstMoment(expr: Expr): boolean {
+  const isLinear = (part: Expr): boolean => isQuery(part, 'sample') || (part.op !== 'norm' && part.args.some(isLinear));
+  return expr.op === 'statistic' && isLinear(expr);
 }
 
-/** Tests whether a formula neither equates an expectation with something, nor bounds it from below. */
-const isUpperBound = (claim: Node): boolean =>
-  linksOf(claim).every((link) => {
-    const hasMoment = (side: Node): boolean => allNodes(side).some(isMoment);
-    return (
-      !('right' in link) ||
-      (link.kind === 'inequality' ? hasMoment(link.left) || !hasMoment(link.right) : !sidesOf(link).some(hasMoment))
-    );
-  });
+/** Records what recognizing a class in a formula leaves out: its quantifiers, its points and its relation. */
+function describeFormula(
+  relation: Relation,
+  node: Node,
+  assumption: Property | string,
+  parsed: ParsedTheorem,
+  roles: AssumptionRoles,
+): RecognizedFormula {
+  const nodes = allNodes(node);
+  const isTimed = (part: Node): boolean =>
+    scriptsOf(part)?.scripts.some((script) => offsetOf(script)?.symbol === roles.counter) ?? false;
+  const isGradient = (part: Node): boolean =>
+    roles.gradients.includes(headOf(part)!) ||
+    (roles.noiseTerm !== undefined && sequenceKey(part, roles.counter) === roles.noiseTerm);
+  const points = nodes.flatMap((part) =>
+    part.kind === 'derivative' || (part.kind === 'call' && !isMoment(part)) ? allNodes(part.args[0]) : [],
+  );
+  const iterates = points.filter((part) => isTimed(part) && !isGradient(part)).map((part) => headOf(part)!);
+  const isEquationOfClass =
+    typeof assumption === 'string' || (library[assumption.name]?.holds ?? []).some(({ holds }) => isApply(holds, '='));
+  const ofEquation = relation.kind === 'equation' && !isEquationOfClass ? 'with equality' : undefined;
+  return {
+    relation,
+    assumption,
+    quantifiers: parsed.relations.filter(
+      (other) => other !== relation && other.span.source.text === relation.span.source.text,
+    ),
+    points: points.flatMap((part) => bareName(part) ?? []),
+    iterates,
+    isAlongRun: iterates.length > 0 || nodes.some((part) => isGradient(part) && isTimed(part)),
+    isOfVariance: nodes.some(isVariance) || (typeof assumption !== 'string' && nodes.filter(isExpectation).length > 1),
+    strengthening: relation.kind === 'inequality' && relation.isStrict ? 'strictly' : ofEquation,
+  };
+}
 
 function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, hasNoise: boolean): AssumptionRoles {
   const { lines, declared, variables } = parsed;
@@ -171,6 +228,8 @@ function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, h
     one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
   );
   const scripts = lines.nodes.flatMap((one) => scriptsOf('callee' in one ? one.callee : one)?.scripts ?? []);
+  const defining = parsed.claims.flatMap((claim) => allNodes(claim));
+  const callees = [...lines.nodes, ...defining].flatMap((node) => ('callee' in node ? node.callee.name : []));
   return {
     counter,
     horizon,
@@ -183,6 +242,7 @@ function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, h
     isOtherFunction: (name) =>
       name !== objective &&
       (['h', regularizer, ...parsed.functions].includes(name) || `${name}(u)` in parsed.definitions),
+    isUndefinedFunction: (name) => !isFunction(name) && !callees.includes(name),
     isDefinedPoint: (name) => declared.includes(name) && !variables.has(name) && !name.endsWith('*'),
   };
 }
@@ -209,7 +269,7 @@ function byName(condition: string, { source }: Span): Property | string {
 /** Reads `|x - y| <= D` and `|x - x*| <= R` for all feasible x and y. */
 function setBoundOf(
   relation: Relation,
-  { roles: { counter, iterate }, variables, declared }: ParsedTheorem,
+  { roles: { counter, iterate }, variables, declared, comparators }: ParsedTheorem,
 ): Property | undefined {
   if (!('right' in relation)) return undefined;
   const withoutMax = (node: Node): Node =>
@@ -235,10 +295,12 @@ function setBoundOf(
     );
   const sides =
     operand.kind === 'binary' && operand.operator === '-' ? [operand.left, operand.right].map(scriptsOf) : [];
+  const isFixed = (name: string): boolean =>
+    declared.includes(name) || (comparators.includes(name) && !relation.quantified?.includes(name));
   const [first, second] = sides.map((use) =>
     use?.head.mark === '*'
       ? 'minimizer'
-      : use?.scripts.every((one) => offsetOf(one)?.symbol === counter) && !declared.includes(use.head.name)
+      : use?.scripts.every((one) => offsetOf(one)?.symbol === counter) && !isFixed(use.head.name)
         ? 'any'
         : 'fixed',
   );
@@ -261,7 +323,7 @@ function setBoundOf(
   };
 }
 
-/** Returns the c of `f(x) >= c`, if nothing else gives it a value. The tests use the largest such number, which is f*. */
+/** Returns the c of `f(x) >= c`, if nothing else gives it a value. It is f* minus any nonnegative number. */
 function lowerBoundOf(relation: Relation, roles: AssumptionRoles, declared: readonly string[]): string | undefined {
   if (relation.kind !== 'inequality' || relation.isStrict) return undefined;
   const { left, right } = relation;
@@ -283,7 +345,12 @@ function curvatureBoundOf(lesser: Node, greater: Node, roles: AssumptionRoles): 
     (node): node is NodeOf<'derivative'> => node.kind === 'derivative' && node.order === 2,
   );
   if (!hessian) return undefined;
-  if (!bareName(hessian.callee) || roles.isOtherFunction(hessian.callee.name) || !isGeneric(hessian.args[0], roles))
+  if (
+    !bareName(hessian.callee) ||
+    roles.isOtherFunction(hessian.callee.name) ||
+    roles.isUndefinedFunction(hessian.callee.name) ||
+    !isGeneric(hessian.args[0], roles)
+  )
     fail(hessian.span, 'only the Hessian of the objective at every point can be bounded', 'Write ∇²f(x).');
   const multiple = hessian === lesser ? greater : lesser;
   const [first, ...others] =
@@ -357,7 +424,14 @@ function expectGeneralStatement(node: Node, roles: AssumptionRoles): void {
       part.kind === 'call' || part.kind === 'derivative' ? part.callee : part.kind === 'name' && part.mark ? part : [],
     )
     .find(
-      ({ name }) => roles.isOtherFunction(name) && (name !== 'h' || nodes.some((one) => one.kind === 'derivative')),
+      ({ name }) =>
+        roles.isOtherFunction(name) &&
+        (name !== 'h' ||
+          nodes.some(
+            (one) =>
+              one.kind === 'derivative' ||
+              (one.kind === 'call' && one.callee.name === name && one.args[0].kind === 'name'),
+          )),
     );
   if (other)
     fail(
@@ -439,6 +513,12 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
       'Make the condition part of the claim, after "when".',
     );
   const standardCall = (part: NodeOf<'call'> | NodeOf<'derivative'>): Node => {
+    if (part.kind === 'derivative' && part.args.length === 1 && roles.isUndefinedFunction(part.callee.name))
+      fail(
+        part.callee.span,
+        `the function ${part.callee.name} occurs in neither the method nor the claim`,
+        'Use the name of the objective.',
+      );
     const point = replaceNodes(part.args[0], standard);
     const isGradient = part.kind === 'derivative' || roles.gradients.includes(part.callee.name);
     const isSampled = part.kind === 'call' || part.args.length > 1 || (isRandom && part.callee.subscripts.length > 0);

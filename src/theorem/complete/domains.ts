@@ -1,0 +1,171 @@
+/** Reads where a point lies, and at which points an assumption holds. The only sets are the space and the feasible set. */
+
+import { offsetOf, scriptsOf } from '../../language/check/targets.js';
+import type { Expr, ExprOf, UpdateRule } from '../../language/ir/nodes.js';
+import type { Recognition } from '../../language/ir/statement.js';
+import { isInitial, isQuery, isSame, targetsOf } from '../../language/ir/traverse.js';
+import { allNodes, bareName, type NodeOf } from '../../language/syntax/ast.js';
+import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import { tokenize } from '../../language/syntax/tokenStream.js';
+import { partsOf } from './implied.js';
+import type { ParsedTheorem } from './parse.js';
+import { coversRun } from './quantifiers.js';
+import { headOf, sidesOf } from './relations.js';
+import type { RecognizedFormula } from './writtenOut.js';
+
+/** The names of the feasible set that need no introduction. */
+const FEASIBLE_SETS = ['X', 'Xcal'];
+
+/** What a recognition adds to the name of its class in "Read as". */
+export type QualifiedRecognition = Omit<Recognition, 'tested'> & { readonly qualifier: string };
+
+export class Domains {
+  private readonly calls: ExprOf<'oracle'>[];
+
+  constructor(
+    private readonly parsed: ParsedTheorem,
+    private readonly rule: UpdateRule | undefined,
+    private readonly isConstrained: boolean,
+  ) {
+    this.calls = rule ? partsOf(rule).filter((part) => part.op === 'oracle') : [];
+  }
+
+  /**
+   * Translates the statements that put a variable of the method in a set.
+   *
+   * @returns The lines that make initial values arbitrary, for hypotheses such as `m_0 ∈ ℝ^d`.
+   * @throws {@link FormulaError} if a point is in another set than tests and proofs can put it in.
+   */
+  arbitraryStarts(): string[] {
+    const { relations, lines } = this.parsed;
+    const ofMethod = lines.statements.flatMap((line) => (line.kind === 'suppose' ? line.condition : []));
+    const nodes = [...ofMethod, ...relations.filter(({ isQuantifier }) => !isQuantifier).flatMap(sidesOf)].flatMap(
+      (node) => allNodes(node),
+    );
+    for (const node of nodes)
+      if (node.kind === 'reduce' && node.binder.domain) this.setNamed(node.binder.domain, node.span);
+    const names = nodes.flatMap((node) => (node.kind === 'member' ? (this.arbitraryStart(node) ?? []) : []));
+    return [...new Set(names)].map((name) => `any ${name}0`);
+  }
+
+  private arbitraryStart({ element, set, span }: NodeOf<'member'>): string | undefined {
+    const { rule } = this;
+    const use = scriptsOf(element);
+    const variable = rule?.variables.find(({ name, role }) => role === 'state' && name === use?.head.name);
+    if (!rule || !use || !variable || set.kind !== 'named' || use.head.mark === '*' || variable.type.kind === 'scalar')
+      return undefined;
+    const isInSpace = this.setNamed(set.name, span) === 'space';
+    const index = use.scripts.map(offsetOf).at(-1);
+    const isStart = (index !== undefined && !index.symbol) || this.parsed.comparators.includes(variable.name);
+    const start = rule.statements.find(
+      (line) =>
+        (isInitial(line) || line.kind === 'choose') && targetsOf(line).some((target) => target.variable === variable),
+    );
+    if (!isStart || start?.kind === 'assign') return undefined;
+    if (isInSpace && this.isConstrained && variable.isPosition)
+      fail(
+        span,
+        'in a constrained problem, only feasible points are supported',
+        `Write ${spanText(element.span)} ∈ X.`,
+      );
+    return variable === rule.iterate || start ? undefined : variable.name;
+  }
+
+  private setNamed(name: string, span: Span): 'space' | 'feasible set' {
+    if (name === 'Reals' || name === 'dom') return 'space';
+    const { texts } = this.parsed.lines;
+    const isInMethod = texts.some((text) =>
+      tokenize({ ...span.source, text }, true).some((token) => token.text === name),
+    );
+    if (this.isConstrained && (isInMethod || FEASIBLE_SETS.includes(name))) return 'feasible set';
+    return fail(
+      span,
+      `the set ${name} is not defined`,
+      'Write ℝ^d for the whole space, or X for the set onto which the method projects.',
+    );
+  }
+
+  /** @param isOfNoise - Whether the class restricts the stochastic gradient, and not the function. */
+  recognize(formula: RecognizedFormula, isOfNoise: boolean, isUnbiased: boolean): QualifiedRecognition {
+    const { relation, quantifiers, isAlongRun, isOfVariance } = formula;
+    const { roles } = this.parsed;
+    const sets = quantifiers.flatMap((other) =>
+      other.kind === 'member' && other.set.kind === 'named' && formula.points.includes(bareName(other.left)!)
+        ? this.setNamed(other.set.name, other.span)
+        : [],
+    );
+    const late = quantifiers.filter((other) => isAlongRun && coversRun(other, roles) === false);
+    const isOnSet = sets.includes('feasible set');
+    const variable = isAlongRun ? this.variableOfRun(formula) : undefined;
+    const isOutside = isAlongRun && !this.queriesOnly(variable, formula, isOfNoise);
+    const isUseless = late.length > 0 || (isOfVariance && !isUnbiased) || (isOfNoise && isOutside);
+    const domainOfProof = (): Recognition['impliesClassOn'] => {
+      if (isUseless) return 'nothing';
+      // A proof uses an assumption on the noise only for the calls that the method makes.
+      if (isAlongRun && !isOfNoise) return variable ? { variable } : 'nothing';
+      return isOnSet && !(isOfNoise && this.samplesFeasiblePoints()) ? 'feasible set' : 'space';
+    };
+    const qualifiers = [
+      formula.strengthening,
+      isOfVariance && !isUnbiased && 'around the mean',
+      isOnSet && 'on the feasible set',
+      isAlongRun && 'along the run',
+      ...late.map(({ span }) => `for ${spanText(span)}`),
+    ];
+    return {
+      text: spanText(relation.span),
+      isImpliedByClass: formula.strengthening === undefined,
+      impliesClassOn: domainOfProof(),
+      isClassTooSmall: isUseless || isOutside || (isOnSet && this.mayLeaveSet()),
+      qualifier: qualifiers.filter(Boolean).join(' '),
+    };
+  }
+
+  /** Tests for a gradient at a point that is neither the iterate, nor a projection, nor a comparator. */
+  private mayLeaveSet(): boolean {
+    const { iterate, statements = [] } = this.rule ?? {};
+    const projections = statements.flatMap((line) =>
+      line.kind === 'assign' && isQuery(line.value, 'project', 'linearMinimizer') ? line.target.variable.name : [],
+    );
+    const feasible = [iterate?.name ?? this.parsed.roles.iterate, ...projections, ...this.parsed.comparators];
+    const inMethod = this.calls
+      .filter((call) => isQuery(call, 'gradient', 'sample'))
+      .map(({ args }) => nameOf(args[0]));
+    return [...inMethod, ...this.pointsInClaims()].some((name) => !name || !feasible.includes(name));
+  }
+
+  /** Returns the variables at which the claims take a gradient, with undefined for any other point. */
+  private pointsInClaims(): (string | undefined)[] {
+    const nodes = this.parsed.claims.flatMap((claim) => allNodes(claim));
+    return nodes.filter((node) => node.kind === 'derivative').map(({ args }) => headOf(args[0]));
+  }
+
+  /** Tests whether the method samples only at its iterate, which is the result of a projection. */
+  private samplesFeasiblePoints(): boolean {
+    const { iterate, statements = [] } = this.rule ?? {};
+    const isProjected = statements.some(
+      (line) => line.kind === 'assign' && line.target.variable === iterate && isQuery(line.value, 'project'),
+    );
+    return isProjected && this.calls.every((call) => call.query !== 'sample' || nameOf(call.args[0]) === iterate!.name);
+  }
+
+  /** Returns the variable at which a formula holds. For one about g_k, that is where the method takes its gradient. */
+  private variableOfRun({ iterates }: RecognizedFormula): string | undefined {
+    const [call] = this.calls.filter((other) => isQuery(other, 'gradient', 'sample'));
+    return iterates[0] ?? (call ? nameOf(call.args[0]) : this.parsed.roles.iterate);
+  }
+
+  /** Tests whether the method and the claims take gradients only at one variable and at the minimizer. */
+  private queriesOnly(variable: string | undefined, { iterates }: RecognizedFormula, isOfNoise: boolean): boolean {
+    const queries = isOfNoise ? (['sample'] as const) : (['gradient', 'partial', 'hessian', 'prox'] as const);
+    const points = this.calls
+      .filter((call) => isQuery(call, ...queries) && call.of?.role !== 'regularizer')
+      .map(({ args }) => args[0]);
+    const isInside = (point: Expr): boolean =>
+      iterates.length > 0 ? nameOf(point) === variable : isSame(point, points[0]);
+    if (isOfNoise) return points.every(isInside) && (iterates.length > 0 || points.length <= 1);
+    return points.every(isInside) && this.pointsInClaims().every((name) => name === variable);
+  }
+}
+
+const nameOf = (point: Expr): string | undefined => (point.op === 'variable' ? point.variable.name : undefined);

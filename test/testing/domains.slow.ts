@@ -1,0 +1,65 @@
+/** Tests that an assumption keeps its points, its function and its domain. */
+
+import { expect, it } from 'vitest';
+import { check } from '../../src/api/check.js';
+import { prove } from '../../src/api/prove.js';
+import { verdictStatus } from '../../src/api/verdictStatus.js';
+import { worstCase } from '../../src/api/worstCase.js';
+import { theorem } from '../../src/theorem/theorem.js';
+
+const GD = 'x_{k+1} = x_k - ∇f(x_k)/L';
+const PROJECTED = 'x_{k+1} = proj(x_k - ∇f(x_k)/L)';
+const SGD = 'x_{k+1} = x_k - g_k/L';
+const SHORT_STEP = '|x_{k+1} - x_k|^2 <= G^2/L^2';
+const NOISY_DESCENT = 'E[f(x_{k+1})] <= E[f(x_k)] + sigma^2/(2*L)';
+
+type Case = [method: string, where: string[], claim: string];
+
+const define = ([method, where, claim]: Case) => theorem({ assumes: ['smooth(L)'], method, where, claim });
+
+it.each<Case>([
+  [GD, ['|∇f(x_k)| <= G'], SHORT_STEP],
+  [GD, ['|∇f(x_k)| < G, ∀ k >= 0'], SHORT_STEP],
+  [GD, ['|∇f(x_k)|^2 >= 2*mu*(f(x_k) - f*)', 'mu < L'], 'gap <= (1 - mu/L)^k*Delta'],
+  [PROJECTED, ['|∇f(x)| <= G, ∀ x ∈ X'], '|∇f(x_k)|^2 <= G^2'],
+  [SGD, ['E[g_k] = ∇f(x_k)', 'Var(g_k) <= sigma^2'], NOISY_DESCENT],
+  [GD, ['f(x) >= c'], '|∇f(x_k)|^2 <= 2*L*(f(x_k) - c)'],
+])('proves a true claim on %s under %j', (...input) => expect(prove(define(input)).status).toBe('proved'));
+
+it.each<Case>([
+  ['y_k = x_k + ∇f(x_k)/L; x_{k+1} = x_k - ∇f(y_k)/L', ['|∇f(x_k)| <= G'], SHORT_STEP],
+  [GD, ['|∇f(x_k)| <= G, ∀ k >= 3', 'k >= 0'], SHORT_STEP],
+  [SGD, ['Var(g_k) <= sigma^2', '|E[g_k] - ∇f(x_k)| <= b'], NOISY_DESCENT],
+  [GD, ['mu*I <= ∇²f(x)', 'mu >= -L'], 'gap <= L*D^2/(2*k)'],
+])('neither proves nor passes a false claim on %s, which holds on a smaller class than %j', (...input) => {
+  expect(prove(define(input)).status).not.toBe('proved');
+  expect(verdictStatus(check(define(input), { quick: true }))).toBe('inconclusive');
+  expect(() => worstCase(define(input))).toThrow('allows more problems');
+});
+
+it('does not prove a bound outside the feasible set', () => {
+  const outside = define([PROJECTED, ['|∇f(x)| <= G, ∀ x ∈ X'], '|∇f(x_k - ∇f(x_k)/L)|^2 <= G^2']);
+  expect(prove(outside).status).not.toBe('proved');
+  expect(verdictStatus(check(outside, { quick: true }))).toBe('inconclusive');
+});
+
+it('does not refute an equation for the variance with less noise', () => {
+  const defined = define([SGD, ['E[|g_k - ∇f(x_k)|^2] = sigma^2'], 'E[|∇f(x_k)|^2] + sigma^2 <= E[|g_k|^2]']);
+  expect(check(defined, { quick: true }).verdict).not.toBe('violated');
+});
+
+it.each<Case>([
+  [`${GD}; y_{k+1} = y_k - ∇f(y_k)/L`, ['x_0, y_0 ∈ ℝ^d'], '|x_k - y_k|^2 <= |x_0 - y_0|^2/(k + 1)'],
+  [GD, ['f(x) >= c'], 'f(x_k) - c <= f(x_0) - f*'],
+])('refutes a false claim on %s under %j', (...input) =>
+  expect(check(define(input), { quick: true }).verdict).toBe('violated'),
+);
+
+it.each<[Case, string]>([
+  [[GD, ['|∇f(x)| <= G, ∀ x ∈ U'], SHORT_STEP], 'the set U is not defined'],
+  [[PROJECTED, ['x_0 ∈ ℝ^d'], 'gap <= Delta'], 'only feasible points'],
+  [[PROJECTED, ['u ∈ ℝ^d'], 'f(x_k) - f(u) <= L*|x_0 - u|^2'], 'only feasible points'],
+  [[GD, ['|∇phi(x)| <= G'], SHORT_STEP], 'occurs in neither the method nor the claim'],
+  [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
+  [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'with a fixed initial point'],
+])('rejects %j', (input, reason) => expect(() => define(input)).toThrow(reason));
