@@ -46,10 +46,16 @@ export const namedAssumption = memoizeByText((text): string => {
  */
 const componentKey = (key: string): string => `each ${key}`;
 
+/** The textbook forms of assumptions that the library defines without second derivatives. */
+const EQUIVALENT_FORMULAS = { 'hessian-lipschitz': '|∇²f(x) - ∇²f(y)|_2 <= M*|x - y|' };
+
 /** Indexes the assumptions that consist of one condition on points. */
 function namedConditions(): ReadonlyMap<string, NamedCondition> {
+  const equivalents = Object.entries(EQUIVALENT_FORMULAS).map(
+    ([name, text]) => [name, conditionAssumption(text)] as const,
+  );
   return new Map(
-    Object.entries(assumptions).flatMap(([name, { holds = [], constants = [] }]) => {
+    [...Object.entries(assumptions), ...equivalents].flatMap(([name, { holds = [], constants = [] }]) => {
       const [first, ...others] = holds.filter(isAboutPoints);
       if (!first || others.length > 0) return [];
       const { target, plain } = withoutTarget(first);

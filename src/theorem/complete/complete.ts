@@ -15,6 +15,7 @@ import type { UpdateRule } from '../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../language/ir/rewrites.js';
 import type { Recognition } from '../../language/ir/statement.js';
 import { isReserved } from '../../language/ir/symbols.js';
+import { isQuery, isSame } from '../../language/ir/traverse.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
 import { fail, spanText, wholeSpan } from '../../language/syntax/source.js';
@@ -187,6 +188,7 @@ class Completion {
     const symbols = [...conditions.symbols.values()];
     const numbers = symbols.flatMap((symbol) => (symbol.isSequence ? [] : [[symbol.name, wholeRange(symbol)]]));
     const facts = consequencesOf(assumptions.filter((one) => typeof one !== 'string'));
+    if (this.rule && !facts.has('smooth')) expectOneSubgradient(this.rule);
     const domains = new Domains(
       parsed,
       this.rule,
@@ -489,6 +491,20 @@ class Completion {
 function wholeRange({ isInteger, sizes }: FreeSymbol): string {
   if (isInteger) return '0..inf';
   return sizes ? `(-inf, inf)^(${sizes.join(' x ')})` : '(-inf, inf)';
+}
+
+/** The oracles return one subgradient for each point, but `u ∈ ∂f(x); v ∈ ∂f(x)` allows two. */
+function expectOneSubgradient({ statements }: UpdateRule): void {
+  const gradients = statements.flatMap((line) =>
+    line.kind === 'assign' && isQuery(line.value, 'gradient') ? line.value : [],
+  );
+  const second = gradients.find((gradient, i) => gradients.slice(0, i).some((other) => isSame(other, gradient)));
+  if (second)
+    fail(
+      second.span,
+      'two subgradients at the same point are not supported',
+      'If they are equal, use the first one again.',
+    );
 }
 
 /** If the method takes a proximal step on a second function, the objective is the sum of both. */

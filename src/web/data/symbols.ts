@@ -8,6 +8,7 @@ import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { requirement } from '../../problems/assumption.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
+import { isOfFamily } from '../../simulation/hypotheses.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { SymbolEntry } from './data.js';
 import type { DisplayedClaim } from './displayedClaim.js';
@@ -39,7 +40,7 @@ export function unexplained(
   const order = Object.keys(theorem.symbolInfo);
   const rankOf = (name: string): number => (order.includes(name) ? order.indexOf(name) : order.length);
   return [...new Set([...names, ...inParameters])]
-    .filter((name) => !introduced.has(name) && !isFormula(name))
+    .filter((name) => !introduced.has(name) && !isOfFamily(theorem, name) && !isFormula(name))
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -141,11 +141,15 @@ it.each<[Spec, string]>([
   [{ method: STEPS, where: [tex`\eta_k \le 1/L \quad \forall k \ge 3`] }, '(0, inf), eta_k <= 1/L for all k >= 3'],
   [{ where: ['|x_0 - x*|^2 <= R^2', 'R ∈ ℝ'] }, 'R in (-inf, inf), |x_0 - x*|^2 <= R^2'],
   [{ parameters: { c: '[-2, -1]' }, where: ['c*|x_0 - x*|^2 <= R'] }, 'c*|x_0 - x*|^2 <= R'],
+  [{ method: PROJECTED, assumes: ['smooth(L)', '|x - y| <= R'] }, 'bounded-set(R)'],
+  [{ where: ['|∇²f(u) - ∇²f(w)|_2 <= H*|u - w|'] }, 'hessian-lipschitz(H)'],
+  [{ where: ['|∇²f(x) - ∇²f(y)|_F <= H*|x - y|'] }, '|_F <= H*|x - y|'],
 ])('reads %j', (spec, part) => {
   expect(define(spec).reading().join('\n')).toContain(part);
 });
 
 it.each<[Spec, string]>([
+  [{ assumes: ['convex'], method: 'u_k ∈ ∂f(x_k); v_k ∈ ∂f(x_k); x_{k+1} = x_k - u_k - v_k' }, 'two subgradients'],
   [{ claim: '|x+-x| <= D' }, 'it is not clear whether "x+" is x in another iteration'],
   [{ claim: tex`f(x_k) \le 2\frac12 f(x_0)` }, 'a product or a mixed number'],
   [{ method: SCALED, where: [tex`h \le 4 \wedge 1`] }, 'For numbers write min(a, b)'],
