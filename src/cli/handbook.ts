@@ -12,7 +12,9 @@ export const INDEX_WRITER = fileURLToPath(new URL('../cli/writeIndex.js', import
 
 /** Writes the index if it is missing, which happens only in a clone after a rebuild. This parses all theorems. */
 export function ensureIndex(): void {
-  if (!existsSync(INDEX_PATH)) spawnSync(process.execPath, [INDEX_WRITER], { stdio: ['ignore', 'ignore', 'inherit'] });
+  // The program that writes it exists only in the bundle.
+  if (!existsSync(INDEX_PATH) && existsSync(INDEX_WRITER))
+    spawnSync(process.execPath, [INDEX_WRITER], { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
 let index: HandbookIndex | undefined;

@@ -364,8 +364,8 @@ const isFormula = (source: Source): boolean =>
 function isStandardCondition(source: Source): boolean {
   const nodes = claimNodes(source).flatMap((node) => allNodes(node));
   const hasDomain = tokenize(source).some(({ text }) => text === 'in');
-  // Without a function, a condition such as `|x - y| <= D` is about the feasible set.
-  if (!nodes.some((node) => 'callee' in node)) return false;
+  // Without a function or a linear map, a condition such as `|x - y| <= D` is about the feasible set.
+  if (!nodes.some((node) => 'callee' in node || node.kind === 'product')) return false;
   return (
     !hasDomain &&
     !isLatex(source.text) &&
