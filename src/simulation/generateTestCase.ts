@@ -96,7 +96,7 @@ function findCombinations(underTest: TheoremUnderTest): ScenarioCombination[] {
     problem: `the method and its measures cannot run on any scenario: ${whyUnusable(all[0])}`,
 
     advice:
-      'Assume what the method calls: constrained for proj and composite for prox of h (both in place of minimizer), proximable for prox of f, ' +
+      'Assume what the method calls: constrained for proj and composite for prox of h (both in place of minimizer), ' +
       'and online-losses with lipschitz-losses(G) for ∇l (in place of all assumptions on f). Otherwise define a scenario that provides it. ' +
       '`boundlab worst-case` needs no scenario. In an `any` line, only gradient errors are sampled.',
   });

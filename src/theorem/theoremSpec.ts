@@ -18,6 +18,9 @@ import type { ReasonedLine } from '../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { DemoSpec } from './demoSpec.js';
 
+/** The roles that a theorem can declare. The others are always inferred. */
+type DeclaredRole = Exclude<keyof Notation, 'map' | 'operator' | 'isSplit'>;
+
 /**
  * An assumption: 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'. The intersection with
  * an empty record keeps the standard spellings visible to an editor's completion.
@@ -146,7 +149,7 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
    * The roles of symbols, if they cannot be inferred: { iterate: 'w', counter: 't', objective: 'F', horizon: 'K',
    * first: 1 }.
    */
-  readonly notation?: Partial<Notation>;
+  readonly notation?: Partial<Pick<Notation, DeclaredRole>>;
   /**
    * The hypotheses on the parameters, in the order in which they depend on each other: '(0, 2/L]', '(0, inf)', '2..inf' or a
    * formula. T is the horizon; without it the theorem is claimed for every T >= 1.
@@ -218,7 +221,7 @@ export const CLAIM_FIELDS: Readonly<Record<keyof ClaimSpec<Rules>, Check>> = {
   proofSketch: listOf(record, 'a list of lines { statement, reason, uses }'),
 };
 
-export const NOTATION_FIELDS: Readonly<Record<keyof Notation, Check>> = {
+export const NOTATION_FIELDS: Readonly<Record<DeclaredRole, Check>> = {
   iterate: text,
   counter: text,
   objective: text,

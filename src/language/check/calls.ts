@@ -429,7 +429,10 @@ function proximalStep(node: NodeOf<'call'>, scope: Scope): Expr {
     scope,
   );
   const indices = functionIndices(chosen.operand as NameNode, of, scope);
-  return asResult(oracle('prox', [point, step], { of, indices, type: point.type, span: node.span }), scope);
+  // The proximal step of f alone is the resolvent of its subdifferential, which the engines call A.
+  const isResolvent = scope.context.isSplit && of.role === 'objective' && indices.length === 0;
+  const target = isResolvent ? ({ name: of.name, symbol: 'A', role: 'operator' } as const) : of;
+  return asResult(oracle('prox', [point, step], { of: target, indices, type: point.type, span: node.span }), scope);
 }
 
 /** Checks `∇f(x)`, `∇_i f(x)`, `∇²f(x)` or `∇_u L(u, v)`. */

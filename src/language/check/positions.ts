@@ -4,7 +4,7 @@
  * which the fewest lines and oracle calls have an unexpected weight.
  */
 
-import type { Expr, Query, Statement, Variable } from '../ir/nodes.js';
+import type { Expr, Query, Statement, UpdateRule, Variable } from '../ir/nodes.js';
 import { allStatements, expressionsOf, isInitial, isScalar, keyOf, targetsOf } from '../ir/traverse.js';
 import { fail, type Span } from '../syntax/source.js';
 
@@ -65,6 +65,12 @@ export function inferPositions(
   const weights = new Weights([...fixed, ...candidates[0]], steps);
   for (const one of variables) one.isPosition = one.type.kind === 'vector' && Math.abs(weights.of(one) - 1) < TOLERANCE;
   return iterate;
+}
+
+/** Tests whether translating the problem translates the run, for all values of the parameters. */
+export function isTranslationInvariant({ variables, statements }: UpdateRule): boolean {
+  const positions = variables.filter(({ isPosition }) => isPosition);
+  return new Weights(positions, allStatements(statements)).mismatches === 0;
 }
 
 function soleIterate(candidates: readonly ReadonlySet<Variable>[], open: readonly Variable[], span: Span): Variable {

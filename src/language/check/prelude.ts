@@ -18,13 +18,15 @@ export function problemScope(
   context: Context & { readonly point: Type },
   functions: readonly string[] = [],
 ): Scope {
-  const scope = rootScope({ objective: notation.objective, ...context });
-  const { regularizer } = notation;
+  const scope = rootScope({ objective: notation.objective, isSplit: notation.isSplit, ...context });
+  const { regularizer, map, operator } = notation;
   const builtIn = BUILT_IN_FUNCTIONS.filter(({ role }) => role !== 'regularizer' || !regularizer);
   for (const one of [...functions.map(otherFunction), ...builtIn]) scope.declareFunction(one.name, one);
   // Assumptions and the library call the objective f, whatever the method calls it.
   for (const name of ['f', notation.objective]) scope.declareFunction(name, objectiveNamed(name));
   if (regularizer) scope.declareFunction(regularizer, { name: regularizer, symbol: 'h', role: 'regularizer' });
+  if (map) scope.declareFunction(map, { name: map, symbol: 'T', role: 'operator' });
+  if (operator) scope.declareFunction(operator, { name: operator, symbol: 'A', role: 'operator' });
   scope.declare('n', { variables: [COUNT] });
   scope.declare('d', { variables: [DIMENSION] });
   scope.declare(`${notation.iterate}*`, { value: oracle('minimizer', [], { type: context.point, span: NOWHERE }) });

@@ -49,6 +49,8 @@ export interface Context {
   readonly time?: Time;
   /** The name of the objective. */
   readonly objective?: string;
+  /** Whether a proximal step on the objective leaves out the nonsmooth term. */
+  readonly isSplit?: boolean;
   /** Whether nothing is assumed about stochastic gradients. Then g(x) is a subgradient. */
   readonly isNoiseless?: boolean;
   /** Whether the problem is a sequence of losses. Then f_t is the loss of round t. */

@@ -214,6 +214,12 @@ export interface Notation {
   readonly objective: string;
   /** The nonsmooth term of a composite objective. The default is h. */
   readonly regularizer?: string;
+  /** The map whose fixed point is x*, if it is not called T. It is always inferred. */
+  readonly map?: string;
+  /** The only operator, whose zero is x*, if it is not called A. It is always inferred. */
+  readonly operator?: string;
+  /** Whether a proximal step on f leaves out h, because h has its own step. It is always inferred. */
+  readonly isSplit?: boolean;
   readonly horizon: string;
   /** The index of the initial point. The IR always counts from 0. */
   readonly first: 0 | 1;

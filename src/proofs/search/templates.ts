@@ -244,7 +244,9 @@ class StateTerms {
       `${name}(${p})${isNeeded ? ` - ${name}(${this.solution})` : ''}`;
     if (this.operators.length > 0 && !assumptions.has('splittable'))
       return this.operators.map((name) =>
-        name === 'T' ? `${p} - T(${p})` : relative(name, this.operators.length > 1),
+        name === (rule.notation.map ?? 'T') && !rule.notation.operator
+          ? `${p} - ${name}(${p})`
+          : relative(name, this.operators.length > 1),
       );
     const hasComponents = assumptions.has('finite-sum') && usesSolution(this.statement);
     return [relative(f, assumptions.has('composite')), ...(hasComponents ? [relative(`${f}_i`, true)] : [])];

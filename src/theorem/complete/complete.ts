@@ -28,7 +28,8 @@ import { Constants, describeProperty, mayBeNoise, type Property, withoutRepeats 
 import { Conditions } from './conditions.js';
 import { baseOf } from './distinctSymbols.js';
 import { Equations, type RelationSetting } from './equations.js';
-import { hasRounds, isAboutLosses, partsOf, withImplied } from './implied.js';
+import { hasRounds, isAboutLosses, isCapability, partsOf, withImplied } from './implied.js';
+import { withEngineTarget, withOracleRoles } from './oracleRoles.js';
 import { constantsOf, type Lines, type ParsedTheorem, parseLines, parseTheorem } from './parse.js';
 import { headOf, isRandomQuantity, linksOf, type Relation, sidesOf } from './relations.js';
 import { excerpt, printed, symbolsIn } from './scalars.js';
@@ -85,7 +86,8 @@ class Completion {
     private readonly at: FieldName,
     isVarying = false,
   ) {
-    const parsed = parseTheorem(spec, at);
+    const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
+    const parsed = withOracleRoles(parseTheorem(spec, at), ofClaims);
     const { roles, variables, subject } = parsed;
     const isFunction = (name: string): boolean =>
       ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
@@ -151,7 +153,7 @@ class Completion {
               ...this.problem,
             }),
             formulas: [...parsed.claims, ...parsed.formulas],
-            ofClaims: Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes),
+            ofClaims,
             isDeclared: (name) => numbers.includes(name) || variables.has(name),
             isOnline: this.problem.isOnline!,
             boundsNoise,
@@ -171,10 +173,15 @@ class Completion {
     const { counter, horizon } = parsed.roles;
     const symbols = [...conditions.symbols.values()];
     const numbers = symbols.flatMap((symbol) => (symbol.isSequence ? [] : [[symbol.name, wholeRange(symbol)]]));
-    const described = assumptions.map((one) => (typeof one === 'string' ? one : describeProperty(one)));
+    const hypotheses = assumptions.filter((one) => this.given.includes(one) || !isCapability(one));
+    const described = hypotheses.map((one) => (typeof one === 'string' ? one : describeProperty(one)));
     const fields = {
       assumes: [
-        ...new Set(assumptions.map((one) => (typeof one === 'string' ? one : constants.spell(one)))),
+        ...new Set(
+          assumptions.map((one) =>
+            typeof one === 'string' ? one : constants.spell(withEngineTarget(one, parsed.roles)),
+          ),
+        ),
       ] as AssumptionText[],
       parameters: {
         ...(conditions.leastHorizon === 0 && { [horizon]: '0..inf' }),
@@ -198,7 +205,7 @@ class Completion {
       ) as Partial<typeof fields>),
       ...(this.lines.texts.length > 0 && { method: this.lines.texts }),
       ...this.problemOf(assumptions.filter((one) => typeof one !== 'string')),
-      inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
+      inferred: [...described.filter((_, i) => !this.given.includes(hypotheses[i])), ...undeclared],
       stated: [...new Set(described)],
       freeSymbols: symbols,
       conditions: conditions.formulas,

@@ -1,6 +1,7 @@
 /** Finds the assumptions that a theorem leaves out because its formulas imply them, such as the existence of a minimizer. */
 
 import { checkMeasureAlone } from '../../language/check/measure.js';
+import { isTranslationInvariant } from '../../language/check/positions.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
 import type { ExplicitRule } from '../../language/check/shorthands.js';
 import { offsetOf } from '../../language/check/targets.js';
@@ -11,8 +12,10 @@ import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { fail, type Span, spanText } from '../../language/syntax/source.js';
 import { OF_OPERATORS } from '../../library/interpolation.js';
+import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import { consequencesOf, mayBeNoise, type Property } from './assumptions.js';
+import { solutionKind } from './oracleRoles.js';
 import { printed } from './scalars.js';
 
 /** Assumptions that define x*. */
@@ -37,6 +40,12 @@ const OF_LOSSES: Readonly<Record<string, string>> = {
 
 /** Tests whether an assumption is about the losses of an online problem. */
 export const isAboutLosses = (name: string): boolean => Object.values(OF_LOSSES).includes(name);
+
+const CAPABILITIES = ['proximable', 'splittable', 'resolvable', 'linearly-minimizable'];
+
+/** Tests whether a property says what a scenario can compute. It selects scenarios, and is not a hypothesis. */
+export const isCapability = (assumption: Property | string): boolean =>
+  typeof assumption !== 'string' && CAPABILITIES.includes(assumption.name);
 
 const plain = (name: string): Property => ({ name, constants: [] });
 
@@ -77,6 +86,8 @@ export interface Usage {
 export function withImplied(given: readonly (Property | string)[], usage: Usage): (Property | string)[] {
   const properties = given.filter((one) => typeof one !== 'string');
   const completed = impliedBy(properties, usage);
+  if (consequencesOf(completed).has('composite') && !properties.some(({ name }) => name === 'composite'))
+    expectConvexRegularizer(given, usage);
   if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
     rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
   const position = (one: Property): number => properties.indexOf(one);
@@ -99,12 +110,13 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     );
   const all = withOperatorNamed(given, calls, usage);
   let facts = consequencesOf(all);
-  const add = (name: string): void => {
-    if (facts.has(name)) return;
-    all.push(plain(name));
+  const add = (name: string, target?: string): void => {
+    if (facts.has(target ? `${name}@${target}` : name)) return;
+    all.push({ ...plain(name), target });
     facts = consequencesOf(all);
   };
-  addOracleProperties(calls, (name) => facts.has(name), add);
+  expectSeparateSteps(calls);
+  addOracleProperties(calls, (name) => facts.has(name), add, usage.rule?.notation.isSplit);
   const nodes = usage.formulas.flatMap((node) => allNodes(node));
   if (nodes.some((node) => bareName(node) === 'diam') && !usage.isDeclared('diam') && facts.has('constrained'))
     all.push({ name: 'bounded-set', constants: [reference(variable('diam', 'parameter'))] });
@@ -134,17 +146,65 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     DEFINE_MINIMIZER.some((name) => facts.has(name)) ||
     (needed === 'value' && facts.has('bounded-below')) ||
     usage.ofClaims.some((one) => one === 'bounded-below' || DEFINE_MINIMIZER.includes(one));
-  if (needed && !isDefined) add(solutionOf(calls));
+  if (needed && !isDefined) add(solutionOf(calls, all, usage));
   // No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set.
   const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
   return all.map((one) => (isOnSet && one.name === 'lipschitz' && !one.target ? { ...one, target: 'set' } : one));
 }
 
-/** Returns the assumption that defines x*: it is a minimizer, a fixed point of the map T, or a zero of an operator. */
-function solutionOf(calls: readonly ExprOf<'oracle'>[]): string {
+/** Returns the assumption that defines x*: it is a minimizer, a fixed point of a map, or a zero of an operator. */
+function solutionOf(
+  calls: readonly ExprOf<'oracle'>[],
+  properties: readonly Property[],
+  { rule, span }: Usage,
+): string {
   const functions = calls.flatMap(({ of }) => of ?? []);
   if (functions.length === 0 || functions.some(({ role }) => role !== 'operator')) return 'minimizer';
-  return functions.every(({ symbol }) => symbol === 'T') ? 'fixed-point' : 'zero';
+  const [kind, another] = new Set(functions.map(({ symbol }) => (symbol === 'T' ? 'fixed-point' : 'zero')));
+  // The values of a map are points, and those of an operator are directions. Only the right reading makes the method
+  // invariant under translation.
+  const isStated = properties.some(({ name }) => name === kind);
+  if (!isStated && (another || !isTranslationInvariant(rule!) || (solutionKind(properties) ?? kind) !== kind))
+    fail(span, 'it is not clear whether x* is a zero or a fixed point', 'Assume zero or fixed-point.');
+  return kind;
+}
+
+/** The nonsmooth term is convex by default. The default must not replace another class that the text gives it. */
+function expectConvexRegularizer(given: readonly (Property | string)[], { rule, span, ofClaims }: Usage): void {
+  const name = rule?.notation.regularizer ?? 'h';
+  const isRegularizer = (symbol?: string): boolean => symbol === name || symbol === 'h';
+  const classesIn = (assumption: Property | string): string[] => {
+    if (typeof assumption !== 'string') return isRegularizer(assumption.target) ? [assumption.name] : [];
+    const { property, target } = requirement(assumption);
+    const conditions = isCondition(assumption) ? conditionAssumption(assumption).holds! : [];
+    const isMentioned = conditions
+      .flatMap(({ holds }) => subexpressions(holds))
+      .some((part) => part.op === 'oracle' && isRegularizer(part.of?.name));
+    if (isMentioned) return [assumption];
+    return isRegularizer(target) ? [property] : [];
+  };
+  const isConvex = (property: string): boolean => consequencesOf([plain(property)]).has('convex');
+  if (given.flatMap(classesIn).some(isConvex)) return;
+  // A Lipschitz constant says nothing about curvature.
+  const other = [...given, ...ofClaims].flatMap(classesIn).find((one) => one !== 'lipschitz' && !isConvex(one));
+  if (other)
+    fail(
+      span,
+      `only a convex term ${name} is supported, but the assumption ${other} does not make it convex`,
+      `If ${name} is convex, assume convex@${name} as well.`,
+    );
+}
+
+/** Rejects a step on f that the engines would take on f + h, although h has its own step. */
+function expectSeparateSteps(calls: readonly ExprOf<'oracle'>[]): void {
+  const steps = calls.filter(({ query, indexCount }) => query === 'prox' && indexCount === 0);
+  const ofObjective = steps.find(({ of }) => of!.role === 'objective');
+  if (ofObjective && steps.some(({ of }) => of!.role === 'regularizer'))
+    fail(
+      ofObjective.span,
+      'this form of separate proximal steps on two functions is not supported',
+      'Write them as prox(eta*f, x) and prox(eta*h, x), in a method without operators.',
+    );
 }
 
 function rejectUnconstrainedMinimum(nodes: readonly Node[]): void {
@@ -167,7 +227,9 @@ function expectAllComponents(last: Node, properties: readonly Property[], { isDe
 
 /** Reads `monotone` as `monotone@A` if A is the only operator of the method. */
 function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'oracle'>[], usage: Usage): Property[] {
-  const [target, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.symbol : [])));
+  // The operator of a splitting method is the subdifferential of f, and f + h needs no proximal step.
+  if (usage.rule?.notation.isSplit) return given.map((one) => (one.name === 'proximable' ? plain('splittable') : one));
+  const [target, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.name : [])));
   if (usage.rule && calls.length === 0 && given.some((one) => !one.target && OF_OPERATORS.includes(one.name)))
     fail(
       usage.span,
@@ -178,7 +240,7 @@ function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'o
   const hasObjective = calls.some(({ of }) => of?.role === 'objective');
   return given.map((one) => {
     const name = one.name === 'lipschitz' && !hasObjective ? 'lipschitz-operator' : one.name;
-    return !one.target && OF_OPERATORS.includes(name) ? { ...one, name, target } : one;
+    return !one.target && [...OF_OPERATORS, 'resolvable'].includes(name) ? { ...one, name, target } : one;
   });
 }
 
@@ -186,8 +248,13 @@ function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'o
 function addOracleProperties(
   calls: readonly ExprOf<'oracle'>[],
   has: (name: string) => boolean,
-  add: (name: string) => void,
+  add: (name: string, target?: string) => void,
+  isSplit = false,
 ): void {
+  if (isSplit) {
+    add('composite');
+    add('splittable');
+  }
   // A function whose gradient the method takes is a mirror map, and no nonsmooth term.
   const isDifferentiated = (of: object): boolean => calls.some((call) => call.query === 'gradient' && call.of === of);
   const hasSet = ['bounded-set', 'box', 'simplex', 'feasible-radius', 'splittable'].some(has);
@@ -200,6 +267,7 @@ function addOracleProperties(
     if (!isProximal || has('splittable') || (hasSet && of!.role === 'regularizer')) continue;
     if (of!.role === 'regularizer') add('composite');
     else if (of!.role === 'objective' && indexCount === 0) add('proximable');
+    else if (of!.role === 'operator' && of!.symbol !== 'T') add('resolvable', of!.name);
   }
 }
 

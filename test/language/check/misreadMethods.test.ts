@@ -307,7 +307,8 @@ describe('a theorem in one line', () => {
       where: ['eta <= 1/L'],
       claim: 'gap <= D^2/(2*eta*k) when k >= 1',
     });
-    expect(inline.inferred).toContain(assumption);
+    expect(inline.theorem.assumptions).toContain(assumption);
+    expect(inline.inferred.includes(assumption)).toBe(assumption !== 'proximable');
     expect(check(inline.theorem, { quick: true }).claims[0].verdict).toBe('holds');
   });
 
