@@ -10,7 +10,7 @@ export default theorem({
   source: ['taylor2017composite, Theorem 4.1', 'guler1991'],
   tier: 'core',
 
-  assumes: ['convex', 'minimizer', 'proximable'],
+  assumes: ['convex', 'minimizer'],
   method: proximalPoint,
   parameters: { h: '(0, inf)', eta: 'h*D^2/Delta' },
   testRanges: { h: '[0.01, 10]' },

@@ -12,7 +12,7 @@ export default theorem({
   notes: 'For gradients of convex functions it is at most D/k. The worst operator is a rotation around the zero.',
   source: 'gu2020',
 
-  assumes: ['monotone@A', 'resolvable@A', 'zero'],
+  assumes: ['monotone@A', 'zero'],
   method: resolventIteration,
   parameters: { eta: '{0.1, 0.3, 1, 3, 10}' },
   claim: 'moved <= D*sqrt((1 - 1/k)^(k - 1) / k) when k >= 2',

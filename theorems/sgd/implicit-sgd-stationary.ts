@@ -11,7 +11,7 @@ export default theorem({
     'squared distance $\\frac{\\eta\\sigma^2}{h(2 + \\eta h)}$',
   source: 'toulis2017',
 
-  assumes: ['isotropic(h)', 'proximable', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
+  assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: implicitSgd,
   parameters: { q: '[0.01, 100]', eta: 'q/h' },
   where: { left: '(1 + q)^(-2*k)' },
