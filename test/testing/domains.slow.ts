@@ -62,4 +62,5 @@ it.each<[Case, string]>([
   [[GD, ['|∇phi(x)| <= G'], SHORT_STEP], 'occurs in neither the method nor the claim'],
   [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
   [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'with a fixed initial point'],
+  [['x_{k+1} = x_k/2 - ∇f(x_k)/L', ['x_0 = 0'], '|x_k| <= 9*|x*|'], 'invariant under translation'],
 ])('rejects %j', (input, reason) => expect(() => define(input)).toThrow(reason));

@@ -6,6 +6,7 @@
 
 import { DefinitionError } from '../../common/errors.js';
 import { proximalFactors } from '../../language/check/calls.js';
+import { isTranslationInvariant } from '../../language/check/positions.js';
 import { problemScope } from '../../language/check/prelude.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
 import { explicitRule } from '../../language/check/shorthands.js';
@@ -40,7 +41,8 @@ import { Conditions } from './conditions.js';
 import { baseOf } from './distinctSymbols.js';
 import { Domains, type QualifiedRecognition } from './domains.js';
 import { Equations, type RelationSetting } from './equations.js';
-import { hasRounds, isAboutLosses, partsOf, withImplied } from './implied.js';
+import { hasRounds, isAboutLosses, isCapability, partsOf, withImplied } from './implied.js';
+import { withEngineTarget, withOracleRoles } from './oracleRoles.js';
 import { constantsOf, type Lines, type ParsedTheorem, parseLines, parseTheorem } from './parse.js';
 import { headOf, isRandomQuantity, linksOf, type Relation, sidesOf } from './relations.js';
 import { excerpt, printed, symbolsIn } from './scalars.js';
@@ -98,7 +100,8 @@ class Completion {
     private readonly at: FieldName,
     isVarying = false,
   ) {
-    const parsed = parseTheorem(spec, at);
+    const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
+    const parsed = withOracleRoles(parseTheorem(spec, at), ofClaims);
     const { roles, variables, subject } = parsed;
     const isFunction = (name: string): boolean =>
       ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
@@ -167,7 +170,7 @@ class Completion {
               ...this.problem,
             }),
             formulas: [...parsed.claims, ...parsed.formulas],
-            ofClaims: Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes),
+            ofClaims,
             isDeclared: (name) => numbers.includes(name) || variables.has(name),
             isOnline: this.problem.isOnline!,
             boundsNoise,
@@ -180,7 +183,7 @@ class Completion {
 
   result(): CompleteSpec {
     const { spec, parsed, constants, equations, conditions, assumptions } = this;
-    if (parsed.origin && !this.rule?.iterate.isPosition)
+    if (parsed.origin && !(this.rule && isTranslationInvariant(this.rule)))
       fail(parsed.origin, 'a fixed initial point is supported only if the method is invariant under translation');
     const steps = this.stepSizes();
     const undeclared = this.limitUndeclared(steps);
@@ -198,13 +201,18 @@ class Completion {
       parsed.subject === 'method' && !parsed.points
         ? this.withLines([...domains.arbitraryStarts(), ...equations.lines])
         : this.lines;
-    const recognitions = assumptions.map((assumption) => this.recognize(assumption, domains, facts.has('unbiased')));
-    const described = assumptions.map((one, i) =>
+    const hypotheses = assumptions.filter((one) => this.given.includes(one) || !isCapability(one));
+    const recognitions = hypotheses.map((assumption) => this.recognize(assumption, domains, facts.has('unbiased')));
+    const described = hypotheses.map((one, i) =>
       `${typeof one === 'string' ? one : describeProperty(one)} ${recognitions[i]?.qualifier ?? ''}`.trim(),
     );
     const fields = {
       assumes: [
-        ...new Set(assumptions.map((one) => (typeof one === 'string' ? one : constants.spell(one)))),
+        ...new Set(
+          assumptions.map((one) =>
+            typeof one === 'string' ? one : constants.spell(withEngineTarget(one, parsed.roles)),
+          ),
+        ),
       ] as AssumptionText[],
       parameters: {
         ...(conditions.leastHorizon === 0 && { [horizon]: '0..inf' }),
@@ -229,7 +237,7 @@ class Completion {
       ...(lines.texts.length > 0 && { method: lines.texts }),
       recognitions: recognitions.flatMap((recognition) => recognition ?? []),
       ...this.problemOf(assumptions.filter((one) => typeof one !== 'string')),
-      inferred: [...described.filter((_, i) => !this.given.includes(assumptions[i])), ...undeclared],
+      inferred: [...described.filter((_, i) => !this.given.includes(hypotheses[i])), ...undeclared],
       stated: [...new Set(described)],
       freeSymbols: symbols,
       conditions: conditions.formulas,
