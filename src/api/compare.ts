@@ -14,9 +14,9 @@ import {
   type TheoremUnderTest,
   theoremUnderTest,
 } from '../simulation/experiment.js';
-import { drawTestCase } from '../simulation/generateTestCase.js';
 import { candidates, satisfiesAll, scenarioNamed } from '../simulation/registry.js';
 import { Simulation } from '../simulation/simulation.js';
+import { minimizeBound } from '../simulation/tuneBound.js';
 import { claimNumber, completeTestCase, outsideTheorem } from '../simulation/userTestCase.js';
 import { type Scales, scalesOf } from './axisScales.js';
 import { boundEvaluator } from './bound.js';
@@ -229,8 +229,6 @@ export const unsetParametersError = ({ id }: TheoremUnderTest, names: readonly s
     advice: `Give ${names.length > 1 ? 'them values' : 'it a value'}.`,
   });
 
-const CANDIDATES = 256;
-
 /** Chooses the only unset parameter, if there is one, so that the bound at the last iteration is smallest. */
 function chooseParameter(
   underTest: TheoremUnderTest,
@@ -254,30 +252,20 @@ function chooseParameter(
   const scope = Object.fromEntries(constants.map(([symbol, x]) => [symbol, floatField.toNumber(x)]));
   const fixed = bindParameters(underTest.theorem.parameters, set, scope);
   const values = { ...scope, ...fixed, k: set.T };
-  const bounds = new Map<number, number>();
+  const bounds = new Set<number>();
   try {
     const evaluate = boundEvaluator(underTest, claim, [...Object.keys(values), name], true);
-    for (let i = 0; i < CANDIDATES; i++) {
-      const testCase = drawTestCase(
-        underTest,
-        { name, parts: [] },
-        1,
-        i,
-        undefined,
-        { instance, parameters: fixed },
-        1,
-      );
-      // Round values are candidates too, since an optimum inside the range is often one.
-      const candidate = testCase.parameters[name];
-      for (const value of new Set([Number(candidate.toPrecision(2)), candidate])) {
-        const isOutside = outsideTheorem(underTest, { instance, parameters: { ...fixed, [name]: value } });
-        const bound = isOutside ? Number.NaN : evaluate({ ...values, [name]: value });
-        if (Number.isFinite(bound)) bounds.set(value, bound);
-      }
-    }
+    const bound = (_: Values, parameters: Values): number => {
+      const isOutside = outsideTheorem(underTest, { instance, parameters });
+      const value = isOutside ? Number.NaN : evaluate({ ...values, [name]: parameters[name] });
+      if (Number.isFinite(value)) bounds.add(value);
+      return value;
+    };
+    const best = minimizeBound(underTest.theorem.parameters, values, bound, { fixed });
+    // A bound that does not depend on the parameter does not prescribe it.
+    if (best && bounds.size > 1) return { [name]: best.free[name] };
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
   }
-  if (new Set(bounds.values()).size > 1) return { [name]: [...bounds].reduce((a, b) => (b[1] < a[1] ? b : a))[0] };
   throw unsetParametersError(underTest, names);
 }

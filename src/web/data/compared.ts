@@ -10,6 +10,7 @@ import { float64 } from '../../numerics/arithmetic.js';
 import { requirement } from '../../problems/assumption.js';
 import { allFacts, type Library } from '../../simulation/registry.js';
 import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
+import { minimizeBound, type TunedBound, type TuningOptions } from '../../simulation/tuneBound.js';
 import type { Compared } from './data.js';
 import type { ReportInput } from './input.js';
 
@@ -27,8 +28,8 @@ const COMPARED_STEP = 100;
 /** The condition number of the comparison on a theorem's page. */
 const CONDITION = 100;
 const NOISE = 0.1;
-/** The number of values of a free parameter. It is odd, so that the grid contains the midpoint h = 1 of (0, 2). */
-const GRID_SIZE = 17;
+/** Bounds with more free parameters are left out, because tuning them takes too long. */
+const MAX_FREE_PARAMETERS = 2;
 /** The number of other methods that are shown. */
 const OTHERS = 3;
 
@@ -75,18 +76,10 @@ export function formulasIn(rule: ParameterRule): Expr[] {
  * admissible.
  */
 function boundsOf(theorem: Theorem, { right, when }: Claim, units: UnitValues): (number | null)[] | undefined {
-  const bound = numberOf(right);
-  const applies = when === undefined ? () => 1 : numberOf(when);
-  const at = (set: Settings, k: number): number => {
-    const scope = set(k);
-    return scope && applies(scope) ? bound(scope) : Number.NaN;
-  };
-  const candidates = settingsOf(theorem, units).map((set) => ({ set, value: at(set, COMPARED_STEP) }));
-  const valid = candidates.filter(({ value }) => value >= 0);
-  // Some bounds apply only to a few iterations, and have no free parameter.
-  const best = valid.length > 0 ? valid.reduce((a, b) => (b.value < a.value ? b : a)) : candidates[0];
-  if (!best) return undefined;
-  const values = STEPS.map((k) => at(best.set, k)).map((value) => (value >= 0 ? Number(value.toPrecision(3)) : null));
+  const tune = boundTuner(theorem, right, when ? [when] : []);
+  // Some bounds apply only to a few iterations.
+  const fixed = tune(units, COMPARED_STEP)?.free;
+  const values = STEPS.map((k) => tune(units, k, { fixed })).map((at) => (at ? Number(at.value.toPrecision(3)) : null));
   return values.some((value) => value !== null) ? values : undefined;
 }
 
@@ -96,48 +89,18 @@ function boundsOf(theorem: Theorem, { right, when }: Claim, units: UnitValues): 
  */
 export const numberOf = (formula: Expr): ((scope: UnitValues) => number) => compile(formula, float64);
 
-/** Returns the values of all symbols for a run of k iterations, or undefined if the parameters are inadmissible. */
-type Settings = (k: number) => UnitValues | undefined;
+export const freeParameterCount = ({ parameters }: Theorem): number =>
+  Object.values(parameters).filter(({ kind }) => kind !== 'formula').length;
 
-/** Returns a grid of positions in [0, 1] for the free parameters, of which there may be at most two. */
-export function parameterGrid({ parameters }: Theorem): number[][] {
-  const count = Object.values(parameters).filter(({ kind }) => kind !== 'formula').length;
-  if (count > 2) return [];
-  return Array.from({ length: GRID_SIZE ** count }, (_, code) =>
-    Array.from({ length: count }, (_, i) => (Math.floor(code / GRID_SIZE ** i) % GRID_SIZE) / (GRID_SIZE - 1)),
-  );
-}
-
-/** Sets the free parameters to positions in their ranges, and computes the others. */
-export function settingsAt(
-  { parameters, where }: Theorem,
-  units: UnitValues,
-): (fractions: readonly number[]) => Settings {
-  const conditions = where.map(numberOf);
-  const rules = Object.entries(parameters).map(([name, rule]) => [name, rule.kind, chosenFrom(rule)] as const);
-  return (fractions) => (k) => {
-    const scope: UnitValues = { ...units, k, T: k };
-    let next = 0;
-    for (const [name, kind, value] of rules) scope[name] = value(scope, kind === 'formula' ? 0 : fractions[next++]);
-    return conditions.every((condition) => condition(scope)) ? scope : undefined;
-  };
-}
-
-/** Applies {@link settingsAt} to every point of the grid. */
-export const settingsOf = (theorem: Theorem, units: UnitValues): Settings[] =>
-  parameterGrid(theorem).map(settingsAt(theorem, units));
-
-/** Returns the value of a parameter at a position in its range. Open ends are avoided. */
-function chosenFrom(rule: ParameterRule): (scope: UnitValues, fraction: number) => number {
-  if (rule.kind === 'formula') return numberOf(rule.formula);
-  if (rule.kind === 'choice') return (_, fraction) => rule.values[Math.round(fraction * (rule.values.length - 1))];
-  const [low, high] = [numberOf(rule.low), numberOf(rule.high)];
-  return (scope, fraction) => {
-    const [from, to] = [low(scope), high(scope)];
-    const inside = Math.min(rule.open.high ? 0.999 : 1, Math.max(rule.open.low ? 0.001 : 0, fraction));
-    const value = rule.scale === 'log' && from > 0 ? from * (to / from) ** inside : from + inside * (to - from);
-    return rule.isInteger ? Math.round(value) : value;
-  };
+/** Returns a function that minimizes a bound after k iterations, subject to the theorem's and the given conditions. */
+export function boundTuner(theorem: Theorem, right: Expr, conditions: readonly Expr[]) {
+  const evaluate = numberOf(right);
+  const tests = [...theorem.where, ...conditions].map(numberOf);
+  const bound = (scope: UnitValues): number => (tests.every((holds) => holds(scope)) ? evaluate(scope) : Number.NaN);
+  return (units: UnitValues, k: number, options?: TuningOptions): TunedBound | undefined =>
+    freeParameterCount(theorem) > MAX_FREE_PARAMETERS
+      ? undefined
+      : minimizeBound(theorem.parameters, { ...units, k, T: k }, bound, options);
 }
 
 /** A claim that can be evaluated with the normalized constants. */

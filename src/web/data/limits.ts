@@ -5,7 +5,8 @@ import { freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import { anyFirstOrder } from '../../library/methods/anyFirstOrder.js';
 import { greedyFirstOrder } from '../../library/methods/greedyFirstOrder.js';
 import { requirement } from '../../problems/assumption.js';
-import { impliedFacts, numberOf, settingsOf, type UnitValues } from './compared.js';
+import { minimizeBound } from '../../simulation/tuneBound.js';
+import { impliedFacts, numberOf, type UnitValues } from './compared.js';
 import type { ReportInput } from './input.js';
 
 /** A lower bound on the gap for all first-order methods. */
@@ -38,13 +39,14 @@ export function lowerBounds({ ids, library, verdicts }: ReportInput, example: Un
       const holds = expected === 'holds' && (verdicts.get(id)?.claims[claim]?.verdict ?? 'holds') === 'holds';
       const isNumber = [right, when].flatMap((formula) => freeSymbols(formula)).every((name) => defined.has(name));
       if (soleSymbol(left) !== 'gap' || is !== '>=' || !holds || !isNumber) return [];
-      const [bound, applies] = [numberOf(right), numberOf(when)];
+      const [bound, ...conditions] = [right, when, ...theorem.where].map(numberOf);
       const after = (k: number, units: UnitValues): number => {
-        const scopes = settingsOf(theorem, units)
-          .map((set) => set(k))
-          .filter((scope) => scope !== undefined);
-        const all = scopes.flatMap((scope) => dimensionsFor(k).map((d) => ({ ...scope, d })));
-        return Math.max(0, ...all.filter(applies).map(bound));
+        const reciprocal = (scope: UnitValues): number =>
+          conditions.every((holds) => holds(scope)) ? 1 / bound(scope) : Number.NaN;
+        const largest = dimensionsFor(k).map((d) =>
+          minimizeBound(theorem.parameters, { ...units, k, T: k, d }, reciprocal),
+        );
+        return Math.max(...largest.map((tuned) => (tuned ? bound(tuned.scope) : 0)));
       };
       const needs = [...theorem.assumptions, ...assumes].map((text) => requirement(text).fact);
       return [{ id, claim, facts: impliedFacts(library, needs, example), after }];

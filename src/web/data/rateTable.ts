@@ -16,12 +16,11 @@ import { conjuncts } from '../../language/ir/traverse.js';
 import { requirement } from '../../problems/assumption.js';
 import {
   type BoundOfClass,
+  boundTuner,
   formulasIn,
+  freeParameterCount,
   impliedFacts,
   isNoisy,
-  numberOf,
-  parameterGrid,
-  settingsAt,
   type UnitValues,
 } from './compared.js';
 import type { Known, KnownBest, KnownBound, KnownCell, KnownClass, KnownLimit } from './data.js';
@@ -121,39 +120,17 @@ interface TunedValue {
   readonly scope?: UnitValues;
 }
 
-/** The step lengths of the pattern search that refines the best grid point, as fractions of a range. */
-const MOVES = [1 / 32, 1 / 64, 1 / 128, 1 / 256, 1 / 512, 1 / 1024];
-/** A move must reduce the bound to this fraction. Otherwise the rounder parameter is kept. */
-const GAIN = 0.999;
-
 /** Minimizes a bound over its free parameters, for each horizon. */
 function tunedValues({ theorem, claim: { right, when } }: BoundOfClass, units: UnitValues): TunedValue[] {
-  const bound = numberOf(right);
-  const conditions = (when === undefined ? [] : conjuncts(when)).filter((one) => !isOfRounding(one)).map(numberOf);
-  const settings = settingsAt(theorem, units);
-  const grid = parameterGrid(theorem);
-  const isIntegral = (scope: UnitValues | undefined): boolean =>
-    Object.entries(theorem.parameters).every(
-      ([name, { kind }]) => kind === 'formula' || Number.isInteger(scope?.[name]),
-    );
+  const conditions = (when === undefined ? [] : conjuncts(when)).filter((one) => !isOfRounding(one));
+  const tune = boundTuner(theorem, right, conditions);
   return STEPS.map((k) => {
-    let best: TunedValue & { position: readonly number[] } = { value: Number.POSITIVE_INFINITY, position: [] };
-    const isBetter = (position: readonly number[], gain: number): boolean => {
-      const chosen = position.every((fraction) => fraction >= 0 && fraction <= 1) ? settings(position)(k) : undefined;
-      const scope = chosen && { ...chosen, tk: WEIGHTS.get(k)! };
-      const value = scope && conditions.every((one) => one(scope)) ? bound(scope) : Number.NaN;
-      const isLess = value >= 0 && value < gain * best.value;
-      if (isLess) best = { value, scope, position };
-      return isLess;
-    };
-    const moved = (by: number): number[][] =>
-      best.position.flatMap((fraction, i) => [fraction - by, fraction + by].map((to) => best.position.with(i, to)));
-    for (const position of grid) if (isIntegral(settings(position)(k))) isBetter(position, 1);
-    const round = best;
-    for (const position of grid) isBetter(position, 1);
-    for (const by of MOVES) while (moved(by).some((position) => isBetter(position, GAIN)));
-    // Integer parameters are preferred unless the difference shows in two digits.
-    return round.value.toPrecision(2) === best.value.toPrecision(2) ? round : best;
+    const constants = { ...units, tk: WEIGHTS.get(k)! };
+    const best = tune(constants, k);
+    if (!best) return { value: Number.POSITIVE_INFINITY };
+    // Round parameters are preferred unless the difference shows in two digits.
+    const round = tune(constants, k, { digits: 1 });
+    return round?.value.toPrecision(2) === best.value.toPrecision(2) ? round : best;
   });
 }
 
@@ -170,9 +147,6 @@ function memoizedTuning(): typeof tunedValues {
     return cache.get(key)!;
   };
 }
-
-const freeParameterCount = ({ theorem }: BoundOfClass): number =>
-  Object.values(theorem.parameters).filter(({ kind }) => kind !== 'formula').length;
 
 /** A bound is optimal up to a constant if no method reaches it in this fraction of the iterations. */
 const STEP_FRACTION = 0.1;
@@ -246,7 +220,10 @@ export function guaranteeTable(input: ReportInput): Known {
           // Among equal guarantees, prefer the fewest assumptions, and then the fewest free parameters.
           const [best] = own
             .filter((_, i) => all[i][at].value <= least * (withNoise ? TUNING_ERROR : ROUNDING))
-            .sort((a, b) => a.needs.length - b.needs.length || freeParameterCount(a) - freeParameterCount(b));
+            .sort(
+              (a, b) =>
+                a.needs.length - b.needs.length || freeParameterCount(a.theorem) - freeParameterCount(b.theorem),
+            );
           if (!best || !Number.isFinite(least)) return null;
           const { value, scope } = all[own.indexOf(best)][at];
           const entry = [indexOfBound(best, scope!), Number(value.toPrecision(2))] as const;
