@@ -1,42 +1,56 @@
-/** Measures the processor time and the peak memory of `boundlab reproduce`, each demonstration in a process of its own. */
+/** Runs `boundlab reproduce` on every rate of the handbook, each in its own process. Results and figures go to report/rates. */
 import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { storedRates } from '../src/web/data/storedRates.js';
+import { library } from '../src/api/handbook.js';
+import { countRates, type Reproduction } from '../src/api/reproduce.js';
 import { table } from './table.js';
 
+const FOLDER = fileURLToPath(new URL('../report/rates/', import.meta.url));
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
 const REPORT = `process.on('exit', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   process.stderr.write('\\nusage ' + (userCPUTime + systemCPUTime) / 1e6 + ' ' + maxRSS / 1024 + '\\n');
 })`;
 
-function measure(args: readonly string[]): { name: string; seconds: number; megabytes: number } {
+function measure(id: string, index: number) {
   const preload = `data:text/javascript,${encodeURIComponent(REPORT)}`;
-  const { stderr, status } = spawnSync(process.execPath, ['--import', preload, MAIN, 'reproduce', ...args], {
+  const file = `${FOLDER}${id.replace('/', '--')}-${index}`;
+  const args = ['reproduce', id, '--demo-index', String(index), '--json', '--quiet', '--plot', `${file}.svg`];
+  const { stdout, stderr } = spawnSync(process.execPath, ['--import', preload, MAIN, ...args], {
     encoding: 'utf8',
+    timeout: 60_000,
   });
-  if (status !== 0) throw new Error(`boundlab reproduce ${args.join(' ')} exited with ${status}: ${stderr}`);
-  const [, seconds, megabytes] = /usage (\S+) (\S+)/.exec(stderr)!.map(Number);
-  return { name: args.join(' '), seconds, megabytes };
+  writeFileSync(`${file}.txt`, stdout + stderr);
+  const [, seconds, megabytes] = /usage (\S+) (\S+)/.exec(stderr)?.map(Number) ?? [0, Number.NaN, Number.NaN];
+  return { id, outcome: stdout ? outcomeOf(JSON.parse(stdout)) : 'error', seconds, megabytes };
 }
+
+const outcomeOf = ({ status, caveat, points }: Reproduction): string =>
+  points.length === 0 ? 'no experiment' : `${status}${caveat ? ', with a caveat' : ''}`;
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1];
 
-/** The targets are 8 s and 500 MB for the median demonstration, and 90 s for SGD on the network. Arguments select ids. */
+/** The targets are 2 s for the median experiment, and 40 s and 1 GB for the largest. Arguments select ids. */
 export function ratesBench(filters: readonly string[]): string {
-  const demos = storedRates
-    .filter(({ id, data }) => !data && (filters.length === 0 || filters.some((filter) => id.includes(filter))))
-    .map(({ id, demoIndex }) => measure([id, '--demo-index', String(demoIndex)]));
-  const middle = {
-    name: `median of ${demos.length}`,
-    seconds: median(demos.map(({ seconds }) => seconds)),
-    megabytes: median(demos.map(({ megabytes }) => megabytes)),
-  };
-  const network = measure(['sgd/nonconvex-fixed-step', '--data', 'fashion-mnist', '--model', 'mlp']);
-  const rows = [...demos, middle, network].map(({ name, seconds, megabytes }) => [
-    name,
-    seconds.toFixed(1),
-    megabytes.toFixed(0),
+  mkdirSync(FOLDER, { recursive: true });
+  const results = Object.keys(library.theorems)
+    .filter((id) => filters.length === 0 || filters.some((filter) => id.includes(filter)))
+    .flatMap((id) => Array.from({ length: countRates(library.theorems[id]) }, (_, index) => measure(id, index)));
+  const experiments = results.filter(({ outcome }) => outcome !== 'no experiment');
+  const summary = (id: string, combine: (values: number[]) => number) => ({
+    id,
+    outcome: `of ${experiments.length} experiments`,
+    seconds: combine(experiments.map(({ seconds }) => seconds)),
+    megabytes: combine(experiments.map(({ megabytes }) => megabytes)),
+  });
+  const rows = [...results, summary('median', median), summary('largest', (values) => Math.max(...values))].map(
+    ({ id, outcome, seconds, megabytes }) => [id, outcome, seconds.toFixed(1), megabytes.toFixed(0)],
+  );
+  const outcomes = results.map(({ outcome }) => outcome).sort();
+  const counts = [...new Set(outcomes)].map((kind) => [
+    kind,
+    String(outcomes.filter((other) => other === kind).length),
   ]);
-  return table(['demonstration', 'processor seconds', 'peak MB'], rows);
+  return `${table(['theorem', 'result', 'processor seconds', 'peak MB'], rows)}\n\n${table(['result', 'count'], counts)}`;
 }

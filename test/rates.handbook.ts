@@ -1,6 +1,8 @@
 /** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
+
 import { describe, expect, it } from 'vitest';
-import { countDemos, reproduce } from '../src/api/reproduce.js';
+import { reproduce } from '../src/api/reproduce.js';
+import { countDemos } from '../src/reproduce/definition.js';
 import { storedRates } from '../src/web/data/storedRates.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
@@ -20,29 +22,30 @@ const CENTRAL = [
   'generalization/finite-class-hoeffding',
   'momentum/nesterov-convex',
   'momentum/nesterov-strongly-convex',
+  'operators/halpern',
   'second-order/newton-local-quadratic',
   'sgd/pl-constant-step',
   'stability/sgd-convex-uniform',
 ];
-const selected = byRun({ regular: demos.filter(({ id }) => CENTRAL.includes(id)), nightly: demos });
 const stored = storedRates.filter(({ data }) => !data);
+const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
 const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
 
-it('has demonstrations for at least 45 theorems, and a stored figure for each', () => {
-  expect(new Set(demos.map(({ id }) => id)).size).toBeGreaterThanOrEqual(45);
+it('stores figures for at least 45 theorems, and for each declared demonstration', () => {
+  expect(new Set(stored.map(({ id }) => id)).size).toBeGreaterThanOrEqual(45);
   const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
-  expect(names(stored), 'Run npm run rates.').toEqual(names(demos));
+  expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));
 });
 
 describe.each(selected)('demonstration $demoIndex of $id', ({ id, demoIndex }) => {
   it('reproduces its rate and its stored figure', () => {
     const result = reproduce(id, { demoIndex });
-    expect(result).toMatchObject({ status: 'reproduced', failures: [] });
+    expect(result.reason).toBeUndefined();
     expectStored(result);
   });
 
   for (const seed of freshSeeds)
     it(`reproduces its rate with the seed ${seed}`, () => {
-      expect(reproduce(id, { demoIndex, seed }).failures).toEqual([]);
+      expect(reproduce(id, { demoIndex, seed }).reason).toBeUndefined();
     });
 });

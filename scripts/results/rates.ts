@@ -1,12 +1,12 @@
 /**
- * `npm run rates [-- PATTERN...] [--data]`: runs the demonstrations of the handbook, stores their results in theorems/_data/rates.json,
+ * `npm run rates [-- PATTERN...] [--data]`: measures the given rates, or repeats the stored ones, writes the results in theorems/_data/rates.json,
  * and draws the README's picture from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
 import { library } from '../../src/api/handbook.js';
-import { countDemos, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
+import { countRates, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
 import { reproductionSvg } from '../../src/plots/index.js';
 import { type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
@@ -23,10 +23,11 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const all = Object.keys(library.theorems);
-const ids = positionals.length > 0 ? positionals.flatMap((pattern) => matchingIds(pattern, all)) : all;
+const isStored = (id: string): boolean => storedRates.some((rate) => rate.id === id);
+const ids = positionals.length > 0 ? positionals.flatMap((pattern) => matchingIds(pattern, all)) : all.filter(isStored);
 
 function optionsFor(id: string): ReproduceOptions[] {
-  if (!values.data) return Array.from({ length: countDemos(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex }));
+  if (!values.data) return Array.from({ length: countRates(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex }));
   return ON_DATA.includes(id) ? (['logistic', 'mlp'] as const).map((model) => ({ data: 'fashion-mnist', model })) : [];
 }
 
@@ -34,7 +35,7 @@ const fresh = ids.flatMap((id) =>
   optionsFor(id).map((options) => {
     const result = reproduce(id, options);
     console.log(`${id}: ${result.status}, exponent ${result.fitted?.toFixed(3)}`);
-    if (result.failures.length > 0) process.exitCode = 1;
+    if (result.reason !== undefined) process.exitCode = 1;
     return toStoredRate(result);
   }),
 );

@@ -1,13 +1,11 @@
 /**
  * The use case `reproduce`: measures a theorem's rate on a problem of realistic size.
  *
- * A demonstration (`Demo`) is such an experiment, declared in the theorem's field `demo`. It sweeps one variable, such
- * as the number of iterations, and predicts the exponent of the resulting power law. A rule is one of the conditions
- * that the measurements must meet; see {@link reproduce}. As a control, the method is also run with its step reversed,
- * which must not show the rate.
+ * A demonstration (`Demo`) is such an experiment. It sweeps one variable, such as the number of iterations. It is planned
+ * from the statement, unless the theorem declares one in its field `demo`.
  */
 
-import { DefinitionError } from '../common/errors.js';
+import { DefinitionError, FormulaError, MissingOracleError } from '../common/errors.js';
 import { type CertifiedModel, withConditionNumber } from '../diagnostics/data/constants.js';
 import { dataScenarios } from '../diagnostics/data/scenarios.js';
 import { soleSymbol } from '../language/ir/formula.js';
@@ -16,20 +14,40 @@ import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
 import { at } from '../problems/scenario.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
+import { runControls } from '../reproduce/controls.js';
 import { dataProblem, type ModelName } from '../reproduce/dataProblem.js';
-import { countDemos, DEFAULT_RUNS, type Demo, parseDemo, sweepsIterations } from '../reproduce/definition.js';
-import { exponentOf } from '../reproduce/fit.js';
+import {
+  countDemos,
+  DEFAULT_RUNS,
+  type Demo,
+  hasExplicitBound,
+  NoExperiment,
+  parseDemo,
+  sweepsIterations,
+} from '../reproduce/definition.js';
 import { isStochastic, moveToData, sweepRidge } from '../reproduce/onData.js';
-import { assess, type RuleFailure, refuteReversed } from '../reproduce/rules.js';
-import { Sweep, type SweepOptions } from '../reproduce/sweep.js';
+import { planDemo, rateClaims } from '../reproduce/plan.js';
+import {
+  approachesBound,
+  compareSlopes,
+  type Fit,
+  fitSweep,
+  type Judgment,
+  TOLERANCE,
+  testBound,
+} from '../reproduce/rules.js';
+import { describeSetting } from '../reproduce/setting.js';
+import { Sweep } from '../reproduce/sweep.js';
 import { claimStatement } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
+import type { Claim, Theorem } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, loadProblem } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 
-export { countDemos };
+/** The number of results that `reproduce` has for a theorem: one for each declared demonstration, or a planned one. */
+export const countRates = (theorem: Theorem): number => countDemos(theorem) || Math.min(1, rateClaims(theorem).length);
 
 /** The options of {@link reproduce}. */
 export interface ReproduceOptions extends UserDefinitions {
@@ -37,7 +55,7 @@ export interface ReproduceOptions extends UserDefinitions {
   readonly demoIndex?: number;
   /** The seed of the noise. The problem does not depend on it. Default 1. */
   readonly seed?: number;
-  /** The number of independent runs at each point, if the method is random. Default: as declared, or 4. */
+  /** The number of independent runs at each point, if the method is random. Default: as declared, or 4, and 16 if the slope is then too uncertain. */
   readonly runs?: number;
   /** Trains on 'fashion-mnist' instead, or a linear model on the user's data. The exponent is then reported, but not tested. */
   readonly data?: string | DataProblem;
@@ -47,39 +65,45 @@ export interface ReproduceOptions extends UserDefinitions {
 
 /** The result of one demonstration. A number that is not finite is null. */
 export interface Reproduction {
-  readonly schema: 'boundlab/reproduce@1';
+  readonly schema: 'boundlab/reproduce@2';
   readonly id: string;
   readonly title: string;
   readonly demoIndex: number;
   /** The number of demonstrations that the theorem has. */
   readonly demoCount: number;
   readonly claim: string;
-  /** Only `bound-exceeded` is evidence against the theorem. On real data the exponent is `not-tested`. */
-  readonly status: 'reproduced' | 'not-reproduced' | 'bound-exceeded' | 'not-tested';
-  /** Whether the fitted exponent is within the tolerance of the predicted one, and no rule has failed. */
-  readonly agrees: boolean;
-  readonly failures: readonly RuleFailure[];
+  /** Only `bound exceeded` is evidence against the theorem. On real data the slope is `measured`, but not tested. */
+  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'inconclusive' | 'measured';
+  /** Why the result is inconclusive, or where the bound is exceeded. */
+  readonly reason?: string;
+  /** Set if the controls do not show that the slope comes from the method. */
+  readonly caveat?: string;
   /** The symbol on the horizontal axis, such as 'k', 'T' or 'kappa'. */
   readonly variable: string;
   readonly xLabel: string;
   readonly yLabel: string;
-  readonly predicted: number;
+  /** The measured slope on log-log axes. */
   readonly fitted: number | null;
   /** The half-width of the 95% interval of `fitted`. It is null for a single run. */
   readonly interval: number | null;
-  /** The exponents on the first and on the second half of the sweep. */
-  readonly halves: readonly (number | null)[];
-  readonly tolerance: number;
   /** The exponent of the bound itself over the same range. */
   readonly boundSlope: number | null;
-  readonly decades: number | null;
+  /** The slopes are fitted to this many points at the end of the sweep. */
+  readonly fittedPoints: number;
+  /** Empty if no experiment fits the theorem. */
   readonly points: readonly { readonly x: number; readonly measured: number | null; readonly bound: number | null }[];
   /** The measured quantity at the initial point, for a quantity that falls with the number of iterations. */
   readonly initial: number | null;
   /** Whether the bound is above `initial` at every point, so that it guarantees no progress. */
   readonly vacuous: boolean;
-  /** What happens with the step reversed: `fails` is expected. It is null on real data, and if another rule has failed. */
-  readonly reversed: { readonly outcome: 'fails' | 'passes' | 'skipped'; readonly reason: string } | null;
+  /** The same sweep without a part of the method. The points end where a control diverges or misses the target. */
+  readonly controls: readonly {
+    readonly name: string;
+    readonly fitted: number | null;
+    readonly points: readonly { readonly x: number; readonly measured: number }[];
+  }[];
+  /** The problem, the noise and the rule for the parameters, in words. */
+  readonly setting: readonly string[];
   /** The parts of the problem, and the constants and parameters, at the last point. */
   readonly problem: readonly { readonly scenario: string; readonly title: string; readonly instance: unknown }[];
   readonly constants: Readonly<Record<string, number>>;
@@ -100,66 +124,100 @@ export interface Reproduction {
 }
 
 /**
- * Runs a demonstration of a theorem, fits the exponent on log-log axes and compares it with the predicted one.
+ * Measures the rate of a theorem, and compares its slope on log-log axes with the slope of the bound.
  *
- * The rate is reproduced if the exponent agrees on the full range and on both halves, the range and the precision suffice,
- * no point exceeds the bound, and the method fails with its step reversed. This takes a few seconds.
+ * The assumptions select the problem, the bound selects the swept variable, and the parameters minimize the bound.
+ * Controls repeat the sweep without a part of the method. This takes a few seconds.
  *
- * @throws {@link DefinitionError} if the theorem has no `demo` field, or the demonstration is outside its hypotheses.
+ * @returns The status `inconclusive` with a reason if no problem or sweep fits.
+ * @throws {@link DefinitionError} if the theorem states no rate, or a declared demonstration is outside its hypotheses.
  * @example
- * const { fitted, predicted, agrees } = reproduce('sgd/nonconvex-fixed-step'); // about -0.49, -0.5, true
+ * const { status, fitted, boundSlope } = reproduce('momentum/nesterov-convex'); // 'same rate', about -2 and -2
  */
 export function reproduce(theorem: TheoremInput, options: ReproduceOptions = {}, control?: Control): Reproduction {
   const loaded = resolveTheorem(theorem, options, ['demoIndex', 'seed', 'runs', 'data', 'model']);
   const { demoIndex = 0, seed = 1 } = options;
+  const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
+  const demoCount = countRates(loaded.theorem);
+  if (demoCount === 0)
+    throw new DefinitionError({
+      where: `theorem ${loaded.id}`,
+      problem: 'no claim bounds a run on a class of problems by a formula in k or T',
+      advice: 'State such a bound, or give a problem and a sweep in the field "demo".',
+    });
+  const declared = demoIndex > 0 || countDemos(loaded.theorem) > 0 ? parseDemo(underTest, demoIndex) : undefined;
+  const header = (claim: Claim) => ({
+    schema: 'boundlab/reproduce@2' as const,
+    ...{ id: loaded.id, title: loaded.theorem.title, demoIndex, demoCount, seed },
+    claim: loaded.theorem.asymptoticClaims.find((order) => order.claim === claim)?.text ?? claimStatement(claim),
+  });
+  let firstFailure: Reproduction | undefined;
+  for (const claim of declared ? [declared.stated] : rateClaims(loaded.theorem)) {
+    try {
+      return { ...header(claim), ...demonstrate(declared ?? planDemo(underTest, claim), options, control) };
+    } catch (error) {
+      // A formula can leave its domain at the sizes that a plan chooses.
+      const isUnfit = !declared && error instanceof FormulaError;
+      if (!(isUnfit || error instanceof NoExperiment || error instanceof MissingOracleError)) throw error;
+      firstFailure ??= { ...header(claim), ...NOT_MEASURED, reason: error.message.split('\n')[0] };
+    }
+  }
+  return firstFailure!;
+}
+
+type Measurement = Omit<Reproduction, 'schema' | 'id' | 'title' | 'demoIndex' | 'demoCount' | 'seed' | 'claim'>;
+
+const NOT_MEASURED: Measurement = {
+  status: 'inconclusive',
+  ...{ variable: 'k', xLabel: '', yLabel: '', fitted: null, interval: null, boundSlope: null, fittedPoints: 0 },
+  ...{ points: [], initial: null, vacuous: false, controls: [], setting: [], problem: [], constants: {}, runs: 0 },
+};
+
+function demonstrate(given: Demo, options: ReproduceOptions, control?: Control): Measurement {
   const report = reporter(control);
-  const { demo, data } = chooseProblem(
-    parseDemo(theoremUnderTest(loaded.id, loaded.theorem, loaded.library), demoIndex),
-    options,
-    report,
-  );
-  const runs = options.runs ?? (data ? 1 : (demo.spec.runs ?? DEFAULT_RUNS));
+  const { demo, data } = chooseProblem(given, options, report);
+  const runs = options.runs ?? (data ? 1 : demo.spec.runs);
   if (runs === 1 && !data)
     throw new DefinitionError({
       where: 'runs',
       problem: 'an interval needs at least 2 runs',
       advice: 'Use 4 or more.',
     });
-  const sweep = new Sweep(demo, { seed, runs, report: (message, fraction) => report(message, undefined, fraction) });
-  const { points, fitted, halves, interval, tolerance, decades, ...assessed } = assess(sweep);
-  const reversed =
-    data || assessed.failures.length > 0
-      ? null
-      : tryReversed(demo, { seed, runs, report: (message) => report(`step reversed, ${message}`, undefined, 1) });
-  const failures = applicableFailures(assessed.failures, reversed, data);
-  const { exponent, note } = demo.spec;
-  const initial = loaded.theorem.method && sweepsIterations(demo) && exponent < 0 ? sweep.initialValue() : undefined;
+  const progress = (message: string, fraction: number): void => report(message, undefined, fraction);
+  const sweepWith = (count: number, values = demo.values) =>
+    new Sweep({ ...demo, values }, { seed: options.seed ?? 1, runs: count, report: progress });
+  let sweep = sweepWith(runs ?? DEFAULT_RUNS);
+  if (!data && demo.next && approachesBound(fitSweep(sweep)))
+    sweep = sweepWith(sweep.options.runs, [...demo.values.slice(1), demo.next]);
+  if (runs === undefined && (fitSweep(sweep).interval ?? 0) > TOLERANCE)
+    sweep = sweepWith(4 * DEFAULT_RUNS, sweep.demo.values);
+  const fit = fitSweep(sweep);
+  const judgment = classify(sweep, fit, data);
+  const hasRate = judgment.status === 'same rate' || judgment.status === 'faster';
+  const { controls, caveat } = hasRate ? runControls(sweep, fit) : { controls: [] };
+  const isDecreasing = demo.underTest.theorem.method && sweepsIterations(demo) && fit.boundSlope < 0;
+  const initial = isDecreasing && hasExplicitBound(demo) ? sweep.initialValue() : undefined;
+  const note = hasExplicitBound(demo) ? demo.spec.note : 'The constant of the bound is unspecified, and is shown as 1.';
   return {
-    schema: 'boundlab/reproduce@1',
-    id: loaded.id,
-    title: loaded.theorem.title,
-    demoIndex,
-    demoCount: countDemos(loaded.theorem),
-    claim: claimStatement(loaded.theorem.claims.find(({ name }) => name === demo.claim.name)!),
-    status: statusOf(failures, data),
-    agrees: failures.length === 0 && Math.abs(fitted - exponent) <= tolerance,
-    failures,
+    ...judgment,
+    ...(caveat !== undefined && { caveat }),
     ...labelsOf(demo),
-    predicted: exponent,
-    fitted: finite(fitted),
-    interval: finite(interval),
-    halves: halves.map(finite),
-    tolerance,
-    boundSlope: finite(exponentOf(points, 'bound')),
-    decades: finite(decades),
-    points: points.map(({ x, measured, bound }) => ({ x, measured: finite(measured), bound: finite(bound) })),
+    fitted: finite(fit.fitted),
+    interval: finite(fit.interval),
+    boundSlope: finite(fit.boundSlope),
+    fittedPoints: demo.fittedPoints,
+    points: fit.points.map(({ x, measured, bound }) => ({ x, measured: finite(measured), bound: finite(bound) })),
     initial: finite(initial),
-    vacuous: initial !== undefined && points.every(({ bound }) => bound >= initial),
-    reversed,
+    vacuous: initial !== undefined && fit.points.every(({ bound }) => bound >= initial),
+    controls: controls.map(({ name, fitted, points }) => ({
+      name,
+      fitted: finite(fitted),
+      points: points.map(({ x, measured }) => ({ x, measured })),
+    })),
+    setting: describeSetting(sweep),
     problem: problemOf(sweep),
     constants: sweep.constants(),
-    runs: sweep.isRandom ? runs : 1,
-    seed,
+    runs: sweep.isRandom ? sweep.options.runs : 1,
     ...(note !== undefined && { note }),
     ...(data && { data }),
   };
@@ -227,29 +285,10 @@ function asScenarios(certified: CertifiedModel) {
 }
 
 /** Real data follow no power law. Their bound is tested only if the constants are certified and the values are exact. */
-function applicableFailures(
-  failures: readonly RuleFailure[],
-  reversed: Reproduction['reversed'],
-  data: Reproduction['data'],
-): readonly RuleFailure[] {
-  if (data)
-    return failures.filter(({ rule }) => rule === 'bound' && data.constants === 'certified' && !data.approximate);
-  return reversed?.outcome === 'passes' ? [{ rule: 'reversed-step', message: reversed.reason }] : failures;
-}
-
-function statusOf(failures: readonly RuleFailure[], data: Reproduction['data']): Reproduction['status'] {
-  if (failures.some(({ rule }) => rule === 'bound')) return 'bound-exceeded';
-  if (data) return 'not-tested';
-  return failures.length > 0 ? 'not-reproduced' : 'reproduced';
-}
-
-function tryReversed(demo: Demo, options: SweepOptions): Reproduction['reversed'] {
-  const skipped = demo.spec.skipReversal ?? (demo.underTest.theorem.method ? undefined : 'the theorem has no method');
-  if (skipped !== undefined) return { outcome: 'skipped', reason: skipped };
-  const reason = refuteReversed(demo, options);
-  return reason === undefined
-    ? { outcome: 'passes', reason: 'the method shows the same rate with its step reversed' }
-    : { outcome: 'fails', reason };
+function classify(sweep: Sweep, fit: Fit, data: Reproduction['data']): Judgment | { status: 'measured' } {
+  const isExact = !data || (data.constants === 'certified' && !data.approximate);
+  const excess = isExact ? testBound(sweep, fit) : undefined;
+  return excess ?? (data ? { status: 'measured' } : compareSlopes(sweep, fit));
 }
 
 function labelsOf({ spec, swept, claim, underTest }: Demo): Pick<Reproduction, 'variable' | 'xLabel' | 'yLabel'> {

@@ -9,7 +9,7 @@ import { InstanceError } from '../common/errors.js';
 import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import type { Scenario } from '../problems/scenario.js';
-import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations, testCasesAt } from '../reproduce/definition.js';
+import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations } from '../reproduce/definition.js';
 import { withDefaults } from '../simulation/bindParameters.js';
 import {
   buildSetup,
@@ -54,7 +54,7 @@ export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): Chose
     ? (fixed.T ?? Math.max(DEMO_STEPS, values[0]))
     : (sweptValue ?? values[values.length >> 1]);
   if (value <= 0) return undefined;
-  const [{ instance, parameters }] = testCasesAt(demo, value);
+  const [{ instance, parameters }] = demo.casesAt(value);
   const defaults = { ...(underTest.theorem.method && { T: DEMO_STEPS }), ...parameters };
   const params = withDefaults(underTest.theorem.parameters, fixed, defaults);
   // `demo.underTest` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the

@@ -207,7 +207,7 @@ export const OPTIONS = {
       integer('--demo-index', 0),
     ),
   demoRuns: () =>
-    option('--runs <n>', 'Use n independent runs at each point (default: as declared)', integer('--runs', 2)),
+    option('--runs <n>', 'Use n independent runs at each point (default: usually 4)', integer('--runs', 2)),
   data: () =>
     new Option('--data <name>', 'Train on real data instead: fashion-mnist, or a CSV or LIBSVM file with --loss'),
   model: () => new Option('--model <name>', 'With --data fashion-mnist, choose logistic (the default) or mlp'),

@@ -10,7 +10,9 @@ export type ReproductionPlot = Pick<
   | 'title'
   | 'xLabel'
   | 'yLabel'
-  | 'predicted'
+  | 'controls'
+  | 'setting'
+  | 'caveat'
   | 'fitted'
   | 'boundSlope'
   | 'points'
@@ -30,23 +32,28 @@ export interface ReproductionSvgOptions {
   readonly columns?: number;
 }
 
-const [WIDTH, HEIGHT] = [480, 390];
-const PLOT = { left: 78, right: WIDTH - 20, bottom: HEIGHT - 94 };
+const WIDTH = 480;
+const PLOT = { left: 78, right: WIDTH - 20, top: 74, bottom: 306 };
+/** The legend and then the caption are below the plot. */
+const LEGEND = { top: PLOT.bottom + 60, spacing: 18 };
+const CAPTION = { spacing: 15, columns: 74 };
+const CONTROL_DASHES = ['2 3', '8 3 2 3', '5 5', '1 7'];
 
 /**
- * Draws one log-log figure for each result: the measured points, the bound, the predicted slope and the initial value.
+ * Draws one log-log figure for each result: the measured points, the bound, the controls and the setting.
  *
- * @returns A complete SVG document. Each figure takes 480 by 390 pixels.
+ * @returns A complete SVG document. Each figure is 480 pixels wide.
  * @example
  * writeFileSync('rate.svg', reproductionSvg([reproduce('momentum/nesterov-convex')]));
  */
 export function reproductionSvg(results: readonly ReproductionPlot[], options: ReproductionSvgOptions = {}): string {
   const { theme, columns = Math.min(3, results.length) } = options;
   const palette = typeof theme === 'object' ? theme : themeOf(theme);
-  const [width, height] = [WIDTH * columns, HEIGHT * Math.ceil(results.length / columns)];
+  const rowHeight = Math.max(...results.map((result) => captionTop(result) + CAPTION.spacing * caption(result).length));
+  const [width, height] = [WIDTH * columns, rowHeight * Math.ceil(results.length / columns)];
   const panels = results.map(
     (result, i) =>
-      `<g transform="translate(${WIDTH * (i % columns)} ${HEIGHT * Math.floor(i / columns)})">${panel(result, palette)}</g>`,
+      `<g transform="translate(${WIDTH * (i % columns)} ${rowHeight * Math.floor(i / columns)})">${panel(result, palette)}</g>`,
   );
   const description = results.map(
     (result) => `${result.title}: ${result.yLabel} against ${result.xLabel}, ${slopes(result)}`,
@@ -63,9 +70,13 @@ const escapeXml = (text: string): string => text.replace(/[&<>"]/g, (character) 
 const pixels = (value: number): number => Math.round(10 * value) / 10;
 const signed = (value: number): string => String(value).replace('-', '−');
 const slope = (value: number | null): string =>
-  value === null ? 'undefined' : (Math.abs(value) < 0.005 ? 0 : value).toFixed(2).replace('-', '−');
-const slopes = ({ fitted, predicted }: ReproductionPlot): string =>
-  `fitted exponent ${slope(fitted)}, predicted ${signed(Number(predicted.toFixed(2)))}`;
+  value === null ? 'none' : (Math.abs(value) < 0.005 ? 0 : value).toFixed(2).replace('-', '−');
+const slopes = ({ status, fitted, boundSlope }: ReproductionPlot): string =>
+  `${status}: slope ${slope(fitted)}, bound ${slope(boundSlope)}`;
+
+const captionTop = ({ controls }: ReproductionPlot): number => LEGEND.top + LEGEND.spacing * (controls.length + 1) + 6;
+const caption = ({ setting }: ReproductionPlot): string[] =>
+  setting.flatMap((text) => text.match(new RegExp(`\\S.{0,${CAPTION.columns}}(?= |$)|\\S+`, 'g')) ?? []);
 
 function label(x: number, y: number, color: string, markup: string, attributes = ''): string {
   return `<text x="${pixels(x)}" y="${pixels(y)}" style="fill:${color}"${attributes && ` ${attributes}`}>${markup}</text>`;
@@ -119,19 +130,22 @@ function logAxis(values: readonly number[], from: number, to: number) {
 const powerOfTen = (exponent: number): string => `10<tspan dy="-6" font-size="10">${signed(exponent)}</tspan>`;
 
 function panel(result: ReproductionPlot, palette: Palette): string {
-  const { points, predicted, initial, data } = result;
+  const { points, caveat, initial, data } = result;
   const { ink, muted, grid } = palette;
-  const top = data ? 78 : 58;
+  const { top } = PLOT;
   const series = (side: 'measured' | 'bound'): [number, number][] =>
     points.flatMap((point): [number, number][] => {
       const y = point[side];
       return isDrawable(point.x) && isDrawable(y) ? [[point.x, y]] : [];
     });
   const [measured, bound] = [series('measured'), series('bound')];
-  // The line with the predicted slope goes through the geometric mean of the points.
-  const level = measured.reduce((sum, [x, y]) => sum + Math.log(y) - predicted * Math.log(x), 0) / measured.length;
-  const guide = measured.map(([x]): [number, number] => [x, Math.exp(level + predicted * Math.log(x))]);
-  const all = [...measured, ...bound, ...guide];
+  // A control that diverges must not flatten the other curves.
+  const ceiling = 1e3 * Math.max(...[...measured, ...bound].map(([, y]) => y));
+  const floor = 1e-3 * Math.min(...measured.map(([, y]) => y));
+  const controls = result.controls.map((control) =>
+    control.points.flatMap(({ x, measured: y }): [number, number][] => (y > floor && y < ceiling ? [[x, y]] : [])),
+  );
+  const all = [...measured, ...bound, ...controls.flat()];
   const xAxis = logAxis(
     all.map(([x]) => x),
     PLOT.left,
@@ -140,16 +154,11 @@ function panel(result: ReproductionPlot, palette: Palette): string {
   const yAxis = logAxis([...all.map(([, y]) => y), ...(isDrawable(initial) ? [initial] : [])], PLOT.bottom, top);
   const toPixel = ([x, y]: readonly [number, number]): Pixel => [xAxis.position(x), yAxis.position(y)];
   const across = (y: number): Pixel[] => [PLOT.left, PLOT.right].map((x) => [x, yAxis.position(y)]);
-  const hasFailed = result.status === 'not-reproduced' || result.status === 'bound-exceeded';
+  const hasFailed = result.status === 'inconclusive' || result.status === 'bound exceeded';
   const middle = 'text-anchor="middle"';
   return [
     label(14, 24, ink, escapeXml(result.title), `font-size="${titleSize(result.title)}" font-weight="600"`),
-    label(
-      14,
-      44,
-      hasFailed ? palette.violated : muted,
-      `${slopes(result)}${result.status === 'reproduced' ? '' : `: ${result.status.replace('-', ' ')}`}`,
-    ),
+    label(14, 44, hasFailed ? palette.violated : muted, slopes(result)),
     ...xAxis.exponents.flatMap((exponent) => {
       const x = xAxis.position(10 ** exponent);
       return [
@@ -187,16 +196,21 @@ function panel(result: ReproductionPlot, palette: Palette): string {
         `${middle} transform="rotate(-90)"`,
       ),
     ),
-    isDrawable(initial) ? line(across(initial), muted, 1.5, '2 4') : '',
-    line(bound.map(toPixel), ink, 2),
-    line(guide.map(toPixel), palette.measured, 1.5, '6 4'),
+    isDrawable(initial) ? line(across(initial), muted, 1) : '',
+    line(bound.map(toPixel), ink, 2, '8 4'),
+    line(measured.map(toPixel), palette.measured, 1.5),
+    ...controls.map((curve, i) => line(curve.map(toPixel), palette.violated, 1.8, CONTROL_DASHES[i])),
     ...measured.map((point) => dot(toPixel(point), palette.measured)),
     data ? label(14, 62, muted, escapeXml(`${data.name}, ${data.model}, ${data.constants} constants`)) : '',
+    caveat ? label(14, 62, palette.violated, escapeXml(`but ${caveat}`), 'font-size="11"') : '',
     legend(result, palette),
+    ...caption(result).map((text, i) =>
+      label(14, captionTop(result) + CAPTION.spacing * i, muted, typeset(text), 'font-size="11"'),
+    ),
   ].join('');
 }
 
-function legend({ boundSlope, vacuous, initial }: ReproductionPlot, { ink, muted, measured }: Palette): string {
+function legend({ controls, vacuous, initial }: ReproductionPlot, { ink, muted, measured, violated }: Palette): string {
   const stroke = (color: string, width: number, dashes?: string) => (x: number, y: number) =>
     line(
       [
@@ -209,15 +223,17 @@ function legend({ boundSlope, vacuous, initial }: ReproductionPlot, { ink, muted
     );
   const entries = [
     { text: 'measured', mark: (x: number, y: number) => dot([x + 12, y], measured) },
-    { text: `bound (slope ${slope(boundSlope)}${vacuous ? ', vacuous' : ''})`, mark: stroke(ink, 2) },
-    { text: 'predicted slope', mark: stroke(measured, 1.5, '6 4') },
-    ...(isDrawable(initial) ? [{ text: 'initial value', mark: stroke(muted, 1.5, '2 4') }] : []),
+    { text: vacuous ? 'vacuous bound' : 'bound', mark: stroke(ink, 2, '8 4') },
+    ...(isDrawable(initial) ? [{ text: 'initial value', mark: stroke(muted, 1) }] : []),
   ];
-  return entries
-    .map(({ text, mark }, i) => {
-      const [x, y] = [PLOT.left - 14 + 150 * (i % 2), HEIGHT - 34 + 19 * Math.floor(i / 2)];
-      return mark(x, y) + label(x + 32, y + 4.5, ink, text);
-    })
+  const ofControls = controls.map(({ name, fitted }, i) => ({
+    text: `${name} (${fitted === null ? 'no slope' : `slope ${slope(fitted)}`})`,
+    mark: stroke(violated, 1.8, CONTROL_DASHES[i]),
+    x: 14,
+    y: LEGEND.top + LEGEND.spacing * (i + 1),
+  }));
+  return [...entries.map((entry, i) => ({ ...entry, x: 14 + 150 * i, y: LEGEND.top })), ...ofControls]
+    .map(({ text, mark, x, y }) => mark(x, y) + label(x + 32, y + 4.5, ink, typeset(text)))
     .join('');
 }
 

@@ -2,13 +2,15 @@
  * Validates the `demo` field of a theorem, and builds its test cases.
  *
  * A demonstration shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
- * over several decades, and compares the slope on log-log axes with the expected exponent.
+ * over several decades, and compares the slope on log-log axes with the slope of the bound.
  */
 
-import { DefinitionError, formatValue } from '../common/errors.js';
+import { DefinitionError, formatValue, UnsupportedError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
-import { type Check, checkFields, code, either, listOf, text } from '../common/validateFields.js';
+import { type Check, checkFields, code, text } from '../common/validateFields.js';
+import { dimension, sameDimension } from '../language/ir/dimension.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
+import { standardSymbol } from '../language/ir/symbolTable.js';
 import { type CaseInput, type CaseSpec, caseOf, on } from '../simulation/caseSpec.js';
 import {
   resolveDeclaredCase,
@@ -19,9 +21,22 @@ import {
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { DemoSpec } from '../theorem/demoSpec.js';
 
-/** A validated demonstration. */
+/** The objective of tuning, and the parameters that it leaves unchanged. */
+export interface Goal {
+  /** Default: the bound at the horizon. */
+  readonly cost?: (bound: (k: number) => number) => number;
+  readonly fixed?: Readonly<Record<string, number>>;
+}
+
+/** No demonstration fits a claim. The message is the reason. */
+export class NoExperiment extends UnsupportedError {}
+
+/** A demonstration that a theorem declares, or that was planned from its statement. */
 export interface Demo {
-  readonly spec: DemoSpec;
+  readonly spec: Omit<DemoSpec, 'on' | 'sweep'>;
+  /** The complete theorem, and the demonstrated claim as it is stated there. */
+  readonly original: TheoremUnderTest;
+  readonly stated: Claim;
   /** The location for error messages. */
   readonly where: string;
   /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
@@ -30,6 +45,16 @@ export interface Demo {
   /** The name of the swept variable, and its values. */
   readonly swept: string;
   readonly values: readonly number[];
+  /** A further value, for the case that lower-order terms of the bound still matter at the last one. */
+  readonly next?: number;
+  /** The slopes are fitted to this many points at the end of the sweep. */
+  readonly fittedPoints: number;
+  /** The test cases at one value, of which the hardest counts. In a sweep over k, the value is the horizon. */
+  readonly casesAt: (value: number) => readonly TestCase[];
+  /** Set if the parameters are tuned, so that they can be tuned on another problem. */
+  readonly goal?: Goal;
+  /** Whether a run has settled in its second half, over which the measured value is then averaged. */
+  readonly settles?: boolean;
 }
 
 /** The number of runs at each point, unless a demonstration declares another. */
@@ -53,16 +78,16 @@ const isSweep: Check = (value) => {
 };
 
 const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
-  on: either(code, listOf(code, ''), 'on(scenario({ ... }), { ... }), a list of these, or a function'),
+  on: (value) =>
+    code(value) === undefined && !Array.isArray(value)
+      ? undefined
+      : 'on(scenario({ ... }), { ... }), or a function that returns this',
   sweep: isSweep,
-  exponent: numberThat('a number other than 0', (exponent) => Number.isFinite(exponent) && exponent !== 0),
   claim: text,
   stepsTo: numberThat('a number between 0 and 1', (factor) => factor > 0 && factor < 1),
   against: text,
   runs: atLeast(2),
   points: atLeast(4),
-  minDecades: numberThat('2 or 3', (decades) => decades === 2 || decades === 3),
-  skipReversal: text,
   experiment: (value) => (Object.hasOwn(Object(value), 'observe') ? undefined : 'a result of experiment()'),
   note: text,
   xLabel: text,
@@ -86,22 +111,19 @@ export function parseDemo(underTest: TheoremUnderTest, index = 0): Demo {
   if (index >= count)
     throw new DefinitionError({
       where: `theorem ${id}`,
-      problem: count === 0 ? 'the theorem has no demonstration' : `there is no demonstration with index ${index}`,
-      advice:
-        count === 0
-          ? 'Add a field such as demo: { on: on(scenario({ ... })), sweep: { k: [10, 1e4] }, exponent: -1 }.'
-          : `The indices go from 0 to ${count - 1}.`,
+      problem: `there is no demonstration with index ${index}`,
+      advice: `The indices go from 0 to ${Math.max(0, count - 1)}.`,
     });
   const where = `theorem ${id}, demo${count > 1 ? `[${index}]` : ''}`;
   const spec = [theorem.demo].flat()[index] as DemoSpec;
   checkFields(spec, FIELDS, where);
-  const missing = (['on', 'sweep', 'exponent'] as const).find((field) => spec[field] === undefined);
+  const missing = (['on', 'sweep'] as const).find((field) => spec[field] === undefined);
   if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
   return withSpec(underTest, spec, where);
 }
 
 /** Builds a demonstration from a specification whose fields have already been checked for their types. */
-export function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
+function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
   const [[swept, [first, last]]] = Object.entries(spec.sweep);
   const reject = (problem: string, advice = ''): never => {
     throw new DefinitionError({ where, problem, advice });
@@ -109,7 +131,6 @@ export function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: str
   if (sweepsIterations({ swept })) {
     if (spec.stepsTo)
       reject(`stepsTo counts iterations, so ${swept} cannot be swept`, 'Sweep a constant such as kappa.');
-    if (spec.minDecades === 2) reject(`a sweep over ${swept} must cover 3 decades`, 'Remove minDecades.');
     if (!(Number.isInteger(first) && Number.isInteger(last) && first < last))
       reject(`the ends of ${swept} must be increasing integers`);
   } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
@@ -120,9 +141,24 @@ export function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: str
     reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
   const values = logSpaced(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
   if (values.length < 4) reject(`the sweep has only ${values.length} different values`, 'Widen its range.');
-  const reduced = reduce(underTest, spec, demonstratedClaim(underTest.theorem, spec, where));
-  return { spec, where, underTest: reduced, claim: reduced.theorem.claims[0], swept, values };
+  const stated = demonstratedClaim(underTest.theorem, spec, where);
+  const reduced = reduceToClaim(underTest, stated, spec.experiment);
+  return {
+    ...{ spec, where, swept, values, fittedPoints: values.length },
+    ...{ original: underTest, stated, underTest: reduced, claim: reduced.theorem.claims[0] },
+    casesAt: (value) => [declaredCaseAt(spec, { underTest: reduced, swept, where }, value)],
+  };
 }
+
+export const isUpperBound = ({ is, quantifier }: Claim): boolean =>
+  is === '<=' && ['every-run', 'in-expectation', 'with-probability'].includes(quantifier.kind);
+
+/** A claim with O(...) has a slope, but no value that could be exceeded. */
+export const hasExplicitBound = ({ original, stated }: Demo): boolean => original.theorem.claims.includes(stated);
+
+/** Whether a symbol has the unit of 1/L. */
+export const isStepSize = ({ symbolInfo }: Theorem, name: string): boolean =>
+  sameDimension(dimension(standardSymbol(name, symbolInfo)?.unit ?? '1'), dimension('X^2/F'));
 
 function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): Claim {
   const stated = claims.filter(({ expected }) => expected === 'holds');
@@ -132,7 +168,7 @@ function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): 
     const advice = names.length > 0 ? suggestKnown(spec.claim ?? '', names) : 'Remove the field "claim".';
     throw new DefinitionError({ where, problem: `the theorem has no claim ${formatValue(spec.claim)}`, advice });
   }
-  if (claim.is !== '<=' || !['every-run', 'in-expectation', 'with-probability'].includes(claim.quantifier.kind))
+  if (!isUpperBound(claim))
     throw new DefinitionError({
       where,
       problem: 'only an upper bound can be demonstrated: in every run, in expectation or with high probability',
@@ -145,7 +181,11 @@ function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): 
  * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
  * iteration can dominate the cost.
  */
-function reduce({ id, theorem, library }: TheoremUnderTest, { experiment }: DemoSpec, claim: Claim): TheoremUnderTest {
+export function reduceToClaim(
+  { id, theorem, library }: TheoremUnderTest,
+  claim: Claim,
+  experiment?: DemoSpec['experiment'],
+): TheoremUnderTest {
   const single: Theorem = {
     ...theorem,
     assumptions: [...theorem.assumptions, ...claim.assumes],
@@ -168,28 +208,26 @@ export function logSpaced(first: number, last: number, count: number): number[] 
   return Number.isInteger(first) && Number.isInteger(last) ? [...new Set(values.map(Math.round))] : values;
 }
 
-/** The test cases at one value of the swept variable. In a sweep over k, the value is the horizon. */
-export function testCasesAt({ spec, underTest, swept, where }: Demo, value: number): TestCase[] {
+function declaredCaseAt(
+  spec: DemoSpec,
+  { underTest, swept, where }: Pick<Demo, 'underTest' | 'swept' | 'where'>,
+  value: number,
+): TestCase {
   const parameters = [...Object.keys(underTest.theorem.parameters), 'T'];
   const name = swept === 'k' ? 'T' : swept;
   const isFunction = typeof spec.on === 'function' && !('scenario' in spec.on);
-  const cases = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
-  return ([cases].flat() as CaseInput[]).map((one) => {
-    const given = on(one, parameters.includes(name) ? { [name]: value } : {});
-    const declaredCase = caseOf(
-      underTest.theorem.checked?.isAboutData ? withData(given, parameters) : given,
-      parameters,
-    );
-    // A test case may override a constant, but the constants of a demonstration must be the certified ones.
-    const [unknown] = Object.keys(declaredCase.overrides ?? {});
-    if (unknown !== undefined)
-      throw new DefinitionError({
-        where,
-        problem: `"${unknown}" is not a parameter`,
-        advice: suggestKnown(unknown, parameters),
-      });
-    return resolveDeclaredCase(underTest.library, declaredCase);
-  });
+  const input = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
+  const given = on(input as CaseInput, parameters.includes(name) ? { [name]: value } : {});
+  const declaredCase = caseOf(underTest.theorem.checked?.isAboutData ? withData(given, parameters) : given, parameters);
+  // A test case may override a constant, but the constants of a demonstration must be the certified ones.
+  const [unknown] = Object.keys(declaredCase.overrides ?? {});
+  if (unknown !== undefined)
+    throw new DefinitionError({
+      where,
+      problem: `"${unknown}" is not a parameter`,
+      advice: suggestKnown(unknown, parameters),
+    });
+  return resolveDeclaredCase(underTest.library, declaredCase);
 }
 
 /** In a theorem about data, the arrays and the integers are the instance, and only the real numbers are parameters. */

@@ -17,6 +17,8 @@ export interface Sample {
   readonly excess: number;
   /** Whether the excess is more than rounding error. */
   readonly exceeds: boolean;
+  /** That iteration, if it is not the horizon. */
+  readonly iteration?: number;
 }
 
 /** The independent runs at one point. */

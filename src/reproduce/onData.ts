@@ -2,19 +2,17 @@
  * Moves a demonstration to a problem on real data, keeping its method, parameters and claim. A demonstration sweeps one
  * variable, such as the horizon, to show that a theorem's rate occurs (`definition.ts`).
  */
+
 import { DefinitionError } from '../common/errors.js';
-import { dimension, sameDimension } from '../language/ir/dimension.js';
-import { standardSymbol } from '../language/ir/symbolTable.js';
 import type { Vector } from '../numerics/spaces/space.js';
-import type { Problem } from '../problems/problem.js';
 import type { ScenarioInstance } from '../problems/scenario.js';
-import { type CaseSpec, on } from '../simulation/caseSpec.js';
-import { buildSetup, type TheoremUnderTest } from '../simulation/experiment.js';
+import { buildSetup, composeInstance, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import type { Measure } from '../simulation/measure.js';
 import type { Oracle } from '../simulation/method.js';
 import { requirementsOf, satisfiesAll } from '../simulation/registry.js';
 import type { DataProblem } from './dataProblem.js';
-import { type Demo, logSpaced, sweepsIterations, testCasesAt, withSpec } from './definition.js';
+import { type Demo, isStepSize, logSpaced, sweepsIterations } from './definition.js';
+import { expectTuned, HORIZON } from './tuning.js';
 
 /** The ranges of the sweep. An iteration with the full gradient costs as much as hundreds with a minibatch. */
 const [FULL_GRADIENTS, MINIBATCHES] = [
@@ -48,10 +46,13 @@ export function moveToData(demo: Demo, problem: DataProblem): Demo {
     ? underTest.theorem.measures.map(withSparseGradients)
     : underTest.theorem.measures;
   const moved = withScenarios({ ...underTest, theorem: { ...underTest.theorem, measures } }, parts);
-  const { exponent, claim, yLabel } = spec;
-  const cases = ({ T }: Readonly<Record<string, number>>) => casesOn(demo, T, parts);
-  const sweep = { [swept]: isStochastic(demo) ? MINIBATCHES : FULL_GRADIENTS };
-  return withSpec(moved, { on: cases, sweep, exponent, claim, yLabel }, where);
+  const [first, last] = isStochastic(demo) ? MINIBATCHES : FULL_GRADIENTS;
+  const values = logSpaced(first, last, swept === 'k' ? 13 : 7);
+  return {
+    ...demo,
+    ...{ underTest: moved, spec: { yLabel: spec.yLabel }, values, fittedPoints: values.length, goal: undefined },
+    casesAt: (T) => [caseOn(demo, moved, T, parts)],
+  };
 }
 
 /** The range of condition numbers, and the accuracy, which is limited by the rounding error of the computed minimizer. */
@@ -82,19 +83,16 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
     last < kappa
       ? `The loss without it has ${Number.isFinite(kappa) ? `kappa = ${kappa.toPrecision(3)}` : 'no finite kappa'}.`
       : 'The last point is the loss without it.';
-  return withSpec(
-    withScenarios(underTest, [...parts.values()].flat()),
-    {
-      on: ({ kappa }) => casesOn(demo, kappa, parts.get(kappa)!),
-      sweep: { kappa: [first, last] },
-      points: LINEAR.points,
+  const moved = withScenarios(underTest, [...parts.values()].flat());
+  return {
+    ...demo,
+    ...{ underTest: moved, swept: 'kappa', values, fittedPoints: values.length, goal: undefined },
+    spec: {
       stepsTo: Math.max(spec.stepsTo!, LINEAR.stepsTo),
-      exponent: spec.exponent,
-      claim: spec.claim,
       note: `An additional ridge term sets the condition number of the mean loss. ${end}`,
     },
-    where,
-  );
+    casesAt: (value) => [caseOn(demo, moved, value, parts.get(value)!)],
+  };
 }
 
 /** The objective, and the noise if the method needs it. */
@@ -121,23 +119,22 @@ function withScenarios(underTest: TheoremUnderTest, parts: readonly ScenarioInst
   };
 }
 
-/** The unit of a step size, and of 1/L. */
-const STEP_SIZE = dimension('X^2/F');
-
-/** The test cases of one point on another problem. A step size that is given as a number keeps its ratio to 1/L. */
-function casesOn(demo: Demo, value: number, parts: readonly ScenarioInstance[]): CaseSpec[] {
-  const { underTest } = demo;
-  const isStepSize = (name: string): boolean =>
-    sameDimension(dimension(standardSymbol(name, underTest.theorem.symbolInfo)?.unit ?? '1'), STEP_SIZE);
-  return testCasesAt(demo, value).map(({ instance, parameters }) => {
-    const ratio = (): number => {
-      const [{ scenario, instance: own }] = parts;
-      const [before, after] = [buildSetup(underTest, instance).objective!, scenario.build(own) as Problem];
-      return (before.facts.smooth?.[0] ?? 1) / (after.facts.smooth?.[0] ?? 1);
-    };
-    const scaled = Object.entries(parameters).map(([name, x]) => [name, isStepSize(name) ? x * ratio() : x]);
-    return on(...parts, Object.fromEntries(scaled));
-  });
+/** Moves one point to another problem. Planned parameters are tuned again, and a declared step size keeps its ratio to 1/L. */
+function caseOn(
+  demo: Demo,
+  moved: TheoremUnderTest,
+  value: number,
+  [objective, noise]: readonly ScenarioInstance[],
+): TestCase {
+  const instance = composeInstance(moved.library, { objective, noise });
+  if (demo.goal) return expectTuned(moved, instance, sweepsIterations(demo) ? value : HORIZON, demo.goal).testCase;
+  const [declared] = demo.casesAt(value);
+  const smoothness = (of: TestCase['instance']): number => buildSetup(moved, of).objective!.facts.smooth?.[0] ?? 1;
+  const scaled = Object.entries(declared.parameters).map(([name, x]) => [
+    name,
+    isStepSize(moved.theorem, name) ? x * (smoothness(declared.instance) / smoothness(instance)) : x,
+  ]);
+  return { instance, parameters: Object.fromEntries(scaled) };
 }
 
 /** The factor by which k grows before the full gradient is evaluated again. */

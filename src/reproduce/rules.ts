@@ -1,91 +1,92 @@
-/**
- * The four rules that decide whether a demonstration, which sweeps one variable, reproduces a theorem's rate.
- *
- * The fitted exponent must match the expected one, the sweep must cover enough decades, the bound must hold at every
- * point, and the method with its steps reversed must fail.
- */
-import type { Demo } from './definition.js';
+/** Compares the measured slope of a sweep with the slope of the bound, and confirms any excess over the bound. */
+import { confirmViolation } from './confirmation.js';
+import { hasExplicitBound, sweepsIterations } from './definition.js';
 import { exceedsBound, exponentOf, jackknife, type Point, summarize } from './fit.js';
-import { prepareReversed } from './reverse.js';
-import { Sweep, type SweepOptions } from './sweep.js';
+import type { Sweep } from './sweep.js';
 
-export interface RuleFailure {
-  readonly rule: 'exponent' | 'range' | 'bound' | 'reversed-step';
-  readonly message: string;
-}
-
-export interface Assessment {
+export interface Fit {
   readonly points: readonly Point[];
   readonly fitted: number;
-  /** The exponents on the first and on the second half of the sweep. */
-  readonly halves: readonly [number, number];
+  readonly boundSlope: number;
   /** The half-width of the 95% interval, if the runs are random. */
   readonly interval?: number;
-  readonly tolerance: number;
-  readonly decades: number;
-  readonly failures: readonly RuleFailure[];
 }
 
-const toleranceOf = ({ isRandom }: Sweep): number => (isRandom ? 0.1 : 0.05);
-const isWithin = (value: number, expected: number, tolerance: number): boolean =>
-  Math.abs(value - expected) <= tolerance;
-const short = (value: number): number => Number(value.toPrecision(3));
-/** With an odd number of points, both halves contain the middle one. */
-const halfCount = ({ values }: Demo): number => Math.ceil(values.length / 2);
+export interface Judgment {
+  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'inconclusive';
+  readonly reason?: string;
+}
+
+/** Slopes that differ by at most this much count as equal. */
+export const TOLERANCE = 0.1;
 /** The ends of a range that is measured, such as a distance, are subject to rounding. */
 const DECADES_SLACK = 1e-6;
+/** A mean this far above the bound is examined even if the few runs of the sweep do not make it significant. */
+const CLEAR_EXCESS = 1.5;
 
-/** Runs a sweep, and applies the rules on the exponent, on the range and on the bound. */
-export function assess(sweep: Sweep): Assessment {
-  const { spec, values } = sweep.demo;
+const short = (value: number): number => Number(value.toPrecision(3));
+const inconclusive = (reason: string): Judgment => ({ status: 'inconclusive', reason });
+
+/** The difference of two slopes. It is positive if the first curve rises above the second in the direction of the sweep. */
+export const lagBehind = (points: readonly Point[], slope: number, other: number): number =>
+  (slope - other) * Math.sign(points.at(-1)!.x - points[0].x);
+
+/** Runs a sweep, and fits both sides of the claim. */
+export function fitSweep(sweep: Sweep): Fit {
+  const { values, fittedPoints } = sweep.demo;
   const samples = sweep.first(values.length);
   const statistic = sweep.statistic();
   const points = samples.map((runs) => summarize(runs, statistic));
-  const half = halfCount(sweep.demo);
-  const fitted = exponentOf(points);
-  const halves = [exponentOf(points.slice(0, half)), exponentOf(points.slice(-half))] as const;
-  const interval = samples[0].length > 1 ? jackknife(samples, statistic) : undefined;
-  const xs = points.map(({ x }) => x);
-  const decades = Math.log10(Math.max(...xs) / Math.min(...xs));
-  const { exponent, minDecades = 3 } = spec;
-  const tolerance = toleranceOf(sweep);
-
-  const failures: RuleFailure[] = [];
-  const fail = (rule: RuleFailure['rule'], message: string): void => void failures.push({ rule, message });
-  const undefinedAt = points.find(({ measured }) => !(measured > 0 && Number.isFinite(measured)));
-  if (undefinedAt) {
-    const what = spec.stepsTo ? 'the target was not reached' : `the measured value is ${undefinedAt.measured}`;
-    fail('exponent', `no exponent can be fitted: ${what} at ${short(undefinedAt.x)}`);
-  } else if (!isWithin(fitted, exponent, tolerance))
-    fail('exponent', `the exponent ${short(fitted)} is more than ${tolerance} from ${short(exponent)}`);
-  else if (!halves.every((one) => isWithin(one, exponent, 2 * tolerance)))
-    fail('exponent', `the halves have the exponents ${halves.map(short).join(' and ')}, so this is not one power law`);
-  if (!(decades >= minDecades - DECADES_SLACK))
-    fail('range', `the range covers ${short(decades)} decades, but ${minDecades} are required`);
-  if (interval !== undefined && interval > tolerance)
-    fail('range', `the interval +-${short(interval)} is wider than the tolerance ${tolerance}; use more runs`);
-  const above = points.filter((_, i) => exceedsBound(samples[i], statistic));
-  if (above.length > 0) fail('bound', `the bound is exceeded at ${above.length} of ${points.length} points`);
-  return { points, fitted, halves, interval, tolerance, decades, failures };
+  const tail = points.slice(-fittedPoints);
+  const interval = samples[0].length > 1 ? jackknife(samples.slice(-fittedPoints), statistic) : undefined;
+  return { points, fitted: exponentOf(tail), boundSlope: exponentOf(tail, 'bound'), interval };
 }
 
-/**
- * The fourth rule: repeats a demonstration with the steps reversed, which must break one of the other rules.
- * It stops as soon as that is certain.
- *
- * @returns Why the reversed method fails, or undefined if it passes.
- */
-export function refuteReversed(demo: Demo, options: SweepOptions): string | undefined {
-  const sweep = new Sweep(demo, { ...options, prepare: prepareReversed });
-  const half = halfCount(demo);
-  for (let count = demo.swept === 'k' ? half : 1; count <= half; count++) {
-    const samples = sweep.first(count);
-    if (samples.some((runs) => exceedsBound(runs, sweep.statistic()))) return 'the bound is exceeded';
-    if (samples.flat().some(({ value }) => !Number.isFinite(value))) return 'the method does not converge';
+export const approachesBound = ({ points, fitted, boundSlope }: Fit): boolean =>
+  lagBehind(points, fitted, boundSlope) > TOLERANCE && points.every(({ measured, bound }) => measured <= bound);
+
+export function compareSlopes({ demo }: Sweep, { points, fitted, boundSlope, interval = 0 }: Fit): Judgment {
+  const tail = points.slice(-demo.fittedPoints);
+  const undefinedAt = tail.find(({ measured }) => !(measured > 0 && Number.isFinite(measured)));
+  if (undefinedAt) {
+    const what = demo.spec.stepsTo ? 'the target was not reached' : `the measured value is ${undefinedAt.measured}`;
+    return inconclusive(`no slope can be fitted: ${what} at ${short(undefinedAt.x)}`);
   }
-  const early = exponentOf(sweep.first(half).map((runs) => summarize(runs, sweep.statistic())));
-  if (!isWithin(early, demo.spec.exponent, 2 * toleranceOf(sweep)))
-    return `the exponent on the first half is ${Number(early.toFixed(2))}`;
-  // A wide interval shows only that there are too few runs.
-  return assess(sweep).failures.find(({ rule }) => rule !== 'range')?.message;
+  const decades = Math.abs(Math.log10(points.at(-1)!.x / points[0].x));
+  const required = sweepsIterations(demo) ? 3 : 2;
+  if (!(decades >= required - DECADES_SLACK))
+    return inconclusive(`the range covers ${short(decades)} decades, but ${required} are required`);
+  const lag = lagBehind(points, fitted, boundSlope);
+  if (lag < -TOLERANCE && lag < -interval) return { status: 'faster' };
+  if (!(interval <= TOLERANCE)) return inconclusive(`the interval +-${short(interval)} is too wide; use more runs`);
+  if (!(Math.abs(boundSlope) > TOLERANCE)) return inconclusive('the bound hardly changes in this range');
+  if (!(lag <= TOLERANCE)) return inconclusive('the measured values are below the bound, but still approach it');
+  const half = (tail.length >> 1) + 1;
+  const lags = [tail.slice(0, half), tail.slice(-half)].map((part) => exponentOf(part) - exponentOf(part, 'bound'));
+  if (lags.every((difference) => Math.abs(difference) <= 2 * TOLERANCE)) return { status: 'same rate' };
+  return inconclusive('the slopes agree on average, but not on both halves of the range');
+}
+
+/** Returns undefined if the bound holds at all points. An excess counts only if the procedure of `check` confirms it. */
+export function testBound(sweep: Sweep, { points }: Fit): Judgment | undefined {
+  if (!hasExplicitBound(sweep.demo)) return undefined;
+  const statistic = sweep.statistic();
+  const suspects = sweep.first(points.length).flatMap((runs, i) => {
+    const { x, measured, bound } = points[i];
+    const excess = runs.find(({ exceeds }) => exceeds);
+    const isClear = !(measured <= CLEAR_EXCESS * bound);
+    if (!excess || !(isClear || exceedsBound(runs, statistic))) return [];
+    return [{ x, isClear, testCase: sweep.testCaseOf(i, excess) }];
+  });
+  if (suspects.length === 0) return undefined;
+  // The first excess has the shortest run, and a clear one needs the fewest samples.
+  const attempts = new Set([suspects.find(({ isClear }) => isClear) ?? suspects.at(-1)!, suspects[0]]);
+  const { demo, options } = sweep;
+  options.report('confirming an excess', 1);
+  const at = `${demo.spec.against ?? demo.swept} = ${Number(suspects[0].x.toPrecision(6))}`;
+  const excess = `the measured value is above the bound at ${at}`;
+  const testCases = [...attempts].map(({ testCase }) => testCase);
+  return confirmViolation(demo.underTest, testCases, options.seed)
+    ? { status: 'bound exceeded', reason: `${excess}, and a counterexample was confirmed as in boundlab check` }
+    : inconclusive(`${excess}, but no counterexample could be confirmed`);
 }

@@ -4,29 +4,24 @@
  * Each such value is a point of the sweep. With the option `stepsTo`, the measured value is the number of iterations
  * until the left side of the claim has fallen by that factor.
  */
+
 import { DefinitionError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
 import { type Streams, seededStreams, watchedStreams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, comparer, rowScope } from '../simulation/compare.js';
-import {
-  floatField,
-  measuredSymbols,
-  type Prepared,
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-} from '../simulation/experiment.js';
+import { floatField, measuredSymbols, type Prepared, prepare, type TestCase } from '../simulation/experiment.js';
+import { isOfFamily } from '../simulation/hypotheses.js';
 import { exactTestCase, ruledOut } from '../simulation/userTestCase.js';
-import { type Demo, logSpaced, testCasesAt } from './definition.js';
-import type { Sample, Samples, Statistic } from './fit.js';
+import { type Demo, logSpaced, NoExperiment } from './definition.js';
+import { type Sample, type Samples, type Statistic, summarize } from './fit.js';
 
 export interface SweepOptions {
   readonly seed: number;
   /** The number of runs, if the method turns out to be random. */
   readonly runs: number;
-  /** Replaces the simulator's preparation of a test case. */
-  readonly prepare?: (underTest: TheoremUnderTest, testCase: TestCase) => Prepared;
+  /** Prepares the runs of a control instead of those of the method. */
+  readonly control?: (testCase: TestCase) => Prepared;
   /** Called before each run and during long ones, with the fraction of the runs that are finished. */
   readonly report: (message: string, fraction: number) => void;
 }
@@ -34,6 +29,10 @@ export interface SweepOptions {
 /** The cap on iterations for `stepsTo`: this multiple of what the bound needs, and at most `MAX_STEPS`. */
 const PATIENCE = 4;
 const MAX_STEPS = 3_000_000;
+/** A control may take this many iterations even if the bound needs far fewer. */
+const CONTROL_STEPS = 300_000;
+/** Up to this horizon, all problems of a point are tried. */
+const SHORT_RUN = 1024;
 /** The iterations at which `stepsTo` is tested, about 1% apart. A bound may need many more than a run is allowed. */
 const GRID = [0, ...logSpaced(1, 1e12, 2800)];
 
@@ -46,11 +45,13 @@ export class Sweep {
   isRandom = false;
   private readonly test: Comparer;
   private readonly points: Samples[] = [];
+  /** The hardest test case at each point, with its position among the alternatives. */
+  private readonly chosen: { readonly testCase: TestCase; readonly index: number }[] = [];
   private readonly instances = new Map<string, TestCase['instance']>();
 
   constructor(
     readonly demo: Demo,
-    private readonly options: SweepOptions,
+    readonly options: SweepOptions,
   ) {
     this.test = comparer(demo.claim, floatField, demo.where, { measured: measuredSymbols(demo.underTest) });
   }
@@ -58,7 +59,8 @@ export class Sweep {
   /** Returns the first `count` points. */
   first(count: number): readonly Samples[] {
     const { swept, values } = this.demo;
-    if (swept === 'k' && this.points.length < count) {
+    const isOneRun = swept === 'k' && !this.demo.goal && !this.options.control;
+    if (isOneRun && this.points.length < count) {
       const byPoint = this.sample(values.at(-1)!, 0, (prepared, streams, progress) =>
         this.observe(prepared, streams, values.slice(0, count), progress),
       );
@@ -81,16 +83,17 @@ export class Sweep {
     // With stepsTo, the horizon is only the cap on the iterations.
     const entries = Object.entries(this.demo.spec.stepsTo || T === undefined ? scope : { ...scope, T });
     const numbers = entries.map(([name, value]) => [name, toNumber(value)] as const);
-    return Object.fromEntries(numbers.filter(([name, value]) => !name.startsWith('@') && Number.isFinite(value)));
+    const isShown = (name: string): boolean => !name.startsWith('@') && !isOfFamily(this.demo.underTest.theorem, name);
+    return Object.fromEntries(numbers.filter(([name, value]) => isShown(name) && Number.isFinite(value)));
   }
 
   /**
    * The left side at the initial point: at k = 0, or at k = T = 1 for an average over the previous iterates.
-   * It is undefined if the points so far had different problems.
+   * It is undefined if a declared sweep changes the problem. Of several alternatives, it describes the steepest.
    */
   initialValue(): number | undefined {
     if (this.instances.size > 1) return undefined;
-    const testCase = this.lastTestCase();
+    const [testCase] = this.testCases(this.demo.values.at(-1)!);
     const prepared = this.prepare({ ...testCase, parameters: { ...testCase.parameters, T: 1 } });
     const { scope, rows } = prepared.run(seededStreams(this.options.seed), [0, 1], true);
     const scopes = rows
@@ -109,7 +112,14 @@ export class Sweep {
   }
 
   lastTestCase(): TestCase {
-    return this.testCases(this.demo.values.at(-1)!)[0];
+    return this.chosen.at(-1)!.testCase;
+  }
+
+  /** The test case of a sample at a point. It ends at the iteration at which the claim was tested. */
+  testCaseOf(point: number, { iteration }: Sample): TestCase {
+    const { instance, parameters } = this.chosen[point]?.testCase ?? this.lastTestCase();
+    const isShortened = iteration !== undefined && !this.demo.underTest.mentioned.has('T');
+    return { instance, parameters: isShortened ? { ...parameters, T: iteration } : parameters };
   }
 
   /**
@@ -126,9 +136,11 @@ export class Sweep {
    */
   private testCases(value: number): TestCase[] {
     const { underTest, spec, swept, where } = this.demo;
-    return testCasesAt(this.demo, value).map(({ instance, parameters }) => {
+    return this.demo.casesAt(value).map(({ instance, parameters }) => {
       const key = JSON.stringify(instance);
       const params = spec.stepsTo === undefined ? parameters : { ...parameters, T: MAX_STEPS };
+      // Tuning has tested the hypotheses, and the constants are audited before an excess is reported.
+      if (this.demo.goal) return { instance, parameters: params };
       if (underTest.theorem.method && params.T === undefined)
         throw new DefinitionError({
           where,
@@ -147,13 +159,28 @@ export class Sweep {
   }
 
   private prepare(testCase: TestCase): Prepared {
-    return this.options.prepare?.(this.demo.underTest, testCase) ?? prepare(this.demo.underTest, testCase, 'float64');
+    return this.options.control?.(testCase) ?? prepare(this.demo.underTest, testCase, 'float64');
   }
 
   /**
-   * Repeats a measurement for each run, and returns the samples by point. If a point has several alternative test
-   * cases, such as several step sizes, the best of them counts.
+   * Finds the test case that ends closest to its bound. The pilot runs have their own random numbers, so that the choice
+   * does not bias the measurement. Long runs try only the first two cases, and the previous choice with its successors.
    */
+  private chooseHardest(value: number, progress: () => void): { testCase: TestCase; index: number } {
+    const all = this.testCases(value).map((testCase, index) => ({ testCase, index }));
+    if (all.length === 1) return all[0];
+    const previous = this.chosen.at(-1)?.index ?? 0;
+    const pilots = all
+      .filter(({ index }) => value <= SHORT_RUN || index < 2 || (index >= previous && index <= previous + 2))
+      .map((choice) => {
+        const streams = seededStreams(this.options.seed, 'pilot', value);
+        const sample = this.observeEnd(this.prepare(choice.testCase), streams, value, progress);
+        return { choice, ratio: Number.isNaN(sample.value) ? Number.POSITIVE_INFINITY : sample.value / sample.bound };
+      });
+    return pilots.reduce((a, b) => (b.ratio > a.ratio ? b : a)).choice;
+  }
+
+  /** Repeats a measurement for each run, and returns the samples by point. */
   private sample(
     value: number,
     position: number,
@@ -161,35 +188,31 @@ export class Sweep {
   ): Samples[] {
     const { swept, values } = this.demo;
     const { seed, runs, report } = this.options;
-    const alternatives = this.testCases(value).map((testCase) => this.prepare(testCase));
+    const label = `${swept} = ${Number(value.toPrecision(3))}`;
+    const parts = position === 0 && value === values.at(-1) ? 1 : values.length;
+    this.chosen[position] = this.chooseHardest(value, () => report(label, position / parts));
+    const prepared = this.prepare(this.chosen[position].testCase);
     const byRun: Sample[][] = [];
     for (let run = 0; run < (this.isRandom ? runs : 1); run++) {
-      const fraction = (position + run / runs) / (swept === 'k' ? 1 : values.length);
-      const progress = (): void => report(`${swept} = ${Number(value.toPrecision(3))}, run ${run + 1}`, fraction);
-      const results = alternatives.map((prepared, i) => {
-        progress();
-        const streams = seededStreams(seed, 'demo', position, run, i);
-        const watched = this.isRandom ? streams : watchedStreams(streams, () => (this.isRandom = true));
-        return measure(prepared, watched, progress);
-      });
-      byRun.push(results[0].map((_, point) => best(results.map((samples) => samples[point]))));
+      const progress = (): void => report(`${label}, run ${run + 1}`, (position + run / runs) / parts);
+      progress();
+      const streams = seededStreams(seed, 'demo', position, run, 0);
+      const watched = this.isRandom ? streams : watchedStreams(streams, () => (this.isRandom = true));
+      byRun.push(measure(prepared, watched, progress));
+      if (this.options.control && Number.isNaN(byRun[run][0].value)) break;
     }
     return byRun[0].map((_, point) => byRun.map((samples) => samples[point]));
   }
 
   private observe(prepared: Prepared, streams: Streams, at: readonly number[], progress: () => void): Sample[] {
     const { scope, rows } = prepared.run(streams, at, true, () => void progress());
-    return at.map((k) =>
-      this.worstOf(
-        scope,
-        rows.filter((measurements) => measurements.k === k),
-        k,
-      ),
-    );
+    const rowsAt = (k: number) => rows.filter((measurements) => measurements.k === k);
+    return at.map((k) => ({ ...this.worstOf(scope, rowsAt(k), k), iteration: k }));
   }
 
   private observeEnd(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
     const horizon = prepared.scope.T === undefined ? 0 : toNumber(prepared.scope.T);
+    if (this.demo.settles) return this.observeFloor(prepared, streams, value, progress);
     // The earlier rows only give the caller a chance to cancel.
     const at = [...new Set([0.25, 0.5, 0.75, 1].map((fraction) => Math.ceil(fraction * horizon)))];
     const { scope, rows } = prepared.run(streams, at, true, () => void progress());
@@ -198,6 +221,20 @@ export class Sweep {
       ? rows
       : rows.filter(({ k = horizon }) => k === horizon);
     return this.worstOf(scope, last, value);
+  }
+
+  private observeFloor(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
+    const horizon = toNumber(prepared.scope.T);
+    const at = Array.from({ length: 33 }, (_, i) => Math.ceil((horizon * (32 + i)) / 64));
+    const { scope, rows } = prepared.run(streams, at, true, () => void progress());
+    const samples = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.test.applies(all))
+      .map((all) => this.compare(all, value));
+    if (samples.length === 0) this.rejectInapplicable(value);
+    const { measured, bound } = summarize(samples, { kind: 'mean' });
+    const exceeds = samples.some((sample) => sample.exceeds);
+    return { x: samples[0].x, value: measured, bound, excess: measured - bound, exceeds };
   }
 
   /**
@@ -213,11 +250,7 @@ export class Sweep {
   }
 
   private rejectInapplicable(value: number): never {
-    throw new DefinitionError({
-      where: this.demo.where,
-      problem: `the claim does not apply at ${this.demo.swept} = ${value}`,
-      advice: 'Check the condition after "when". For a claim about k == T, sweep T.',
-    });
+    throw new NoExperiment(`the condition of the claim fails at ${this.demo.swept} = ${value}`);
   }
 
   private compare(scope: Scope, swept: number): Sample {
@@ -241,17 +274,19 @@ export class Sweep {
   /** Counts the iterations that the run and the bound need to reach the same target. */
   private countSteps(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
     const { test, demo } = this;
-    const start = prepared.run(streams, [0], true);
-    const initial = rowScope(start.scope, start.rows[0], floatField);
+    const start = prepared.run(streams, [0, 1], true);
+    const initial = start.rows
+      .map((measurements) => rowScope(start.scope, measurements, floatField))
+      .find((scope) => this.hasSymbols(scope) && toNumber(test.left(scope)) > 0);
+    if (!initial) throw new NoExperiment('the left side is not positive at the start');
     const target = demo.spec.stepsTo! * toNumber(test.left(initial));
-    const bound = GRID.find((k) => toNumber(test.right({ ...initial, k: floatField.of(k) })) <= target);
-    if (!(target > 0) || bound === undefined)
-      throw new DefinitionError({
-        where: demo.where,
-        problem: target > 0 ? `the bound never falls to ${target}` : 'the left side is not positive at k = 0',
-        advice: 'stepsTo needs a bound that tends to 0 as k grows, and an initial point that is not optimal.',
-      });
-    if (!test.applies({ ...initial, k: floatField.of(bound) })) this.rejectInapplicable(value);
+    const later = { ...initial };
+    const bound = GRID.find((k) => {
+      later.k = floatField.of(k);
+      return k > 0 && toNumber(test.right(later)) <= target && test.applies(later);
+    });
+    if (bound === undefined)
+      throw new NoExperiment(`the bound does not fall to ${target.toPrecision(3)} where it applies`);
     // A run that stops before the bound's iteration counts with the left side 0 there, which cannot overstate the mean.
     let sample: Sample = {
       x: this.abscissa(initial, value),
@@ -259,27 +294,24 @@ export class Sweep {
       bound,
       excess: -target,
       exceeds: false,
+      iteration: bound,
     };
-    const at = GRID.filter((k) => k > 0 && k <= Math.min(MAX_STEPS, PATIENCE * bound));
+    const cap = Math.max(PATIENCE * bound, this.options.control ? Math.min(CONTROL_STEPS, bound ** 2) : 0);
+    const at = GRID.filter((k) => k > 0 && k <= Math.min(MAX_STEPS, cap));
     prepared.run(streams, at, true, (measurements) => {
       progress();
       const scope = rowScope(start.scope, measurements, floatField);
       const left = toNumber(test.left(scope));
-      if (measurements.k === bound) {
+      // A bound on every run is tested up to its first excess, and a mean at one iteration that is common to all runs.
+      const isTested =
+        demo.claim.quantifier.kind === 'every-run' ? !sample.exceeds && left > target : measurements.k === bound;
+      if (isTested && test.applies(scope)) {
         const { excess, exceeds } = this.compare(scope, value);
-        sample = { ...sample, excess, exceeds };
+        sample = { ...sample, excess, exceeds, iteration: measurements.k as number };
       }
       if (left <= target) sample = { ...sample, value: measurements.k as number };
       return left <= target || !Number.isFinite(left);
     });
     return sample;
   }
-}
-
-/** The smallest value and the smallest bound. If every alternative satisfies its bound, so does this pair. */
-function best(alternatives: readonly Sample[]): Sample {
-  if (alternatives.length === 1) return alternatives[0];
-  const value = Math.min(...alternatives.map((sample) => sample.value).filter((one) => !Number.isNaN(one)));
-  const tightest = alternatives.reduce((a, b) => (b.bound < a.bound ? b : a));
-  return { ...tightest, value };
 }

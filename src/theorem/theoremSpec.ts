@@ -266,7 +266,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
   claims: record,
   falseClaims: recordOf(either(text, record, ''), 'who published it'),
   examples: evidence,
-  demo: either(record, listOf(record, ''), '{ on, sweep, exponent }, or a list of these'),
+  demo: either(record, listOf(record, ''), '{ on, sweep }, or a list of these'),
   ...CLAIM_FIELDS,
 };
 

@@ -10,12 +10,15 @@ const GD = 'gd/convex-last-iterate-exact';
 it('runs the demonstration by default, with its noise, momentum and workers', () => {
   expect(run('sgd/nonconvex-fixed-step').constants).toMatchObject({ d: 100, sigma2: 100 });
   expect(run('momentum/unified-nonconvex').params.beta).toBe(0.9);
-  expect(run('distributed/easgd-strongly-convex').params.p).toBeGreaterThan(1);
+  expect(run('distributed/local-sgd-identical-convex').params.M).toBeGreaterThan(1);
 });
 
 it('retunes the demonstration for the given horizon, and takes the swept variable like a parameter', () => {
   expect(run('adam/nonconvex-momentum', { steps: 50 }).params).toMatchObject({ T: 50, beta2: 1 - 1 / 50 });
-  expect(run('gd/strongly-convex-distance', { set: { kappa: 7 }, steps: 1 }).constants.kappa).toBeCloseTo(7, 9);
+  expect(run('momentum/conjugate-gradient-energy-norm', { set: { kappa: 7 }, steps: 1 }).constants.kappa).toBeCloseTo(
+    7,
+    9,
+  );
 });
 
 it('uses typical parameters and noise where there is no demonstration', () => {

@@ -9,8 +9,8 @@ import { stream } from '../../src/numerics/random.js';
 import type { Noise, Problem } from '../../src/problems/problem.js';
 import { logisticRegression, tanhNetwork } from '../../src/reproduce/classifiers.js';
 import { dataProblem } from '../../src/reproduce/dataProblem.js';
-import { parseDemo } from '../../src/reproduce/definition.js';
 import { moveToData } from '../../src/reproduce/onData.js';
+import { planDemo } from '../../src/reproduce/plan.js';
 import { coordinateSigns, spectralDented } from '../../src/scenarios.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { testAssumption } from '../../src/simulation/validateScenario.js';
@@ -80,7 +80,7 @@ describe('logistic regression', () => {
 
   it('rejects a theorem whose assumptions are not certified', () => {
     const id = 'gd/convex-last-iterate-exact';
-    const demo = parseDemo(theoremUnderTest(id, library.theorems[id], library));
+    const demo = planDemo(theoremUnderTest(id, library.theorems[id], library), library.theorems[id].claims[0]);
     expect(() => moveToData(demo, problem)).toThrow(/not known to satisfy convex, minimizer/);
   });
 });
@@ -94,11 +94,10 @@ it('labels estimated constants, and reports no violation from them', () => {
     demo: {
       on: on(spectralDented({ d: 10, spread: 4, start: 1 }), coordinateSigns({ size: 1 })),
       sweep: { k: [10, 1e4] },
-      exponent: -1,
     },
   });
   const result = reproduce(falseBound, { data: 'fashion-mnist', model: 'mlp' });
   expect(result.points.every(({ measured, bound }) => measured! > bound!)).toBe(true);
-  expect(result).toMatchObject({ status: 'not-tested', failures: [], data: { constants: 'estimated' } });
+  expect(result).toMatchObject({ status: 'measured', data: { constants: 'estimated' } });
   expect(explainReproduction(result)).toMatch(/is not a\s+violation[\s\S]*ESTIMATED/);
 });

@@ -5,13 +5,7 @@ import { reproduce } from '../../src/api/reproduce.js';
 import { DefinitionError } from '../../src/common/errors.js';
 import { sampledNeighbouringRuns } from '../../src/math.js';
 import { stochasticGradientDescent } from '../../src/methods.js';
-import {
-  coordinateSigns,
-  linearLosses,
-  spectralDented,
-  spectralQuadratic,
-  spectralSoftAbsolute,
-} from '../../src/scenarios.js';
+import { coordinateSigns, linearLosses, spectralDented, spectralQuadratic } from '../../src/scenarios.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 
@@ -23,7 +17,7 @@ const descent = (demo: Partial<DemoSpec> = {}, claim = 'gap <= L*D^2/(4*k*h + 2)
     method: `x+ = x ${sign} h/L*∇f(x)`,
     parameters: { h: '(0, 1]' },
     claim,
-    demo: { on: on(quadratic(1e6), { h: 1 }), sweep: { k: [10, 1e4] }, exponent: -1, ...demo },
+    demo: { on: on(quadratic(1e6), { h: 1 }), sweep: { k: [10, 1e4] }, ...demo },
   });
 
 const noisy = on(spectralDented({ d: 30, spread: 4, start: 1 }), coordinateSigns({ size: 1 }));
@@ -33,7 +27,7 @@ const sgd = (demo: Partial<DemoSpec> = {}, bound = '2*Delta/(eta*k) + L*eta*sigm
     method: 'x+ = x - eta*g(x)',
     parameters: { eta: '(0, 1/L]' },
     claim: `E[meanGradSquared] <= ${bound} when k >= 1`,
-    demo: { on: ({ T }) => on(noisy, { eta: 0.8 / Math.sqrt(T) }), sweep: { T: [20, 2e4] }, exponent: -0.5, ...demo },
+    demo: { on: ({ T }) => on(noisy, { eta: 0.8 / Math.sqrt(T) }), sweep: { T: [20, 2e4] }, ...demo },
   });
 
 /** The absolute value of a mean of n standard normal variables, whose 90% quantile is 1.645/sqrt(n). */
@@ -44,28 +38,25 @@ const sampleMean = (factor: number): Theorem =>
     }),
     parameters: { n: '1..10000' },
     claim: `P[error <= ${factor}/sqrt(n)] >= 0.9`,
-    demo: { on: on({}), sweep: { n: [10, 1e4] }, exponent: -0.5, runs: 1000 },
+    demo: { on: on({}), sweep: { n: [10, 1e4] }, runs: 1000 },
   });
-
-const failedRules = (tested: Theorem, options = {}): string[] =>
-  reproduce(tested, options).failures.map(({ rule }) => rule);
 
 describe('a correct demonstration', () => {
   it('passes, and returns plain JSON', () => {
     const result = reproduce(descent());
-    expect(result).toMatchObject({ status: 'reproduced', agrees: true, runs: 1, reversed: { outcome: 'fails' } });
+    expect(result).toMatchObject({ status: 'same rate', runs: 1, controls: [{ name: 'stopped at k = 10' }] });
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
   });
 
   it('depends on the seed and on nothing else', () => {
     const [first, again, other] = [1, 1, 2].map((seed) => reproduce(sgd(), { seed }));
-    expect(first).toMatchObject({ status: 'reproduced', runs: 4, vacuous: false });
+    expect(first).toMatchObject({ status: 'same rate', runs: 4, vacuous: false });
     expect(again).toEqual(first);
     expect(other.fitted).not.toBe(first.fitted);
   });
 
   it('reports a bound above the initial value as vacuous', () => {
-    expect(reproduce(descent({}, 'gap <= 1e6*L*D^2/(k + 1)'))).toMatchObject({ status: 'reproduced', vacuous: true });
+    expect(reproduce(descent({}, 'gap <= 1e6*L*D^2/(k + 1)'))).toMatchObject({ status: 'same rate', vacuous: true });
   });
 
   it('reports progress, and can be cancelled during a run', () => {
@@ -80,38 +71,37 @@ describe('a correct demonstration', () => {
 describe('the rule on the exponent', () => {
   it('fails if the spectrum is too narrow for 1/k', () => {
     const result = reproduce(descent({ on: on(quadratic(1e3), { h: 1 }) }));
-    expect(result).toMatchObject({ status: 'not-reproduced', agrees: false, failures: [{ rule: 'exponent' }] });
+    expect(result).toMatchObject({ status: 'faster' });
   });
 
-  it('exposes an untuned step size by the halves, although the overall exponent agrees', () => {
-    const { fitted, failures } = reproduce(sgd({ on: on(noisy, { eta: 0.02 }), sweep: { k: [100, 1e5] } }));
-    expect(Math.abs(fitted! + 0.5)).toBeLessThan(0.1);
-    expect(failures).toEqual([{ rule: 'exponent', message: expect.stringContaining('halves') }]);
+  it('fails if the slopes agree only on average', () => {
+    const { reason } = reproduce(descent({}, 'gap <= L*D^2*(300/k^1.5 + 1/k^0.5) when k >= 1'));
+    expect(reason).toContain('halves');
   });
 });
 
 describe('the rule on the range', () => {
   it('fails under three decades', () => {
-    expect(failedRules(descent({ sweep: { k: [10, 5000] } }))).toEqual(['range']);
+    expect(reproduce(descent({ sweep: { k: [10, 5000] } })).reason).toContain('3 are required');
   });
 
   it('fails if the interval is wider than the tolerance', () => {
-    expect(failedRules(sampleMean(1.7), { runs: 2 })).toContain('range');
+    expect(reproduce(sampleMean(5), { runs: 2 }).reason).toContain('too wide');
   });
 });
 
 describe('the rule on the bound', () => {
   it('fails for a false bound on every run', () => {
-    expect(reproduce(descent({}, 'gap <= L*D^2/(100*k + 2)')).status).toBe('bound-exceeded');
+    expect(reproduce(descent({}, 'gap <= L*D^2/(100*k + 2)')).status).toBe('bound exceeded');
   });
 
   it('fails for a false bound on an expectation', () => {
-    expect(reproduce(sgd({}, 'L*eta*sigma2/4')).status).toBe('bound-exceeded');
+    expect(reproduce(sgd({}, 'L*eta*sigma2/4')).status).toBe('bound exceeded');
   });
 
   it.each([
-    [1.7, 'reproduced'],
-    [1, 'bound-exceeded'],
+    [1.7, 'same rate'],
+    [1, 'bound exceeded'],
   ])('compares a quantile with the bound %d/sqrt(n)', (factor, status) => {
     const result = reproduce(sampleMean(factor));
     expect(result.status).toBe(status);
@@ -120,26 +110,11 @@ describe('the rule on the bound', () => {
   });
 });
 
-describe('the rule on the reversed step', () => {
-  const stepLength = (skipReversal?: string): Theorem =>
-    theorem({
-      assumes: ['smooth(L)', 'lipschitz(G)'],
-      method: 'x+ = x - ∇f(x)/(L*(k + 1)^2)',
-      claim: 'moved <= G/(L*k^2) when k >= 1',
-      demo: {
-        on: spectralSoftAbsolute({ d: 10, spread: 4, start: 5 }),
-        sweep: { k: [1, 1000] },
-        exponent: -2,
-        skipReversal,
-      },
-    });
-
-  it('fails if gradient ascent shows the same rate, unless a reason is given', () => {
-    expect(failedRules(stepLength())).toEqual(['reversed-step']);
-    expect(reproduce(stepLength('any direction'))).toMatchObject({
-      status: 'reproduced',
-      reversed: { outcome: 'skipped' },
-    });
+describe('a method that makes no progress', () => {
+  it('exposes a finished sum that is divided by k', () => {
+    const demo: Partial<DemoSpec> = { on: on(quadratic(2), { h: 1 }) };
+    const { caveat } = reproduce(descent(demo, 'meanGradSquared <= 2*L*Delta/(h*k) when k >= 1'));
+    expect(caveat).toBe('the control "stopped at k = 10" has the same slope');
   });
 
   it('caps the iterations of a method that never reaches the target', () => {
@@ -147,10 +122,9 @@ describe('the rule on the reversed step', () => {
       on: ({ kappa }) => on(quadratic(kappa), { h: 1e-3 }),
       sweep: { kappa: [2, 20] },
       stepsTo: 0.5,
-      exponent: 1,
     };
     const result = reproduce(descent(demo, 'dist <= (1 - h*mu/L)^k*D', '+'));
-    expect(result).toMatchObject({ status: 'bound-exceeded', fitted: null });
+    expect(result).toMatchObject({ status: 'bound exceeded', fitted: null });
   });
 });
 
@@ -166,7 +140,7 @@ it('estimates the distance of coupled runs without bias, also for T < n', () => 
     demo: {
       experiment: sampled,
       on: ({ n }) => on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sampled({ n }), { T: 10 }),
-      ...{ sweep: { n: [2, 200] }, minDecades: 2, points: 4, exponent: -1, runs: 3000 },
+      ...{ sweep: { n: [2, 200] }, points: 4, runs: 3000 },
     },
   });
   for (const { x, measured } of reproduce(stability).points)
@@ -174,8 +148,7 @@ it('estimates the distance of coupled runs without bias, also for T < n', () => 
 });
 
 it.each<[Record<string, unknown>, RegExp]>([
-  [{ exponent: undefined }, /"exponent" is missing/],
-  [{ exponnent: 1 }, /Did you mean "exponent"/],
+  [{ runns: 1 }, /Did you mean "runs"/],
   [{ sweep: { k: [10] } }, /one variable with two positive ends/],
   [{ sweep: { kappa: [1, 1000] } }, /kappa is not a parameter/],
   [{ sweep: { h: [0.01, 10] }, on: on(quadratic(10), { T: 5 }) }, /hypotheses do not hold at h = 3.16/],
@@ -187,7 +160,6 @@ it.each<[Record<string, unknown>, RegExp]>([
   [{ on: on(quadratic(10), { h: 1, L: 0.5 }) }, /"L" is not a parameter/],
   [{ claim: 'other' }, /no claim "other"/],
   [{ against: 'kapa' }, /Did you mean "kappa"/],
-  [{ minDecades: 2 }, /must cover 3 decades/],
   [{ stepsTo: 0.1 }, /k cannot be swept/],
 ])('rejects the demonstration %j', (changes, message) => {
   const attempt = () => reproduce(descent(changes));
@@ -200,8 +172,8 @@ it('sweeps the size of an array in a theorem about data', () => {
     parameters: { d: '1..inf', x: '[-1, 1]^d' },
     testRanges: { d: '1..4' },
     claim: '|x| <= sqrt(d)',
-    demo: { on: ({ d }) => on({ x: new Array<number>(d).fill(0.5) }), sweep: { d: [1, 1000] }, exponent: 1 / 2 },
+    demo: { on: ({ d }) => on({ x: new Array<number>(d).fill(0.5) }), sweep: { d: [1, 1000] } },
   });
   const { status, points } = reproduce(norms);
-  expect([status, points[4]]).toEqual(['reproduced', { x: 100, measured: 5, bound: 10 }]);
+  expect([status, points[4]]).toEqual(['same rate', { x: 100, measured: 5, bound: 10 }]);
 });

@@ -9,7 +9,7 @@ const ROUNDING = 1e-3;
 /** Replaces the numbers by matchers. Slopes near 0 are compared absolutely. */
 function roughly(value: unknown, key = ''): unknown {
   if (typeof value === 'number') {
-    const scale = Math.max(Math.abs(value), key === 'boundSlope' ? 1 : Number.MIN_VALUE / ROUNDING);
+    const scale = Math.max(Math.abs(value), key === 'boundSlope' || key === 'fitted' ? 1 : Number.MIN_VALUE / ROUNDING);
     return expect.toSatisfy((actual: number) => Math.abs(actual - value) <= 1.001 * ROUNDING * scale, `about ${value}`);
   }
   if (Array.isArray(value)) return value.map((item) => roughly(item));

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { quadratic, spectralDented } from 'boundlab/scenarios';
+import { quadratic } from 'boundlab/scenarios';
 
 const parabola = quadratic({ spectrum: [1], start: [1] });
 
@@ -43,11 +43,5 @@ export default theorem({
       summary: 'the iterates stay in the box',
       mutants: { '1/(2*lambda)': 'half the box' },
     },
-  },
-  demo: {
-    on: ({ T }) => on(spectralDented({ d: 100, spread: 4, start: 1 }), { a: 0.18 / Math.sqrt(T), c: 1 }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-    yLabel: 'average stationarity measure',
   },
 });

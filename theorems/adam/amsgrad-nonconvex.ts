@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { amsGrad } from 'boundlab/methods';
-import { coordinateSigns, huber, noNoise, spectralDented } from 'boundlab/scenarios';
+import { huber, noNoise } from 'boundlab/scenarios';
 
 const slope = on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
 
@@ -62,16 +62,5 @@ export default theorem({
       }),
       reason: 'gradients far above the assumed bound',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        beta1: 0.9,
-        beta2: 0.9,
-        c: 0.16 / Math.sqrt(T),
-        s: 0.005,
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
   },
 });

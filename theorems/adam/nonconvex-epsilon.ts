@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, huber, noNoise, rademacher, spectralDented } from 'boundlab/scenarios';
+import { huber, noNoise, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number) => huber({ L: 1, kink: 1, start });
 const exact = on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, s: 100, h: 1 });
@@ -64,15 +64,4 @@ export default theorem({
     },
   },
   without: { h: { counterexample: on(exact, { beta1: 0, h: 3, T: 20 }), reason: 'three times the longest step' } },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        beta1: 1 - 3 / Math.sqrt(T),
-        beta2: 0.999,
-        s: 0.05,
-        h: 1,
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-  },
 });

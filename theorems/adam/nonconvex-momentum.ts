@@ -100,7 +100,6 @@ export default theorem({
         s: 0.005,
       }),
     sweep: { T: [200, 2e5] },
-    exponent: -1 / 2,
     runs: 3,
     yLabel: 'weighted average squared gradient norm',
   },

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, huber, noNoise, spectralDented, sumOfCosines } from 'boundlab/scenarios';
+import { huber, noNoise, sumOfCosines } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'AdaGrad, smooth non-convex: O(log k/√k) rate',
@@ -47,11 +47,5 @@ export default theorem({
       }),
       reason: 'gradients far above the assumed bound',
     },
-  },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { c: 0.16, s: 0.005 }),
-    sweep: { k: [200, 2e5] },
-    exponent: -1 / 2,
-    runs: 3,
   },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, huber, noNoise, spectralDented, sumOfCosines } from 'boundlab/scenarios';
+import { huber, noNoise, sumOfCosines } from 'boundlab/scenarios';
 
 const hills = sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] });
 const exact = noNoise({ sigma2: 0 });
@@ -44,15 +44,5 @@ export default theorem({
       counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exact, { beta2: 0.9, c: 1, s: 0.1, T: 20, G: 0.01 }),
       reason: 'gradients far above the assumed bound',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        beta2: 1 - 1 / T,
-        c: 0.16 / Math.sqrt(T),
-        s: 0.005,
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
   },
 });

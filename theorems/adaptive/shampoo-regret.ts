@@ -63,7 +63,6 @@ export default theorem({
       on({ G: alternating(2 * Math.round(rounds / 2)), U: tabulate(4, () => tabulate(3, () => 0)), eta: 1 }),
     sweep: { rounds: [10, 1e4] },
     against: 'k',
-    exponent: 1 / 2,
     xLabel: 'k (number of rounds)',
     yLabel: 'regret',
     note: 'The gradients are 4 by 3 matrices, and every second one is the negative of the one before.',

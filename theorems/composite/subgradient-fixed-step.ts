@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
-import { absoluteValues, gaussianDip, plantedAbsolute, resistingMax } from 'boundlab/scenarios';
+import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
 /** As many points as the max function has coordinates: none of them is better than the first. */
 const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });
@@ -90,12 +90,5 @@ export default theorem({
       counterexample: on(gaussianDip({ start: 6 }), { scale: 1, T: 1000 }),
       reason: 'far from the dip the gradient vanishes',
     },
-  },
-  demo: {
-    on: on(plantedAbsolute({ n: 200, d: 20 }), { scale: 1 }),
-    claim: 'average',
-    sweep: { T: [30, 3e4] },
-    exponent: -1 / 2,
-    yLabel: 'optimality gap of the average iterate',
   },
 });

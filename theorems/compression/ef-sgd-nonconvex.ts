@@ -1,15 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { errorFeedback } from 'boundlab/methods';
-import {
-  coordinateSigns,
-  huber,
-  identity,
-  noNoise,
-  rademacher,
-  randomK,
-  shrink,
-  spectralDented,
-} from 'boundlab/scenarios';
+import { huber, identity, noNoise, rademacher, shrink } from 'boundlab/scenarios';
 
 /** A quadratic, started where the gradient norm equals its bound. */
 const parabola = on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
@@ -91,13 +82,5 @@ export default theorem({
       counterexample: on(parabola, identity({}), { c: 1, T: 1, G: 0.5 }),
       reason: 'gradients twice as long as assumed',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), randomK({ entries: 4 }), {
-        c: 1 / Math.sqrt(T),
-      }),
-    sweep: { T: [200, 2e5] },
-    exponent: -1 / 2,
   },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { cosines, pair, splitDented, uniformRing } from 'boundlab/scenarios';
+import { cosines, pair } from 'boundlab/scenarios';
 
 /** Two nodes with the same cosine loss, started near its maximum. */
 const nearMaximum = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pair({ weight: 0.5 }), {
@@ -43,12 +43,4 @@ export default theorem({
     },
   },
   examples: on(cosines({ rows: [[1], [1]], minimizer: [0], start: [1.5] }), pair({ weight: 0.5 }), { c: 0.05, T: 240 }),
-  demo: {
-    on: ({ T }) =>
-      on(splitDented({ n: 6, pull: 0.3, d: 32, spread: 4, start: 1 }), uniformRing({ n: 6 }), {
-        c: 6 / Math.sqrt(T),
-      }),
-    sweep: { T: [200, 2e5] },
-    exponent: -1 / 2,
-  },
 });

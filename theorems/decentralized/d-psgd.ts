@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { decentralizedSgd } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, pair, splitDented, tiltedCopies, uniformRing } from 'boundlab/scenarios';
+import { gaussian, noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
 /** Two nodes with the same quadratic, which average exactly in every round. */
 const identicalNodes = (start: number, a: number, T: number) =>
@@ -134,18 +134,5 @@ export default theorem({
   },
   without: {
     mixing: { counterexample: on(heterogeneous(0.1), { rho: 0 }), reason: 'a mixing rate of 0 for a slow network' },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(
-        splitDented({ n: 6, pull: 0.1, d: 32, spread: 4, start: 1 }),
-        uniformRing({ n: 6 }),
-        coordinateSigns({ size: 4 }),
-        { a: 4.4 / Math.sqrt(T) },
-      ),
-    claim: 'rate',
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-    runs: 3,
   },
 });

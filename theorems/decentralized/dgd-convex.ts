@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { decentralizedGradientDescent } from 'boundlab/methods';
-import { absoluteDeviations, pair, splitAbsolute, tugOfWar, uniformRing } from 'boundlab/scenarios';
+import { absoluteDeviations, pair, tugOfWar } from 'boundlab/scenarios';
 
 /** Two nodes with the loss |x|, which average exactly in every round. */
 const slope = (T: number) =>
@@ -48,10 +48,5 @@ export default theorem({
       counterexample: on(tugOfWar({ points: [5], start: 0.5 }), pair({ weight: 0.01 }), { c: 3, T: 400 }),
       reason: 'no network term',
     },
-  },
-  demo: {
-    on: on(splitAbsolute({ n: 8, pull: 0.3, d: 32, spread: 4, start: 1 }), uniformRing({ n: 8 }), { c: 1 }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
   },
 });

@@ -75,12 +75,9 @@ export default theorem({
     },
     sweep: { n: [8, 88] },
     against: 'spectralGap',
-    minDecades: 2,
-    exponent: -2,
     runs: 3,
     xLabel: 'spectral gap of rings with 8 to 88 nodes',
     yLabel: 'mean squared disagreement',
-    skipReversal: 'the theorem holds for -f as well',
     note: 'The step size is the same on all rings. The heterogeneity causes this rate; noise alone grows more slowly than its bound.',
   },
 });

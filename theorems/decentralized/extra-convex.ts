@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { extra } from 'boundlab/methods';
-import { pair, splitQuadratic, tiltedQuadratics, uniformRing } from 'boundlab/scenarios';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two nodes with the same quadratic. */
 const identical = on(
@@ -103,10 +103,4 @@ export default theorem({
     },
   },
   examples: on(identical, { h: 0.4, T: 40 }),
-  demo: {
-    on: on(splitQuadratic({ n: 8, pull: 1, d: 32, spread: 4, start: 1 }), uniformRing({ n: 8 }), { h: 1 / 3 }),
-    claim: 'gap',
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
-  },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, noNoise, pair, splitDented, tiltedCopies, uniformRing } from 'boundlab/scenarios';
+import { noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
 /** Heterogeneous cosine losses on which the local gradients cancel. */
 const heterogeneous = (weight: number) =>
@@ -112,17 +112,5 @@ export default theorem({
       tightness: { 0.5: noiseless },
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(
-        splitDented({ n: 6, pull: 0.1, d: 32, spread: 4, start: 1 }),
-        uniformRing({ n: 6 }),
-        coordinateSigns({ size: 5 }),
-        { m: 2, a: 4.5 / Math.sqrt(T) },
-      ),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-    runs: 3,
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { dSquared, exactDiffusion } from 'boundlab/methods';
-import { pair, splitQuadratic, tiltedQuadratics, uniformRing } from 'boundlab/scenarios';
+import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
 const identical = on(
   tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
@@ -95,14 +95,5 @@ export default theorem({
         },
       },
     },
-  },
-
-  demo: {
-    on: ({ kappa }) =>
-      on(splitQuadratic({ n: 4, pull: 1, d: 32, spread: kappa, start: 1 }), uniformRing({ n: 4 }), { c: 1.8 }),
-    claim: 'sharp',
-    sweep: { kappa: [30, 3e4] },
-    stepsTo: 1e-8,
-    exponent: 1,
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { delayedGradientDescent } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, tau: number, h: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), { tau, h, T });
@@ -38,14 +38,5 @@ export default theorem({
   examples: on(parabola(1, 3, 0.5, 40), exact),
   without: {
     h: { counterexample: on(parabola(1, 3, 1.9, 100), exact), reason: 'a step near that of undelayed gradients' },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        tau: 8,
-        h: 10 / Math.sqrt(T),
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
-import { coordinateSigns, gaussian, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { gaussian, quadratic } from 'boundlab/scenarios';
 
 const long = on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
   p: 4,
@@ -50,16 +50,4 @@ export default theorem({
     h: 1,
     T: 20,
   }),
-  demo: {
-    on: on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
-      p: 4,
-      alpha: 0.3,
-      beta: 0.9,
-      h: 1,
-    }),
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
-    runs: 8,
-    yLabel: 'squared gradient norm at the averaged center',
-  },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { gaussian, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
 const exact = on(parabola(1), noNoise({ sigma2: 0 }), { p: 1 });
@@ -63,20 +63,4 @@ export default theorem({
     },
   },
   examples: on(exact, { alpha: 0.1, beta: 0.5, h: 0.5, T: 10 }),
-
-  demo: {
-    on: on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
-      alpha: 0.05,
-      beta: 0.9,
-      h: 0.066,
-      T: 200,
-    }),
-    sweep: { p: [1, 128] },
-    minDecades: 2,
-    exponent: -1,
-    runs: 8,
-    xLabel: 'p (number of workers)',
-    yLabel: 'noise floor of the squared distance to the minimizer',
-    note: 'The runs start at the minimizer. The bound saturates for large p; distributed/easgd-center-variance predicts the exponent -1.',
-  },
 });

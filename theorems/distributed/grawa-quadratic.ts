@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, noNoise, quadratic, rademacher, ridgedHuber, spectralQuadratic } from 'boundlab/scenarios';
+import { noNoise, quadratic, rademacher, ridgedHuber } from 'boundlab/scenarios';
 
 const parabola = on(quadratic({ spectrum: [1], start: [1] }), { p: 3, alpha: 0.1, h: 0.55, T: 2 });
 const noiseless = on(parabola, noNoise({ sigma2: 0 }));
@@ -51,19 +51,5 @@ export default theorem({
         },
       },
     },
-  },
-  demo: {
-    on: ({ h }) =>
-      on(spectralQuadratic({ d: 100, spread: 4, start: 0.001 }), coordinateSigns({ size: 1 }), {
-        p: 4,
-        alpha: 0.1,
-        T: Math.ceil(5 / h),
-      }),
-    sweep: { h: [5e-4, 0.5] },
-    against: 'eta',
-    exponent: 1,
-    runs: 8,
-    yLabel: 'noise floor of the squared gradient norm',
-    note: 'The runs start next to the minimizer, so they measure only the noise floor.',
   },
 });

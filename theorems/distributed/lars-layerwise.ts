@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { layerwiseDescent } from 'boundlab/methods';
-import { coupledLayers, gaussian, noNoise, spike } from 'boundlab/scenarios';
+import { coupledLayers, noNoise, spike } from 'boundlab/scenarios';
 
 /** Layers of one weight each with curvature 1, that all start from x and move by eta: s = 1. */
 const identicalLayers = (layers: number, x: number, eta: number, T: number) =>
@@ -14,13 +14,6 @@ const identicalLayers = (layers: number, x: number, eta: number, T: number) =>
     noNoise({ sigma2: 0 }),
     { eta, r: Math.SQRT2 / x, R: 1, T },
   );
-
-/** Ten layers of ten weights, with curvatures from 1 to 4. */
-const tenLayers = coupledLayers({
-  curvatures: tabulate(10, (i) => 4 ** (i / 9)),
-  start: tabulate(10, (i) => tabulate(10, (j) => Math.cos(10 * i + j))),
-  coupling: tabulate(10, () => tabulate(10, () => 0.1)),
-});
 
 export default theorem({
   title: 'LARS, smooth non-convex',
@@ -67,12 +60,5 @@ export default theorem({
       counterexample: on(identicalLayers(4, 0.05, 0.1, 120), { C: 1 }),
       reason: 'the curvature of the steepest layer for that of all together',
     },
-  },
-  demo: {
-    on: ({ T }) => on(tenLayers, gaussian({ sigma2: 100 / T }), { eta: 1 / Math.sqrt(T), r: 1, R: 1 }),
-    sweep: { T: [20, 2e4] },
-    exponent: -1 / 2,
-    yLabel: 'average sum of the layers’ gradient norms',
-    note: 'The variance of the noise falls like 1/T, as with batches of T examples.',
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { leaderSgd } from 'boundlab/methods';
-import { coordinateSigns, gaussian, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { gaussian, quadratic } from 'boundlab/scenarios';
 
 const singleWorker = (h: number, T: number, start = 0) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), { h, pull: 1, p: 1, T });
@@ -33,18 +33,4 @@ export default theorem({
   mutants: { '(1 - eta*mu)^k*Delta': 'no floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half of it' },
   examples: on(singleWorker(1, 8, 10), { p: 3 }),
   without: { h: { counterexample: singleWorker(3.9, 12, 1), reason: 'steps near 2/L' } },
-  demo: {
-    on: ({ h }) =>
-      on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
-        p: 4,
-        pull: h,
-        T: Math.ceil(10 / h),
-      }),
-    sweep: { h: [0.001, 1] },
-    against: 'eta',
-    exponent: 1,
-    runs: 8,
-    yLabel: 'noise floor of the optimality gap',
-    note: 'The runs start at the minimizer, so they measure only the noise floor.',
-  },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, gaussian, noNoise, splitDented, tiltedCopies } from 'boundlab/scenarios';
+import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 
 const bowls = (start: number, pulls: readonly number[]) =>
   tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });
@@ -81,13 +81,4 @@ export default theorem({
     },
   },
   examples: on(bowls(3, [1, -1]), noiseless, { h: 0.1, H: 2, T: 40 }),
-  demo: {
-    on: ({ T }) =>
-      on(splitDented({ n: 4, pull: 0.5, d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 2 }), {
-        H: 4,
-        h: 1.5 / Math.sqrt(T),
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-  },
 });

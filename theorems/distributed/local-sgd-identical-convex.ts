@@ -73,8 +73,6 @@ export default theorem({
     }),
     claim: 'sharp',
     sweep: { M: [1, 128] },
-    minDecades: 2,
-    exponent: -1,
     xLabel: 'M (number of workers)',
     yLabel: 'noise floor of the optimality gap',
     note: 'The runs start at the minimizer, so they measure only the noise floor.',

@@ -72,24 +72,11 @@ export default theorem({
       mutants: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { counterexample: hill, reason: 'the bound of convex losses' } },
     },
   },
-  demo: [
-    {
-      on: ({ T }) =>
-        on(spectralDented({ d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 2 }), {
-          H: 4,
-          M: 4,
-          h: 8 / Math.sqrt(T),
-        }),
-      sweep: { T: [100, 1e5] },
-      exponent: -1 / 2,
-    },
-    {
-      on: on(spectralDented({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 0.1 }), { H: 1, h: 1, T: 100 }),
-      sweep: { M: [1, 1000] },
-      exponent: -1,
-      xLabel: 'M (batch size)',
-      yLabel: 'noise floor of the squared gradient norm',
-      note: 'With H = 1 this is minibatch SGD. The runs start at the minimizer, so they measure only the noise floor.',
-    },
-  ],
+  demo: {
+    on: on(spectralDented({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 0.1 }), { H: 1, h: 1, T: 100 }),
+    sweep: { M: [1, 1000] },
+    xLabel: 'M (batch size)',
+    yLabel: 'noise floor of the squared gradient norm',
+    note: 'With H = 1 this is minibatch SGD. The runs start at the minimizer, so they measure only the noise floor.',
+  },
 });

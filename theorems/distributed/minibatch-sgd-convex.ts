@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
-import { coordinateSigns, gaussian, gaussianDip, noNoise, quadratic, spectralSoftAbsolute } from 'boundlab/scenarios';
+import { gaussian, gaussianDip, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number, h: number, T: number, sigma2: number, M = 1) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h, T, M, b: 1 });
@@ -62,16 +62,5 @@ export default theorem({
       method: minibatchSgd({ M: '1' }),
       reason: 'workers that draw the same samples are one worker',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralSoftAbsolute({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        M: 4,
-        b: 4,
-        h: 4 / Math.sqrt(T),
-      }),
-    sweep: { T: [30, 3e4] },
-    exponent: -1 / 2,
-    runs: 3,
   },
 });

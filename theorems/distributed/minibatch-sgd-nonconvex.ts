@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
-import {
-  absoluteValues,
-  constantBias,
-  coordinateSigns,
-  gaussian,
-  noNoise,
-  quadratic,
-  spectralDented,
-} from 'boundlab/scenarios';
+import { absoluteValues, constantBias, gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (h: number, T: number, sigma2: number, M = 2) =>
   on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { h, T, M, b: 1 });
@@ -58,16 +50,5 @@ export default theorem({
       method: minibatchSgd({ M: '1' }),
       reason: 'workers that draw the same samples are one worker',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 2 }), {
-        M: 2,
-        b: 2,
-        h: 1.6 / Math.sqrt(T),
-      }),
-    sweep: { T: [50, 5e4] },
-    exponent: -1 / 2,
-    note: 'This theorem is stated for batches of up to 16. distributed/local-sgd-identical-nonconvex sweeps the batch size.',
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { fedAvg } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, splitDented, tiltedCopies } from 'boundlab/scenarios';
+import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 
 const bowls = (pulls: readonly number[]) =>
   tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: pulls.map((pull) => [pull]) });
@@ -60,14 +60,5 @@ export default theorem({
       ),
       reason: 'workers drift apart, and the mean model stays where their drifts cancel',
     },
-  },
-  demo: {
-    on: ({ T }) =>
-      on(splitDented({ n: 4, pull: 1, d: 32, spread: 4, start: 1 }), coordinateSigns({ size: 3 }), {
-        H: 4,
-        c: 2.5 / Math.sqrt(T),
-      }),
-    sweep: { T: [30, 3e4] },
-    exponent: -1 / 2,
   },
 });

@@ -89,21 +89,10 @@ export default theorem({
     },
   },
   examples: on(bowl, { h: 0.5, T: 10 }),
-  demo: [
-    {
-      on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { h: 1 }),
-      claim: 'exact',
-      sweep: { k: [10, 1e4] },
-      exponent: -1,
-      note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
-    },
-    {
-      on: ({ T }) => on(spectralDented({ d: 2, spread: 3 * T, start: 1 }), { h: 1 }),
-      claim: 'exact',
-      sweep: { T: [10, 1e4] },
-      exponent: -1,
-      yLabel: 'least squared gradient norm on a function built for T',
-      note: 'A function with a flat direction that is rebuilt for each T has the rate for every T. The exact worst case is a sawtooth.',
-    },
-  ],
+  demo: {
+    on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { h: 1 }),
+    claim: 'exact',
+    sweep: { k: [10, 1e4] },
+    note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
+  },
 });

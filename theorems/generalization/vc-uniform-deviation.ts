@@ -57,7 +57,6 @@ export default theorem({
   demo: {
     on: on(sample({}), { d: 4, delta: 0.1 }),
     sweep: { n: [20, 2e4] },
-    exponent: -1 / 2,
     runs: 60,
     yLabel: '90% quantile of the largest deviation',
   },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { acceleratedSgd } from 'boundlab/methods';
-import { multiplicative, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { multiplicative, quadratic } from 'boundlab/scenarios';
 
 const bowl = (spectrum: number[], size: number, T: number) =>
   on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
@@ -46,11 +46,5 @@ export default theorem({
       counterexample: on(bowl([5, 0.05], 0, 100), { mu: 0.5 }),
       reason: 'ten times the true strong convexity',
     },
-  },
-  demo: {
-    on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), multiplicative({ size: 1 })),
-    sweep: { kappa: [100, 1e5] },
-    stepsTo: 1e-20,
-    exponent: 1 / 2,
   },
 });

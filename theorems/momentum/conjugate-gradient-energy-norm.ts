@@ -64,7 +64,6 @@ export default theorem({
     on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
     sweep: { kappa: [10, 1e4] },
     stepsTo: 1e-8,
-    exponent: 1 / 2,
     note: 'The rate needs a dimension that is well above the number of iterations.',
   },
 });

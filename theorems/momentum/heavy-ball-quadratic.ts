@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { heavyBall } from 'boundlab/methods';
-import { lessard, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { lessard, quadratic } from 'boundlab/scenarios';
 
 const steep = (L: number, T: number) => on(quadratic({ spectrum: [L, 1], start: [1, 0] }), { T });
 
@@ -49,11 +49,5 @@ export default theorem({
       reason: 'the run ends in a cycle',
     },
     smooth: { counterexample: on(steep(9, 20), { L: 7.5 }), reason: 'a curvature beyond the range the tuning is for' },
-  },
-  demo: {
-    on: ({ kappa }) => spectralQuadratic({ d: 1000, spread: kappa, start: 1 }),
-    sweep: { kappa: [100, 1e5] },
-    stepsTo: 1e-8,
-    exponent: 1 / 2,
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gradientDescent, nesterov } from 'boundlab/methods';
-import { gaussianDip, huber, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
 /** The Huber function that is worst for T steps: all on its linear part, where they travel s_T kinks of 1/(2 s_T + 1). */
 function slowest(T: number) {
@@ -85,19 +85,4 @@ export default theorem({
       reason: 'far from the dip the gradient vanishes',
     },
   },
-  demo: [
-    {
-      on: spectralQuadratic({ d: 1000, spread: 1e12, start: 1 }),
-      sweep: { k: [30, 3e4] },
-      exponent: -2,
-      note: 'On one fixed problem the rate 1/k^2 lasts only while k^2 is well below the condition number, here 1e12.',
-    },
-    {
-      on: ({ T }) => slowest(T),
-      sweep: { T: [30, 3e4] },
-      exponent: -2,
-      yLabel: 'optimality gap on the worst function for T',
-      note: 'A Huber function that is rebuilt for each T has the rate for every T.',
-    },
-  ],
 });

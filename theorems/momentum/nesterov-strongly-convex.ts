@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gradientDescent, nesterovWithMomentum } from 'boundlab/methods';
-import { huber, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { huber, quadratic } from 'boundlab/scenarios';
 
 const flat = (mu: number, T: number) => on(quadratic({ spectrum: [mu, 1], start: [1, 0] }), { T });
 
@@ -50,11 +50,5 @@ export default theorem({
       counterexample: flat(0.05, 80),
       reason: 'the gradient method passed off as accelerated',
     },
-  },
-  demo: {
-    on: ({ kappa }) => spectralQuadratic({ d: 1000, spread: kappa, start: 1 }),
-    sweep: { kappa: [100, 1e6] },
-    stepsTo: 1e-20,
-    exponent: 1 / 2,
   },
 });

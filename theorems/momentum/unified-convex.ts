@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { absoluteDeviations, coordinateSigns, gaussianDip, noNoise, spectralAbsolute } from 'boundlab/scenarios';
+import { absoluteDeviations, gaussianDip, noNoise } from 'boundlab/scenarios';
 
 /** f(x) = |x|. */
 const slope = (start: number) =>
@@ -61,11 +61,5 @@ export default theorem({
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, c: 1, T: 100 }),
       reason: 'far from the dip there is no slope',
     },
-  },
-  demo: {
-    on: on(spectralAbsolute({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { beta: 0.9, s: 0, c: 1 }),
-    sweep: { T: [200, 2e5] },
-    exponent: -1 / 2,
-    runs: 3,
   },
 });

@@ -77,7 +77,6 @@ export default theorem({
   demo: {
     on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { beta: 0.9, s: 0, c: 0.1 }),
     sweep: { T: [300, 3e5] },
-    exponent: -1 / 2,
     runs: 3,
   },
 });

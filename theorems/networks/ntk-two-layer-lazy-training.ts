@@ -96,7 +96,6 @@ export default theorem({
     claim: 'lazy',
     sweep: { copies: [1e9, 1e12] },
     against: 'm',
-    exponent: -1 / 2,
     xLabel: 'm (hidden units)',
     yLabel: 'largest distance that a unit moves',
     note: 'The theorem needs these widths. They can be simulated because the network has only 16 different units.',

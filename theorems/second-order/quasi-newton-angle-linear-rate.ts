@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { inexactSteepestDescent } from 'boundlab/methods';
-import { quadratic, relativeError, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic, relativeError } from 'boundlab/scenarios';
 
 /** An isotropic quadratic, with the direction rotated as far as the error allows. */
 const round = (eps: number) =>
@@ -50,13 +50,5 @@ export default theorem({
       counterexample: on(valley, { mu: 0.9 }),
       reason: 'a valley eighteen times flatter than claimed',
     },
-  },
-  demo: {
-    on: ({ kappa }) =>
-      on(spectralQuadratic({ d: 100, spread: kappa, start: 1 }), relativeError({ eps: 0, kind: 'short' })),
-    sweep: { kappa: [10, 1e4] },
-    stepsTo: 1e-20,
-    exponent: 1,
-    note: 'The direction is the exact gradient, so this is steepest descent with exact line search.',
   },
 });

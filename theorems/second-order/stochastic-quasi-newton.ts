@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (B: number, at: { a: number; h: number; T: number }) =>
   on(quadratic({ spectrum: [1], start: [1] }), rademacher({ B }), { ...at, b: 1 });
@@ -46,19 +46,5 @@ export default theorem({
       counterexample: parabola(3.5, { a: 0.2, h: 0.1, T: 5 }),
       reason: 'samples that point uphill weigh more, and pull the run their way',
     },
-  },
-  demo: {
-    on: ({ h }) =>
-      on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), {
-        a: 0.5,
-        b: 2,
-        T: Math.ceil(40 / h),
-      }),
-    sweep: { h: [0.001, 1] },
-    against: 'eta',
-    exponent: 1,
-    runs: 8,
-    yLabel: 'noise floor of the optimality gap',
-    note: 'The runs start at the minimizer, so they measure only the noise floor.',
   },
 });

@@ -58,7 +58,6 @@ export default theorem({
   demo: {
     on: on(spectralQuadratic({ d: 100, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), { c: 2, s: 4 }),
     sweep: { k: [50, 5e4] },
-    exponent: -1,
     runs: 8,
   },
 });

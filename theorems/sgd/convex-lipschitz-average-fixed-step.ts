@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import {
-  absoluteDeviations,
-  boundedSampling,
-  constantBias,
-  gaussianDip,
-  noNoise,
-  plantedAbsolute,
-  rademacher,
-} from 'boundlab/scenarios';
+import { absoluteDeviations, constantBias, gaussianDip, noNoise, rademacher } from 'boundlab/scenarios';
 
 /** f(x) = |x| from 1. */
 const slope = absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
@@ -73,12 +65,5 @@ export default theorem({
       counterexample: on(slope, constantBias({ bias: 2 }), { c: 5, T: 30 }),
       reason: 'the bias beats the slope, and x drifts away forever',
     },
-  },
-  demo: {
-    on: on(plantedAbsolute({ n: 1000, d: 50 }), boundedSampling({}), { c: 1 }),
-    sweep: { T: [1e3, 1e6] },
-    exponent: -1 / 2,
-    yLabel: 'optimality gap of the average iterate',
-    note: 'The rate needs a sharp minimum. With noisy labels the gap falls faster.',
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { interpolatingQuadratics, plantedLeastSquares, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
+import { interpolatingQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 /** One curved component among flat ones: a full step on it, sooner or later, ends at the minimizer. */
 const oneCurved = (n: number, h: number, T: number) =>
@@ -47,10 +47,5 @@ export default theorem({
       reason: 'two minimizers: every step jumps to one of them',
     },
     h: { counterexample: oneCurved(1, 1.9, 30), reason: 'steps near 2/L hardly advance' },
-  },
-  demo: {
-    on: on(plantedLeastSquares({ n: 200, d: 20 }), uniformSampling({}), { h: 0.5 }),
-    sweep: { k: [100, 1e5] },
-    exponent: -1,
   },
 });

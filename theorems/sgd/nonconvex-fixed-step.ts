@@ -98,25 +98,9 @@ export default theorem({
       reason: 'twice the curvature that is assumed',
     },
   },
-  demo: [
-    {
-      on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
-      sweep: { T: [100, 1e5] },
-      exponent: -1 / 2,
-      note: 'The step size is retuned for each T. One constant step size gives 1/k and then a noise floor.',
-    },
-    {
-      on: Array.from({ length: 11 }, (_, i) =>
-        on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-          h: 300 ** (-i / 10),
-          c: 1e6,
-        }),
-      ),
-      sweep: { k: [50, 5e4] },
-      exponent: -1 / 2,
-      runs: 3,
-      yLabel: 'average squared gradient norm at the best step size',
-      note: 'Each point is the best of 11 constant step sizes, so the noise causes the rate, and not the formula for the step size.',
-    },
-  ],
+  demo: {
+    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
+    sweep: { T: [100, 1e5] },
+    note: 'The step size is retuned for each T. One constant step size gives 1/k and then a noise floor.',
+  },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { coordinateSigns, gaussian, huber, noNoise, quadratic, spectralWavy } from 'boundlab/scenarios';
+import { gaussian, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
 /** From the minimizer the gap climbs to its steady state. */
@@ -142,15 +142,5 @@ export default theorem({
       counterexample: on(parabola(1), { q: 0.9, T: 20, L: 0.1, mu: 0.1 }),
       reason: 'ten times the curvature claimed',
     },
-  },
-  demo: {
-    on: ({ q }) =>
-      on(spectralWavy({ d: 100, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), { T: Math.ceil(4 / q) }),
-    sweep: { q: [2e-4, 0.2] },
-    against: 'eta',
-    exponent: 1,
-    runs: 8,
-    yLabel: 'noise floor of the optimality gap',
-    note: 'The runs start at the minimizer, so they measure only the noise floor.',
   },
 });

@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import {
-  coordinateSigns,
-  gaussian,
-  gaussianDip,
-  huber,
-  noNoise,
-  quadratic,
-  spectralSoftAbsolute,
-} from 'boundlab/scenarios';
+import { gaussian, gaussianDip, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = quadratic({ spectrum: [1], start: [1] });
 const settled = (h: number, T: number, sigma2 = 1) => on(parabola, gaussian({ sigma2 }), { h, c: 1000, T });
@@ -87,10 +79,5 @@ export default theorem({
       counterexample: on(settled(1, 40), { sigma2: 0.1 }),
       reason: 'ten times the noise that is assumed',
     },
-  },
-  demo: {
-    on: on(spectralSoftAbsolute({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
   },
 });

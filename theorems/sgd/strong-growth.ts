@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { gaussian, multiplicative, quadratic, spectralDented } from 'boundlab/scenarios';
+import { gaussian, multiplicative, quadratic } from 'boundlab/scenarios';
 
 const bowl = (spectrum: number[], size: number, T: number) =>
   on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
@@ -76,10 +76,5 @@ export default theorem({
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
       reason: 'noise that stays keeps a floor',
     },
-  },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), multiplicative({ size: 1 })),
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
   },
 });

@@ -1,13 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
-import {
-  constantBias,
-  coordinateSigns,
-  noNoise,
-  rademacher,
-  spectralQuadraticOnBox,
-  stronglyConvexOnBox,
-} from 'boundlab/scenarios';
+import { constantBias, noNoise, rademacher, stronglyConvexOnBox } from 'boundlab/scenarios';
 
 const square = (mu: number, start: number) =>
   stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [start] });
@@ -146,11 +139,5 @@ export default theorem({
       counterexample: on(square(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
       reason: 'the step sizes decay too early',
     },
-  },
-  demo: {
-    on: on(spectralQuadraticOnBox({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 })),
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
-    runs: 8,
   },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { lopsidedSquare, quadratic, spectralSoftAbsolute } from 'boundlab/scenarios';
+import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
 
 const bowl = (start: number, q: number, M: number, T: number) =>
   on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { h: 1, q, M, T });
@@ -41,10 +41,4 @@ export default theorem({
     },
   },
   examples: bowl(1, 0.01, 1, 8),
-  demo: {
-    on: ({ T }) => on(spectralSoftAbsolute({ d: 100, spread: 4, start: 1 }), { M: 4, h: 1, q: 0.1 / Math.sqrt(T) }),
-    sweep: { T: [10, 1e4] },
-    exponent: -1,
-    note: 'The width of the filter shrinks like 1/sqrt(T). A fixed width leaves a floor.',
-  },
 });

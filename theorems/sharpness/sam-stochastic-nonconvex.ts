@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticSam } from 'boundlab/methods';
-import { coordinateSigns, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number, B: number, at: { r: number; h: number; T: number }) =>
   on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B }), at);
@@ -41,14 +41,4 @@ export default theorem({
   },
   examples: parabola(1, 0.03, { r: 0.01, h: 1, T: 6 }),
   without: { h: { counterexample: parabola(1, 0.5, { r: 0.1, h: 1.9, T: 50 }), reason: 'long steps overshoot' } },
-  demo: {
-    on: ({ T }) =>
-      on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-        h: 1.6 / Math.sqrt(T),
-        r: 0.2 / T ** 0.25,
-      }),
-    sweep: { T: [100, 1e5] },
-    exponent: -1 / 2,
-    note: 'The radius shrinks like T^(-1/4). The floor rho^2 of the bound does not appear under symmetric noise.',
-  },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { unnormalizedSam } from 'boundlab/methods';
-import { quadratic, spectralDented } from 'boundlab/scenarios';
+import { quadratic } from 'boundlab/scenarios';
 
 const bowl = on(quadratic({ spectrum: [1], start: [1] }), { h: 1, r: 0.3, T: 50 });
 
@@ -28,10 +28,5 @@ export default theorem({
   mutants: { '2*Delta/(eta*k)': 'the step up costs nothing', 'Delta/(eta*k*(1 - r^2))': 'half of it' },
   without: {
     smooth: { counterexample: on(bowl, { L: 0.4 }), reason: 'more curvature than is claimed: the step is beyond 2/L' },
-  },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), { h: 0.5, r: 0.5 }),
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
   },
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic, rademacher } from 'boundlab/scenarios';
 
 const parabola = (start: number, T: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B: 1 }), { h: 0.3, c: 2, T });
@@ -38,11 +38,4 @@ export default theorem({
     '(1 + r)/(1 - r)*V/k': { counterexample: parabola(10, 3), reason: 'the start forgotten at once' },
   },
   examples: parabola(10, 4),
-  demo: {
-    on: on(spectralQuadratic({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 1 }), { c: 2, h: 0.5 }),
-    sweep: { k: [30, 3e4] },
-    exponent: -1,
-    runs: 8,
-    yLabel: 'squared distance of the averaged weights',
-  },
 });

@@ -69,11 +69,8 @@ export default theorem({
     on: ({ n }) =>
       on(plantedClassification({ n: 5000, d: 20 }), sampled({ M: 4, n }), { h: 0.05, w: 2 / 3, v: 0.5, T: 100 }),
     sweep: { n: [30, 3000] },
-    minDecades: 2,
-    exponent: -1,
     runs: 100,
     xLabel: 'n (examples of each node)',
     yLabel: 'expected distance of the coupled runs',
-    skipReversal: 'small steps in either direction are stable',
   },
 });

@@ -94,10 +94,7 @@ export default theorem({
     on: ({ n }) => on(plantedClassification({ n: 5000, d: 3 }), sampled({ n, mu: 0.1 })),
     claim: 'weights',
     sweep: { n: [20, 2000] },
-    minDecades: 2,
-    exponent: -1,
     runs: 60,
     yLabel: 'expected distance of the two minimizers',
-    skipReversal: 'the theorem is about minimizers, not about a method',
   },
 });

@@ -112,7 +112,6 @@ export default theorem({
     experiment: sampled,
     on: ({ n }) => on(sampled({ n, d: 50 }), { s: 0.5, c: 1, T: 50 }),
     sweep: { n: [100, 1e5] },
-    exponent: -1,
     runs: 40,
     xLabel: 'n (number of examples)',
     yLabel: 'expected change of the loss on the new example',

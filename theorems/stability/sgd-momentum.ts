@@ -59,11 +59,8 @@ export default theorem({
     experiment: sampled,
     on: ({ n }) => on(plantedClassification({ n: 5000, d: 50 }), sampled({ n }), { h: 0.02, q: 1, beta: 0.9, T: 300 }),
     sweep: { n: [100, 1e4] },
-    minDecades: 2,
-    exponent: -1,
     runs: 200,
     xLabel: 'n (number of examples)',
     yLabel: 'expected distance of the coupled runs',
-    skipReversal: 'the weight decay makes steps in either direction stable',
   },
 });

@@ -83,11 +83,8 @@ export default theorem({
     on: ({ n }) => on(plantedClassification({ n: 5000, d: 50 }), sampled({ n }), { h: 0.1, q: 0.4, T: 100 }),
     claim: 'finite',
     sweep: { n: [100, 1e4] },
-    minDecades: 2,
-    exponent: -1,
     runs: 200,
     xLabel: 'n (number of examples)',
     yLabel: 'expected distance of the coupled runs',
-    skipReversal: 'the weight decay makes steps in either direction stable',
   },
 });

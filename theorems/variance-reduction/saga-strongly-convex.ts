@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { saga } from 'boundlab/methods';
-import { plantedRidgeRegression, tiltedQuadratics } from 'boundlab/scenarios';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 /** n components with the minimizer 0, one row of curvatures each, from 1 in the first direction. */
 const quadratics = (curvatures: number[][]) => {
@@ -69,13 +69,5 @@ export default theorem({
       counterexample: on(flat(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
       reason: 'twenty times the curvature that is assumed: every step overshoots',
     },
-  },
-  demo: {
-    on: ({ kappa }) => plantedRidgeRegression({ n: 50, d: 20, spread: 1e12, ridge: 1 / (kappa - 1), start: 1 }),
-    sweep: { kappa: [100, 1e5] },
-    points: 5,
-    stepsTo: 0.01,
-    exponent: 1,
-    runs: 3,
   },
 });

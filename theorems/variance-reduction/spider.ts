@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { spider } from 'boundlab/methods';
-import { plantedLeastSquares, pulledQuadratics } from 'boundlab/scenarios';
+import { pulledQuadratics } from 'boundlab/scenarios';
 
 const parabola = { spectrum: [1], rankOne: [0], linearTerm: [0] };
 const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
@@ -33,10 +33,4 @@ export default theorem({
   tightness: { 0.95: on(two, { m: 1, b: 1, h: 1, T: 40 }), 0.7: on(two, { m: 2, b: 2, h: 1, T: 40 }) },
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
   without: { h: { counterexample: on(two, { m: 1, b: 1, h: 1.9, T: 40 }), reason: 'steps near 2/L hardly advance' } },
-  demo: {
-    on: on(plantedLeastSquares({ n: 100, d: 20 }), { m: 10, b: 10, h: 1 }),
-    sweep: { k: [50, 5e4] },
-    exponent: -1,
-    runs: 3,
-  },
 });

@@ -4,24 +4,25 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
 import {
-  countDemos,
+  countRates,
   type ReproduceOptions,
   type Reproduction,
   reproduce as reproduceOne,
 } from '../../api/reproduce.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
-import { explainReproduction, formatExponent, STATUS_LABELS } from '../../format/reproduction.js';
+import { explainReproduction, formatExponent } from '../../format/reproduction.js';
 import { columns, green, red } from '../../format/table.js';
 import { reproductionPage, reproductionSvg } from '../../plots/reproduction.js';
 import { dataOptions, dataProblem } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from '../loadTheoremFiles.js';
 import { showProgress } from '../progress.js';
 import { fingerprintOf, ResultFolder } from '../results.js';
 import { stderr, stdout } from '../streams.js';
 import { EXIT, UsageError } from '../usage.js';
 
-interface Options extends ReproduceOptions, DataOptions {
+interface Options extends ReproduceOptions, DataOptions, InlineOptions {
   readonly data?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -37,7 +38,7 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
   const { json, quiet = false, plot, demoIndex, seed, runs, model, shard, out } = flags;
   const options = { demoIndex, seed, runs, model, data: chooseData(flags) };
   const draw = plot === undefined ? undefined : plotter(plot);
-  const { workspace, plan } = await planReproduce(args, options);
+  const { workspace, plan } = await planReproduce(args, options, flags.inlineFile);
   const tasks = selectShard(listTasks(plan), shard);
   const folder = out ? ResultFolder.open<Reproduction>(out, plan, fingerprintOf(workspace.files)) : undefined;
   const saved = tasks.map((task) => folder?.find(task));
@@ -63,8 +64,9 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
     progress.stop();
   }
   if (!json) reproduceReport(results, { json });
-  if (plot !== undefined && draw && results.length > 0) {
-    writeOutput(plot, draw(results));
+  const measured = results.filter(({ points }) => points.length > 0);
+  if (plot !== undefined && draw && measured.length > 0) {
+    writeOutput(plot, draw(measured));
     stderr().write(`Wrote ${plot}.\n`);
   }
   return statusOf(results);
@@ -77,7 +79,7 @@ export function reproduceReport(results: readonly Reproduction[], { json }: { re
 }
 
 function statusOf(results: readonly Reproduction[]): number {
-  if (results.some(({ status }) => status === 'bound-exceeded')) return EXIT.failed;
+  if (results.some(({ status }) => status === 'bound exceeded')) return EXIT.failed;
   return results.some(hasFailed) ? EXIT.inconclusive : EXIT.passed;
 }
 
@@ -87,7 +89,7 @@ function chooseData(flags: Options): ReproduceOptions['data'] {
   return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
 
-const hasFailed = ({ failures }: Reproduction): boolean => failures.length > 0;
+const hasFailed = ({ status }: Reproduction): boolean => status === 'bound exceeded' || status === 'inconclusive';
 
 function plotter(file: string): (results: readonly Reproduction[]) => string {
   const draw = { '.svg': reproductionSvg, '.html': reproductionPage }[extname(file).toLowerCase()];
@@ -102,17 +104,18 @@ function plotter(file: string): (results: readonly Reproduction[]) => string {
 }
 
 /**
- * Loads the user's files and selects the demonstrations. A pattern may match theorems without a demonstration, but every
+ * Loads the user's files and selects the demonstrations. A pattern may match theorems that state no rate, but every
  * argument must select at least one.
  */
 export async function planReproduce(
   args: readonly string[],
   { seed = 1, runs, data, demoIndex = data === undefined ? undefined : 0 }: ReproduceOptions,
+  inlineFile?: InlineOptions['inlineFile'],
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
-  const workspace = await loadWorkspace(args);
+  const workspace = await loadWorkspace(args, inlineFile);
   if (data !== undefined && args.length === 0)
     throw new UsageError({ where: '--data', problem: 'no theorem was given', advice: 'Try sgd/nonconvex-fixed-step.' });
-  const count = (id: string): number => countDemos(theoremOf(workspace, id));
+  const count = (id: string): number => countRates(theoremOf(workspace, id));
   const groups = args.length === 0 ? [select(workspace, [])] : args.map((argument) => select(workspace, [argument]));
   // If there is none, the library reports that for the first theorem.
   const ids = groups.flatMap((group) => (group.some(count) ? group.filter(count) : group.slice(0, 1)));
@@ -129,17 +132,21 @@ function report(results: readonly Reproduction[]): string {
   const failed = results.filter(hasFailed);
   const rows = results.map((result) => [
     result.id,
-    result.variable,
-    String(Number(result.predicted.toFixed(3))),
+    result.points.length > 0 ? result.variable : '',
     formatExponent(result.fitted),
     formatExponent(result.boundSlope),
-    { text: `${STATUS_LABELS[result.status]}${result.vacuous ? '*' : ''}`, paint: hasFailed(result) ? red : green },
+    {
+      text: `${result.status}${result.caveat ? ', with a caveat' : ''}${result.vacuous ? '*' : ''}`,
+      paint: hasFailed(result) ? red : green,
+    },
   ]);
-  const header = ['theorem', 'against', 'predicted', 'fitted', 'bound', 'result'];
-  const table = columns(header, rows, ['left', 'left', 'right', 'right', 'right', 'left']);
+  const header = ['theorem', 'against', 'fitted', 'bound', 'result'];
+  const table = columns(header, rows, ['left', 'left', 'right', 'right', 'left']);
   const footnote = results.some(({ vacuous }) => vacuous)
     ? ['* The bound is vacuous on this problem: it is above the initial value at every point.']
     : [];
-  const summary = `${results.length - failed.length} passed, ${failed.length} failed (seed ${results[0].seed})`;
+  const statuses = results.map(({ status }) => status);
+  const counts = [...new Set(statuses)].map((kind) => `${statuses.filter((status) => status === kind).length} ${kind}`);
+  const summary = `${counts.join(', ')} (seed ${results[0].seed})`;
   return [...failed.map(explainReproduction), table, ...footnote, summary].join('\n\n');
 }

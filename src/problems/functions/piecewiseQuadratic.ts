@@ -34,9 +34,11 @@ export function piecewiseQuadratic(right: HalfLine, left: HalfLine = right): Pie
 
 /** Returns the value or the derivative at the distance u. */
 function integrate({ slope: first = 0, knots, curvatures }: HalfLine, u: number, isValue: boolean): number {
-  let [value, slope, from] = [0, first, 0];
+  let value = 0;
+  let slope = first;
+  let from = 0;
   for (let i = 0; ; i++) {
-    const isLast = !(u > knots[i]);
+    const isLast = i === knots.length || !(u > knots[i]);
     const length = (isLast ? u : knots[i]) - from;
     value += length * (slope + (curvatures[i] * length) / 2);
     slope += curvatures[i] * length;

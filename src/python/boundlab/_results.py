@@ -254,10 +254,14 @@ class Reproduction(Report, _generated.Reproduction):
     ----------
     variable : str
         The symbol on the horizontal axis, such as "k", "T" or "kappa".
-    predicted, fitted : float
-        The exponent of the theorem, and the slope of the measurements on logarithmic axes.
-    agrees : bool
-        Whether the rate was reproduced. `failures` has the reasons if not.
+    fitted, bound_slope : float
+        The slopes of the measurements and of the bound on logarithmic axes.
+    status : str
+        "same rate", "faster", "bound exceeded", or "inconclusive" with a `reason`. On real data it is "measured".
+    controls : list of dict
+        The same sweep without a part of the method: `name`, `fitted` and `points`.
+    caveat : str or None
+        Set if the controls do not show that the slope comes from the method.
     vacuous : bool
         Whether the bound is above the initial value everywhere, so that it guarantees no progress.
     """
@@ -266,15 +270,21 @@ class Reproduction(Report, _generated.Reproduction):
         return [{self.variable: one["x"], "measured": one["measured"], "bound": one["bound"]} for one in self.points]
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the measurements and the bound on logarithmic axes. Return the axes."""
+        """Plot the measurements, the bound and the controls on logarithmic axes. Return the axes."""
         ax = _plot.axes(ax)
         x, measured, bound = ([one[key] or math.nan for one in self.points] for key in ("x", "measured", "bound"))
-        slope = "" if self.fitted is None else f", slope {self.fitted:.2f} (predicted {self.predicted:.3g})"
+        slope = "" if self.fitted is None else f", slope {self.fitted:.2f}"
         (line,) = ax.loglog(x, measured, marker="o", markersize=3, label=f"measured{slope}")
         ax.loglog(
             x, bound, linestyle="--", color=line.get_color(), label="bound (vacuous)" if self.vacuous else "bound"
         )
+        for control in self.controls:
+            curve = ([point[key] for point in control["points"]] for key in ("x", "measured"))
+            ax.loglog(*curve, linestyle=":", label=control["name"])
         ax.set(xlabel=self.x_label, ylabel=textwrap.fill(self.y_label, 36), title=self.theorem.name)
+        verdict = f"{self.status}, but {self.caveat}" if self.caveat else self.status
+        caption = "\n".join(textwrap.fill(text, 64) for text in [f"Result: {verdict}", *self.setting])
+        ax.annotate(caption, (0, 0), (0, -42), "axes fraction", "offset points", va="top", fontsize="x-small")
         _plot.legend(ax)
         return ax
 
@@ -283,7 +293,7 @@ class Reproductions(list[Reproduction], Tabular):
     """The result of `reproduce` for several theorems: a list of `Reproduction`, with one row for each."""
 
     def _rows(self) -> list[Row]:
-        columns = ("variable", "predicted", "fitted", "status", "vacuous")
+        columns = ("variable", "fitted", "bound_slope", "status", "caveat", "vacuous")
         return [{"theorem": one.theorem.name} | {column: getattr(one, column) for column in columns} for one in self]
 
     def __repr__(self) -> str:

@@ -216,7 +216,7 @@ class Theorem:
         data: Literal["fashion-mnist"] | None = None,
         model: Literal["logistic", "mlp"] | None = None,
     ) -> Reproduction:
-        """Measure the theorem's rate on a problem of realistic size, and compare the fitted with the predicted exponent.
+        """Measure the theorem's rate, and compare the fitted slope with the slope of the bound.
 
         Parameters
         ----------
@@ -232,7 +232,7 @@ class Theorem:
         Raises
         ------
         DefinitionError
-            If the theorem has no `demo` field.
+            If the theorem states no rate.
         """
         response = self._call("reproduce", demoIndex=demo, seed=seed, runs=runs, data=data, model=model)
         return Reproduction._from_response(self, response)
@@ -569,8 +569,8 @@ def reproduce(theorems: Theorem | str | Iterable[Theorem | str], /, **options: A
     Examples
     --------
     >>> rate = bl.reproduce("gd/convex-last-iterate-exact")
-    >>> rate.predicted, round(rate.fitted, 1), rate.agrees
-    (-1, -1.0, True)
+    >>> rate.status, round(rate.fitted, 1)
+    ('same rate', -1.0)
     """
     if isinstance(theorems, (str, Theorem)):
         return as_theorem(theorems).reproduce(**options)

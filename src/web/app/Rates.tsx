@@ -14,13 +14,12 @@ const COLORS = {
 };
 
 function RateFigure({ rate, isLinked }: { readonly rate: RateEntry; readonly isLinked: boolean }) {
-  const { id, problem, note, vacuous, data } = rate;
+  const { id, note, vacuous, data } = rate;
   return (
     <figure>
       <div dangerouslySetInnerHTML={{ __html: reproductionSvg([rate], { theme: COLORS }) }} />
       <figcaption>
         {isLinked && <a href={hashOf('theorem', id)}>{id}</a>}
-        {problem.length > 0 && `${problem.join('. ')}. `}
         {note && `${note} `}
         {data?.constants === 'estimated' && 'The constants are estimated, so the bound is not a guarantee here. '}
         {vacuous && 'The bound is vacuous on this problem: it is above the initial value at every point.'}
@@ -50,7 +49,7 @@ export function TheoremRates({ data, id }: { readonly data: ReportData; readonly
   if (rates.length === 0) return null;
   return (
     <section class="near" aria-labelledby="rate">
-      <h2 id="rate">The rate on a realistic problem</h2>
+      <h2 id="rate">The measured rate</h2>
       <p>
         Repeat it with <code>boundlab reproduce {id}</code>, or see <a href={hashOf('rates')}>all reproduced rates</a>.
       </p>
@@ -76,7 +75,8 @@ export function RatesPage({ data: { rates, areas, theorems } }: { readonly data:
         <h1>Reproduced rates</h1>
       </div>
       <p class="lead">
-        Each figure runs a theorem’s own method on a problem of realistic size, and fits the exponent on log-log axes.
+        Each figure runs a theorem’s own method and compares its slope with that of the bound. The controls lack a part
+        of the method.
       </p>
       {rates.length === 0 && <p>No theorem in this report has a demonstration.</p>}
       {sections

@@ -41,8 +41,6 @@ export interface ReportData extends FirstData {
 export interface RateEntry extends ReproductionPlot {
   readonly id: string;
   readonly demoIndex: number;
-  /** The scenarios, in words. */
-  readonly problem: readonly string[];
   readonly note?: string;
 }
 

@@ -5,7 +5,6 @@
 
 import stored from '../../../theorems/_data/rates.json' with { type: 'json' };
 import type { Reproduction } from '../../api/reproduce.js';
-import { problemParts } from '../../format/reproduction.js';
 import { idOf } from '../../library/loadTheorem.js';
 import type { RateEntry } from './data.js';
 import type { ReportInput } from './input.js';
@@ -18,10 +17,10 @@ export const storedRates = stored as readonly StoredRate[];
 
 /** Reduces a result to what its figure and caption show, with 4 significant digits. */
 export function toStoredRate(result: Reproduction): StoredRate {
-  const { id, demoIndex, status, xLabel, yLabel, predicted, fitted, boundSlope, points, initial, vacuous, note, data } =
-    result;
-  const fields = { id, demoIndex, status, xLabel, yLabel, predicted, fitted, boundSlope, points, initial, vacuous };
-  return withDigits({ ...fields, problem: problemParts(result), note, data }, 4);
+  const { id, demoIndex, status, xLabel, yLabel, fitted, boundSlope, points, initial, vacuous, note, data } = result;
+  const { controls, setting, caveat } = result;
+  const fields = { id, demoIndex, status, xLabel, yLabel, fitted, boundSlope, points, initial, vacuous };
+  return withDigits({ ...fields, controls, setting, caveat, note, data }, 4);
 }
 
 /** The figures of a report. A user's theorem with the id of a built-in one does not get its figure. */

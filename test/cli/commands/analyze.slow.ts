@@ -160,7 +160,7 @@ describe('boundlab reproduce --data', () => {
   it('measures a deterministic rate with the certified constants', async () => {
     const result = await json<Reproduction>(`reproduce gd/convex-last-iterate-exact --data ${CANCER}`);
     expect(result).toMatchObject({
-      status: 'not-tested',
+      status: 'measured',
       data: { model: 'logistic', constants: 'certified', hasMinimizer: true },
       constants: { L: expect.closeTo(3.33, 3), D: expect.closeTo(2.359, 3) },
     });
@@ -171,7 +171,7 @@ describe('boundlab reproduce --data', () => {
     'counts the iterations of %s while a ridge varies the condition number',
     async (id) => {
       const { points, constants, variable, status } = await json<Reproduction>(`reproduce ${id} --data ${CANCER}`);
-      expect({ variable, status }).toEqual({ variable: 'kappa', status: 'not-tested' });
+      expect({ variable, status }).toEqual({ variable: 'kappa', status: 'measured' });
       expect([points[0].x, points.at(-1)!.x]).toEqual([10, expect.closeTo(333, 0)]);
       expect(constants).toMatchObject({ L: expect.closeTo(3.33, 3), mu: 0.01 });
       for (const [i, { measured, bound }] of points.entries()) {

@@ -15,22 +15,27 @@ it('prints the verdict and the evidence', async () => {
   await expect(stdout).toMatchFileSnapshot('snapshots/reproduce.txt');
 });
 
-it('prints one table for a pattern, and skips the theorems without a demonstration', async () => {
-  const { status, stdout, stderr } = await boundlab(['reproduce', 'gd/*']);
-  expect(status).toBe(0);
-  expect(stderr).toMatch(/^\[1\/6\] gd\//);
+it('prints one table for patterns', async () => {
+  const { status, stdout, stderr } = await boundlab([
+    'reproduce',
+    'momentum/nesterov-*convex',
+    'gd/pl-linear',
+    'online/ogd-anytime',
+  ]);
+  expect(status).toBe(3);
+  expect(stderr).toMatch(/^\[1\/\d\] momentum\//);
   await expect(stdout).toMatchFileSnapshot('snapshots/reproduce-table.txt');
 });
 
 it('merges the results of shards into the output of a single run', async () => {
   const folder = emptyFolder();
   const shard = (part: string) =>
-    boundlab(['reproduce', NESTEROV, '--shard', part, '--out', 'results', '--json'], folder);
+    boundlab(['reproduce', 'gd/pl-linear', NESTEROV, '--shard', part, '--out', 'results', '--json'], folder);
   const first = await shard('1/2');
   expect(jsonLines(first)).toMatchObject([{ demoIndex: 0 }]);
   expect(await boundlab(['cluster', 'merge', 'results'], folder)).toMatchObject({
     status: 2,
-    stderr: expect.stringContaining(`Missing: ${NESTEROV} demo 1.`),
+    stderr: expect.stringContaining(`Missing: ${NESTEROV} demo 0.`),
   });
   const second = await shard('2/2');
   expect(await boundlab(['cluster', 'merge', 'results', '--json'], folder)).toMatchObject({
@@ -47,16 +52,23 @@ it.each(['svg', 'html'])('writes a figure as %s that needs no script', async (ex
   const ended = await boundlab(['reproduce', NESTEROV, ...flags], folder);
   const [{ points }] = jsonLines<Reproduction>(ended);
   const figure = readFileSync(join(folder, `rate.${extension}`), 'utf8');
-  expect(figure).toContain('fitted exponent −1.96, predicted −2');
+  for (const text of [
+    'same rate: slope −2.00',
+    'without momentum (slope −1.00)',
+    'Problem: ',
+    'Noise: none',
+    'Steps: ',
+  ])
+    expect(figure).toContain(text);
   // One more circle is in the legend.
   expect(figure.match(/<circle/g)).toHaveLength(points.length + 1);
   expect(figure).not.toMatch(/<script|NaN|undefined/);
 });
 
 it.each([
-  ['', '', 0, 'REPRODUCED'],
+  ['', '', 0, 'SAME RATE'],
   ['4*k*h + 2', '400*k*h + 2', 1, 'BOUND EXCEEDED'],
-  ['exponent: -1', 'exponent: -2', 3, 'NOT REPRODUCED'],
+  ['1e4]', '100]', 3, 'INCONCLUSIVE'],
   ['x - eta*', 'x + eta*', 1, 'BOUND EXCEEDED'],
 ])('runs the example of the guide with "%s" replaced by "%s"', async (before, after, status, headline) => {
   const folder = emptyFolder();
@@ -67,7 +79,7 @@ it.each([
 });
 
 it.each([
-  [['gd/descent-lemma'], 'has no demonstration'],
+  [['gd/descent-lemma'], 'no claim bounds a run'],
   [[NESTEROV, '--demo-index', '2'], 'no demonstration with index 2'],
   [[NESTEROV, '--plot', 'rate.png'], '.svg or .html'],
   [[NESTEROV, '--model', 'mlp'], 'a model needs a data set'],

@@ -1,0 +1,72 @@
+/** Observes a few iterations of a method, to learn its cost and whether it is plain gradient descent. */
+import { seededStreams } from '../numerics/random.js';
+import type { Vector } from '../numerics/spaces/space.js';
+import { floatField, prepare, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
+import type { Method, Oracle } from '../simulation/method.js';
+
+const STEPS = 12;
+/** The oracles that write a gradient into one of their arguments, with the position of that argument. */
+const GRADIENTS = { gradient: 1, sample: 1, component: 2 } as const satisfies {
+  [Name in keyof Oracle]?: number;
+};
+
+interface Iteration {
+  readonly gradients: number;
+  /** The factor by which the last gradient was subtracted, or NaN if the step was not along the gradient at the iterate. */
+  readonly stepSize: number;
+}
+
+/** Runs the method without its proximal steps, and with alternating factors on the gradients, which reveal any memory. */
+function probe(underTest: TheoremUnderTest, testCase: TestCase, factor: number): Iteration[] {
+  const { title, latex, parameters, init } = underTest.theorem.method!;
+  const iterations: Iteration[] = [];
+  const watchedInit: Method['init'] = (context, values) => {
+    const { space } = context;
+    const [gradient, move, offset] = [space.zeros(), space.zeros(), space.zeros()];
+    const dot = (u: Vector, v: Vector): number => floatField.toNumber(space.dot(u, v));
+    let gradients = 0;
+    const oracle = Object.create(context.oracle);
+    oracle.prox = ((x, _, out) => space.copy(out, x)) satisfies Oracle['prox'];
+    oracle.project = ((x, out) => space.copy(out, x)) satisfies Oracle['project'];
+    for (const [name, position] of Object.entries(GRADIENTS))
+      oracle[name] = (...args: Vector[]) => {
+        space.copy(offset, args[position - 1]);
+        space.addScaled(offset, floatField.of(-1), move);
+        Reflect.apply(context.oracle[name as keyof typeof GRADIENTS], context.oracle, args);
+        space.scale(args[position], floatField.of(iterations.length % 2 === 0 ? factor : 1 / 2));
+        space.copy(gradient, args[position]);
+        gradients++;
+      };
+    const started = init({ ...context, oracle }, values);
+    const step = typeof started === 'function' ? started : started.step;
+    return (x, k) => {
+      gradients = 0;
+      space.copy(move, x);
+      step(x, k);
+      space.addScaled(move, floatField.of(-1), x);
+      const isParallel = dot(move, gradient) ** 2 >= (1 - 1e-12) * dot(move, move) * dot(gradient, gradient);
+      iterations.push({
+        gradients,
+        stepSize:
+          isParallel && dot(offset, offset) === 0 ? dot(move, gradient) / (dot(gradient, gradient) || 1) : Number.NaN,
+      });
+    };
+  };
+  const theorem = { ...underTest.theorem, measures: [], method: { title, latex, parameters, init: watchedInit } };
+  prepare({ ...underTest, theorem }, testCase, 'float64').run(seededStreams(0), [STEPS], true);
+  return iterations;
+}
+
+/** The mean number of gradients in an iteration, including one for the measured quantity. */
+export function gradientsPerIteration(underTest: TheoremUnderTest, testCase: TestCase): number {
+  return 1 + probe(underTest, testCase, 1).reduce((sum, { gradients }) => sum + gradients, 0) / STEPS;
+}
+
+/** Whether each iteration subtracts one gradient, with a step size that does not depend on the run. */
+export function isPlainDescent(underTest: TheoremUnderTest, testCase: TestCase): boolean {
+  const [first, second] = [0.5, 0.05].map((factor) => probe(underTest, testCase, factor));
+  return first.every(
+    ({ gradients, stepSize }, k) =>
+      gradients === 1 && Math.abs(stepSize - second[k].stepSize) <= 1e-6 * Math.abs(stepSize),
+  );
+}
