@@ -144,7 +144,7 @@ export const COMMANDS: readonly CommandText[] = [
     details: [
       'Give handbook ids, patterns such as "gd/*", .ts files, or an update rule with --claim.',
       'The problem, the swept variable and the parameters are chosen from the statement.',
-      'Without an argument, all rates of the handbook are measured, which takes about 15 minutes.',
+      'Without an argument, all rates of the handbook are measured, which takes long.',
       '',
       'With --data, try gd/nonconvex-min-gradient, sgd/nonconvex-fixed-step,',
       'momentum/unified-nonconvex or adam/nonconvex-momentum. Each takes up to two minutes.',

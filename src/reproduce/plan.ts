@@ -12,7 +12,7 @@ import {
 import { hypothesisOf, isOfFamily } from '../simulation/hypotheses.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import { type Demo, type Goal, isUpperBound, logSpaced, NoExperiment, reduceToClaim } from './definition.js';
-import { gradientsPerIteration } from './probes.js';
+import { gradientsPerIteration, hasGrowingEpochs } from './probes.js';
 import { chooseProblems, type Problems, withConstantsOf } from './problems.js';
 import { expectTuned, HORIZON, iterationsTo, type Tuned, tune } from './tuning.js';
 
@@ -67,6 +67,8 @@ export function planDemo(original: TheoremUnderTest, stated: Claim): Demo {
 
 function chooseSweep(underTest: TheoremUnderTest, problems: Problems): Plan | undefined {
   const typical = expectTuned(underTest, problems.at(), HORIZON, { cost: () => 1 });
+  if (hasGrowingEpochs(underTest, typical.testCase))
+    throw new NoExperiment('each iteration uses more gradients than the one before, so long runs take too long');
   const steps = BUDGET / gradientsPerIteration(underTest, typical.testCase);
   const [late, later] = [LATE, 2 * LATE].map(typical.bound);
   if (!underTest.mentioned.has('T')) {

@@ -70,3 +70,9 @@ export function isPlainDescent(underTest: TheoremUnderTest, testCase: TestCase):
       gradients === 1 && Math.abs(stepSize - second[k].stepSize) <= 1e-6 * Math.abs(stepSize),
   );
 }
+
+/** Whether the iterations are epochs whose length grows so fast that a long run would never end. */
+export function hasGrowingEpochs(underTest: TheoremUnderTest, testCase: TestCase): boolean {
+  const counts = probe(underTest, testCase, 1).map(({ gradients }) => gradients);
+  return counts.every((count, k) => k === 0 || count > counts[k - 1]);
+}
