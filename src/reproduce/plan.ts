@@ -14,7 +14,7 @@ import type { Claim, Theorem } from '../simulation/theorem.js';
 import { type Demo, type Goal, isUpperBound, logSpaced, NoExperiment, reduceToClaim } from './definition.js';
 import { gradientsPerIteration, hasGrowingEpochs } from './probes.js';
 import { chooseProblems, type Problems, withConstantsOf } from './problems.js';
-import { expectTuned, HORIZON, iterationsTo, type Tuned, tune } from './tuning.js';
+import { expectTuned, HORIZON, iterationsTo, type TunedTestCase, tune } from './tuning.js';
 
 type Plan = Pick<Demo, 'spec' | 'swept' | 'values' | 'casesAt' | 'goal' | 'settles' | 'next'>;
 
@@ -87,7 +87,7 @@ function sweepLinearRate(underTest: TheoremUnderTest, problems: Problems, steps:
   // The gradients of components do not vanish at the minimizer, so they cancel with a rounding error.
   const stepsTo = problems.hasComponents ? 1e-12 : 1e-20;
   const goal: Goal = { cost: (bound) => iterationsTo(bound, stepsTo) };
-  const tuneOn = (instance: ComposedInstance): Tuned => expectTuned(underTest, instance, HORIZON, goal);
+  const tuneOn = (instance: ComposedInstance): TunedTestCase => expectTuned(underTest, instance, HORIZON, goal);
   if (!problems.hasSpectrum && problems.at().network)
     return {
       spec: { stepsTo: 1e-6, against: 'spectralGap', xLabel: 'spectral gap of rings with 6 to 64 nodes' },
@@ -97,7 +97,7 @@ function sweepLinearRate(underTest: TheoremUnderTest, problems: Problems, steps:
     };
   if (!problems.hasSpectrum || !problems.hasConditionNumber)
     throw new NoExperiment('the rate is linear, but the problems have no condition number to sweep');
-  const tuneAt = (spread: number): Tuned => tuneOn(problems.at({ d: 16, flattest: 1 / spread }));
+  const tuneAt = (spread: number): TunedTestCase => tuneOn(problems.at({ d: 16, flattest: 1 / spread }));
   const last = [10_000, 3000, 1000, 300].find((spread) => tuneAt(spread).cost <= 3 * steps) ?? 100;
   const { cost, scope } = tuneAt(last);
   expectAffordable(cost / 10, steps);
@@ -118,7 +118,7 @@ function expectAffordable(needed: number, steps: number): void {
 function sweepFloor(underTest: TheoremUnderTest, problems: Problems, steps: number): Plan | undefined {
   const instance = problems.at(problems.hasComponents ? {} : { d: MANY_COORDINATES });
   const { parameters } = expectTuned(underTest, instance, HORIZON, { cost: () => 1 }).testCase;
-  const changed = (name: string, value: number, T = HORIZON): Tuned | undefined =>
+  const changed = (name: string, value: number, T = HORIZON): TunedTestCase | undefined =>
     tune(underTest, instance, T, { fixed: { ...parameters, [name]: value } });
   const gains = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
     const hypothesis = hypothesisOf(rule);
@@ -175,7 +175,7 @@ function sweepIterations(underTest: TheoremUnderTest, problems: Problems, steps:
  * Returns one problem with a wide spectrum, and problems with narrow spectra at 1/4, 1/16, ... A sublinear rate is a
  * statement about the hardest of them at each horizon, since any single one is eventually solved faster.
  */
-function flatterProblems(underTest: TheoremUnderTest, problems: Problems, steep: Tuned): ComposedInstance[] {
+function flatterProblems(underTest: TheoremUnderTest, problems: Problems, steep: TunedTestCase): ComposedInstance[] {
   const { instance, parameters } = steep.testCase;
   const flatten = (i: number, growth: number): ComposedInstance =>
     withConstantsOf(underTest, instance, problems.at({ scale: 4 ** -i, D: growth ** i }));

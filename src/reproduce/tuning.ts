@@ -23,7 +23,7 @@ type Bound = (k: number) => number;
 /** The horizon at which conditions are tested if the parameters do not depend on it. */
 export const HORIZON = 4096;
 
-export interface Tuned {
+export interface TunedTestCase {
   readonly testCase: TestCase;
   readonly scope: Readonly<Values>;
   readonly bound: Bound;
@@ -44,7 +44,7 @@ export function tune(
   instance: ComposedInstance,
   horizon: number,
   { cost, fixed }: Goal = {},
-): Tuned | undefined {
+): TunedTestCase | undefined {
   const { parameters: rules, claims } = underTest.theorem;
   const [{ right, when }] = claims;
   const measured = measuredSymbols(underTest);
@@ -79,7 +79,12 @@ export function tune(
   return undefined;
 }
 
-export function expectTuned(underTest: TheoremUnderTest, instance: ComposedInstance, T: number, goal?: Goal): Tuned {
+export function expectTuned(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  T: number,
+  goal?: Goal,
+): TunedTestCase {
   const tuned = tune(underTest, instance, T, goal);
   if (tuned) return tuned;
   throw new NoExperiment(`no parameters were found for which the claim applies after ${T} iterations`);
