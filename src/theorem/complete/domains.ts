@@ -54,7 +54,9 @@ export class Domains {
     const variable = rule?.variables.find(({ name, role }) => role === 'state' && name === use?.head.name);
     if (!rule || !use || !variable || set.kind !== 'named' || use.head.mark === '*' || variable.type.kind === 'scalar')
       return undefined;
-    const isInSpace = this.setNamed(set.name, span) === 'space';
+    // Without constraints every point is feasible.
+    const isInSpace =
+      (!this.isConstrained && FEASIBLE_SETS.includes(set.name)) || this.setNamed(set.name, span) === 'space';
     const index = use.scripts.map(offsetOf).at(-1);
     const isStart = (index !== undefined && !index.symbol) || this.parsed.comparators.includes(variable.name);
     const start = rule.statements.find(
