@@ -55,10 +55,12 @@ function checkCondition(
   const original = withNumeralLast(overAllEntries(check(node)));
   const holds = expand(original);
   const origin = isDefault ? 'default' : node.span;
-  if (!forAllIterations || !mentions(holds, COUNTER)) return { holds, original, origin };
+  // The η of `η <= 1/L` stands for every term if η is an arbitrary sequence.
+  const hasTerm = references(holds).some(({ variable: of }) => of.role === 'definition' && hasTime(of));
+  if (!(forAllIterations || hasTerm) || !mentions(holds, COUNTER)) return { holds, original, origin };
   // `η_k <= η_{k-1}` is about the iterations in which both terms exist.
   const lag = lagOfDefinitions(original);
-  const range = forAllIterations.map((limit) => expand(check(limit)));
+  const range = (forAllIterations ?? []).map((limit) => expand(check(limit)));
   const when = conjunction([...range, lag > 0 ? fromIteration(lag) : undefined]);
   return { holds, original, origin, forAllIterations: { when } };
 }

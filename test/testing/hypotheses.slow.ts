@@ -71,6 +71,8 @@ it.each<Case>([
   ['eta_k', ['eta_k <= 1/L, ∀ k >= 3'], `${DESCENT} when k >= 3`],
   ['eta_k', ['eta_k = c/(k + 1)', 'c > 0', 'eta_k <= 1/L'], 'f(x_k) <= f(x_0)'],
   ['(2 - (-1)^T)/L', ['T/2 ∈ ℕ']],
+  ['eta_k', ['eta_k > 0', 'eta <= 1/L'], 'f(x_k) <= f(x_0)'],
+  ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= Delta*sum_{j=1}^{k} a_j'],
 ])('does not refute a true claim for the step size %s under %j', (...input) => {
   expect(verdictOf(define(input))).toBe('holds');
 });
@@ -93,7 +95,16 @@ it.each<[Case, string]>([
   [['a*b/L', ['1/2 <= a, b <= 1']], 'whether both limits apply to both symbols'],
   [['eta', ['eta ∈ S']], 'the set S is not supported'],
   [['eta_k', ['sum_{j=0}^{T} eta_j <= 1/L']], 'this condition on the sequence eta'],
+  [['1/L', ['a_k = 1, ∀ k >= 3'], 'gap <= a_0*Delta'], 'outside the range'],
+  [['1/L', ['a_k = 1, ∀ k >= 3'], 'gap <= Delta*sum_{j=0}^{k} a_j'], 'outside the range'],
 ])('rejects %j', (input, reason) => expect(() => define(input)).toThrow(reason));
+
+it('keeps T >= 1 next to a declared range of horizons', () => {
+  const spec = { method: 'x+ = x - ∇f(x)/L', parameters: { T: '0..5' }, claim: 'f(x_T) - f* <= L*D^2/(3*T + 3)' };
+  const verdictUnder = (where: string[]): string =>
+    verdictOf(theorem({ ...spec, assumes: ['convex', 'smooth(L)'], where }));
+  expect([[], ['T >= 1']].map(verdictUnder)).toEqual(['violated', 'holds']);
+});
 
 it('discards the counterexamples of a proposal that is wider than the hypotheses', () => {
   const wide = define(['eta', ['eta*L <= 3']]);

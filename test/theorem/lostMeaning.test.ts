@@ -40,7 +40,7 @@ const SYNTAX: Record<Node['kind'] | SetNode['kind'] | QuantifierNode['kind'], Va
   inner: ['|<x_0, x_0>| <= R', '|<x_0, x*>| <= R', '|<x*, x_0>| <= R'],
   if: ['c <= (1 if L > 1 else 2)', 'c <= (3 if L > 1 else 2)', 'c <= (1 if L > 3 else 2)', 'c <= (1 if L > 1 else 3)'],
   reduce: ['x* = argmin_u f(u)', 'x* = argmax_u f(u)', 'x* = argmin_u 2*h(u)', 'x* = argmin_{u ∈ U} f(u)'],
-  member: ['c ∈ ℝ', 'c ∈ S', '2*c ∈ S', 'T ∈ S', 'L ∈ ℕ', 'T/2 ∈ ℕ', 'c ∈ ℝ^d', 'x_0 ∈ U'],
+  member: ['c ∈ ℝ', 'c ∈ S', '2*c ∈ S', 'T ∈ S', 'L ∈ ℕ', 'T/2 ∈ ℕ', 'c ∈ ℝ^d', 'x_0 ∈ U', '∇f(x_0) ∈ S'],
   slice: ['eta_k <= 1', 'eta_{1:k} <= 1'],
   placeholder: ['c <= 1', 'c <= ?'],
   interval: ['c ∈ [0, 1]', 'c ∈ (0, 1]', 'c ∈ [0, 1)', 'c ∈ [-1, 1]', 'c ∈ [0, 2]'],

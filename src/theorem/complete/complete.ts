@@ -137,6 +137,7 @@ class Completion {
       variables,
       isVarying,
       isConstant: (name) => assumptions.flatMap(constantsOf).includes(name),
+      claims: parsed.claims,
       usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),
       isDimensionBuiltIn: subject === 'method' && ![...named, ...this.given.flatMap(constantsOf)].includes('d'),
       hasOptimum: subject === 'method',

@@ -77,7 +77,9 @@ export class Conditions {
     if (isInfinity(greater)) return this.withSort(lesser, {});
     if (lesser.kind === 'negate' && isInfinity(lesser.operand)) return this.withSort(greater, { isSigned: true });
     const limit = offsetOf(lesser);
-    const isOfHorizon = this.setting.notation && bareName(greater) === this.setting.notation.horizon;
+    const { notation, isKnown } = this.setting;
+    // A horizon with a declared range has no default to replace.
+    const isOfHorizon = notation && bareName(greater) === notation.horizon && !isKnown(notation.horizon);
     if (isOfHorizon && limit && !limit.symbol && limit.offset + Number(isStrict) <= 1) {
       this.leastHorizon = Math.max(this.leastHorizon ?? 0, limit.offset + Number(isStrict));
       return [];
@@ -248,7 +250,8 @@ export class Conditions {
       this.isNumberOfMethod(part);
     const isOfNumbers = (part: Node): boolean =>
       part.kind === 'name' ? isNumber(part) : childNodes(part).every(isOfNumbers);
-    if (isOfNumbers(left)) rejectSet(set, span);
+    const isFormulaInSet = set.name !== 'Reals' && !scriptsOf(left);
+    if (isOfNumbers(left) || isFormulaInSet) rejectSet(set, span);
   }
 }
 

@@ -18,6 +18,7 @@ export interface RelationSetting {
   readonly variables: ReadonlySet<string>;
   readonly usedByMethod: ReadonlySet<string>;
   readonly usedByClaims: ReadonlySet<string>;
+  readonly claims: readonly Node[];
   /** Whether the lines of the method write the counter, as x_{t+1} does and x+ does not. */
   readonly namesCounter: boolean;
   /** Whether they write it as a superscript. */

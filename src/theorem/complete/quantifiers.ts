@@ -46,6 +46,7 @@ export class Quantifiers {
         `the method needs ${name} in every iteration, but this defines only some of its terms`,
         'Define the other terms too. To restrict the claim instead, put this condition after the claim.',
       );
+    for (const definition of partial) this.expectDefinedTerms(definition, limitsOf(relation, index)?.lower);
     // A claim that uses the sequence is about the iterations in which it is defined.
     return isOwnIndex || !neededBy(this.setting.usedByClaims);
   }
@@ -130,6 +131,31 @@ export class Quantifiers {
       .some(
         (part) =>
           hasIndex(part, index) || this.equations.hasTimeAbove(part) || (isExplicit && bareName(part) === index),
+      );
+  }
+
+  /** Rejects a_0, a_{k-1} and a sum from 0 in a claim, if a_k is defined only from a later iteration on. */
+  private expectDefinedTerms({ left }: Relation, lower: Limits['lower']): void {
+    if (!lower) return;
+    const nodes = this.setting.claims.flatMap((claim) => allNodes(claim));
+    const binders = nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder : []));
+    const shift = scriptsOf(left)?.scripts.map(offsetOf).at(-1)?.offset ?? 0;
+    const isDefined = (script: Node): boolean => {
+      const { symbol, offset = -Infinity } = offsetOf(script) ?? {};
+      const starts = binders
+        .filter(({ variable }) => variable.name === symbol)
+        .map((binder) => (binder.lower ? (offsetOf(binder.lower.value)?.offset ?? 0) : 0));
+      if (symbol && starts.length === 0) return offset >= shift;
+      return (symbol ? Math.min(...starts) : 0) + offset >= firstIndex(lower) + shift;
+    };
+    const term = nodes.find(
+      (node) => node.kind === 'name' && node.name === headOf(left) && !node.subscripts.slice(-1).every(isDefined),
+    );
+    if (term)
+      fail(
+        term.span,
+        'this term is outside the range in which the sequence is defined',
+        'Define the earlier terms too.',
       );
   }
 
