@@ -1,14 +1,14 @@
 /** The questions of the benchmarks of `ask`. */
 
 import { stream } from '../src/numerics/random.js';
-import type { InlineSpec } from '../src/theorem/inline.js';
+import type { TheoremJson } from '../src/theorem/json.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const SHORT = { h: '(0, 1]' };
 
 /** Questions that were not used in developing the formula search, and that no handbook theorem answers. */
-export const OWN_QUESTIONS: readonly InlineSpec[] = [
+export const OWN_QUESTIONS: readonly TheoremJson[] = [
   // Extragradient, for a function
   {
     assumes: SMOOTH,
@@ -45,7 +45,7 @@ export const OWN_QUESTIONS: readonly InlineSpec[] = [
   { assumes: STRONG, method: 'x+ = x - h/L*∇f(x)', parameters: SHORT, claim: '|x - x*|^2 <= ?*(f(x0) - f*)' },
 ];
 
-export const SCHEDULE: InlineSpec = { assumes: SMOOTH, method: 'x+ = x - ?_k*∇f(x)', claim: 'f(x) - f* <= ?' };
+export const SCHEDULE: TheoremJson = { assumes: SMOOTH, method: 'x+ = x - ?_k*∇f(x)', claim: 'f(x) - f* <= ?' };
 
 /**
  * The theorems whose inferred formula goes to the proof search: eight with plain gradient steps, two with line searches,
@@ -86,7 +86,7 @@ const OF_STRONG = [...MEASURES, '|x - x*|^2 <= ?', 'f(x) - f* <= ?*(f(x0) - f*)'
  * Returns the i-th random question. Its range of step sizes spans different worst-case functions, so a formula for one
  * regime would be wrong.
  */
-export function randomQuestion(i: number): InlineSpec {
+export function randomQuestion(i: number): TheoremJson {
   const random = stream('questions', i);
   const oneOf = <T>(all: readonly T[]): T => all[random.index(all.length)];
   const twentieths = (from: number, to: number): string => String((from + random.index(to - from + 1)) / 20);

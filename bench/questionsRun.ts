@@ -3,7 +3,6 @@
  * all as JSON.
  */
 import { appendFileSync } from 'node:fs';
-import { inlineTheorem } from '../src/api/inlineTheorem.js';
 import { BoundlabError, UnsupportedError } from '../src/common/errors.js';
 import type { Answer } from '../src/inference/answer.js';
 import { answering } from '../src/inference/answering.js';
@@ -13,6 +12,7 @@ import { openQuestions } from '../src/inference/open.js';
 import { comparePublished } from '../src/inference/published.js';
 import { type Question, questionOf } from '../src/inference/query.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
+import { theoremFromJson } from '../src/theorem/json.js';
 import { statedExample } from '../test/pep/examples/example.js';
 import { FAMILIES } from '../test/pep/examples/index.js';
 import { library } from '../test/support/library.js';
@@ -118,7 +118,7 @@ function questions(of: Exclude<AskedSeries['of'], 'schedules'>): (readonly [id: 
   const texts = of === 'own' ? OWN_QUESTIONS : Array.from({ length: of.random }, (_, i) => randomQuestion(i));
   return texts.map((text) => {
     const id = JSON.stringify(text);
-    return [id, () => theoremUnderTest(id, inlineTheorem(text).theorem, library)];
+    return [id, () => theoremUnderTest(id, theoremFromJson(text), library)];
   });
 }
 
@@ -133,7 +133,7 @@ function keep(outcome: AskedTheorem): AskedTheorem {
 
 /** Optimizes the step sizes for each horizon, and returns the worst cases and the times. */
 function schedules(): AskedTheorem[] {
-  const underTest = theoremUnderTest('schedule', inlineTheorem(SCHEDULE).theorem, library);
+  const underTest = theoremUnderTest('schedule', theoremFromJson(SCHEDULE), library);
   const cache = new TimedWork(series.solved, 'schedule');
   const question = openQuestions(underTest).next().value!;
   const all: AskedTheorem[] = [];

@@ -31,8 +31,15 @@ const config = {
 const irParser = { supportsNode: (node) => node?.name?.text === 'Expr', createType: () => new UnknownType(false) };
 
 const program = createProgram(config);
-const parser = createParser(program, config, (parsers) => parsers.addNodeParser(irParser));
-const generator = new SchemaGenerator(program, parser, createFormatter(config), config);
+
+function createGenerator(options) {
+  const parser = createParser(program, options, (parsers) => parsers.addNodeParser(irParser));
+  return new SchemaGenerator(program, parser, createFormatter(options), options);
+}
+
+const outputGenerator = createGenerator(config);
+// An unknown field of an input is a typo.
+const inputGenerator = createGenerator({ ...config, additionalProperties: false });
 
 /** The generator copies the links of docstrings, which only TypeScript's tools understand. */
 const withoutLinks = (text) => text.replace(/ *\{@link +(\S+?) *\}(?: +(?=[ ,.:;"]))?/g, ' `$1`');
@@ -41,9 +48,10 @@ rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 // Given a name instead of a node, the generator would search all source files for each type.
 for (const node of program.getSourceFile(path).statements) {
-  const [, name] = /^(\w+)Json$/.exec(node.name?.text ?? '') ?? [];
+  const [, name, kind] = /^(\w+)(Json|Input)$/.exec(node.name?.text ?? '') ?? [];
   if (!name) continue;
   const file = `${name.replace(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase()}.json`;
+  const generator = kind === 'Input' ? inputGenerator : outputGenerator;
   writeFileSync(
     join(folder, file),
     `${withoutLinks(JSON.stringify(generator.createSchemaFromNodes([node]), null, 1))}\n`,

@@ -3,8 +3,7 @@
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { type Block, type ReadFile, TexDocument } from '../language/tex/document.js';
 import { isAnnotated, readStatement } from '../language/tex/statement.js';
-import { fileOf, type InlineSpec, theoremSpecOf } from '../theorem/inline.js';
-import { theorem } from '../theorem/theorem.js';
+import { type TheoremJson, theoremFromJson } from '../theorem/json.js';
 
 /** A theorem, lemma, proposition or corollary of a paper. */
 export type PaperStatement = {
@@ -16,8 +15,7 @@ export type PaperStatement = {
 } & (
   | { readonly status: 'not-annotated' }
   | { readonly status: 'unread'; readonly error: ErrorFacts }
-  /** `source` is the text of an equivalent theorem file. */
-  | { readonly status: 'read'; readonly spec: InlineSpec; readonly source: string }
+  | { readonly status: 'read'; readonly json: TheoremJson }
 );
 
 /**
@@ -44,9 +42,12 @@ function statusOf(block: Block, document: TexDocument, title: string) {
   if (!isAnnotated(block, document)) return { status: 'not-annotated' } as const;
   try {
     const { claims, ...fields } = readStatement(block, document);
-    const spec = { title, ...fields, claim: claims };
-    theorem(theoremSpecOf(spec));
-    return { status: 'read', spec, source: fileOf(spec) } as const;
+    const numbered = Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, { claim }]));
+    const claimFields = claims.length > 1 ? { claims: numbered } : { claim: claims[0] };
+    // The letters L, mu and G of a paper can mean anything.
+    const json: TheoremJson = { title, ...fields, ...claimFields, standardSymbols: false };
+    theoremFromJson(json);
+    return { status: 'read', json } as const;
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
     const { where, problem, advice, source, span } = error;

@@ -9,9 +9,9 @@ import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Proof } from '../simulation/proof.js';
 import { claimNumber } from '../simulation/userTestCase.js';
+import { statementToJson } from '../theorem/json.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { portable } from './portableTheorem.js';
 import { PROOF_SCHEMA, type ProofFile } from './verify.js';
 
 const SCHEMA = 'boundlab/prove@3';
@@ -122,7 +122,7 @@ function exportProof(
     statement,
     proof,
     reading: theorem.reading(),
-    definition: portable(theorem),
+    definition: statementToJson(theorem),
   };
   const lean = (): string => {
     try {

@@ -1,6 +1,7 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
 import { mathText } from '../common/mathText.js';
+import { isQuestion } from '../inference/unknown.js';
 import { type Tier, tierOf } from '../library/loadTheorem.js';
 import { previewWorstCases, type WorstCasePreview } from '../pep/evidence.js';
 import { claimStatement, quantifierText } from '../simulation/describe.js';
@@ -26,9 +27,16 @@ export interface TheoremDescription extends Omit<Statement, 'claims' | 'sources'
 }
 
 /** Returns the statement of a theorem, and its claims as they were written. Unlike {@link show}, it solves no PEP. */
-export function statement(input: TheoremInput, options: UserDefinitions = {}): Statement & { statements: string[] } {
+export function statement(
+  input: TheoremInput,
+  options: UserDefinitions = {},
+): Statement & { statements: string[]; reading: readonly string[] } {
   const { id, theorem, library } = resolveTheorem(input, options, []);
-  return { ...statementOf(id, theorem, library), statements: theorem.claims.map(claimStatement) };
+  return {
+    ...statementOf(id, theorem, library),
+    statements: theorem.claims.map(claimStatement),
+    reading: theorem.reading(),
+  };
 }
 
 /**
@@ -54,6 +62,8 @@ export function show(input: TheoremInput, options: UserDefinitions = {}, control
     })),
     sources: statement.sources.map(({ work, ...citation }) => ({ ...citation, reference: work })),
     tightCases: statement.tightCases.map((testCase) => ({ ...testCase, command: runLine(displayName, testCase) })),
-    ...previewWorstCases(theoremUnderTest(id, theorem, library)),
+    ...(isQuestion(theorem)
+      ? { worstCases: [], whyNoWorstCases: 'the theorem has a ?, which `boundlab ask` answers' }
+      : previewWorstCases(theoremUnderTest(id, theorem, library))),
   };
 }

@@ -12,11 +12,11 @@ import { claimStatement } from '../simulation/describe.js';
 import type { Proof } from '../simulation/proof.js';
 import type { Library } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { type TheoremJson, theoremFromJson } from '../theorem/json.js';
 import { readProof } from '../theorem/proofFields.js';
 import { type Control, reporter } from './control.js';
 import { library as handbook, resolveTheorem, type UserDefinitions } from './handbook.js';
 import { validateOptions } from './optionFields.js';
-import { fromPortable, type PortableTheorem } from './portableTheorem.js';
 
 const SCHEMA = 'boundlab/verification@2';
 
@@ -32,7 +32,7 @@ export interface ProofFile {
   /** The lines after "Read as". The proof is rejected for a theorem that is read differently. */
   readonly reading?: readonly string[];
   /** The theorem, unless it needs code. */
-  readonly definition?: PortableTheorem;
+  readonly definition?: TheoremJson;
 }
 
 export const PROOF_SCHEMA: ProofFile['schema'] = 'boundlab/proof@2';
@@ -157,7 +157,7 @@ function verifyProof(
       problem: `the proof is about ${id}, which is not in the handbook`,
       advice: 'Pass the file of that theorem as well.',
     });
-  const theorem = isKnown ? library.theorems[id] : fromPortable(definition!);
+  const theorem = isKnown ? library.theorems[id] : theoremFromJson({ ...definition, standardSymbols: false });
   const claim = theorem.claims[index];
   const result = { schema: SCHEMA, kind: 'proof', id, claim: index, statement, matchesTheorem: false } as const;
   const failure = (why: string): ProofVerification => ({ ...result, status: 'not verified', why });

@@ -104,12 +104,13 @@ const OUTCOMES: Readonly<Record<number, string>> = {
 
 /** Names a theorem as the user did: by its update rule, its file or its id. */
 export function presentation(
-  { files, idsByFile, displayNames, library }: Workspace,
+  { inputs, displayNames, library }: Workspace,
   id: string,
 ): ExplanationOptions & { name: string } {
-  const { inline } = files.find(({ path }) => idsByFile.get(path)?.includes(id)) ?? {};
-  const name = inline
-    ? (inline.method?.replaceAll('\n', '; ') ??
+  const json = inputs.inline.find((stated) => stated.id === id)?.json;
+  const rule = typeof json?.method === 'string' ? json.method : undefined;
+  const name = json
+    ? (rule?.replaceAll('\n', '; ') ??
       (library.theorems[id].isLemma ? undefined : library.theorems[id].method?.title) ??
       'lemma')
     : displayNames.get(id)?.replace(/^\.\//, '');

@@ -51,7 +51,7 @@ export async function checkAll(
     quiet,
     run: (executor, id, { note, during }) =>
       executor.check(
-        { id, files: workspace.files, options },
+        { id, inputs: workspace.inputs, options },
         {
           // The check of a user's theorem takes several seconds, so the result of each stage is printed when it ends.
           onProgress: ({ message, isResult }) =>

@@ -5,17 +5,17 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
 import { taskFileName } from '../api/tasks.js';
+import type { TheoremJson } from '../api/theoremJson.js';
 import { BoundlabError } from '../common/errors.js';
-import { type Check, either, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
+import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import { replayCommand } from '../format/explain.js';
 import type { Counterexample } from '../testing/verdict.js';
-import type { InlineSpec } from '../theorem/inline.js';
 import { mapViolation } from './checkReport.js';
 import { defaultOutputPath, writeOutput } from './files.js';
 import type { Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
-import { FileError, isCodeFile, systemReason } from './usage.js';
+import { FileError, isTheoremFile, systemReason } from './usage.js';
 
 const SCHEMA = 'boundlab/counterexample@1';
 
@@ -31,8 +31,8 @@ export interface CounterexampleFile extends ReplayInputs {
   readonly schema: typeof SCHEMA;
   /** The theorem's id in the handbook, or its name in one of `files`. */
   readonly id: string;
-  /** The definition of a one-line theorem, including the inferred assumptions. */
-  readonly inline?: InlineSpec;
+  /** The source text of a theorem from the command line or from a paper. */
+  readonly inline?: TheoremJson;
   /** The files that define the theorem, or scenarios and assumptions that it uses. */
   readonly files: readonly SourcePath[];
   /** The lines after "Read as" at the time of saving. */
@@ -71,13 +71,13 @@ export function saveCounterexample(
   folder = '.',
 ): Counterexample {
   const path = counterexamplePath(folder, id);
-  const source = workspace.files.find((file) => workspace.idsByFile.get(file.path)?.includes(id));
-  const sources = new Set([...(source && !source.inline ? [source.path] : []), ...workspace.definitionFiles]);
+  const source = workspace.inputs.files.find((file) => workspace.idsByFile.get(file.path)?.includes(id));
+  const sources = new Set([...(source ? [source.path] : []), ...workspace.definitionFiles]);
   const { measured, bound } = counterexample;
   const content: CounterexampleFile = {
     schema: SCHEMA,
     id,
-    inline: source?.inline,
+    inline: workspace.inputs.inline.find((stated) => stated.id === id)?.json,
     files: [...sources].map((file) => ({ relative: relative(folder, file), absolute: resolve(file) })),
     reading: workspace.library.theorems[id].reading(),
     recorded: { statement, measured, bound },
@@ -108,24 +108,16 @@ const object =
       ? `an object with ${Object.keys(fields).join(', ')}`
       : undefined;
 const texts = listOf(text, 'a list');
-const codeFile: Check = (value) => (typeof value === 'string' && isCodeFile(value) ? undefined : 'a .ts or .js file');
+const sourceFile: Check = (value) =>
+  typeof value === 'string' && isTheoremFile(value) ? undefined : 'a .ts, .js or .json file';
 
 const FIELDS: Readonly<Record<keyof CounterexampleFile, Check>> = {
   schema: (value) => (value === SCHEMA ? undefined : `"${SCHEMA}"`),
   id: text,
-  inline: optional(
-    object({
-      method: optional(text),
-      assumes: optional(texts),
-      strict: optional(flag),
-      parameters: optional(recordOf(text, 'a range')),
-      where: optional(texts),
-      claim: either(text, texts, 'a claim'),
-    }),
-  ),
+  inline: optional(record),
   files: listOf(
-    object({ relative: codeFile, absolute: codeFile }),
-    'a list of .ts or .js files, each with a relative and an absolute path',
+    object({ relative: sourceFile, absolute: sourceFile }),
+    'a list of .ts, .js or .json files, each with a relative and an absolute path',
   ),
   reading: optional(texts),
   recorded: object({ statement: text, measured: text, bound: text }),

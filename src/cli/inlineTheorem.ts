@@ -1,16 +1,21 @@
-/** Turns a theorem that is stated with command-line flags into a virtual file. */
+/** Converts between the command-line flags that state a theorem and its JSON form. */
 
-import { builtinMethodNames, inlineTheorem } from '../api/inlineTheorem.js';
+import {
+  BUILTIN_METHOD_NAMES,
+  readingToJson,
+  type TheoremJson,
+  UNTITLED_ID,
+  withFixedSymbols,
+} from '../api/theoremJson.js';
 import { shellWord } from '../common/shell.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { InlineSpec } from '../theorem/inline.js';
+import { defineInline, type InlineTheorem } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
 import { isCodeFile, UsageError } from './usage.js';
-import { bundleText, type UserFile } from './userFile.js';
 
 /** The flags that state a theorem on the command line. */
 export interface InlineFlags {
-  readonly range?: InlineSpec['parameters'];
+  readonly range?: TheoremJson['parameters'];
   readonly assume?: readonly string[];
   readonly where?: readonly string[];
   readonly claim?: string;
@@ -20,25 +25,22 @@ export interface InlineFlags {
 
 /** What a command receives instead of those flags. */
 export interface InlineOptions {
-  /** The theorem as a virtual file, whose path is among the arguments. */
-  readonly inlineFile?: UserFile;
+  /** The theorem, whose id is among the arguments. */
+  readonly inline?: InlineTheorem;
 }
 
-/** The path of the virtual file. */
-const PATH = './my-bound.ts';
-
 /**
- * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the method argument is replaced by a
- * virtual file, and the flags that state the theorem are removed from the options.
+ * Reads `boundlab check 'x+ = x - eta*∇f(x)' --assume convex --claim 'gap <= ...'`: the method argument is replaced by
+ * the theorem's id, and the flags that state the theorem are removed from the options.
  *
  * @param reportsInferred - Whether the command prints the inferred assumptions itself.
  * @throws BoundlabError if the arguments do not form a valid theorem
  */
-export async function withInlineTheorem<T extends InlineFlags>(
+export function withInlineTheorem<T extends InlineFlags>(
   allArgs: readonly string[],
   { assume, range: parameters, where, claim: given, strict, ...others }: T,
   reportsInferred = false,
-): Promise<{ args: string[]; options: object }> {
+): { args: string[]; options: object } {
   const reading =
     strict && !given && !(assume || parameters || where) ? allArgs.find((arg) => arg.includes('\n')) : undefined;
   const args = allArgs.filter((arg) => arg !== reading);
@@ -52,21 +54,23 @@ export async function withInlineTheorem<T extends InlineFlags>(
         : undefined,
     });
   const method = findMethodArgument(args);
-  const parts = { assumes: assume, method, parameters, where, claim, strict };
-  const { spec: inline, originalSource, inferred } = inlineTheorem(parts, others.set);
-  const inlineFile = {
-    ...(await bundleText(PATH, originalSource)),
-    displayName: formatArguments(inline),
-    inline,
-    inferred,
+  const isReading = strict && !(method || assume || parameters || where);
+  const stated = withFixedSymbols(
+    isReading ? readingToJson(claim) : { assumes: assume, method, parameters, where, claim, strict },
+    others.set,
+  );
+  const inline = {
+    id: UNTITLED_ID,
+    json: stated,
+    displayName: formatArguments(isReading ? { claim, strict } : stated),
   };
-  if (!reportsInferred) printInferred(inlineFile);
-  const paths = method === undefined ? [PATH, ...args] : args.map((arg) => (arg === method ? PATH : arg));
-  return { args: paths, options: { ...others, inlineFile } };
+  if (!reportsInferred) printInferred(inline);
+  return { args: [inline.id, ...args.filter((arg) => arg !== method)], options: { ...others, inline } };
 }
 
 /** Prints the assumptions that were inferred for a one-line theorem on stderr. */
-export function printInferred({ inferred = [] }: Pick<UserFile, 'inferred'> = {}): void {
+export function printInferred(inline?: InlineTheorem): void {
+  const inferred = inline ? defineInline(inline).inferred : [];
   if (inferred.length > 0) stderr().write(`Inferred assumptions: ${inferred.join(', ')}\n`);
 }
 
@@ -75,7 +79,7 @@ function findMethodArgument(args: readonly string[]): string | undefined {
   const others = args.filter((arg) => !isCodeFile(arg));
   const [method] = others;
   if (others.length === 0) return undefined;
-  if (others.length === 1 && (/[=\\←]/.test(method) || builtinMethodNames().includes(method))) return method;
+  if (others.length === 1 && (/[=\\←]/.test(method) || BUILTIN_METHOD_NAMES.includes(method))) return method;
   throw new UsageError({
     where: '--claim',
     problem:
@@ -84,29 +88,37 @@ function findMethodArgument(args: readonly string[]): string | undefined {
         : `"${method}" is neither a built-in method nor an update rule such as 'x+ = x - eta*∇f(x)'`,
     advice:
       others.length === 1
-        ? didYouMean(method, builtinMethodNames()).trim()
+        ? didYouMean(method, BUILTIN_METHOD_NAMES).trim()
         : 'Separate the update lines of one method with semicolons.',
   });
 }
 
-/** Formats a theorem as command-line arguments. */
+/** Formats a theorem from the command line or from a paper as command-line arguments. */
 export function formatArguments({
   assumes = [],
   method,
   parameters = {},
   where = [],
   claim,
+  claims = {},
   strict,
-}: InlineSpec): string {
+}: TheoremJson): string {
+  const conditions = Object.values(where);
+
   const rules = Object.entries(parameters).map(([symbol, rule]) => `${symbol}=${rule}`);
   return [
-    ...(method === undefined ? [] : [quote(method)]),
+    ...(typeof method === 'string' ? [quote(method)] : []),
     ...(assumes.length > 0 ? ['--assume', ...assumes.map(quote)] : []),
     ...(rules.length > 0 ? ['--range', ...rules.map(quote)] : []),
-    ...(where.length > 0 ? ['--where', ...where.map(quote)] : []),
+    ...(conditions.length > 0 ? ['--where', ...conditions.map(quote)] : []),
     ...(strict ? ['--strict'] : []),
     '--claim',
-    quote([claim].flat().join(' and ')),
+    quote(
+      claim ??
+        Object.values(claims)
+          .map((named) => named.claim)
+          .join(' and '),
+    ),
   ].join(' ');
 }
 

@@ -2,6 +2,7 @@
 
 import { matchingIds } from '../api/catalog/patterns.js';
 import { library as handbook, type LoadedTheorem } from '../api/handbook.js';
+import { type TheoremJson, theoremFromJson } from '../api/theoremJson.js';
 import type { BoundlabError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import type { Library } from '../simulation/registry.js';
@@ -10,10 +11,35 @@ import { parseFileArgument, unknownTheoremError } from './names.js';
 import { FileError, UsageError } from './usage.js';
 import { handbookId, load, stemOf, tryBundle, type UserExports, type UserFile } from './userFile.js';
 
+/** A theorem from the command line or from a paper. It is plain data, so that worker threads can read it too. */
+export interface InlineTheorem {
+  readonly id: string;
+  readonly json: TheoremJson;
+  /** The arguments that state it, for suggested commands. */
+  readonly displayName: string;
+}
+
+/** What a worker thread needs to build the same workspace. */
+export interface UserInputs {
+  readonly files: readonly UserFile[];
+  readonly inline: readonly InlineTheorem[];
+}
+
+export const NO_INPUTS: UserInputs = { files: [], inline: [] };
+
+const inlineDefinitions = new WeakMap<InlineTheorem, Theorem>();
+
+/** @throws BoundlabError if the theorem is invalid */
+export function defineInline(inline: InlineTheorem): Theorem {
+  const theorem = inlineDefinitions.get(inline) ?? theoremFromJson(inline.json);
+  inlineDefinitions.set(inline, theorem);
+  return theorem;
+}
+
 /** The library of the handbook, extended by the definitions in the user's files. */
 export interface Workspace {
   readonly library: Library;
-  readonly files: readonly UserFile[];
+  readonly inputs: UserInputs;
   /**
    * The argument that selects each user theorem, by id: './my-bound.ts', or './my-bound.ts#other' if the file has
    * several.
@@ -33,17 +59,16 @@ export interface Workspace {
  * Loads the files among the arguments. An error in one file is reported only when its theorem is used, so that the
  * other files can still be checked.
  *
- * @param inlineFile - The virtual file of a theorem that is stated on the command line.
+ * @param inline - A theorem that is stated on the command line.
  */
-export async function loadWorkspace(args: readonly string[], inlineFile?: UserFile): Promise<Workspace> {
+export async function loadWorkspace(args: readonly string[], inline?: InlineTheorem): Promise<Workspace> {
   const paths = [...new Set(args.flatMap((argument) => parseFileArgument(argument)?.path ?? []))];
-  return buildWorkspace(
-    await Promise.all(paths.map((path) => (path === inlineFile?.path ? inlineFile : tryBundle(path)))),
-  );
+  return buildWorkspace({ files: await Promise.all(paths.map(tryBundle)), inline: inline ? [inline] : [] });
 }
 
 /** Imports bundled files and adds their definitions to the handbook's. Each worker thread calls this too. */
-export async function buildWorkspace(files: readonly UserFile[]): Promise<Workspace> {
+export async function buildWorkspace(inputs: UserInputs): Promise<Workspace> {
+  const { files, inline } = inputs;
   const theorems = extensionOf(handbook.theorems);
   const loadErrors: Record<string, BoundlabError> = {};
   const scenarios = { ...handbook.scenarios };
@@ -72,12 +97,16 @@ export async function buildWorkspace(files: readonly UserFile[]): Promise<Worksp
     }
     for (const [id, definition] of exported.theorems) {
       add(theorems, id, definition, file.path);
-      displayNames.set(id, file.displayName ?? (exported.theorems.size > 1 ? `${file.path}#${id}` : file.path));
+      displayNames.set(id, exported.theorems.size > 1 ? `${file.path}#${id}` : file.path);
     }
     return [...exported.theorems.keys()];
   };
+  for (const stated of inline) {
+    theorems[stated.id] = defineInline(stated);
+    displayNames.set(stated.id, stated.displayName);
+  }
   for (const file of files) {
-    const id = file.displayName === undefined ? handbookId(file.path) : undefined;
+    const id = handbookId(file.path);
     let exported: UserExports;
     try {
       exported = await load(file);
@@ -104,7 +133,7 @@ export async function buildWorkspace(files: readonly UserFile[]): Promise<Worksp
     works: handbook.works,
     userScenarios,
   };
-  return { library, files, displayNames, definitionFiles, scenarios: userScenarios, idsByFile, loadErrors };
+  return { library, inputs, displayNames, definitionFiles, scenarios: userScenarios, idsByFile, loadErrors };
 }
 
 /**

@@ -4,14 +4,14 @@ import { existsSync } from 'node:fs';
 import { isName } from '../api/catalog/patterns.js';
 import { didYouMean } from '../common/suggestions.js';
 import { findInHandbook } from './handbook.js';
-import { isCodeFile, UsageError } from './usage.js';
+import { isTheoremFile, UsageError } from './usage.js';
 
 /**
  * Splits 'my.ts#name' into a path and the name of one theorem in it. Returns undefined if the argument is not a file.
  */
 export function parseFileArgument(argument: string): { path: string; exportName?: string } | undefined {
   const [path, exportName] = argument.split('#', 2);
-  return isCodeFile(path) ? { path, exportName } : undefined;
+  return isTheoremFile(path) ? { path, exportName } : undefined;
 }
 
 /** Builds the error for an argument that names no theorem, with a suggestion. */
@@ -41,5 +41,5 @@ export function unknownTheoremError(argument: string, allIds: readonly string[])
 function whyNotFound(argument: string): string {
   if (argument.includes('*')) return 'no theorem matches this pattern';
   const isPath = /^\.{0,2}\/./.test(argument) && existsSync(argument);
-  return isPath ? 'this is not a .ts file' : 'no theorem has this id';
+  return isPath ? 'this is not a .ts, .js or .json file' : 'no theorem has this id';
 }

@@ -22,6 +22,7 @@ import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
 import type { SurveyEntry } from '../api/survey.js';
 import type { TestProblem } from '../api/testProblems.js';
+import type { TheoremJson } from '../api/theoremJson.js';
 import type { ProofFile, VerificationResult } from '../api/verify.js';
 import type { Certificate } from '../pep/certificate/certificate.js';
 import type { Coverage } from '../testing/coverage.js';
@@ -92,6 +93,8 @@ export type IterateJson = IterateCheck;
 export type CertificateJson = Certificate;
 /** The file that `check` saves and `replay` reads. */
 export type CounterexampleJson = CounterexampleFile;
+/** The input of `serve` and of the MCP server: the source text of a theorem. */
+export type TheoremInput = TheoremJson;
 /** The file of `prove --out`. */
 export type ProofJson = ProofFile;
 

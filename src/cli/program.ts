@@ -58,7 +58,7 @@ function createProgram(setStatus: (status: number) => void): Command {
         command.error("error: missing required argument 'theorem'", { code: 'commander.missingArgument' });
       expectJsonForTimings(flags as object);
       const inline = statesTheorem(flags)
-        ? await (await import('./inlineTheorem.js')).withInlineTheorem(args, flags, reportsInferred)
+        ? (await import('./inlineTheorem.js')).withInlineTheorem(args, flags, reportsInferred)
         : undefined;
       const action = await load();
       try {
@@ -115,7 +115,8 @@ function expectFiles(args: readonly string[]): void {
   if (other !== undefined)
     throw new UsageError({
       where: other,
-      problem: 'this flag takes one .ts or .js file with scenarios and assumptions, but another argument follows it',
+      problem: 'only .ts or .js files with scenarios and assumptions can follow the theorem',
+      advice: 'Put quotes around a formula that has spaces.',
     });
 }
 

@@ -32,9 +32,9 @@ interface Options extends ProvePlanOptions, InlineOptions {
 /** Loads the user's files, and selects the claims of the theorems that the first argument names. */
 export async function planProve(
   [argument, ...files]: string[],
-  { claimIndex: claim, inlineFile }: ProvePlanOptions & InlineOptions,
+  { claimIndex: claim, inline }: ProvePlanOptions & InlineOptions,
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
-  const workspace = await loadWorkspace([argument, ...files], inlineFile);
+  const workspace = await loadWorkspace([argument, ...files], inline);
   const theorems = select(workspace, [argument]);
   const claimIndices = ({ claims }: Theorem): number[] =>
     claims.flatMap(({ expected }, i) => ((claim === undefined ? expected === 'holds' : claim === i) ? [i] : []));
@@ -51,7 +51,7 @@ export async function planProve(
 export async function proveAll(args: string[], options: Options): Promise<number> {
   const { workers, shard, out, json, quiet = false } = options;
   const { workspace, plan } = await planProve(args, options);
-  const results = out ? ResultFolder.open<ProveResult>(out, plan, fingerprintOf(workspace.files)) : undefined;
+  const results = out ? ResultFolder.open<ProveResult>(out, plan, fingerprintOf(workspace.inputs)) : undefined;
   const found = new Map<string, ProveResult>();
   const nameOf = ({ id, claim }: Task): string => `${id}, claim ${claim}`;
   const tasks = selectShard(listTasks(plan), shard);
@@ -63,7 +63,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     workers,
     quiet,
     run: (executor, { id, claim = 0 }) =>
-      executor.prove({ id, files: workspace.files, options: { claim, timeLimit: options.timeLimit } }),
+      executor.prove({ id, inputs: workspace.inputs, options: { claim, timeLimit: options.timeLimit } }),
     onOutcome(task, outcome) {
       const name = nameOf(task);
       if ('value' in outcome) found.set(name, outcome.value);

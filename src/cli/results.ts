@@ -7,8 +7,8 @@ import { listTasks, type Task, taskFileName, type WorkPlan } from '../api/tasks.
 import { formatValue } from '../common/errors.js';
 import { type Check, checkDefinition, flag, listOf, number, text } from '../common/validateFields.js';
 import { defaultOutputPath, expectWritable, writeOutput } from './files.js';
+import type { UserInputs } from './loadTheoremFiles.js';
 import { FileError, systemReason, UsageError } from './usage.js';
-import type { UserFile } from './userFile.js';
 
 /** The fields that every result file has. */
 export interface StoredResult {
@@ -111,9 +111,10 @@ export function unfinished<T extends StoredResult>(
  * Hashes the program and the user's files. worker.js stands for the program, because its imports contain content
  * hashes.
  */
-export function fingerprintOf(files: readonly UserFile[]): string {
+export function fingerprintOf({ files, inline }: UserInputs): string {
   const hash = createHash('sha256').update(readFileSync(new URL('../cli/worker.js', import.meta.url)));
   for (const { fingerprint } of files) hash.update(fingerprint);
+  for (const { json } of inline) hash.update(JSON.stringify(json));
   return hash.digest('hex').slice(0, 16);
 }
 

@@ -21,7 +21,7 @@ import type { TaskOutcome } from './worker.js';
 export async function checkSeeds(
   tasks: readonly Task[],
   seeds: SeedRange,
-  { files, displayNames }: Workspace,
+  { inputs, displayNames }: Workspace,
   { workers, quiet = false, ...options }: CheckRunOptions,
   results: ResultFolder<Verdict> | undefined,
 ): Promise<number> {
@@ -43,7 +43,7 @@ export async function checkSeeds(
     workers,
     quiet,
     run: (executor, { id, seed }) =>
-      executor.check({ id, files, options: { ...options, seed, before: first.get(id) } }),
+      executor.check({ id, inputs, options: { ...options, seed, before: first.get(id) } }),
     onOutcome: (task, outcome) => `${task.id}, seed ${task.seed}: ${onOutcome(task, outcome)}`,
     save: (task, verdict) => results?.save(task, verdict),
   });

@@ -1,4 +1,5 @@
 /** Helpers for the commands that work on one theorem: `worst-case`, `ask` and `prove`. */
+
 import type { Control } from '../api/control.js';
 import type { LoadedTheorem } from '../api/handbook.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
@@ -7,19 +8,20 @@ import { bold } from '../format/table.js';
 import { presentation } from './checkReport.js';
 import { loadedTheorem, selectOne, type Workspace } from './loadTheoremFiles.js';
 import { stderr, stdout } from './streams.js';
+import { isCodeFile } from './usage.js';
 
 export interface SelectedTheorem extends LoadedTheorem {
-  /** The file that defines the theorem, unless it is built in or given on the command line. */
+  /** The TypeScript or JavaScript file that defines the theorem, if the user gave one. */
   readonly path?: string;
   readonly style: ExplanationOptions;
 }
 
 export function selectTheorem(workspace: Workspace, argument: string): SelectedTheorem {
   const { id } = selectOne(workspace, argument);
-  const isInline = workspace.files.some(({ inline }) => inline !== undefined);
+  const file = workspace.inputs.files.find(({ path }) => workspace.idsByFile.get(path)?.includes(id));
   return {
     ...loadedTheorem(workspace, id),
-    path: isInline ? undefined : workspace.displayNames.get(id)?.split('#')[0],
+    path: file && isCodeFile(file.path) ? file.path : undefined,
     style: { name: presentation(workspace, id).name, highlight: bold },
   };
 }

@@ -1,17 +1,17 @@
-/** Bundles a user's TypeScript file with esbuild, imports it, and extracts its theorems, scenarios and assumptions. */
+/** Bundles a user's TypeScript or JSON file with esbuild, imports it, and extracts its theorems, scenarios and assumptions. */
 
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative, resolve } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath, pathToFileURL, URL } from 'node:url';
-import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
+import type { BuildFailure, Plugin } from 'esbuild';
+import { theoremFromJson } from '../api/theoremJson.js';
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Theorem } from '../simulation/theorem.js';
-import type { InlineSpec } from '../theorem/inline.js';
 import { locate } from './locateError.js';
 import { moduleError } from './moduleError.js';
 import { userCodeLocation } from './serializeError.js';
@@ -25,11 +25,6 @@ export interface UserFile {
   readonly error?: ErrorFacts;
   /** URL of the bundled module. */
   readonly module: string;
-  /** For a one-line theorem, the arguments that state it. Suggested commands use them instead of `path`. */
-  readonly displayName?: string;
-  readonly inline?: InlineSpec;
-  /** The assumptions and ranges of `inline` that the user did not give. */
-  readonly inferred?: readonly string[];
   /** A hash of the bundled code, which includes the file's imports. */
   readonly fingerprint: string;
 }
@@ -102,7 +97,7 @@ export async function bundle(path: string): Promise<UserFile> {
 
       advice: `Name the files in it: ${path.replace(/\/$/, '')}/*.ts.`,
     });
-  return runBundler(path, { entryPoints: [resolve(path)], plugins: [resolveBoundlab] });
+  return runBundler(path);
 }
 
 /**
@@ -118,22 +113,14 @@ export async function tryBundle(path: string): Promise<UserFile> {
   }
 }
 
-/**
- * Bundles source code that this program generated. Code from an MCP client must not come here: the bundler reads files.
- *
- * @throws FileError if it does not parse, with the line
- */
-export function bundleText(name: string, text: string): Promise<UserFile> {
-  return runBundler(name, { stdin: { contents: text, sourcefile: name, loader: 'ts' }, plugins: [resolveBoundlab] });
-}
-
-async function runBundler(path: string, source: BuildOptions): Promise<UserFile> {
+async function runBundler(path: string): Promise<UserFile> {
   const [esbuild, { createHash }] = await Promise.all([import('esbuild'), import('node:crypto')]);
   let code: string;
   try {
     const { outputFiles } = await esbuild.build({
       absWorkingDir: process.cwd(),
-      ...source,
+      entryPoints: [resolve(path)],
+      plugins: [resolveBoundlab],
       bundle: true,
       write: false,
       format: 'esm',
@@ -170,25 +157,14 @@ function bundlerError(path: string, { errors, message }: BuildFailure): FileErro
 /**
  * Imports a bundled file.
  *
- * @throws FileError if it could not be bundled, or throws while it is imported
+ * @throws FileError with the line and a hint, if it could not be bundled, or throws while it is imported
  */
 export async function exportsOf({ path, module, error }: UserFile): Promise<Record<string, unknown>> {
   if (error) throw new FileError(error);
   process.setSourceMapsEnabled(true);
-  return evaluateModule(path, () => import(module));
-}
-
-/**
- * Runs a user's module and returns its exports.
- *
- * @throws FileError with the line and a hint, if the module throws
- */
-export async function evaluateModule(
-  path: string,
-  run: () => Record<string, unknown> | Promise<Record<string, unknown>>,
-): Promise<Record<string, unknown>> {
   try {
-    return await run();
+    const exports = await import(module);
+    return path.endsWith('.json') ? { default: theoremFromJson(exports.default) } : exports;
   } catch (error) {
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
     const where = userCodeLocation(stack) ?? path;
@@ -216,7 +192,7 @@ export async function load(file: UserFile): Promise<UserExports> {
  *
  * @throws FileError if it exports none of these
  */
-export function classifyExports(path: string, exports: Readonly<Record<string, unknown>>): UserExports {
+function classifyExports(path: string, exports: Readonly<Record<string, unknown>>): UserExports {
   const theorems = new Map<string, Theorem>();
   const scenarios = new Map<string, Scenario>();
   const assumptions = new Map<string, Assumption>();

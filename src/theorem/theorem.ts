@@ -43,11 +43,20 @@ import {
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
   spec: TheoremSpec<P, V>,
 ): Theorem {
-  const input = spec as unknown as TheoremSpec<Rules>;
-  const at = fieldNames(input);
+  const at = fieldNames(spec);
+  checkFields(spec, THEOREM_FIELDS, at(''), 'the fields of a theorem');
+  const input = withoutEmptyFields(spec as unknown as TheoremSpec<Rules>);
   expectFields(input, at);
   const { declared, defaults } = withStandardSymbols(input);
   return define(declared, defaults);
+}
+
+/** Removes the empty lists and records, so that no later pass can tell them from missing fields. */
+export function withoutEmptyFields(spec: TheoremSpec<Rules>): TheoremSpec<Rules> {
+  const isEmpty = (value: unknown): boolean =>
+    value === undefined || (typeof value === 'object' && Object.keys(value as object).length === 0);
+  // The proof `{}` is one that needs no multipliers.
+  return Object.fromEntries(Object.entries(spec).filter(([name, value]) => name === 'proof' || !isEmpty(value)));
 }
 
 /**
@@ -76,7 +85,6 @@ function fieldNames(input: { readonly title?: unknown } | undefined): FieldName 
 }
 
 function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
-  checkFields(input, THEOREM_FIELDS, at(''), 'the fields of a theorem');
   if (input.notation) checkFields(input.notation, NOTATION_FIELDS, at('notation'));
   for (const [name, fields] of Object.entries(input.claims ?? {})) {
     const where = at(`claims.${name}`);

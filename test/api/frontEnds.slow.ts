@@ -58,11 +58,11 @@ function gradientDescent(bound: string) {
   const text = `f convex, L-smooth\n${METHOD}\nf(x) - f* <= ${bound}`;
   return {
     theorem: library.theorem(spec),
-    source,
+    spec,
     page: (stage: AskStage) => worker<AskAnswer>({ kind: 'ask', number: 1, text, stage }),
     async cli(command: string, ...flags: string[]) {
       const folder = emptyFolder();
-      const ended = await boundlab([command, writeText(folder, 'theorem.ts', source), ...flags, '--json'], folder);
+      const ended = await boundlab([command, writeText(folder, 'my-bound.ts', source), ...flags, '--json'], folder);
       return { status: ended.status, json: jsonLines<object>(ended)[0] };
     },
   };
@@ -90,9 +90,9 @@ describe('check', () => {
   });
 
   it('refutes a false bound everywhere, at the same iteration', async () => {
-    const { theorem, source, cli } = gradientDescent(FALSE);
-    const fromMcp = mcp('check', { theorem: source });
-    const { verdict, counterexample } = library.check(theorem, { file: './theorem.ts' });
+    const { theorem, spec, cli } = gradientDescent(FALSE);
+    const fromMcp = mcp('check', { theorem: spec });
+    const { verdict, counterexample } = library.check(theorem, { file: './my-bound.ts' });
     expect(verdict).toBe('violated');
     const expected = { verdict, counterexample: { at: counterexample!.at, instance: counterexample!.instance } };
     expect(await cli('check', '--workers', '1')).toMatchObject({ status: 1, json: expected });
@@ -108,10 +108,10 @@ describe.each(
     { bound: FALSE, verdict: 'violated', exit: 1, summary: 'false', proof: 'not found', proveExit: 3 },
   ]),
 )('gap <= $bound', ({ bound, verdict, exit, summary, proof, proveExit }) => {
-  const { theorem, source, cli, page } = gradientDescent(bound);
+  const { theorem, spec, cli, page } = gradientDescent(bound);
 
   it('has the same worst case everywhere', async () => {
-    const fromMcp = mcp('worst_case', { theorem: source, steps: 3 });
+    const fromMcp = mcp('worst_case', { theorem: spec, steps: 3 });
     const result = library.worstCase(theorem, { steps: 3 });
     expect(result).toMatchObject({ verdict, value: expect.closeTo(1 / 14, 8), exactness: 'exact' });
     const expected = { verdict, value: result.value, bound: result.bound, exactness: 'exact' };
@@ -122,7 +122,7 @@ describe.each(
   });
 
   it('gets the same formula, evidence and comparison from ask everywhere', async () => {
-    const fromMcp = mcp('ask', { theorem: source });
+    const fromMcp = mcp('ask', { theorem: spec });
     const [{ result, status, region, published, outcome }] = library.ask(theorem);
     expect({ result, status, published }).toMatchObject({
       result: `gap <= ${TIGHT}`,
@@ -143,7 +143,7 @@ describe.each(
   });
 
   it('gets the same result from prove everywhere', async () => {
-    const fromMcp = mcp('prove', { theorem: source });
+    const fromMcp = mcp('prove', { theorem: spec });
     const { status, region, invariants, why } = library.prove(theorem);
     expect(status).toBe(proof);
     const expected = status === 'proved' ? { status, region, invariants } : { status, why };

@@ -16,7 +16,7 @@ describe('a theorem stated on the command line', () => {
     const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
     expect(await boundlab(args)).toMatchObject({
       status: 0,
-      stderr: 'Inferred assumptions: minimizer, eta > 0\n',
+      stderr: 'Inferred assumptions: smooth(L), minimizer, eta > 0\n',
       stdout: expect.stringMatching(/\n2 +0\.1 +0\.1 +0\.1 +1\n$/),
     });
   });

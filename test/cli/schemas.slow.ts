@@ -109,6 +109,9 @@ describe('JSON Schemas of the package', () => {
       expect(errors(name, readFileSync(join(folder, file), 'utf8').replaceAll('\n', ''))).toEqual([]);
       seen.add(name);
     }
+    const { inline } = JSON.parse(readFileSync(join(folder, 'my-bound.counterexample.json'), 'utf8'));
+    expect(errors('theorem', JSON.stringify(inline))).toEqual([]);
+    seen.add('theorem');
     for (const [name, method, params] of SERVED) {
       const { data } = exchange([request(method, { theorem: GD, ...params })]).at(-1).result;
       expect({ method, errors: errors(name, JSON.stringify([data].flat()[0])) }).toEqual({ method, errors: [] });

@@ -56,7 +56,8 @@ describe('an unusable file', () => {
       file('empty.ts', ''),
       './empty.ts: error: the file exports no theorem, scenario or assumption\n  hint: Write `export default theorem({ ... })`.\n',
     ],
-    ['is data', file('data.json', '{ "eta": 1 }'), /^\.\/data\.json: error: this is not a \.ts file/],
+    ['is data', file('data.json', '{ "eta": 1 }'), /^\.\/data\.json:1: error: theorem: unknown field "eta"/],
+    ['is a table', file('data.csv', 'eta'), /^\.\/data\.csv: error: this is not a \.ts, \.js or \.json file/],
     [
       'does not parse',
       file('broken.ts', 'export default theorem({\n  title: }\n'),

@@ -1,14 +1,14 @@
 /** Executes the tables of the reference page on the author's notation. */
 import { expect, it } from 'vitest';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
-import type { InlineSpec } from '../../src/theorem/inline.js';
+import type { TheoremJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/notation.md');
 
-const readingOf = (spec: Omit<InlineSpec, 'claim'>): string =>
-  inlineTheorem({ ...spec, claim: 'f(x_t) \\le f(x_0)' })
-    .theorem.reading()
+const readingOf = (spec: Omit<TheoremJson, 'claim'>): string =>
+  theoremFromJson({ ...spec, claim: 'f(x_t) \\le f(x_0)' })
+    .reading()
     .join('\n');
 
 it.each(rowsUnder('Assumption'))('reads the assumption %s as %s', (written, reading) => {

@@ -247,7 +247,7 @@ export const inputPoints: readonly InputPoint[] = [
     enter: (given: unknown) => {
       const opened = {
         library,
-        files: [],
+        inputs: { files: [], inline: [] },
         displayNames: new Map(),
         definitionFiles: [],
         scenarios: [],

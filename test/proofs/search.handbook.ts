@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../bench/proofCases.js';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { proveClaim } from '../../src/proofs/prove.js';
 import { searchBestRate } from '../../src/proofs/search/rate.js';
 import type { SearchOptions } from '../../src/proofs/search/search.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
@@ -49,8 +49,8 @@ describe('the proof search', { timeout: 300_000 }, () => {
     });
   });
 
-  const searchInline = (spec: Parameters<typeof inlineTheorem>[0]) => {
-    const stated = inlineTheorem(spec).theorem;
+  const searchInline = (spec: Parameters<typeof theoremFromJson>[0]) => {
+    const stated = theoremFromJson(spec);
     return proveClaim(stated, stated.claims[0], { seconds: 120, simplify: false, partial: false });
   };
 

@@ -53,7 +53,7 @@ async function compare<T>(
 await compare<RecordedCase[]>('values', recordValues);
 if (!flags.values) {
   const pool = (await builtPool()).startPool(availableParallelism());
-  const outcomes = new Map(ids.map((id) => [id, pool.check({ id, files: [], options: {} })]));
+  const outcomes = new Map(ids.map((id) => [id, pool.check({ id, inputs: { files: [], inline: [] }, options: {} })]));
   await compare('verdicts', async (id) => {
     const outcome = await outcomes.get(id)!;
     if ('error' in outcome) throw new Error(outcome.error.message);

@@ -17,7 +17,10 @@ export const builtPool = (): Promise<typeof Pool> => import(POOL);
 export function checkInThreads(ids: readonly string[]): (id: string) => Promise<Verdict> {
   const pool = builtPool().then(({ startPool }) => startPool(Math.ceil(availableParallelism() / 2)));
   const outcomes = new Map(
-    ids.map((id) => [id, pool.then((started) => started.check({ id, files: [], options: {} }))] as const),
+    ids.map(
+      (id) =>
+        [id, pool.then((started) => started.check({ id, inputs: { files: [], inline: [] }, options: {} }))] as const,
+    ),
   );
   afterAll(async () => (await pool).close());
   return async (id) => {

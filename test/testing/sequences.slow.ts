@@ -1,11 +1,11 @@
 /** Tests claims that fail only on special sequences, and recomputes counterexamples from their descriptions. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { explainVerdict } from '../../src/format/explain.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 
-const checkText = (text: Parameters<typeof inlineTheorem>[0], quick = false) =>
-  check(inlineTheorem(text).theorem, { quick });
+const checkText = (text: Parameters<typeof theoremFromJson>[0], quick = false) =>
+  check(theoremFromJson(text), { quick });
 
 describe('a sequence of segments', () => {
   it('refutes the step bound of the Adam paper, and is printed as a formula', () => {

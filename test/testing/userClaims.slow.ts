@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../scenarios/convex/huber.js';
 import { check } from '../../src/api/check.js';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
 import { on } from '../../src/simulation/caseSpec.js';
@@ -12,6 +11,7 @@ import { drawTestCase, scenarioCombinations } from '../../src/simulation/generat
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import { untestedGenerality } from '../../src/testing/coverage.js';
 import { attempt } from '../../src/testing/perturbTestCase.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 import { everyNth } from '../support/nightly.js';
 import { stated, type TestText } from '../support/stated.js';
 
@@ -89,7 +89,7 @@ describe('noise that grows with the gap and the gradient', () => {
       ['violated', 'alpha*L*M/(2.1*c)'],
     ]),
   )('decides the bound of Bottou, Curtis and Nocedal (2018), Theorem 4.6: %s', (verdict, limit) => {
-    const { theorem } = inlineTheorem({
+    const theorem = theoremFromJson({
       assumes: ['L-smooth', 'c-strongly convex', 'unbiased', 'E[|g_k|^2] <= M + MG*|∇f(x_k)|^2'],
       method: 'x_{k+1} = x_k - alpha*g_k',
       where: ['alpha <= 1/(L*MG)'],
@@ -114,7 +114,7 @@ describe('a violated claim', () => {
   });
 
   it('shows R instead of an auxiliary parameter, and no warning on the units of a numeric constant', () => {
-    const { theorem } = inlineTheorem({
+    const theorem = theoremFromJson({
       assumes: ['convex', '1-smooth'],
       method: 'x_{k+1} = x_k - ∇f(x_k)',
       where: ['|x_0 - x*| <= R'],
@@ -127,7 +127,7 @@ describe('a violated claim', () => {
   });
 
   it('shows the terms of an arbitrary sequence, and no numbers of a PEP for a difference', () => {
-    const { theorem } = inlineTheorem({
+    const theorem = theoremFromJson({
       assumes: ['convex', 'L-smooth'],
       method: 'x_{t+1} = x_t - eta_t*∇f(x_t)',
       where: ['eta_t <= 2.2/L'],

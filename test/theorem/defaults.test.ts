@@ -2,17 +2,17 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { readingLines } from '../../src/format/reading.js';
 import { DEFAULTS, type DefaultId } from '../../src/theorem/defaults.js';
-import type { InlineSpec } from '../../src/theorem/inline.js';
+import type { TheoremJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 
 const BASE = { method: 'x+ = x - ∇f(x)/L', assumes: ['smooth(L)'], claim: 'f(x) <= f(x_0)' };
 const PROJECTED = 'x+ = proj(x - ∇f(x)/L)';
 const FREE_STEP = 'x+ = x - eta*∇f(x)';
 const IN_MEAN = 'E[f(x) - f(x_0)] <= 0';
 
-const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<InlineSpec>]> = {
+const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<TheoremJson>]> = {
   solution: ['minimizer', { claim: 'gap <= Delta' }],
   'feasible set': ['constrained', { method: PROJECTED }],
   'proximal term': ['composite', { method: 'x+ = prox(h/L, x - ∇f(x)/L)' }],
@@ -36,7 +36,7 @@ const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<InlineSpec>]> 
   horizon: ['T >= 1', { claim: 'f(x_T) <= f(x_0)' }],
 };
 
-const read = (spec: InlineSpec): readonly string[] => inlineTheorem(spec).theorem.reading();
+const read = (spec: TheoremJson): readonly string[] => theoremFromJson(spec).reading();
 const reference = readFileSync(new URL('../../docs/reference/notation.md', import.meta.url), 'utf8');
 
 it.each(Object.entries(EXAMPLES))('marks, documents and switches off the default "%s"', (id, [mark, changes]) => {
@@ -50,7 +50,7 @@ it.each(Object.entries(EXAMPLES))('marks, documents and switches off the default
 });
 
 it('does not assume that online losses are convex', () => {
-  const { theorem } = inlineTheorem({
+  const theorem = theoremFromJson({
     method: 'x_{t+1} = proj(x_t - ∇f_t(x_t))',
     assumes: ['lipschitz(G)'],
     claim: 'regret <= G',

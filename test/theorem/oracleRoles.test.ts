@@ -1,18 +1,19 @@
 /** Tests that oracle calls select the scenarios, and that the letter of an operator does not change a statement. */
 
 import { expect, it } from 'vitest';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { check } from '../../src/index.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 
 const define = (method: string, assumes: string[], claim: string, where: string[] = []) =>
-  inlineTheorem({ method, assumes, claim, where });
+  theoremFromJson({ method, assumes, claim, where });
 
 /** Expects that a bound holds, that half of it does not, and that the reading names no capability. */
 function expectBound(method: string, assumes: string[], claim: string): readonly string[] {
-  const { theorem, inferred } = define(method, assumes, claim);
+  const theorem = define(method, assumes, claim);
+  const { inferred } = theorem;
   expect([...inferred, ...theorem.reading()].join()).not.toMatch(/proximable|splittable|resolvable|minimizable/);
   expect(check(theorem, { quick: true }).claims[0].verdict).toBe('holds');
-  expect(check(define(method, assumes, `${claim}/2`).theorem, { quick: true }).claims[0].verdict).toBe('violated');
+  expect(check(define(method, assumes, `${claim}/2`), { quick: true }).claims[0].verdict).toBe('violated');
   return inferred;
 }
 
@@ -32,7 +33,7 @@ it.each(LETTERS)('finds the fixed point of a nonexpansive map %s', (name) => {
 it.each(LETTERS)('rejects x* if the method and the class of %s suggest different solutions', (name) => {
   expect(() => define(`x+ = x - ${name}(x)/2`, ['nonexpansive'], CLOSER)).toThrow('a zero or a fixed point');
   expect(() => define(`x+ = ${name}(x)`, ['cocoercive(beta)'], CLOSER)).toThrow('a zero or a fixed point');
-  expect(define(`x+ = x - ${name}(x)/2`, ['nonexpansive', 'zero'], CLOSER).theorem.assumptions).toEqual([
+  expect(define(`x+ = x - ${name}(x)/2`, ['nonexpansive', 'zero'], CLOSER).assumptions).toEqual([
     'nonexpansive@A',
     'zero',
   ]);
@@ -47,9 +48,9 @@ it('takes separate proximal steps on f and h', () => {
 });
 
 it('does not list the linear minimizer as an assumption', () => {
-  const { theorem, inferred } = define('x+ = (x + lmo(∇f(x)))/2', ['convex'], 'gap >= 0');
+  const theorem = define('x+ = (x + lmo(∇f(x)))/2', ['convex'], 'gap >= 0');
   expect(theorem.assumptions).toContain('linearly-minimizable');
-  expect(inferred).toEqual(['constrained']);
+  expect(theorem.inferred).toEqual(['constrained']);
 });
 
 it.each([

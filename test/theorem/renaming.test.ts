@@ -1,9 +1,9 @@
 /** Tests that a statement's reading depends neither on its names, nor on the order and the spelling of its hypotheses. */
 
 import { expect, it } from 'vitest';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { InlineSpec } from '../../src/theorem/inline.js';
+import type { TheoremJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 import { roundTripChanges } from '../support/roundTrip.js';
 
 const tex = String.raw;
@@ -11,7 +11,7 @@ const STEP = 'x_{k+1} = x_k - ∇f(x_k)/M';
 const BASE = { method: STEP, assumes: ['convex', 'smooth(M)'], claim: '|∇f(x_k)|^2 <= Q' };
 
 /** Each statement introduces the symbol Q in another way. */
-const STATEMENTS: Readonly<Record<string, InlineSpec>> = {
+const STATEMENTS: Readonly<Record<string, TheoremJson>> = {
   'named assumption': { ...BASE, assumes: ['smooth(M)', 'pl(Q)'] },
   'known formula': { ...BASE, assumes: ['smooth(M)', '|∇f(x)| <= Q'] },
   'other formula': { ...BASE, assumes: ['smooth(M)', '|∇f(x)|_inf <= Q'] },
@@ -29,8 +29,8 @@ const BUILT_IN = ['L', 'mu', 'G', 'beta', 'theta', 'eta', 'kappa', 'sigma2', 'D'
 const rename = <T>(value: T, name: string): T => JSON.parse(JSON.stringify(value).replaceAll('Q', name));
 
 /** Returns the parts of the reading in alphabetical order. */
-function read(spec: InlineSpec): string[] {
-  const { theorem } = inlineTheorem(spec);
+function read(spec: TheoremJson): string[] {
+  const theorem = theoremFromJson(spec);
   expect(roundTripChanges(theorem), JSON.stringify(spec)).toEqual([]);
   return theorem
     .reading()
@@ -38,7 +38,7 @@ function read(spec: InlineSpec): string[] {
     .sort();
 }
 
-function readOrReject(spec: InlineSpec): string[] | undefined {
+function readOrReject(spec: TheoremJson): string[] | undefined {
   try {
     return read(spec);
   } catch (error) {
@@ -63,7 +63,11 @@ it('reads a symbol with a built-in name like any other, or rejects it', () => {
 });
 
 it.each(Object.entries(STATEMENTS))('ignores the order of the hypotheses: %s', (_, spec) => {
-  const reversed = { ...spec, assumes: spec.assumes?.toReversed(), where: spec.where?.toReversed() };
+  const reversed = {
+    ...spec,
+    assumes: spec.assumes?.toReversed(),
+    where: Object.values(spec.where ?? []).toReversed(),
+  };
   expect(read(reversed)).toEqual(read(spec));
 });
 
@@ -74,7 +78,7 @@ it.each([
   ['|∇f(x)|^2 <= G^2 + B*(f(x) - f*)', tex`\|\nabla f(x)\|^2 \le G^2 + B (f(x) - f^*)`, 'G'],
 ])('assumes the same for %s as for its LaTeX', (ascii, latex, constant) => {
   const assumptionsWith = (formula: string) =>
-    inlineTheorem({ method: STEP, assumes: ['smooth(M)', 'minimizer', formula], claim: `gap <= ${constant}` }).theorem
+    theoremFromJson({ method: STEP, assumes: ['smooth(M)', 'minimizer', formula], claim: `gap <= ${constant}` })
       .assumptions;
   expect(assumptionsWith(latex)).toEqual(assumptionsWith(ascii));
   expect(assumptionsWith(latex)).toHaveLength(3);
@@ -99,6 +103,6 @@ it.each([
   ['M', 2],
   ['R_k', 1],
 ])('keeps the first link of a chain unless it only introduces a name: %s', (name, count) => {
-  const { theorem } = inlineTheorem({ ...BASE, claim: `${name} = |∇f(x_k)|^2/(2*M) <= f(x_0) - f*` });
+  const theorem = theoremFromJson({ ...BASE, claim: `${name} = |∇f(x_k)|^2/(2*M) <= f(x_0) - f*` });
   expect(theorem.claims).toHaveLength(count);
 });

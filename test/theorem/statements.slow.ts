@@ -3,28 +3,28 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { inlineTheorem } from '../../src/api/inlineTheorem.js';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { InlineSpec } from '../../src/theorem/inline.js';
+import type { TheoremJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/theorem/json.js';
 import { everyNth } from '../support/nightly.js';
 import { roundTripChanges } from '../support/roundTrip.js';
 
-interface Statement extends InlineSpec {
+interface Statement extends TheoremJson {
   readonly topic: string;
   readonly verdict: 'holds' | 'violated' | 'refused';
   readonly falseVariant?: string;
 }
 
-const verdictOf = (spec: InlineSpec): string => check(inlineTheorem(spec).theorem, { quick: true }).verdict;
+const verdictOf = (spec: TheoremJson): string => check(theoremFromJson(spec), { quick: true }).verdict;
 
 describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
   const statements: Statement[] = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
   const accepted = statements.filter(({ verdict }) => verdict !== 'refused');
 
   it.each(statements)('accepts $topic, or says why not', (statement) => {
-    const reading = () => inlineTheorem(statement).theorem.reading();
+    const reading = () => theoremFromJson(statement).reading();
     if (statement.verdict === 'refused') expect(reading).toThrow(BoundlabError);
-    else expect(roundTripChanges(inlineTheorem(statement).theorem)).toEqual([]);
+    else expect(roundTripChanges(theoremFromJson(statement))).toEqual([]);
   });
 
   it.each(everyNth(6, accepted))('finds that $topic $verdict', ({ verdict, falseVariant, ...spec }) => {

@@ -21,8 +21,8 @@ interface Options extends InlineOptions, AskOptions {
 }
 
 export async function ask([argument, ...files]: string[], options: Options): Promise<number> {
-  const { write, out, set, quiet, inlineFile } = options;
-  const workspace = await loadWorkspace([argument, ...files], inlineFile);
+  const { write, out, set, quiet, inline } = options;
+  const workspace = await loadWorkspace([argument, ...files], inline);
   const selected = selectTheorem(workspace, argument);
   if (write && !(selected.path && hasUnknowns(selected.theorem, set)))
     throw new UsageError({
@@ -30,7 +30,7 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
       problem: `"${argument}" is not a theorem file`,
       advice: 'Pass the path of a theorem file that contains a ?, or remove --write.',
     });
-  const cache = out === undefined ? undefined : new ResultLog(out, [fingerprintOf(workspace.files), selected.id, set]);
+  const cache = out === undefined ? undefined : new ResultLog(out, [fingerprintOf(workspace.inputs), selected.id, set]);
   if (cache?.size && !quiet) stderr().write(`Resuming: ${cache.size} results are in ${out}.\n`);
   const answers = printAnswers(selected, { ...options, cache });
   if (write) for (const answer of answers) writeAnswer(selected, answer);

@@ -83,11 +83,11 @@ export async function check(args: string[], options: Options): Promise<number> {
   const { workspace, plan } = await planCheck(args, options);
   const tasks = selectShard(listTasks(plan), options.shard);
   const results = options.out
-    ? ResultFolder.open<Verdict>(options.out, plan, fingerprintOf(workspace.files))
+    ? ResultFolder.open<Verdict>(options.out, plan, fingerprintOf(workspace.inputs))
     : undefined;
   if (plan.seeds !== undefined) {
     const seeds = { first: plan.seed, count: plan.seeds, isRandom: options.randomSeeds !== undefined };
-    printInferred(options.inlineFile);
+    printInferred(options.inline);
     return checkSeeds(tasks, seeds, workspace, options, results);
   }
   const selected = tasks.map(({ id }) => id);
@@ -101,7 +101,7 @@ export async function check(args: string[], options: Options): Promise<number> {
   const checked = await searchFurther(await checkAll(ids, workspace, options, results), workspace, options);
   const reports = saveCounterexamples(checked.reports, workspace, options.out);
   // The text report of a verdict lists the inferred assumptions.
-  if (options.json || verdictsOf(reports).length === 0) printInferred(options.inlineFile);
+  if (options.json || verdictsOf(reports).length === 0) printInferred(options.inline);
   if (reports.length > 0) {
     const seconds = (performance.now() - started) / 1000;
     writeReports(reports, options, () => checkReport(reports, { ...options, workspace, seconds, total: ids.length }));
@@ -151,9 +151,9 @@ async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict
 /** Loads the user's files, and determines the theorems, seeds and options of the check. */
 export async function planCheck(
   args: string[],
-  { seed, seeds, randomSeeds, level, runs, alpha, quick, maxConstant, inlineFile }: CheckPlanOptions & InlineOptions,
+  { seed, seeds, randomSeeds, level, runs, alpha, quick, maxConstant, inline }: CheckPlanOptions & InlineOptions,
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
-  const workspace = await loadWorkspace(args, inlineFile);
+  const workspace = await loadWorkspace(args, inline);
   const theorems = select(workspace, args);
   const first = randomSeeds === undefined ? seed : randomInt(1, 2 ** 31);
   return {

@@ -25,7 +25,7 @@ interface Options {
 /** Reports on the result folders of shards as a single run would. Other arguments are the user's theorem files. */
 export async function merge(args: string[], options: Options): Promise<number> {
   const workspace = await loadWorkspace(args);
-  const folders = args.filter((path) => !workspace.files.some((file) => file.path === path));
+  const folders = args.filter((path) => !workspace.inputs.files.some((file) => file.path === path));
   const { plan, results } = readShards<StoredResult>(folders);
   const printJson = (verdict: Verdict): void =>
     writeReports([{ id: verdict.id, verdict }], { ...options, junit: undefined }, () => '');

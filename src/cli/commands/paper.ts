@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { type PaperStatement, readPaper } from '../../api/paper.js';
+import { formatTheoremFile } from '../../api/theoremJson.js';
 import { BoundlabError, formatError } from '../../common/errors.js';
 import { joinSections, plural } from '../../common/layout.js';
 import { explainVerdict, headline } from '../../format/explain.js';
@@ -16,7 +17,6 @@ import { buildWorkspace } from '../loadTheoremFiles.js';
 import { errorText } from '../serializeError.js';
 import { stdout } from '../streams.js';
 import { EXIT, FileError, systemReason } from '../usage.js';
-import { bundleText } from '../userFile.js';
 
 /** The result for one statement of a paper. */
 export interface StatementResult {
@@ -55,16 +55,10 @@ export async function checkPapers(paths: readonly string[], options: PaperOption
   if (options.write)
     writeTheoremFiles(
       options.write,
-      annotated.map(({ source }, i) => [ids[i], source]),
+      annotated.map(({ json }, i) => [ids[i], formatTheoremFile(json)]),
     );
-  const files = await Promise.all(
-    annotated.map(async ({ spec, source }, i) => ({
-      ...(await bundleText(`./${ids[i]}.ts`, source)),
-      displayName: formatArguments(spec),
-      inline: spec,
-    })),
-  );
-  const workspace = await buildWorkspace(files);
+  const inline = annotated.map(({ json }, i) => ({ id: ids[i], json, displayName: formatArguments(json) }));
+  const workspace = await buildWorkspace({ files: [], inline });
   const checked = await checkAll(ids, workspace, options, undefined);
   const reports = saveCounterexamples(checked.reports, workspace, options.out);
   const results = statements.flatMap((one) =>

@@ -40,11 +40,11 @@ export interface ProveOutput extends Omit<ProveResult, 'files'> {
 }
 
 export async function prove(args: string[], options: Options): Promise<number> {
-  const { write, latex, lean, shard, inlineFile } = options;
+  const { write, latex, lean, shard, inline } = options;
   const [argument] = args;
   if (options.standalone && !lean)
     throw new UsageError({ where: '--standalone', problem: 'this flag requires --lean FILE' });
-  const workspace = await loadWorkspace(args, inlineFile);
+  const workspace = await loadWorkspace(args, inline);
   if (options.bestRate) return printBestRate(selectTheorem(workspace, argument), options);
   if (options.set)
     throw new UsageError({

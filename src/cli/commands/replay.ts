@@ -1,7 +1,7 @@
 /** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
 
-import { inlineTheorem } from '../../api/inlineTheorem.js';
 import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
+import { theoremFromJson } from '../../api/theoremJson.js';
 import { BoundlabError } from '../../common/errors.js';
 import { explainReplay } from '../../format/replay.js';
 import { green, red, yellow } from '../../format/table.js';
@@ -16,7 +16,7 @@ export async function replay([path]: string[], { json }: { readonly json?: boole
   const saved = readCounterexample(path);
   const workspace = await loadWorkspace(saved.files.map((source) => locateSource(path, source)));
   const { theorem, result } = replaySaved(path, saved, workspace);
-  const name = saved.inline?.method ?? presentation(workspace, saved.id).name;
+  const name = typeof saved.inline?.method === 'string' ? saved.inline.method : presentation(workspace, saved.id).name;
   const style = { name, highlight: COLORS[result.verdict], recordedStatement: saved.recorded.statement };
   stdout().write(`${json ? JSON.stringify(result) : explainReplay(result, theorem, style)}\n`);
   if (result.verdict === 'inconclusive') return EXIT.inconclusive;
@@ -30,7 +30,7 @@ function replaySaved(
   workspace: Workspace,
 ): { theorem: Theorem; result: Replay } {
   try {
-    const theorem = saved.inline ? inlineTheorem(saved.inline).theorem : selectOne(workspace, saved.id).theorem;
+    const theorem = saved.inline ? theoremFromJson(saved.inline) : selectOne(workspace, saved.id).theorem;
     const loaded = { id: saved.id, theorem, library: workspace.library, displayName: saved.id, isUserTheorem: true };
     return { theorem, result: recompute(loaded, replayOptions(saved)) };
   } catch (error) {

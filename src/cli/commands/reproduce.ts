@@ -38,9 +38,9 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
   const { json, quiet = false, plot, demoIndex, seed, runs, model, shard, out } = flags;
   const options = { demoIndex, seed, runs, model, data: chooseData(flags) };
   const draw = plot === undefined ? undefined : plotter(plot);
-  const { workspace, plan } = await planReproduce(args, options, flags.inlineFile);
+  const { workspace, plan } = await planReproduce(args, options, flags.inline);
   const tasks = selectShard(listTasks(plan), shard);
-  const folder = out ? ResultFolder.open<Reproduction>(out, plan, fingerprintOf(workspace.files)) : undefined;
+  const folder = out ? ResultFolder.open<Reproduction>(out, plan, fingerprintOf(workspace.inputs)) : undefined;
   const saved = tasks.map((task) => folder?.find(task));
   const progress = showProgress(saved.filter((result) => !result).length, quiet);
   const compute = (task: Task): Reproduction => {
@@ -110,9 +110,9 @@ function plotter(file: string): (results: readonly Reproduction[]) => string {
 export async function planReproduce(
   args: readonly string[],
   { seed = 1, runs, data, demoIndex = data === undefined ? undefined : 0 }: ReproduceOptions,
-  inlineFile?: InlineOptions['inlineFile'],
+  inline?: InlineOptions['inline'],
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
-  const workspace = await loadWorkspace(args, inlineFile);
+  const workspace = await loadWorkspace(args, inline);
   if (data !== undefined && args.length === 0)
     throw new UsageError({ where: '--data', problem: 'no theorem was given', advice: 'Try sgd/nonconvex-fixed-step.' });
   const count = (id: string): number => countRates(theoremOf(workspace, id));

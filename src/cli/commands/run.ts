@@ -23,7 +23,7 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const plotting = plot === undefined ? undefined : await import('../plot.js');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
-  const workspace = await loadWorkspace([argument, ...files], options.inlineFile);
+  const workspace = await loadWorkspace([argument, ...files], options.inline);
   const { table, series, records } = runWithExports(
     loadedTheorem(workspace, selectOne(workspace, argument).id),
     {

@@ -38,14 +38,14 @@ interface Options extends SearchPlanOptions, InlineOptions {
 /** Loads the user's files, and selects the theorem and the number of evaluations. */
 export async function planSearch(
   [argument, ...files]: string[],
-  { seed, evaluations: runs, inlineFile }: SearchPlanOptions & InlineOptions,
+  { seed, evaluations: runs, inline }: SearchPlanOptions & InlineOptions,
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
   if (argument === undefined || !files.every(isCodeFile))
     throw new UsageError({
       where: '--evaluations',
       problem: `this flag requires exactly one theorem, but ${argument === undefined ? 'none was' : 'several were'} given`,
     });
-  const workspace = await loadWorkspace([argument, ...files], inlineFile);
+  const workspace = await loadWorkspace([argument, ...files], inline);
   const { id } = selectOne(workspace, argument);
   return { workspace, plan: { work: 'search', seed, level: 'default', runs, theorems: [id] } };
 }
@@ -54,7 +54,7 @@ export async function planSearch(
 export async function search(args: string[], options: Options): Promise<number> {
   const { seed, workers, shard, out, json, quiet = false } = options;
   const { workspace, plan } = await planSearch(args, options);
-  printInferred(options.inlineFile);
+  printInferred(options.inline);
   const { runs = 0, theorems } = plan;
   const [id] = theorems;
   const tasks = selectShard(listTasks(plan), shard);
@@ -64,7 +64,7 @@ export async function search(args: string[], options: Options): Promise<number> 
       problem: `${runs} evaluations can be split into at most ${Math.ceil(runs / ROUND_EVALUATIONS)} shards, not ${shard?.count}`,
       advice: 'Ask for more --evaluations, or a --budget.',
     });
-  const results = out ? ResultFolder.open<Exploration>(out, plan, fingerprintOf(workspace.files)) : undefined;
+  const results = out ? ResultFolder.open<Exploration>(out, plan, fingerprintOf(workspace.inputs)) : undefined;
   const rounds: Exploration[] = [];
   const waiting = unfinished(tasks, results, (_, saved) => rounds.push(saved));
   let error: SerializedError | undefined;
@@ -75,7 +75,7 @@ export async function search(args: string[], options: Options): Promise<number> 
     quiet,
     run(executor, { round = 0 }) {
       const evaluations = Math.min(ROUND_EVALUATIONS, runs - round * ROUND_EVALUATIONS);
-      return executor.search({ id, files: workspace.files, options: { seed, round, evaluations } });
+      return executor.search({ id, inputs: workspace.inputs, options: { seed, round, evaluations } });
     },
     onOutcome(_, outcome) {
       if ('error' in outcome) error = outcome.error;
@@ -100,7 +100,7 @@ export async function search(args: string[], options: Options): Promise<number> 
 /** Spends `--budget` seconds of search, on all workers, on each theorem whose verdict could still change. */
 export async function searchFurther(
   checked: CheckedReports,
-  { files }: Workspace,
+  { inputs }: Workspace,
   { budget, seed, workers, quiet = false }: Options & { readonly budget?: number },
 ): Promise<CheckedReports> {
   if (budget === undefined) return checked;
@@ -119,7 +119,7 @@ export async function searchFurther(
       total: 0,
       workers,
       quiet,
-      run: (executor, round) => executor.search({ id, files, options: { seed, round } }),
+      run: (executor, round) => executor.search({ id, inputs, options: { seed, round } }),
       onOutcome(_, outcome) {
         if ('error' in outcome) error = outcome.error;
         else rounds.push(outcome.value);

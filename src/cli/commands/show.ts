@@ -14,7 +14,7 @@ interface Options extends InlineOptions {
 }
 
 export async function show([argument]: string[], options: Options): Promise<number> {
-  const workspace = await loadWorkspace([argument], options.inlineFile);
+  const workspace = await loadWorkspace([argument], options.inline);
   const description = describe(loadedTheorem(workspace, selectOne(workspace, argument).id));
   stdout().write(`${options.json ? JSON.stringify(description) : formatTheorem(description, options.verbose)}\n`);
   return 0;

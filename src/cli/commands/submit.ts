@@ -64,7 +64,7 @@ export async function submit([name, ...args]: string[], options: Options): Promi
     name: `boundlab-${name}`,
     program: [process.execPath, fileURLToPath(new URL('../cli/main.js', import.meta.url))],
     command,
-    files: workspace.files.map(({ path }) => path),
+    files: workspace.inputs.files.map(({ path }) => path),
     workDir: process.cwd(),
     results: out,
     shards,
@@ -77,7 +77,7 @@ export async function submit([name, ...args]: string[], options: Options): Promi
     stdout().write(submissionScript(slurm));
     return EXIT.passed;
   }
-  return new Submission(slurm, tasks, ResultFolder.open(out, plan, fingerprintOf(workspace.files))).proceed(
+  return new Submission(slurm, tasks, ResultFolder.open(out, plan, fingerprintOf(workspace.inputs))).proceed(
     options.wait,
   );
 }

@@ -4,7 +4,7 @@ import { extname } from 'node:path';
 import { listSurvey, type SurveyResult, selectRows } from '../../api/survey.js';
 import { listTasks, type Shard, selectShard, type WorkPlan } from '../../api/tasks.js';
 import { expectWritable, writeOutput } from '../files.js';
-import { loadWorkspace, type Workspace } from '../loadTheoremFiles.js';
+import { loadWorkspace, NO_INPUTS, type Workspace } from '../loadTheoremFiles.js';
 import { fingerprintOf, ResultFolder, unfinished } from '../results.js';
 import { stderr } from '../streams.js';
 import { surveyPage } from '../surveyPage.js';
@@ -27,7 +27,7 @@ export async function survey(args: string[], options: Options): Promise<number> 
   if (plot !== undefined) expectPage(plot);
   const { plan } = await planSurvey(args, options);
   const report = new SurveyReport(plan.rows, json);
-  const folder = out ? ResultFolder.open<SurveyResult>(out, plan, fingerprintOf([])) : undefined;
+  const folder = out ? ResultFolder.open<SurveyResult>(out, plan, fingerprintOf(NO_INPUTS)) : undefined;
   const tasks = selectShard(listTasks(plan), shard);
   const waiting = unfinished(tasks, folder, (_, result) => report.addStored(result));
   const pending = new Set(waiting.map(({ id }) => id));
@@ -78,7 +78,7 @@ async function runPending(
     quiet,
     run(executor, id) {
       const positions = report.listed.filter((theorem) => theorem.id === id);
-      return executor.survey({ id, files: [], options: { positions, seed } });
+      return executor.survey({ id, inputs: NO_INPUTS, options: { positions, seed } });
     },
     onOutcome(id, outcome) {
       pending.delete(id);

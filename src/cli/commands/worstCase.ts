@@ -30,8 +30,8 @@ export interface WorstCaseOutput extends ComparedWorstCase {
 }
 
 export async function worstCase([argument, ...others]: string[], options: Options): Promise<number> {
-  const { certify, export: sdpaFile, json, quiet, inlineFile, ...query } = options;
-  const selected = selectTheorem(await loadWorkspace([argument, ...others], inlineFile), argument);
+  const { certify, export: sdpaFile, json, quiet, inline, ...query } = options;
+  const selected = selectTheorem(await loadWorkspace([argument, ...others], inline), argument);
   const defaultName = `${selected.id.replaceAll('/', '--')}.certificate.json`;
   const certificateFile = certify === true ? defaultOutputPath('.', defaultName) : certify;
   for (const file of [certificateFile, sdpaFile]) if (file !== undefined) expectWritable(file);

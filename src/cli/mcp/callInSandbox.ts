@@ -41,10 +41,10 @@ function packageFolders(name: string): Set<string> {
 
 /**
  * Returns the Node flags of the sandbox. The permission model blocks files, child processes, threads, addons and the
- * inspector. It blocks the network only from Node 25 on, so `confine` also removes all access to Node's modules. The
- * last two flags keep that access closed: they disable `eval` and freeze the built-in objects.
+ * inspector. A client sends no code. In case a bug should treat its text as code or as a property name, the last two
+ * flags disable `eval` and freeze the built-in objects.
  */
-const sandboxFlags = ({ megabytes }: Limits): string[] => [
+export const sandboxFlags = ({ megabytes }: Limits): string[] => [
   '--no-warnings',
   `--max-old-space-size=${megabytes}`,
   PERMISSION,
@@ -58,7 +58,6 @@ export async function callInSandbox(call: ToolCall, options: CallOptions): Promi
   // The sandbox cannot write the index itself.
   ensureIndex();
   const child = spawn(process.execPath, [...sandboxFlags(options), SANDBOX], {
-    // Stack frames inside DIST count as the program's own, so the client's theorem must resolve to a path outside it.
     cwd: parse(DIST).root,
     env: {},
     stdio: ['pipe', 'pipe', 'ignore'],

@@ -1,17 +1,17 @@
 /** Defines the messages between the MCP server and its sandboxed processes. */
 
 import type { ScheduleOptions } from '../../api/schedule.js';
+import type { TheoremJson } from '../../api/theoremJson.js';
 
-/** A theorem of the handbook by its id, or the source code of a theorem file. */
+/** A theorem of the handbook by its id, or the source text of any theorem. */
 export interface TheoremReference {
-  readonly id?: string;
-  readonly source?: string;
+  readonly theorem: string | TheoremJson;
 }
 
 /** The arguments of each tool. */
 export interface ToolArguments {
   readonly find: { readonly words?: string; readonly setting?: readonly string[]; readonly limit: number };
-  readonly state: { readonly id: string };
+  readonly state: TheoremReference;
   readonly check: TheoremReference & { readonly seed: number };
   readonly worst_case: TheoremReference & {
     readonly steps: number;
@@ -38,6 +38,3 @@ export type SandboxMessage =
   | { readonly progress: string }
   | { readonly answer: ToolAnswer }
   | { readonly error: string };
-
-/** The file name for a client's source code in errors and suggested commands. No such file exists. */
-export const SOURCE_PATH = './theorem.ts';

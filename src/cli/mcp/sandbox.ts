@@ -1,12 +1,8 @@
-/**
- * The entry point of the sandboxed process, which answers one tool call and exits. A client's source code runs only
- * here. If that code modifies the handbook's objects, it can therefore affect only the answer to its own call.
- */
+/** The entry point of the sandboxed process, which answers one tool call and exits. Only it parses a client's formulas. */
 import { readFileSync, writeSync } from 'node:fs';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { serializeError } from '../serializeError.js';
 import { runTool } from './answers/index.js';
-import { confine } from './confine.js';
 import type { SandboxMessage, ToolCall } from './protocol.js';
 
 const STDIN = 0;
@@ -26,9 +22,8 @@ function send(line: SandboxMessage): void {
 }
 
 const call: ToolCall = JSON.parse(readFileSync(STDIN, 'utf8'));
-confine();
 try {
-  send({ answer: await runTool(call, { onProgress: ({ message }) => send({ progress: message }) }) });
+  send({ answer: runTool(call, { onProgress: ({ message }) => send({ progress: message }) }) });
 } catch (error) {
   if (error instanceof BoundlabError || error instanceof UnsupportedError) send({ error: error.message });
   else send({ error: serializeError(error).message });

@@ -28,7 +28,7 @@ export function mcpServer(version: string, limits: Limits): McpServer {
         const heartbeat = startHeartbeat(extra, limits);
         return semaphore
           .run(() => {
-            const call = { tool: tool as Tool, args: identifyTheorem(given) } as ToolCall;
+            const call = { tool: tool as Tool, args: given } as ToolCall;
             return callInSandbox(call, { ...limits, signal: extra.signal, report: heartbeat.report });
           })
           .then(
@@ -39,12 +39,6 @@ export function mcpServer(version: string, limits: Limits): McpServer {
       },
     );
   return server;
-}
-
-/** Replaces the argument `theorem` by `id` or `source`. The server itself never parses source code. */
-function identifyTheorem({ theorem, ...given }: Readonly<Record<string, unknown>>): object {
-  if (typeof theorem !== 'string') return given;
-  return /\s|\(/.test(theorem.trim()) ? { ...given, source: theorem } : { ...given, id: theorem.trim() };
 }
 
 function result(answer: Readonly<Record<string, unknown>>): CallToolResult {

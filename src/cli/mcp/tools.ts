@@ -2,42 +2,42 @@
 
 import { z } from 'zod';
 import { SCHEDULE_NAMES } from '../../api/schedule.js';
+import type { TheoremJson } from '../../api/theoremJson.js';
 import type { Tool } from './protocol.js';
 
 /** The example in the description of `check`. A test verifies that it holds. */
-export const EXAMPLE = `import { theorem } from 'boundlab';
-
-export default theorem({
-  title: 'Gradient descent, convex',
+export const EXAMPLE: TheoremJson = {
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: 'x+ = x - eta*∇f(x)',
   parameters: { eta: '(0, 1/L]' },
   claim: 'gap <= D^2 / (2*eta*k) when k >= 1',
   mutants: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
-});`;
+};
 
-const LANGUAGE = `Write a theorem as TypeScript source, like this:
+const LANGUAGE = `Write a theorem as a JSON object, like this:
 
-${EXAMPLE}
+${JSON.stringify(EXAMPLE)}
 
 - claim: LEFT <= RIGHT (or >=, =), for every iteration k. LEFT is a formula such as f(x) - f*, or one of: gap = f(x_k)-f*, dist = |x_k-x*|, distSquared, gradNorm, gradSquared, \
 bestGap, leastGradSquared (minimum so far), avgGap (gap of the average iterate), meanGradSquared. With noise, write 'E[gap] <= ...' or 'P[gap <= ...] >= 1 - delta'. 'gap0' is the initial value and 'gap_{k-1}' the previous one.
 - RIGHT may use k, T (the horizon), D = |x_0-x*|, Delta = f(x_0)-f*, the constants in assumes, the parameters, sqrt, log, exp, min, max, *, / and ^.
 - assumes: convex, strongly-convex(mu), smooth(L), lipschitz(G), pl(mu), minimizer, bounded-below, quadratic; for noise, unbiased and bounded-variance(sigma2); or an inequality such as '|∇f(x)| <= G'.
 - method: the update rule, as in ['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)'], or in LaTeX. x- is the previous iterate, g(x) a stochastic gradient, \
-and prox(eta*h, x) a proximal step. Or import a method from 'boundlab/methods': stochasticGradientDescent, nesterov, heavyBall, projectedSubgradient, proximalPoint and others; \
-gradientDescent({ eta: '1/(L*sqrt(k + 1))' }) sets the step size.
+and prox(eta*h, x) a proximal step. Or name a built-in method: stochasticGradientDescent, nesterov, heavyBall, projectedSubgradient, proximalPoint and others; \
+{"name": "gradientDescent", "with": {"eta": "1/(L*sqrt(k + 1))"}} sets the step size.
 - parameters: a range '(0, 1/L]', a set '{0.1, 0.5}' or a formula '1/L' for a free symbol of the update rule.
 - A statement from a paper can keep its LaTeX and its symbols (double each backslash): copy the update rule and the claim, list its definitions and conditions \
 as in where: ['eta <= 1/beta', 'R = |w_0 - w*|'], and write assumes: ['convex', 'beta-smooth']. A lemma about functions has no method. Compare the reading in the answer with the source.
 - mutants (optional): deliberately false variants of the bound. They must be refuted, which shows that the test is able to fail.
 An unknown name gets an error with a suggestion.`;
 
+const MAX_THEOREM_LENGTH = 50_000;
+
+/** The sandboxed process validates the fields, so that the errors are those of every other front end. */
 const THEOREM = z
-  .string()
-  .min(1)
-  .max(50_000)
-  .describe('The id of a theorem, such as gd/pl-linear, or its source code as described under `check`');
+  .union([z.string().min(1).max(200), z.record(z.string(), z.unknown())])
+  .refine((json) => JSON.stringify(json).length <= MAX_THEOREM_LENGTH, `more than ${MAX_THEOREM_LENGTH} characters`)
+  .describe('An id returned by `find`, such as gd/pl-linear, or an object as described under `check`');
 const CLAIM = z.number().int().min(0).optional().describe('The index of the claim, from 0, if the theorem has several');
 const FRACTION = z.number().min(0).max(1).optional();
 
@@ -64,8 +64,8 @@ export const TOOLS = {
   state: {
     title: 'State a theorem with its evidence',
     description:
-      'Returns one theorem of the handbook: its claims (also in LaTeX), its assumptions with their definitions, its sources, the result of checking it now, and a few worst-case values next to the bound. Cite from this rather than from memory.',
-    input: { id: z.string().max(200).describe('An id returned by `find`, such as gd/pl-linear') },
+      'Returns one theorem of the handbook: its claims (also in LaTeX), its assumptions with their definitions, its sources, the result of checking it now, and a few worst-case values next to the bound. Cite from this rather than from memory. For a theorem of your own, it returns only how the theorem is read.',
+    input: { theorem: THEOREM },
   },
   check: {
     title: 'Check a theorem',

@@ -1,4 +1,5 @@
 /** The methods of the JSON-RPC server. Each calls one use case, which validates the options, and adds the report as text. */
+
 import { statSync } from 'node:fs';
 import { analyze } from '../../api/analyze.js';
 import { ask } from '../../api/ask.js';
@@ -9,9 +10,9 @@ import { checkIterate } from '../../api/checkIterate.js';
 import { compare, sweep, toComparison } from '../../api/compare.js';
 import type { Control } from '../../api/control.js';
 import { diagnose } from '../../api/diagnose.js';
-import type { UserDefinitions } from '../../api/handbook.js';
+import type { LoadedTheorem, UserDefinitions } from '../../api/handbook.js';
 import { list } from '../../api/list.js';
-import { type DefinedTheorem, theoremFromJson } from '../../api/node/theoremFromJson.js';
+import { resolveClientTheorem } from '../../api/node/clientTheorem.js';
 import { optimizer, withTheorems } from '../../api/optimizer.js';
 import { validateOptions } from '../../api/optionFields.js';
 import { type DeclaredProblem, declaredScenario, draw, oracles, type ProblemReference } from '../../api/problems.js';
@@ -22,6 +23,7 @@ import { scheduleWithRates } from '../../api/schedule.js';
 import { series } from '../../api/series.js';
 import { statement } from '../../api/show.js';
 import { testProblems } from '../../api/testProblems.js';
+import { UNTITLED_ID } from '../../api/theoremJson.js';
 import { holds } from '../../api/verdictStatus.js';
 import { worstCase } from '../../api/worstCase.js';
 import { formatValue, InstanceError } from '../../common/errors.js';
@@ -81,17 +83,17 @@ function cacheLast<T, R>(compute: (json: T) => R): (json: T) => R {
   };
 }
 
-const cachedTheorem = cacheLast(theoremFromJson);
+const cachedTheorem = cacheLast(resolveClientTheorem);
 const cachedOracles = cacheLast(oracles);
 
 /** A function of the client is valid for one request only, so a theorem that contains one is not cached. */
-const resolve = (json: never, definitions: UserDefinitions): DefinedTheorem =>
+const resolve = (json: never, definitions: UserDefinitions): LoadedTheorem =>
   definitions.scenarios || Object(Object(json).method).follow
-    ? theoremFromJson(json, definitions)
+    ? resolveClientTheorem(json, definitions)
     : cachedTheorem(json);
 
 const onTheorem =
-  (answer: (theorem: DefinedTheorem, options: never, control: Control) => Response): Method =>
+  (answer: (theorem: LoadedTheorem, options: never, control: Control) => Response): Method =>
   ({ theorem, ...others }, control) => {
     const { options, definitions } = withProblem(others);
     return answer(resolve(theorem, definitions), options, control);
@@ -112,8 +114,8 @@ const inFolder =
     }
   };
 
-function styleOf({ id, theorem, isUserTheorem }: DefinedTheorem): ExplanationOptions {
-  const name = isUserTheorem && id === 'my-bound' ? (theorem.method?.title ?? id) : id;
+function styleOf({ id, theorem, isUserTheorem }: LoadedTheorem): ExplanationOptions {
+  const name = isUserTheorem && id === UNTITLED_ID ? (theorem.method?.title ?? id) : id;
   return { name: name.replaceAll('\n', '; '), commands: false };
 }
 
@@ -127,7 +129,7 @@ export const METHODS: Readonly<Record<string, Method>> = {
   list: ({ query = [] }) => ({ data: list(handbook(), [query].flat().map(String)) }),
   builtins: ({ query = '' }) => ({ data: builtins(String(query)) }),
   statement: onTheorem((defined, options) => ({
-    data: { ...statement(defined, options), inferred: defined.inferred },
+    data: { ...statement(defined, options), inferred: defined.isUserTheorem ? defined.theorem.inferred : [] },
     latex: defined.theorem.claims.map((_, index) => typesetClaim(defined.theorem, index)),
   })),
   check: onTheorem((defined, options: object, control) => {

@@ -1,8 +1,7 @@
 /**
  * Defines `program` of `boundlab/external`, which uses real optimizer code as the method of a theorem.
  *
- * It is not exported from 'boundlab', so that only a file can start a process. Code that is typed into the page or sent
- * over MCP cannot import it.
+ * It is not exported from 'boundlab', which has no access to processes and also runs in a browser.
  */
 import { formatValue } from '../../common/errors.js';
 import { ExternalError } from './error.js';

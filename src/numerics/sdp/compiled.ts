@@ -42,20 +42,9 @@ const MAX_REUSED_BYTES = 2 ** 26;
 let wasmModule: object | undefined;
 let instance: CompiledIterations | undefined;
 
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+declare const atob: (base64: string) => string;
 
-/** The sandbox of the MCP server has no `atob`. */
-function decodeBase64(base64: string): Uint8Array {
-  const bytes = new Uint8Array((3 * base64.replace(/=+$/, '').length) >> 2);
-  for (let i = 0, at = 0, pending = 0, bits = 0; at < bytes.length; i++) {
-    pending = (pending << 6) | DIGITS.indexOf(base64[i]);
-    bits += 6;
-    if (bits < 8) continue;
-    bits -= 8;
-    bytes[at++] = pending >> bits;
-  }
-  return bytes;
-}
+const decodeBase64 = (base64: string): Uint8Array => Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
 
 /** Returns the module with empty memory. It holds one program at a time. */
 function resetModule(): CompiledIterations {

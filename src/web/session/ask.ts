@@ -1,6 +1,5 @@
 /** Answers the queries that a user types into the page: the parsed statement, the inferred bound, and a proof. */
 
-import { inlineTheorem } from '../../api/inlineTheorem.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { Answer } from '../../inference/answer.js';
 import { answerQuestions } from '../../inference/answers.js';
@@ -10,6 +9,7 @@ import { rangeText } from '../../inference/validity.js';
 import { type Observation, worstValue } from '../../inference/values.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
+import { formatTheoremFile, theoremFromJson } from '../../theorem/json.js';
 import type { AskAnswer, AskFound, AskRequest, QueryStatement } from './askProtocol.js';
 import { attainingCurve } from './attaining.js';
 import { parseQuery } from './parseQuery.js';
@@ -63,8 +63,13 @@ export class QuerySession {
   }
 
   private read(text: string): { underTest: TheoremUnderTest } & Pick<QueryStatement, 'file' | 'inferred'> {
-    const { theorem, source, inferred } = inlineTheorem({ title: 'Your question', ...parseQuery(text) });
-    return { underTest: theoremUnderTest(ID, theorem, this.library), file: source, inferred };
+    const json = { title: 'Your question', ...parseQuery(text) };
+    const theorem = theoremFromJson(json);
+    return {
+      underTest: theoremUnderTest(ID, theorem, this.library),
+      file: formatTheoremFile(json),
+      inferred: theorem.inferred,
+    };
   }
 
   private stated(underTest: TheoremUnderTest, parsed: Pick<QueryStatement, 'file' | 'inferred'>): QueryStatement {

@@ -4,7 +4,7 @@ import { BoundlabError } from '../../common/errors.js';
 import { operandNodes, scriptsOf, targetNodes } from '../../language/check/targets.js';
 import { allNodes, type Node, type StatementNode } from '../../language/syntax/ast.js';
 import { parseStatements } from '../../language/syntax/statements.js';
-import type { InlineSpec } from '../../theorem/inline.js';
+import type { TheoremJson } from '../../theorem/json.js';
 
 /** The symbol before a class of functions, as in β-smooth. */
 const CONSTANT = String.raw`(?:(\\[A-Za-z]+|(?<!\p{L})\p{L}|\b[A-Za-z]+(?=-))[- ])?`;
@@ -37,7 +37,7 @@ export const isQuery = (text: string): boolean =>
  *
  * @throws {@link BoundlabError} if a part is missing or cannot be read.
  */
-export function parseQuery(text: string): InlineSpec {
+export function parseQuery(text: string): TheoremJson {
   const lines = linesOf(text);
   const formulas = lines.filter(isFormula).map((line) => {
     const statements = parseStatements({ text: line, where: 'question' });

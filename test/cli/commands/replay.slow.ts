@@ -172,8 +172,8 @@ describe('boundlab replay of a handbook theorem', () => {
 
   it.each<readonly [object, RegExp]>([
     [{ id: 'gd/none' }, /no theorem has this id/],
-    [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts or \.js files/],
-    [{ inline: { method: 1 } }, /the field "inline" must be/],
+    [{ files: [{ relative: '/etc/passwd', absolute: '/etc/passwd' }] }, /a list of \.ts, \.js or \.json files/],
+    [{ inline: { method: 1 } }, /method: error: expected an update rule/],
     [{ level: 'constructor' }, /"level" must be default or full or deep/],
     [{ run: -1 }, /"run" must be an integer >= 0/],
     [{ instance: undefined }, /the field "instance" is missing/],

@@ -1,12 +1,14 @@
 /** Tests the tools of the MCP server, and attacks its sandbox and resource limits. */
 
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { sandboxFlags } from '../../../src/cli/mcp/callInSandbox.js';
 import { EXAMPLE, TOOLS } from '../../../src/cli/mcp/tools.js';
 import { emptyFolder, MAIN, writeText } from '../boundlab.js';
 
@@ -28,15 +30,13 @@ async function call(client: Client, name: string, given: object, options = {}): 
 const textOf = ({ content: [first] }: CallToolResult): string => (first.type === 'text' ? first.text : '');
 
 /** Returns the example theorem of the tool description with another claim. */
-const claiming = (claim: string): string =>
-  EXAMPLE.replace(/claim: .*/, `claim: '${claim}',`).replace(/ {2}mutants.*\n/, '');
+const claiming = (claim: string): object => ({ ...EXAMPLE, claim, mutants: undefined });
 
-/** Returns a theorem file that also runs the given code. */
-const running = (code: string): string => `${claiming('gap <= L*D^2')}\n${code}`;
-
-/** Code that makes the server wait for a promise, and answer with its value or its error. */
-const awaiting = (promise: string): string =>
-  `export const then = (_, reject) => ${promise}.then((value) => reject(new Error(JSON.stringify(value))), reject);`;
+/** A PEP whose semidefinite program has 40,000 constraints. */
+const HUGE_PEP = {
+  theorem: { assumes: ['convex'], method: 'y = x - ∇f(x)/L; x+ = x - ∇f(y)/L', claim: 'gap <= L*D^2' },
+  steps: 100,
+};
 
 describe('boundlab mcp', () => {
   let client: Client;
@@ -55,8 +55,7 @@ describe('boundlab mcp', () => {
   });
 
   it('passes a true claim that declares no mutant', LONG_TIMEOUT, async () => {
-    const theorem =
-      "import { theorem } from 'boundlab';\nexport default theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' });";
+    const theorem = { parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' };
     expect((await call(client, 'check', { theorem })).structuredContent).toMatchObject({ verdict: 'holds' });
   });
 
@@ -68,7 +67,7 @@ describe('boundlab mcp', () => {
     const { measured, bound, replay } = structuredContent!.counterexample as Record<string, string>;
     expect(Number(measured)).toBeGreaterThan(Number(bound));
     const folder = emptyFolder();
-    writeText(folder, 'theorem.ts', theorem);
+    writeText(folder, 'my-bound.json', JSON.stringify(theorem));
     const line = replay.replace(/^boundlab/, `'${process.execPath}' '${MAIN}'`);
     const again = spawnSync('bash', ['--norc', '-c', line], { cwd: folder, encoding: 'utf8' });
     expect(again.status).toBe(0);
@@ -117,7 +116,7 @@ describe('boundlab mcp', () => {
     expect(ids.length).toBeGreaterThan(3);
     const theorem = 'gd/convex-last-iterate-exact';
     const answers = await Promise.all([
-      call(client, 'state', { id: theorem }),
+      call(client, 'state', { theorem }),
       call(client, 'worst_case', { theorem, steps: 2 }),
       call(client, 'prove', { theorem }),
       call(client, 'schedule', { name: 'linear' }),
@@ -130,72 +129,77 @@ describe('boundlab mcp', () => {
     for (const answer of answers) expect(textOf(answer).length).toBeLessThan(8000);
   });
 
-  it('gives client code no access to Node globals, eval or prototypes', LONG_TIMEOUT, async () => {
-    const attempts = {
-      process: 'process.env',
-      require: "[require][0]('node:fs')",
-      fetch: "fetch('http://127.0.0.1')",
-      WebSocket: 'new WebSocket("ws://127.0.0.1")',
-      Buffer: 'Buffer.from("")',
-      timers: 'setTimeout(() => {}, 1)',
-      eval: '(0, eval)("1")',
-      Function: 'Function("return 1")()',
-      'async function': '(async () => {}).constructor("return 1")()',
-      'function of another realm': 'console.log.constructor("return process")()',
-      prototypes: '(Object.prototype.handle = 1, Array.prototype.push = () => 0)',
-      'functions on the stack':
-        '((Error.prepareStackTrace = (_, sites) => sites), new Error("").stack.some((site) => site.getFunction() ?? site.getThis()) || missing)',
-    };
-    const probes = Object.entries(attempts).map(
-      ([name, code]) => `try { if ((${code}) !== undefined) got.push(${JSON.stringify(name)}); } catch {}`,
-    );
-    const text = running(
-      `const got: string[] = [];\n${probes.join('\n')}\nthrow new Error(\`got \${got.join() || 'nothing'}\`);`,
-    );
-    expect(textOf(await call(client, 'check', { theorem: text }))).toContain('Error: got nothing');
-  });
+  describe('a hostile call', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'boundlab-mcp-'));
+    afterAll(() => rmSync(folder, { recursive: true }));
+    const secret = join(folder, 'secret.json');
+    const created = join(folder, 'created');
+    writeFileSync(secret, JSON.stringify({ ...EXAMPLE, title: 'FILE-MARKER' }));
+    const code = `require('fs').writeFileSync('${created}', '')`;
 
-  it.each(["'node:fs'", "'/etc/hostname'", "'./package.json'", "'boundlab/vitest'", "'boundlab/external'"])(
-    'does not let client code import %s',
-    async (module) => {
-      const answer = await call(client, 'check', {
-        theorem: running(`import * as read from ${module};\nconsole.log(read);`),
-      });
+    it.each<[string, string, object, string]>([
+      ['source code', 'check', { theorem: code }, 'no theorem with the id'],
+      ['a path', 'check', { theorem: secret }, 'no theorem with the id'],
+      ['code in a claim', 'check', { theorem: claiming(`gap <= ${code}`) }, 'claim'],
+      ['a function of mathjs', 'check', { theorem: claiming('gap <= evaluate(1)') }, 'evaluate'],
+      ['an inclusion in LaTeX', 'check', { theorem: claiming(`gap \\le \\input{${secret}}`) }, 'input'],
+      [
+        'a program as the method',
+        'check',
+        { theorem: { ...EXAMPLE, method: { program: `touch ${created}` } } },
+        'unknown field',
+      ],
+      [
+        'an inherited method',
+        'check',
+        { theorem: { ...EXAMPLE, method: { name: 'constructor' } } },
+        'no built-in method',
+      ],
+      [
+        'a field for code',
+        'check',
+        { theorem: { ...EXAMPLE, experiment: { observe: code } } },
+        'only in a TypeScript file',
+      ],
+      [
+        'a change of a prototype',
+        'check',
+        { theorem: { ...EXAMPLE, notation: JSON.parse('{"__proto__": {}}') } },
+        'unknown field',
+      ],
+      [
+        'a long theorem',
+        'check',
+        { theorem: { ...EXAMPLE, notes: 'long'.repeat(20_000) } },
+        'more than 50000 characters',
+      ],
+      ['a method of `serve`', 'optimizer', { source: { program: `touch ${created}` } }, 'not found'],
+      ['a file as a schedule', 'schedule', { name: secret }, 'Invalid'],
+    ])('with %s is rejected', LONG_TIMEOUT, async (_, tool, args, message) => {
+      const answer = await call(client, tool, args);
       expect(answer.isError).toBe(true);
-      expect(textOf(answer)).toContain('cannot read files or load other code');
-    },
-  );
+      expect(textOf(answer)).toContain(message);
+      expect(textOf(answer)).not.toContain('FILE-MARKER');
+      expect(existsSync(created)).toBe(false);
+    });
 
-  it.each([
-    ['require', (path: string) => `throw new Error(JSON.stringify(require(${path})));`],
-    ['import', (path: string) => awaiting(`import(${path})`)],
-  ])('reads no file through %s of a computed path', LONG_TIMEOUT, async (_, code) => {
-    const file = join(emptyFolder(), 'secret.json');
-    writeFileSync(file, '{ "marker": "FILE-MARKER" }');
-    // A bundler expands such a path as a pattern, without asking its plugins.
-    const path = `'${relative(process.cwd(), dirname(file))}/' + 'secret'.slice(0) + '.json'`;
-    const answer = await call(client, 'check', { theorem: running(code(path)) });
-    expect(textOf(answer)).toContain('cannot read files or load other code');
-  });
-
-  it('imports no module of Node by a computed name', LONG_TIMEOUT, async () => {
-    const answer = await call(client, 'check', { theorem: running(awaiting("import(['node', 'fs'].join(':'))")) });
-    expect(textOf(answer)).toContain('cannot read files or load other code');
-  });
-
-  it.each([
-    ['a syntax error', running('const = 1;'), /theorem\.ts:\d+: cannot parse the module.*"const = 1;"/],
-    ['import.meta', running('throw new Error(import.meta.url);'), /cannot parse the module/],
-    ['a misspelled import', running("import { nesterow } from 'boundlab'; nesterow();"), /Did you mean "nesterov"/],
-    ['an exception', `\n\nthrow new Error('mine');`, /^theorem\.ts:3: .*Error: mine/],
-  ])('explains %s', LONG_TIMEOUT, async (_, theorem, message) => {
-    expect(textOf(await call(client, 'check', { theorem }))).toMatch(message);
+    it.each([
+      ['reading a file', `require('fs').readFileSync('${secret}')`, 'ERR_ACCESS_DENIED'],
+      ['writing a file', code, 'ERR_ACCESS_DENIED'],
+      ['starting a program', `require('child_process').execSync('touch ${created}')`, 'ERR_ACCESS_DENIED'],
+      ['eval', "eval('1')", 'EvalError'],
+      ['changing a prototype', 'Object.prototype.polluted = 1', 'TypeError'],
+    ])('that took over its process would fail at %s', (_, script, error) => {
+      const flags = sandboxFlags({ seconds: 10, megabytes: 200 });
+      const attempt = `'use strict'; try { ${script} } catch (error) { console.log(error.code ?? error.name) }`;
+      expect(spawnSync(process.execPath, [...flags, '-e', attempt], { encoding: 'utf8' }).stdout).toContain(error);
+    });
   });
 
   it('kills cancelled calls, so that later calls can run', LONG_TIMEOUT, async () => {
     const cancelled = Array.from({ length: 20 }, () => {
       const { signal, ...stop } = abortable();
-      const request = call(client, 'check', { theorem: running('for (;;);') }, { signal });
+      const request = call(client, 'worst_case', HUGE_PEP, { signal });
       setTimeout(stop.abort, 500);
       return request;
     });
@@ -209,25 +213,17 @@ function abortable(): { signal: AbortSignal; abort: () => void } {
   return { signal: controller.signal, abort: () => controller.abort() };
 }
 
-/** An enum whose last string has 2^28 characters. A compiler that folds constants builds it before any code runs. */
-const DOUBLING = `enum E { a0 = 'ab', ${Array.from({ length: 27 }, (_, i) => `a${i + 1} = a${i} + a${i}`).join(', ')} }
-const copies = []; for (;;) copies.push(E.a27.toUpperCase());`;
+const LONG_ANSWER = { theorem: { claim: 'a <= 1', ['long'.repeat(12_490)]: 1 } };
 
 describe('the resource limits of a tool call', () => {
   it.each([
-    ['time', ['--timeout', '3'], 'for (;;);', 'it took longer than 3 s'],
-    [
-      'memory',
-      ['--timeout', '300', '--memory', '400'],
-      'const all: unknown[] = []; for (;;) all.push(new Float64Array(1e6).fill(1));',
-      'it used more than 400 MB of memory',
-    ],
-    ['memory, by constants that double', ['--memory', '400'], DOUBLING, 'memory'],
-    ['length', [], "throw new Error('long'.repeat(1e6));", 'cannot load the module'],
-  ])('stop client code that exhausts the %s', LONG_TIMEOUT, async (_, flags, code, message) => {
+    ['time', ['--timeout', '3', '--memory', '4000'], HUGE_PEP, 'it took longer than 3 s'],
+    ['memory', ['--timeout', '300', '--memory', '200'], HUGE_PEP, 'memory'],
+    ['length', [], LONG_ANSWER, 'long'],
+  ])('stop a call that exhausts the %s', LONG_TIMEOUT, async (_, flags, args, message) => {
     const client = await connect(...flags);
     try {
-      const answer = await call(client, 'check', { theorem: running(code) });
+      const answer = await call(client, 'worst_case', args);
       expect(answer.isError).toBe(true);
       expect(textOf(answer)).toContain(message);
       expect(textOf(answer).length).toBeLessThan(50_000);

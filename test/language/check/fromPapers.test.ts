@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
 import { check } from '../../../src/testing/check.js';
+import { theoremFromJson } from '../../../src/theorem/json.js';
 import { library } from '../../support/library.js';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'variance-at-minimizer(sigma2)'];
@@ -51,8 +51,8 @@ describe('a method in the notation of its paper', () => {
     ],
   ])('%s can be checked', (_, method, assumes, holds, fails) => {
     const verdicts = [holds, fails].map((claim) => {
-      const inline = inlineTheorem({ method, assumes, claim, parameters: { T: '1..3' } });
-      return check('mine', inline.theorem, library).claims[0].verdict;
+      const inline = theoremFromJson({ method, assumes, claim, parameters: { T: '1..3' } });
+      return check('mine', inline, library).claims[0].verdict;
     });
     expect(verdicts).toEqual(['holds', 'violated']);
   });

@@ -5,12 +5,12 @@ import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../../scenarios/convex/huber.js';
 import { check } from '../../../src/api/check.js';
-import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
 import { run } from '../../../src/api/run.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
+import { theoremFromJson } from '../../../src/theorem/json.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
@@ -282,17 +282,17 @@ describe('an iterate that is not called x', () => {
 
 describe('a theorem in one line', () => {
   it('counts from 1 if the claim starts at the first iterate', () => {
-    const inline = inlineTheorem({ method: 'w_{t+1} = w_t - ∇F(w_t)/(L*t)', claim: 'F(w_T) <= F(w_1)' });
-    expect(inline.theorem.notation).toMatchObject({ first: 1 });
+    const inline = theoremFromJson({ method: 'w_{t+1} = w_t - ∇F(w_t)/(L*t)', claim: 'F(w_T) <= F(w_1)' });
+    expect(inline.notation).toMatchObject({ first: 1 });
   });
 
   it('does not take the iterate for a parameter', () => {
-    const inline = inlineTheorem({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
+    const inline = theoremFromJson({ method: 'theta+ = theta - eta*∇f(theta)', claim: 'f(theta) - f* <= Delta' });
     expect(inline.inferred).toEqual(['smooth(L)', 'minimizer', 'eta > 0']);
   });
 
   it.each(['D', 'L', 'G'])('does not take the constant %s for a step size', (name) => {
-    const inline = inlineTheorem({ method: `x+ = x - ${name}*∇f(x)/|∇f(x)|`, claim: 'gap <= Delta' });
+    const inline = theoremFromJson({ method: `x+ = x - ${name}*∇f(x)/|∇f(x)|`, claim: 'gap <= Delta' });
     expect(inline.inferred).not.toContain(`${name} > 0`);
   });
 
@@ -301,33 +301,32 @@ describe('a theorem in one line', () => {
     ['x+ = prox(eta*h, x - eta*∇f(x))', 'composite'],
     ['x+ = prox(eta*f, x)', 'proximable'],
   ])('finds problems for %s by assuming %s', (method, assumption) => {
-    const inline = inlineTheorem({
+    const inline = theoremFromJson({
       assumes: ['convex'],
       method,
       where: ['eta <= 1/L'],
       claim: 'gap <= D^2/(2*eta*k) when k >= 1',
     });
-    expect(inline.theorem.assumptions).toContain(assumption);
+    expect(inline.assumptions).toContain(assumption);
     expect(inline.inferred.includes(assumption)).toBe(assumption !== 'proximable');
-    expect(check(inline.theorem, { quick: true }).claims[0].verdict).toBe('holds');
+    expect(check(inline, { quick: true }).claims[0].verdict).toBe('holds');
   });
 
   it('applies the assumptions of an online method to its losses', () => {
     const online = { method: 'x+ = proj(x - eta*∇l(x))', claim: 'regret <= diam^2/(2*eta) + eta*G^2*k/2' };
     const verdict = (assumes: string[]): string =>
-      check(inlineTheorem({ ...online, assumes, parameters: { eta: 'diam/G' } }).theorem, { quick: true }).claims[0]
-        .verdict;
+      check(theoremFromJson({ ...online, assumes, parameters: { eta: 'diam/G' } }), { quick: true }).claims[0].verdict;
     expect(verdict(['convex', 'bounded-set(diam)'])).toBe('holds');
     expect(verdict(['bounded-set(diam)', 'lipschitz-losses(G)'])).toBe('holds');
   });
 
   it('tests SGD whose noise has no bound', () => {
-    const inline = inlineTheorem({
+    const inline = theoremFromJson({
       assumes: ['convex', 'unbiased'],
       method: 'x+ = x - eta*g(x)',
       claim: 'E[gap] <= L*D^2',
     });
-    expect(check(inline.theorem, { quick: true }).claims[0].verdict).toBe('violated');
+    expect(check(inline, { quick: true }).claims[0].verdict).toBe('violated');
   });
 });
 

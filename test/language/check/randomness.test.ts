@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
 import { checkUpdateRule } from '../../../src/language/check/updateRule.js';
 import { parseRule } from '../../../src/language/syntax/statements.js';
+import { theoremFromJson } from '../../../src/theorem/json.js';
 
 it.each([
   ['x+ = x - ∇f(x)', { x: Infinity }],
@@ -17,12 +17,12 @@ it.each([
 
 /** Here |x_k - x_0|^2 = k^2 |v_0|^2/L^2 in every run. */
 const withRandomStart = (claim: string) =>
-  inlineTheorem({
+  theoremFromJson({
     method: 'v0 = g(x0); s0 = |v0|^2; x+ = x - v/L; v+ = v; s+ = s',
     assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
     where: ['V = |v|^2'],
     claim,
-  }).theorem;
+  });
 
 it.each([
   ['E[|x - x0|^2] <= k^2*E[V0]/L^2', 'holds'],
@@ -43,6 +43,6 @@ it.each(['E[|x - x0|^2] <= k^2*V0/L^2', 'E[|x - x0|^2] - k^2*V0/L^2 <= 0'])(
 
 it('averages the first term of a random recurrence', () => {
   const where = ['n ∈ ℕ', 'z ~ signs', 'a_0 = 1 + z', 'a_{j+1} = a_j/2'];
-  const { theorem } = inlineTheorem({ where, claim: 'E[a_n] <= E[a_0]' });
+  const theorem = theoremFromJson({ where, claim: 'E[a_n] <= E[a_0]' });
   expect(check(theorem, { quick: true }).verdict).toBe('holds');
 });

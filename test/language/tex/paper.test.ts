@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { readPaper } from '../../../src/api/paper.js';
+import type { TheoremJson } from '../../../src/theorem/json.js';
 
 const tex = String.raw;
 const STEP = tex`x_{t+1} = x_t - \nabla f(x_t)/L`;
@@ -21,10 +22,13 @@ function statementsOf(body: string, preamble = '', files: Record<string, string>
 /** Spaces mean nothing in a formula. */
 const withoutSpaces = (fields: object): object => JSON.parse(JSON.stringify(fields).replaceAll(' ', ''));
 
+const claimsOf = ({ claim, claims = {} }: TheoremJson) =>
+  claim ? [claim] : Object.values(claims).map((named) => named.claim);
+
 /** Returns the fields of the first statement, or why it cannot be read. */
 function fieldsOf(...paper: Parameters<typeof statementsOf>) {
   const [first] = statementsOf(...paper);
-  if (first.status === 'read') return withoutSpaces(first.spec);
+  if (first.status === 'read') return withoutSpaces({ ...first.json, claim: claimsOf(first.json) });
   return first.status === 'unread' && 'problem' in first.error ? first.error.problem : first.status;
 }
 
@@ -199,7 +203,7 @@ describe('a statement', () => {
 
   it('is a lemma after "method none", which replaces the method of the preamble', () =>
     expect(statementsOf(theorem(tex`$f(x) \ge f^*$`, '% boundlab: method none\n'), ASSUME + METHOD)).toMatchObject([
-      { spec: { method: undefined, assumes: ['L-smooth'] } },
+      { json: { method: undefined, assumes: ['L-smooth'] } },
     ]));
 
   const [HALF, FULL] = [tex`y_t = x_t - \nabla f(x_t)/L`, 'x_{t+1} = y_t'];

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { inlineTheorem } from '../../../src/api/inlineTheorem.js';
 import { evidenceRows } from '../../../src/format/evidence.js';
-import type { InlineSpec } from '../../../src/theorem/inline.js';
+import type { TheoremJson } from '../../../src/theorem/json.js';
+import { theoremFromJson } from '../../../src/theorem/json.js';
 
-const checkInline = (spec: InlineSpec, quick = false) => check(inlineTheorem(spec).theorem, { quick });
-const rangeLines = (spec: InlineSpec, quick = false) =>
+const checkInline = (spec: TheoremJson, quick = false) => check(theoremFromJson(spec), { quick });
+const rangeLines = (spec: TheoremJson, quick = false) =>
   evidenceRows(checkInline(spec, quick)).flatMap(([label, ...lines]) => (label === 'Ranges' ? lines : []));
 
-it.each<InlineSpec>([
+it.each<TheoremJson>([
   { where: ['x ∈ ℝ'], claim: 'x <= 10' },
   { where: ['x < -1'], claim: 'x^2 <= 1e6' },
   { where: ['x > 0'], claim: 'sqrt(x) <= 1000*x' },
@@ -21,7 +21,7 @@ it.each<InlineSpec>([
   expect(checkInline(spec).verdict).toBe('violated');
 });
 
-it.each<InlineSpec>([
+it.each<TheoremJson>([
   { where: ['x ∈ ℝ'], claim: 'exp(x^2)/(1 + exp(x^2)) <= 1' },
   { where: ['x ∈ ℝ'], claim: 'sign(exp(-x^2)) >= 1' },
   { where: ['x ∈ ℝ'], claim: '|sin(exp(x))| <= exp(x)' },

@@ -2,15 +2,16 @@
 
 import { check as checkTheorem } from '../../../api/check.js';
 import type { Control } from '../../../api/control.js';
+import { resolveJson } from '../../../api/theoremJson.js';
 import { sidesText } from '../../../format/counterexample.js';
 import { explainVerdict } from '../../../format/explain.js';
 import type { Verdict } from '../../../testing/verdict.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
-import { loadTheorem, round } from './shared.js';
+import { round } from './shared.js';
 
-export async function check({ seed, ...request }: ToolArguments['check'], control: Control): Promise<ToolAnswer> {
-  const { theorem, definitions } = await loadTheorem(request);
-  return summarizeVerdict(checkTheorem(theorem, { ...definitions, seed }, control));
+export function check({ seed, ...request }: ToolArguments['check'], control: Control): ToolAnswer {
+  const theorem = resolveJson(request.theorem);
+  return summarizeVerdict(checkTheorem(theorem, { seed }, control));
 }
 
 /** Returns the report that `boundlab check` prints, and the main fields of `check --json`. */
@@ -20,6 +21,7 @@ export function summarizeVerdict(verdict: Verdict): ToolAnswer {
     explanation: explainVerdict(verdict),
     id,
     verdict: verdict.verdict,
+    reading: verdict.reading,
     claims: claims.map(({ statement, verdict: result, expected, tightness, reason, vacuous }) => ({
       statement,
       verdict: result,

@@ -11,12 +11,12 @@ import { state } from './state.js';
 import { worstCase } from './worstCase.js';
 
 const HANDLERS: {
-  readonly [T in Tool]: (args: ToolArguments[T], control: Control) => ToolAnswer | Promise<ToolAnswer>;
+  readonly [T in Tool]: (args: ToolArguments[T], control: Control) => ToolAnswer;
 } = { find, state, check, worst_case: worstCase, ask, prove, schedule };
 
-export async function runTool<T extends Tool>(
+export function runTool<T extends Tool>(
   { tool, args }: ToolCall & { tool: T; args: ToolArguments[T] },
   control: Control,
-): Promise<ToolAnswer> {
+): ToolAnswer {
   return HANDLERS[tool as T](args, control);
 }

@@ -1,14 +1,21 @@
-/** The MCP tool `state`: describes a theorem of the handbook and the evidence for it. */
+/** The MCP tool `state`: shows how a theorem is read, and the evidence for one of the handbook. */
+
 import { check } from '../../../api/check.js';
 import { show } from '../../../api/show.js';
+import { resolveJson } from '../../../api/theoremJson.js';
 import type { ToolAnswer, ToolArguments } from '../protocol.js';
 import { summarizeVerdict } from './check.js';
 import { round } from './shared.js';
 
 const MAX_SOURCES = 3;
 
+export function state(request: ToolArguments['state']): ToolAnswer {
+  const { id, theorem, isUserTheorem } = resolveJson(request.theorem);
+  return isUserTheorem ? { reading: theorem.reading() } : stateFromHandbook(id);
+}
+
 /** Returns the statement of a handbook theorem, and the result of checking it. */
-export function state({ id }: ToolArguments['state']): ToolAnswer {
+function stateFromHandbook(id: string): ToolAnswer {
   const { title, summary, claims, assumptions, method, parameters, where, sources, worstCases, whyNoWorstCases } =
     show(id);
   return {

@@ -1,0 +1,50 @@
+/** Reads a theorem from its source text as JSON, for every front end. */
+
+import { DefinitionError, formatValue } from '../common/errors.js';
+import type { MethodText } from '../simulation/method.js';
+import { undeclaredSymbols } from '../theorem/complete/standardSymbols.js';
+import { specFromJson, type TheoremJson, theoremFromJson } from '../theorem/json.js';
+import { parseReading } from '../theorem/parseReading.js';
+import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from './handbook.js';
+
+export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../theorem/json.js';
+
+/** The id of a theorem that has neither a file nor a title. An id determines the random test cases. */
+export const UNTITLED_ID = 'my-bound';
+
+/**
+ * Resolves a handbook id, or the source text of a theorem.
+ *
+ * @param method - A method in code, which replaces that of the text.
+ * @throws {@link DefinitionError} if the id is unknown or the theorem is invalid.
+ */
+export function resolveJson(
+  json: string | TheoremJson,
+  definitions: UserDefinitions = {},
+  method?: MethodText,
+): LoadedTheorem {
+  if (typeof json === 'string') return resolveTheorem(json, definitions, []);
+  if (Object(json) !== json)
+    throw new DefinitionError({ where: 'theorem', expected: 'an id or an object', received: formatValue(json) });
+  const file = json.title ? undefined : `./${UNTITLED_ID}.json`;
+  return resolveTheorem(theoremFromJson(json, method), { file, ...definitions }, []);
+}
+
+/** Splits the lines after "Read as" into the fields of a theorem. */
+export const readingToJson = (reading: string): TheoremJson => parseReading(reading) as TheoremJson;
+
+/**
+ * Declares the symbols that have a value but no range.
+ *
+ * @param values - The values that the caller fixes, or '?' for a value to optimize.
+ */
+export function withFixedSymbols(
+  json: TheoremJson,
+  values: Readonly<Record<string, number | string>> = {},
+): TheoremJson {
+  const fixed = Object.entries(values).filter(([, value]) => value !== '?');
+  if (fixed.length === 0) return json;
+  const undeclared = undeclaredSymbols(specFromJson(json));
+  const added = fixed.filter(([name]) => undeclared.includes(name)).map(([name, value]) => [name, String(value)]);
+  return { ...json, parameters: { ...Object.fromEntries(added), ...json.parameters } };
+}

@@ -1,0 +1,45 @@
+/** Collects the theorems that the documentation and `--help` state on the command line. */
+
+import { COMMANDS } from '../../src/cli/commandTable.js';
+import type { TheoremJson } from '../../src/theorem/json.js';
+import { PAGES, splitWords } from './examples.js';
+
+export interface InlineExample {
+  /** The arguments that state the theorem. */
+  readonly args: readonly string[];
+  readonly json: TheoremJson;
+}
+
+const STATING_FLAGS = ['--assume', '--where', '--range', '--claim', '--strict'];
+
+/** It does not use the code of the command line, so that the two can be compared. */
+function parseExample(command: string): InlineExample {
+  const values: Record<string, string[]> = { '': [] };
+  let flag = '';
+  for (const word of splitWords(command).slice(1)) {
+    if (word.startsWith('--')) flag = word;
+    values[flag] ??= [];
+    if (word !== flag) values[flag].push(word);
+  }
+  const ranges = values['--range']?.map((entry) => entry.split(/=(.*)/, 2));
+  const json = {
+    method: values[''][0],
+    assumes: values['--assume'],
+    where: values['--where'],
+    parameters: ranges && Object.fromEntries(ranges),
+    claim: values['--claim'][0],
+    strict: values['--strict'] && true,
+  };
+  const flags = STATING_FLAGS.flatMap((name) => (values[name] ? [name, ...values[name]] : []));
+  return { args: [...values[''], ...flags], json: JSON.parse(JSON.stringify(json)) };
+}
+
+const COMMAND = /(?:^(?:\$ )?(?:npm run -s |npx )?|`)boundlab (?:-- )?((?: '[^']*'| "[^"]*"|[^#`\n])+)/gm;
+
+const commands = [
+  ...COMMANDS.flatMap(({ examples }) => examples),
+  ...PAGES.flatMap((page) => [...page.replaceAll(' \\\n', ' ').matchAll(COMMAND)].map(([, text]) => text)),
+];
+const examples = commands.filter((command) => command.includes(' --claim ')).map(parseExample);
+
+export const INLINE_EXAMPLES = [...new Map(examples.map((example) => [String(example.args), example])).values()];
