@@ -40,12 +40,12 @@ const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'sce
 
 const ENGINES = ['library', 'theorem', 'testing', 'reproduce', 'pep', 'proofs', 'inference'];
 
-/** These read a method, a measure, a proof, an optimizer's rule, a question or a formula to typeset. */
+/** These read a method, a measure, a proof, an optimizer's rule or a formula to typeset. */
 const TEXT_READERS = [
   'simulation/(method|measure)',
   'proofs/checker/(obligation|facts|statement)',
   'diagnostics/optimizers/(ruleLines|gradientTransforms)',
-  'web/session/parseQuery',
+  'web/session/typesetReading',
   'web/data/(proofOutline|sentence)',
 ];
 

@@ -52,6 +52,7 @@ export default defineConfig({
         'how-to/lyapunov-inequalities': 'Compare consecutive iterations',
         'how-to/step-size-schedules': 'Use a step-size schedule',
         'how-to/specific-function': 'Use a specific function',
+        'how-to/check-in-the-browser': 'Check a theorem in the browser',
         'how-to/big-o-claims': 'Check an O(·) claim',
         'how-to/asymptotic-claims': 'State a claim about the limit',
         'how-to/vectors-and-matrices': 'Test a matrix inequality',

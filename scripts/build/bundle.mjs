@@ -172,9 +172,20 @@ writeFileSync(
   ]),
 );
 
+/** The page has the citations and the reading order already, and nothing in its worker reads them. */
+const withoutBibliography = {
+  name: 'without-bibliography',
+  setup(plugin) {
+    plugin.onLoad({ filter: /theorems.(bibliography\.generated|book)\.ts$/ }, () => ({
+      contents: 'export const works = {}, book = undefined;',
+    }));
+  },
+};
+
 /** Bundles the engine as a single script for the web worker of the handbook page. */
 await bundle('worker', {
   entryPoints: { 'report/worker': 'src/web/worker.ts' },
+  plugins: [withoutBibliography],
   outdir: 'dist',
   minify: true,
   format: 'iife',

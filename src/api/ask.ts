@@ -3,7 +3,7 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import type { Answer } from '../inference/answer.js';
-import { answerQuestions } from '../inference/answers.js';
+import { type AnsweredQuestion, answerQuestions } from '../inference/answers.js';
 import type { ResultCache } from '../inference/cache.js';
 import { hasChoice, isQuestion } from '../inference/unknown.js';
 import { unfold } from '../language/ir/formula.js';
@@ -65,6 +65,15 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  * ask(query)[0].result; // 'gap <= L*D^2/(4*k + 2)'
  */
 export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: Control): AskResult[] {
+  return answerUnknowns(theorem, options, control).map(({ question, answer }) => ({
+    ...answer,
+    ...notationField(question.underTest.theorem.notation),
+    outcome: decideOutcome(answer),
+  }));
+}
+
+/** Returns the answers of {@link ask} with their queries, from which the page computes its figures. */
+export function answerUnknowns(theorem: TheoremInput, options: AskOptions, control?: Control): AnsweredQuestion[] {
   const { displayName, ...underTest } = resolveTheorem(theorem, withoutUnknowns(options), OPTION_NAMES);
   expectWholeClasses(underTest.theorem);
   const { claimIndex, steps, proof } = options;
@@ -76,7 +85,7 @@ export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: C
       problem: `this flag applies only to a query for a schedule (?_k) or for several parameters, and ${underTest.id} is neither`,
       advice: 'Remove the flag, or write ?_k for the step size.',
     });
-  const answered = answerQuestions(theoremUnderTest(underTest.id, query, underTest.library), {
+  return answerQuestions(theoremUnderTest(underTest.id, query, underTest.library), {
     claim: claimIndex,
     symbols: bindFixedValues(underTest.id, query, fixedValues(set)),
     steps,
@@ -85,11 +94,6 @@ export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: C
     displayName,
     report: reporter(control),
   });
-  return answered.map(({ answer }) => ({
-    ...answer,
-    ...notationField(query.notation),
-    outcome: decideOutcome(answer),
-  }));
 }
 
 /** Tests whether a theorem contains a `?`, or `set` adds one. */

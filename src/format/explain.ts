@@ -98,18 +98,29 @@ export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {
     // `argument`, the name of the theorem on the command line, is set only for a user's own theorem. Its author should
     // see how the formulas were parsed.
     ...readingLines(verdict.argument === undefined ? [] : verdict.reading),
-    ...formatRows([['Unused:', ...unused.map((one) => `no formula has the constant of ${one}`)]], 2),
+    ...unusedLines(unused),
   ];
+  return joinSections([header, ...evidenceSections(verdict), commands ? nextSteps(verdict) : []]);
+}
+
+/** Formats a verdict without its headline and its reading, which the page typesets. */
+export function explainFindings(verdict: Verdict, unused: readonly string[] = []): string {
+  const claims = verdict.claims.length > 1 ? claimLines(verdict) : [];
+  return joinSections([claims, unusedLines(unused), ...evidenceSections(verdict)]);
+}
+
+const unusedLines = (unused: readonly string[]): string[] =>
+  formatRows([['Unused:', ...unused.map((assumption) => `no formula has the constant of ${assumption}`)]], 2);
+
+function evidenceSections(verdict: Verdict): string[][] {
   const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];
   const hasEvidence = wasTested(verdict) && !isViolated(verdict) && assertedClaims(verdict).length > 0;
   const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
-  return joinSections([
-    header,
+  return [
     formatRows([reasons, ...evidence, ['Units', ...(verdict.unitWarning ? [verdict.unitWarning] : [])]], 2),
     ...verdict.claims.map((claim) => orderSection(verdict, claim)),
     counterexampleSection(verdict),
-    commands ? nextSteps(verdict) : [],
-  ]);
+  ];
 }
 
 function orderSection({ claims }: Verdict, { index, order }: ClaimVerdict): string[] {

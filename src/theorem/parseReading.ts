@@ -117,7 +117,7 @@ function takeMethod(lines: string[]): { method?: string; counter?: string; first
 }
 
 /** Splits a line at the commas outside of brackets and inner products. A comparison has spaces around its sign. */
-function splitItems(line: string): string[] {
+export function splitItems(line: string): string[] {
   const items = [''];
   let depth = 0;
   for (const [token] of line.matchAll(/ (?:<=>|->|[<>]=?) |[<>]=|, |./gu)) {

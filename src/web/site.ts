@@ -21,11 +21,8 @@ interface Site extends ReportContent {
 
 /** The views other than theorems: file name, title and description. */
 const SCREENS = [
-  [
-    'ask',
-    'Ask',
-    'State a method and its assumptions, and write ? for the bound: get a tight bound, a matching theorem, or both.',
-  ],
+  ['ask', 'Ask', 'Check a convergence theorem in the browser, or write ? for the bound to infer a tight one.'],
+  ['search', 'Search', 'Find a theorem of the handbook by keyword, formula, author or arXiv number.'],
   ['known', 'What is known', 'The best known guarantee for each function class, from exact and from noisy gradients.'],
   ['rates', 'Reproduced rates', 'The rates of the theorems, measured on problems of realistic size and on real data.'],
   [

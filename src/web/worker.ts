@@ -1,22 +1,26 @@
 /** The entry point of the web worker that runs boundlab for the page. */
 
 import { builtinRegistry } from '../api/builtinRegistry.js';
-import { queryStatement } from './data/queryStatement.js';
 import { QuerySession } from './session/ask.js';
-import type { AskAnswer, AskRequest } from './session/askProtocol.js';
+import type { AskAnswer, AskProgress, AskRequest } from './session/askProtocol.js';
 import type { Ready, Reply, Request } from './session/protocol.js';
 import { Session } from './session/session.js';
 
 /** The part of a worker's global scope that is used here. This file is compiled without the DOM types. */
 interface WorkerScope {
   onmessage: ((event: { readonly data: Request | AskRequest }) => void) | null;
-  postMessage(reply: Reply | AskAnswer | Ready): void;
+  postMessage(reply: Reply | AskAnswer | AskProgress | Ready): void;
   readonly performance: { now(): number };
 }
 
 const scope = globalThis as unknown as WorkerScope;
 const session = new Session(builtinRegistry, () => scope.performance.now() / 1000);
-const questions = new QuerySession(builtinRegistry, queryStatement);
+const questions = new QuerySession();
 
-scope.onmessage = ({ data }) => scope.postMessage('kind' in data ? questions.answer(data) : session.answer(data));
+const answerQuery = (request: AskRequest): AskAnswer =>
+  questions.answer(request, {
+    onProgress: (progress) => scope.postMessage({ ...progress, kind: 'progress', number: request.number }),
+  });
+
+scope.onmessage = ({ data }) => scope.postMessage('kind' in data ? answerQuery(data) : session.answer(data));
 scope.postMessage({ kind: 'ready' });

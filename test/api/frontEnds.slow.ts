@@ -7,7 +7,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type * as Library from '../../src/index.js';
 import type * as Notebook from '../../src/notebook.js';
 import type {} from '../../src/vitest.js';
-import type { AskAnswer, AskRequest, AskStage } from '../../src/web/session/askProtocol.js';
+import type { AskAnswer, AskRequest, RunStage } from '../../src/web/session/askProtocol.js';
 import type { LiveAnswer, Request } from '../../src/web/session/protocol.js';
 import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from '../cli/boundlab.js';
 import { everyNth } from '../support/nightly.js';
@@ -55,11 +55,11 @@ const HANDBOOK = 'gd/convex-last-iterate-exact';
 function gradientDescent(bound: string) {
   const spec = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: METHOD, claim: `gap <= ${bound}` } as const;
   const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;
-  const text = `f convex, L-smooth\n${METHOD}\nf(x) - f* <= ${bound}`;
+  const form = { assumes: 'convex\nL-smooth', method: METHOD, where: '', claim: `f(x) - f* <= ${bound}` };
   return {
     theorem: library.theorem(spec),
     spec,
-    page: (stage: AskStage) => worker<AskAnswer>({ kind: 'ask', number: 1, text, stage }),
+    page: (stage: RunStage) => worker<AskAnswer>({ kind: 'ask', number: 1, form, stage }),
     async cli(command: string, ...flags: string[]) {
       const folder = emptyFolder();
       const ended = await boundlab([command, writeText(folder, 'my-bound.ts', source), ...flags, '--json'], folder);

@@ -41,7 +41,7 @@ describe('an unusable file', () => {
         mkdirSync(join(folder, 'bounds'));
         return './bounds';
       },
-      /^\.\/bounds: error: this is not a \.ts file/,
+      /^\.\/bounds: error: this is not a \.ts, \.js or \.json file/,
     ],
     [
       'is named without its extension',

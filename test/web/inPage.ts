@@ -11,7 +11,7 @@ export const GO = `async (hash, seen = 'h1') => {
     await until(() => !left.isConnected);
   };
   // A view that stays would keep what was turned in it.
-  const kindOf = (of) => /^#\\/(theorem|ask|known|schedules|false)/.exec(of)?.[1];
+  const kindOf = (of) => /^#\\/(theorem|ask|search|known|schedules|false)/.exec(of)?.[1];
   const [here, there] = [location.hash, hash].map(kindOf);
   const detour = ['false', 'ask', 'schedules'].find((kind) => kind !== here && kind !== there);
   if (here === there || !here || !there) await move('#/' + detour);

@@ -135,7 +135,7 @@ const PHONE = { width: 390, height: 844 };
 /** An element of each view, which shows that it has loaded. */
 const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/theorem', '.stage svg'],
-  ['#/ask?q', '.theorems'],
+  ['#/search?q', '.theorems'],
   ['#/ask', 'textarea'],
   ['#/known', '.known b'],
   ['#/schedules', '.editor svg'],
@@ -169,7 +169,7 @@ async function isInView(locator: Locator): Promise<boolean> {
 }
 
 const VIEWS = [
-  ...['#/', '#/ask', '#/ask?q=plateau', '#/known', '#/rates', '#/schedules', '#/false'],
+  ...['#/', '#/ask', '#/search?q=plateau', '#/known', '#/rates', '#/schedules', '#/false'],
   ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`],
 ];
 
@@ -330,16 +330,16 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
   });
 
   it('6. finds theorems by formulas and mistyped names, and the nearest where nothing is found', async () => {
-    await open('#/ask?q=x');
+    await open('#/search?q=x');
     const first = page.locator('#find table .name').first();
     for (const [typed, summary] of [
       ['L D^2/(2k)', HEADLINE],
       ['hevy ball', theorems[ERRATUM].title],
     ]) {
-      await page.getByRole('textbox').fill(typed);
+      await page.getByRole('searchbox').fill(typed);
       await soon(() => first.textContent()).toBe(summary);
     }
-    await page.getByRole('textbox').fill('xyzzy');
+    await page.getByRole('searchbox').fill('xyzzy');
     await soon(() => page.locator('#find [role=status]').textContent()).toContain('The closest are');
     expect(await page.locator('#find table .name').count()).toBe(3);
   });
@@ -619,7 +619,7 @@ describe.skipIf(!browser)('the search field', () => {
       await page.keyboard.press('/');
       await page.keyboard.insertText(typed);
       await page.keyboard.press('Enter');
-      await page.locator('.read h2').waitFor();
+      await page.locator('.search-page #find[aria-busy=false]').waitFor();
       const found = await page.evaluate<string[]>(
         "[...document.querySelectorAll('.theorems .name')].map(({ hash }) => hash)",
       );
@@ -628,7 +628,7 @@ describe.skipIf(!browser)('the search field', () => {
   });
 
   it('lists results with symbols instead of words, and restores its scroll position', async () => {
-    await open('#/ask?q=gradient');
+    await open('#/search?q=gradient');
     expect((await page.evaluate<string[]>(wordsIn('.theorems'))).filter(isNoFunction)).toEqual([]);
     const link = page.locator('.theorems .name').last();
     await link.scrollIntoViewIfNeeded();
@@ -642,14 +642,17 @@ describe.skipIf(!browser)('the search field', () => {
   });
 
   const summary = (text: string) => soon(() => page.locator('.result-of h2').textContent()).toBe(text);
-  const formula = async (): Promise<string> => (await page.locator('.read .formula').textContent())!;
+  const formula = async (): Promise<string> => (await page.locator('.inferred').textContent())!;
 
   it('replaces ? by the tight bound, and corrects a loose or false bound', async () => {
     await open('#/ask');
     await summary('Tight bound');
     expect(await formula()).toContain('LD24k+2');
-    const field = page.getByRole('textbox');
-    const ask = (claim: string): Promise<void> => field.fill(`f convex, L-smooth\nx+ = x - 1/L*∇f(x)\n${claim}`);
+    const field = page.getByLabel('Claim');
+    const infer = (): Promise<void> =>
+      page.getByRole('button', { name: 'Infer the tight bound' }).click({ timeout: 120_000 });
+    const ask = (claim: string): Promise<void> => field.fill(claim).then(infer);
+    await page.getByLabel('Quick').check();
     await ask('f(x) - f* <= L*D^2/(2*k)');
     await summary('No counterexample found, but not tight');
     await ask('f(x) - f* <= L*D^2/(k + 1)^2');
@@ -657,11 +660,13 @@ describe.skipIf(!browser)('the search field', () => {
     expect(await page.locator('.result-of').textContent()).toContain('After 3 steps');
     await picture('ask-false');
     await page.getByRole('button', { name: 'Use this' }).click();
+    await infer();
     await summary('Matches the worst case');
     await soon(() => page.url()).toContain('4*k');
     const typed = await field.inputValue();
     await again();
     expect(await field.inputValue()).toBe(typed);
+    await infer();
     await summary('Matches the worst case');
   });
 
@@ -675,16 +680,20 @@ describe.skipIf(!browser)('the search field', () => {
     await soon(() => page.locator('.evidence .is-inconclusive').textContent()).toContain('Lean');
   });
 
-  it('puts the best step where its ? stands', async () => {
+  it('shows the best step size with its bound', async () => {
     await open('#/ask');
     await page.getByRole('button', { name: 'Which step is best?' }).click();
-    await soon(() => page.locator('.read .sentence').textContent()).toMatch(/η=2(μ\+L|L\+μ)/);
+    await soon(() => page.locator('.inferred').textContent()).toMatch(/η=2(μ\+L|L\+μ)/);
     expect(await formula()).toContain('L−μ');
   });
 
   it('gives the same answer for LaTeX, and shows the gain of momentum', async () => {
-    const latex = String.raw`Let $f$ be convex and $L$-smooth, and $x_{k+1} = x_k - \frac{1}{L}\nabla f(x_k)$. Then $f(x_k) - f^\star \le ?$`;
-    await open(`#/ask?q=${encodeURIComponent(latex)}`, DESKTOP, 'textarea');
+    const query = new URLSearchParams({
+      assumes: 'convex',
+      method: String.raw`x_{k+1} = x_k - \frac{1}{L}\nabla f(x_k)`,
+      claim: String.raw`f(x_k) - f^\star \le ?`,
+    });
+    await open(`#/ask?${query}`);
     await summary('Tight bound');
     expect(await formula()).toContain('LD24k+2');
     await page.getByRole('button', { name: 'With momentum?' }).click();

@@ -21,10 +21,10 @@ it('compresses the entries of all theorems to at most 1.4 MB', () => {
   expect(size).toBeLessThan(1_400_000);
 });
 
-it('fits the whole handbook into one file of 3.9 MB, with its engine', () => {
+it('fits the whole handbook into one file of 4 MB, with its engine', () => {
   const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
   const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
   const html = onePage({ data: reportData(input), search: searchTexts(input), entries }, parts, compress);
   // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
-  expect(Buffer.byteLength(html)).toBeLessThan(3_550_000);
+  expect(Buffer.byteLength(html)).toBeLessThan(3_660_000);
 });

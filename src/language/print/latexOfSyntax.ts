@@ -8,6 +8,8 @@ import { atom, type Fragment, nameLatex, PRECEDENCE } from './latexLayout.js';
 export interface SyntaxOptions {
   /** Tests whether a name is a vector. Bars around a vector are a norm. */
   readonly isVector?: (name: string) => boolean;
+  /** Writes |a| for both the norm and the absolute value, if the vectors are not known. */
+  readonly keepsBars?: boolean;
   /** Tests whether a name without a subscript means its value in iteration k. */
   readonly isSequence?: (name: string) => boolean;
   /** Returns the LaTeX of a name that stands for something else. */
@@ -76,7 +78,9 @@ class SyntaxPrinter {
       case 'bars': {
         const inside = this.print(node.operand);
         if (!node.subscript)
-          return this.isVector(node.operand) ? layout.norm(inside) : layout.builtInCall('abs', [inside]);
+          return !this.options.keepsBars && this.isVector(node.operand)
+            ? layout.norm(inside)
+            : layout.builtInCall('abs', [inside]);
         const label = bareName(node.subscript);
         return layout.norm(inside, label === 'inf' ? '\\infty' : label === '*' ? label : this.small(node.subscript));
       }
@@ -90,14 +94,23 @@ class SyntaxPrinter {
         const body = new SyntaxPrinter(this.options, this.isSmall, iterations).print(node.body);
         return layout.reduction(node.operator, this.range(node.binder), body);
       }
-      case 'conditionalMean':
       case 'member':
+        return this.membership(node);
+      case 'conditionalMean':
       case 'slice':
         return fail(node.span, 'this cannot be typeset in a proof sketch');
       case 'placeholder':
         return atom(`?${layout.subscript(node.subscripts.map(this.small).join(','))}`);
     }
   };
+
+  private membership({ element, set, span }: NodeOf<'member'>): Fragment {
+    if (set.kind !== 'interval') return fail(span, 'this set cannot be typeset');
+    const { lower, upper } = set;
+    const ends = `${this.small(lower.value)}, ${this.small(upper.value)}`;
+    const interval = layout.fenced(lower.isStrict ? '(' : '[', ends, upper.isStrict ? ')' : ']');
+    return { text: `${this.print(element).text} \\in ${interval}`, precedence: PRECEDENCE.relation };
+  }
 
   private name({ name, subscripts, mark }: NameNode): Fragment {
     const indices = subscripts.map(this.small);

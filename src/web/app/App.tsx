@@ -5,6 +5,7 @@ import type { FirstData, ReportData } from '../data/data.js';
 import { AskPage } from './ask/AskPage.js';
 import { FalsePage } from './FalsePage.js';
 import { FrontPage } from './front/FrontPage.js';
+import { SearchPage } from './front/SearchPage.js';
 import { KnownPage } from './known/KnownPage.js';
 import { Masthead } from './Masthead.js';
 import { RatesPage } from './Rates.js';
@@ -65,7 +66,9 @@ function Page({ first, data, route: { view, id, query } }: Props & { readonly ro
   if (!data) return <main id="main" class="waiting" />;
   switch (view) {
     case 'ask':
-      return <AskPage data={data} query={query} />;
+      return <AskPage query={query} />;
+    case 'search':
+      return <SearchPage data={data} query={query} />;
     case 'known':
       return <KnownPage data={data} query={query} />;
     case 'theorem':
@@ -85,6 +88,7 @@ function titleOf({ theorems }: ReportData, { view, id }: Route): string {
     front: '',
     theorem: '',
     ask: 'Ask',
+    search: 'Search',
     known: 'What is known',
     rates: 'Reproduced rates',
     schedules: 'Draw a schedule',

@@ -16,7 +16,7 @@ export function FalsePage({ data }: { readonly data: ReportData }) {
       <p class="lead">Each has a counterexample that you can reproduce, confirmed in high precision.</p>
       {refuted.length === 0 && (
         <p>
-          This report contains no known false claim. <a href={hashOf('ask', '', { q: ' ' })}>Search them</a>
+          This report contains no known false claim. <a href={hashOf('search', '', { q: ' ' })}>Search them</a>
         </p>
       )}
       <Refuted title="Published claims" theorems={refuted.filter(({ claimedIn }) => claimedIn)} />

@@ -27,7 +27,7 @@ export function Masthead({ view }: { readonly view: PageName }) {
         </svg>
         boundlab
       </a>
-      <Field isAskPage={view === 'ask'} />
+      <Field isSearchPage={view === 'search'} />
       <nav aria-label="Pages">
         {PAGES.map(([title, page]) => (
           <a key={page} href={hashOf(page)} aria-current={view === page ? 'page' : undefined}>
@@ -39,25 +39,25 @@ export function Masthead({ view }: { readonly view: PageName }) {
   );
 }
 
-/** The search field, which the / key focuses. The Ask page has a larger field instead. */
-function Field({ isAskPage }: { readonly isAskPage: boolean }) {
+/** The search field, which the / key focuses. The search page has a larger field instead. */
+function Field({ isSearchPage }: { readonly isSearchPage: boolean }) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     const focusOnSlash = (event: KeyboardEvent): void => {
       if (event.key !== '/' || (event.target as Element).matches?.('input:not([type=range]), select, textarea')) return;
       event.preventDefault();
-      (field.current ?? document.querySelector<HTMLElement>('.write textarea'))?.focus();
+      (field.current ?? document.querySelector<HTMLElement>('.search-page > input'))?.focus();
     };
     addEventListener('keydown', focusOnSlash);
     return () => removeEventListener('keydown', focusOnSlash);
   }, []);
-  if (isAskPage) return null;
+  if (isSearchPage) return null;
   return (
     <search>
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (field.current!.value.trim()) location.hash = hashOf('ask', '', { q: field.current!.value });
+          if (field.current!.value.trim()) location.hash = hashOf('search', '', { q: field.current!.value });
         }}
       >
         <input

@@ -2,18 +2,15 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Latest } from '../latest.js';
-import type { AskAnswer, AskRequest, AskStage } from '../session/askProtocol.js';
+import type { AskAnswer, AskProgress, AskRequest, RunStage, TheoremForm } from '../session/askProtocol.js';
 import type { Failure, LiveAnswer, Ready, Reply, Request } from '../session/protocol.js';
 import { engineScript } from './assets.js';
 
 type WorkerRequest = Request | AskRequest;
-type WorkerReply = Reply | AskAnswer;
+type WorkerReply = Reply | AskAnswer | AskProgress;
 type Unnumbered<T> = T extends WorkerRequest ? Omit<T, 'number'> : never;
 /** A request before it is given its serial number, which the reply repeats. */
 type Question = Unnumbered<WorkerRequest>;
-
-/** The milliseconds after which a request fails and the worker is restarted. */
-const TIMEOUT = 60_000;
 
 /** A worker that answers only the newest request. Requests that arrive while it is busy replace each other. */
 class Engine {
@@ -25,9 +22,14 @@ class Engine {
   private first = 0;
   receive: (reply: WorkerReply) => void = () => {};
 
-  ask(question: Question): void {
+  /** @param timeout - The seconds after which a request fails and the worker is restarted. Default: no limit. */
+  constructor(private readonly timeout?: number) {}
+
+  /** Returns the serial number of the request. */
+  ask(question: Question): number {
     this.number++;
     this.latest.offer({ ...question, number: this.number } as WorkerRequest);
+    return this.number;
   }
 
   /** Cancels the current request. An idle worker is kept, since starting one takes longer than most requests. */
@@ -51,11 +53,12 @@ class Engine {
       this.latest.done();
       return;
     }
-    this.timer = setTimeout(() => {
-      this.worker?.terminate();
-      this.worker = undefined;
-      this.failed(request.number, `no answer after ${TIMEOUT / 1000} s`);
-    }, TIMEOUT);
+    if (this.timeout !== undefined)
+      this.timer = setTimeout(() => {
+        this.worker?.terminate();
+        this.worker = undefined;
+        this.failed(request.number, `no answer after ${this.timeout} s`);
+      }, 1000 * this.timeout);
     this.worker.postMessage(request);
   }
 
@@ -66,7 +69,7 @@ class Engine {
     return new Promise((done, fail) => {
       worker.onmessage = ({ data }: MessageEvent<WorkerReply | Ready>) => {
         if (data.kind !== 'ready') {
-          this.answered(data);
+          if (this.worker === worker) this.answered(data);
           return;
         }
         // The URL is revoked only now, because a browser may read the script late.
@@ -76,6 +79,7 @@ class Engine {
       worker.onerror = ({ message }) => {
         fail(new Error(message));
         if (this.worker !== worker) return;
+        worker.terminate();
         this.worker = undefined;
         this.failed(this.number, message);
       };
@@ -87,26 +91,30 @@ class Engine {
   }
 
   private answered(reply: WorkerReply): void {
-    clearTimeout(this.timer);
     if (reply.number >= this.first) this.receive(reply);
+    if (reply.kind === 'progress') return;
+    clearTimeout(this.timer);
     this.latest.done();
   }
 }
 
 /**
- * The quick worker lives as long as the page and keeps its caches. The thorough worker answers and proves queries,
- * which is slow, and is terminated when the query changes.
+ * The quick worker lives as long as the page and keeps its caches. The thorough worker checks and answers queries,
+ * which is slow, and is terminated when the query changes or the user stops it.
  */
-const quick = new Engine();
+const quick = new Engine(60);
 const thorough = new Engine();
 
-function useListener(engine: Engine, receive: (reply: WorkerReply) => void): void {
-  useEffect(() => {
-    engine.receive = receive;
-    return () => {
-      if (engine.receive === receive) engine.receive = () => {};
-    };
-  }, []);
+/** Returns a function that stops listening. */
+function listen(engine: Engine, receive: Engine['receive']): () => void {
+  engine.receive = receive;
+  return () => {
+    if (engine.receive === receive) engine.receive = () => {};
+  };
+}
+
+function useListener(engine: Engine, receive: Engine['receive']): void {
+  useEffect(() => listen(engine, receive), []);
 }
 
 interface EngineState {
@@ -128,47 +136,66 @@ export function useEngine(question: Unnumbered<Request> | undefined): EngineStat
   return state;
 }
 
-/** The milliseconds without typing after which a query is answered. */
-const DEBOUNCE = 250;
+type Reading = Pick<AskAnswer, 'statement' | 'error'>;
 
-export interface QueryState {
-  /** The results of the three stages: parsing, inference and proof search. */
-  readonly read?: AskAnswer;
-  readonly answer?: AskAnswer;
-  readonly proof?: AskAnswer;
-  readonly busy?: AskStage;
-  readonly failure?: string;
+/** Reads a form while it is typed. The last reading is kept until the next arrives, but is not current. */
+export function useReading(form: TheoremForm | undefined): Reading & { readonly isCurrent: boolean } {
+  const [reading, setReading] = useState<Reading & { readonly key?: string }>({});
+  const key = JSON.stringify(form);
+  useEffect(() => {
+    if (!form) return undefined;
+    const number = quick.ask({ kind: 'ask', stage: 'read', form });
+    return listen(quick, (reply) => {
+      if (reply.number !== number) return;
+      if (reply.kind === 'ask') setReading({ ...reply, key });
+      if (reply.kind === 'failure') setReading({ error: { problem: reply.message }, key });
+    });
+  }, [key]);
+  return form ? { ...reading, isCurrent: reading.key === key } : { isCurrent: false };
 }
 
-/** Runs the stages of a query one after another. A change of the text cancels them. */
-export function useQuery(text: string | undefined): QueryState {
-  const [state, setState] = useState<QueryState>({});
-  const current = useRef(text);
-  current.current = text;
-  const ask = (stage: AskStage): void =>
-    (stage === 'read' ? quick : thorough).ask({ kind: 'ask', stage, text: current.current! });
-  useListener(quick, (reply) => {
-    if (reply.kind === 'ask') setState({ read: reply, busy: reply.error ? undefined : 'answer' });
-    if (reply.kind === 'failure') setState({ failure: reply.message });
-  });
-  useListener(thorough, (reply) => {
-    if (reply.kind === 'failure') setState((old) => ({ ...old, busy: undefined, failure: reply.message }));
-    if (reply.kind !== 'ask') return;
-    const needsProof = reply.stage === 'answer' && ['bound', 'sharp'].includes(reply.found?.summary ?? '');
-    setState((old) => ({ ...old, [reply.stage]: reply, busy: needsProof ? 'proof' : undefined }));
-    if (needsProof) ask('proof');
-  });
-  useEffect(() => {
+/** The milliseconds without typing after which a run starts. */
+const DEBOUNCE = 250;
+
+/** The results that have arrived so far, and the progress of the stage that is running. */
+export interface RunState extends Pick<AskAnswer, 'checked' | 'found' | 'region' | 'unproved' | 'error'> {
+  readonly busy?: RunStage;
+  readonly stopped?: RunStage;
+  readonly step?: string;
+  /** The results of the finished steps. */
+  readonly finished: readonly string[];
+}
+
+/** Runs a stage on a form that does not change. A tight bound is followed by the search for its proof. */
+export function useRun(form: TheoremForm, first: RunStage) {
+  const [state, setState] = useState<RunState>({ busy: first, finished: [] });
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const update = (some: Partial<RunState>): void => setState((old) => ({ ...old, ...some }));
+  const start = (stage: RunStage): void => {
+    update({ busy: stage, stopped: undefined, step: undefined, finished: [] });
+    thorough.ask({ kind: 'ask', stage, form });
+  };
+  const cancel = (): void => {
+    clearTimeout(timer.current);
     thorough.stop();
-    setState({});
-    if (text !== undefined) ask('read');
-  }, [text]);
-  const isUnderstood = state.read !== undefined && !state.read.error;
+  };
+  const stop = (): void => {
+    cancel();
+    update({ busy: undefined, stopped: state.busy });
+  };
+  useListener(thorough, (reply) => {
+    if (reply.kind === 'progress' && reply.isResult)
+      setState((old) => ({ ...old, finished: [...old.finished, reply.message] }));
+    else if (reply.kind === 'progress') update({ step: reply.message });
+    else if (reply.kind === 'failure') update({ busy: undefined, error: { problem: reply.message } });
+    else if (reply.kind === 'ask') {
+      update({ ...reply, busy: undefined });
+      if (reply.found?.summary === 'bound' || reply.found?.summary === 'sharp') start('proof');
+    }
+  });
   useEffect(() => {
-    if (!isUnderstood) return undefined;
-    const timer = setTimeout(() => ask('answer'), DEBOUNCE);
-    return () => clearTimeout(timer);
-  }, [state.read?.number]);
-  useEffect(() => () => thorough.stop(), []);
-  return state;
+    timer.current = setTimeout(() => start(first), DEBOUNCE);
+    return cancel;
+  }, []);
+  return { state, start, stop };
 }

@@ -18,6 +18,7 @@ export function citedLatex(
   const from = theorem.sources.map((source) => citation(source, library.works).text).join('; ');
   const name = expected === 'violated' ? 'Claim, which is false' : 'Theorem';
   const here = symbolGlossary(explained, theorem);
+  const conditions = displayed.when.length > 0 ? ` \\quad \\text{when } ${displayed.when.join(',\\ ')}` : '';
   return [
     `% ${name}: ${theorem.title} (boundlab, ${id})`,
     `\\begin{theorem}[${from.replaceAll(/[[\]]/g, '')}]`,
@@ -25,7 +26,7 @@ export function citedLatex(
       .map(({ text }) => text)
       .join('')
       .trim(),
-    `\\[ ${displayed.latex}. \\]`,
+    `\\[ ${displayed.latex}${conditions}. \\]`,
     ...(here.length > 0 ? [`Here ${here}.`] : []),
     '\\end{theorem}',
   ].join('\n');

@@ -7,6 +7,7 @@ import type { Area } from '../../api/catalog/areas.js';
 import type { ReproductionPlot } from '../../plots/reproduction.js';
 import type { Stage } from '../../simulation/theorem.js';
 import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
+import type { TheoremJson } from '../../theorem/json.js';
 import type { IterationsToTarget } from '../session/iterationsToTarget.js';
 import type { Curve } from '../session/picture.js';
 import type { LiveAnswer } from '../session/protocol.js';
@@ -223,6 +224,8 @@ export interface TheoremEntry extends TheoremSummary {
   readonly reach?: IterationCountEntry;
   /** The precomputed initial figure, or the reason why there is none. */
   readonly opening: LiveAnswer | { readonly none: string };
+  /** The statement of a user's theorem, unless it needs code. The worker contains only the handbook. */
+  readonly definition?: TheoremJson;
 }
 
 /** The iterations until a bound is below several targets. */

@@ -51,7 +51,7 @@ export function listed(id: string, { library, verdicts }: ReportInput): TheoremS
     foundBy: falseClaim && isRefutedInPrint(theorem, library) ? by : undefined,
     state: stateOf(verdict),
     isProved: verdict !== undefined && isProved(verdict),
-    tight: ratios.length > 0 ? rounded(Math.max(...ratios)) : null,
+    tight: ratios.length > 0 && stateOf(verdict) !== 'wrong' ? rounded(Math.max(...ratios)) : null,
     breaks: ablations[0] && ablationLabel(ablations[0], theorem),
     ...settingOf(theorem, library),
     textbook: textbookRank(id),

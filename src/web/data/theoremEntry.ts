@@ -9,6 +9,7 @@ import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
 import { nameLatex } from '../../language/print/latexLayout.js';
+import { idOf } from '../../library/loadTheorem.js';
 import { requirement } from '../../problems/assumption.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
@@ -21,6 +22,7 @@ import { standingOf } from '../../simulation/standing.js';
 import { informativeFromOf } from '../../simulation/statement.js';
 import { applyChange, type Claim, type Mutant, type Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
+import { statementToJson } from '../../theorem/json.js';
 import type { Session } from '../session/session.js';
 import { ablationLabel } from './ablationLabels.js';
 import { citedLatex } from './cited.js';
@@ -93,6 +95,7 @@ export function theoremEntry(
     verdict: verdict && verdictEntry(verdict),
     reach: 'none' in opening ? undefined : iterationCountEntry(opening, theorem.claims[first], session, input.seed),
     opening,
+    definition: idOf(theorem) === undefined ? statementToJson(theorem) : undefined,
   };
 }
 

@@ -1,96 +1,95 @@
-/** Answers the queries that a user types into the page: the parsed statement, the inferred bound, and a proof. */
+/** Answers the requests of the Ask page with the use cases of the command line. */
 
+import { answerUnknowns, hasUnknowns } from '../../api/ask.js';
+import { check } from '../../api/check.js';
+import { type Control, reporter } from '../../api/control.js';
+import type { LoadedTheorem } from '../../api/handbook.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { explainFindings, headline } from '../../format/explain.js';
 import type { Answer } from '../../inference/answer.js';
-import { answerQuestions } from '../../inference/answers.js';
+import type { AnsweredQuestion } from '../../inference/answers.js';
 import { proved } from '../../inference/confirm.js';
 import { type Question, withRight } from '../../inference/query.js';
 import { rangeText } from '../../inference/validity.js';
 import { type Observation, worstValue } from '../../inference/values.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../simulation/experiment.js';
-import type { Library } from '../../simulation/registry.js';
-import { formatTheoremFile, theoremFromJson } from '../../theorem/json.js';
-import type { AskAnswer, AskFound, AskRequest, QueryStatement } from './askProtocol.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import { queryStatement } from '../data/queryStatement.js';
+import type { AskAnswer, AskFound, AskRequest, Checked } from './askProtocol.js';
 import { attainingCurve } from './attaining.js';
-import { parseQuery } from './parseQuery.js';
+import { formError, readForm } from './form.js';
 import { symbolText } from './symbols.js';
+import { typesetLine, typesetReading } from './typesetReading.js';
 
-const ID = 'query';
 /** The number of iterations that the figure of the worst-case function shows. */
 const FIGURE_STEPS = 6;
 
-/** Answers a query in three stages: it parses the statement, infers the tight bound, and searches for a proof. */
 export class QuerySession {
   /** The last answered query, which the proof stage reuses. */
-  private last: { readonly text: string; readonly question: Question; readonly answer: Answer } | undefined;
+  private last: (AnsweredQuestion & { readonly file: string }) | undefined;
 
-  /** @param typeset - Typesets a theorem for the page. */
-  constructor(
-    private readonly library: Library,
-    private readonly typeset: (underTest: TheoremUnderTest) => Omit<QueryStatement, 'file' | 'inferred'>,
-  ) {}
-
-  answer({ text, stage, number }: AskRequest): AskAnswer {
-    const base = { kind: 'ask', number, stage } as const;
+  answer({ form, stage, number }: AskRequest, control?: Control): AskAnswer {
+    const base = { kind: 'ask', number } as const;
     try {
-      if (stage === 'proof') return { ...base, ...this.proof(text) };
-      const { underTest, ...parsed } = this.read(text);
-      const statement = this.stated(underTest, parsed);
-      if (stage === 'read') return { ...base, statement };
-      // The proof is a separate request, so that the page can show the formula first.
-      const { question, answer } = answerQuestions(underTest, { proof: false }).at(-1)!;
-      this.last = { text, question, answer };
-      const isOpen = question.published === undefined;
-      const { result, bound, claim } = answer;
-      // If the step size was inferred too, the last query has its value substituted.
-      const sharp =
-        bound === undefined
-          ? question.underTest
-          : withRight(question.underTest, claim, underTest.theorem.parse(bound, Object.keys(answer.symbols ?? {})));
-      const solved = result === undefined ? undefined : this.stated(sharp, parsed);
-      const attaining = bound === undefined ? undefined : attainingCurve(sharp, FIGURE_STEPS);
-      const math = solved?.terms.join('').replaceAll(' display="block"', '');
-      return {
-        ...base,
-        statement: solved && isOpen ? solved : statement,
-        found: { ...foundOf(question, answer), attaining, ...(math && { math }) },
-      };
+      const { loaded, file } = readForm(form);
+      const { theorem } = loaded;
+      switch (stage) {
+        case 'read':
+          return { ...base, statement: { reading: typesetReading(theorem), isQuestion: hasUnknowns(theorem), file } };
+        case 'check':
+          return { ...base, checked: runCheck(loaded, form.quick, control) };
+        case 'answer': {
+          // The proof is a separate request, so that the page can show the formula first.
+          const answered = answerUnknowns(loaded, { proof: false }, control);
+          this.last = { ...answered.at(-1)!, file };
+          return { ...base, found: presentAnswers(answered) };
+        }
+        case 'proof': {
+          if (this.last?.file !== file) return base;
+          const { region, unproved } = proved(this.last.question, this.last.answer, reporter(control));
+          return { ...base, region, unproved };
+        }
+      }
     } catch (error) {
       if (error instanceof BoundlabError || error instanceof UnsupportedError)
-        return { ...base, error: messageFor(error) };
+        return { ...base, error: formError(error, form) };
       throw error;
     }
   }
+}
 
-  private read(text: string): { underTest: TheoremUnderTest } & Pick<QueryStatement, 'file' | 'inferred'> {
-    const json = { title: 'Your question', ...parseQuery(text) };
-    const theorem = theoremFromJson(json);
-    return {
-      underTest: theoremUnderTest(ID, theorem, this.library),
-      file: formatTheoremFile(json),
-      inferred: theorem.inferred,
-    };
-  }
+function runCheck(loaded: LoadedTheorem, quick: boolean | undefined, control?: Control): Checked {
+  const verdict = check(loaded, { quick }, control);
+  const report = explainFindings(verdict, loaded.theorem.unused);
+  return { ...headline(verdict), verdict: verdict.verdict, report, hasBound: verdict.order === undefined };
+}
 
-  private stated(underTest: TheoremUnderTest, parsed: Pick<QueryStatement, 'file' | 'inferred'>): QueryStatement {
-    return { ...parsed, ...this.typeset(underTest) };
-  }
-
-  private proof(text: string): Pick<AskAnswer, 'region' | 'unproved'> {
-    if (this.last?.text !== text) return {};
-    const { region, unproved } = proved(this.last.question, this.last.answer);
-    return { region, unproved };
-  }
+function presentAnswers(answered: readonly AnsweredQuestion[]): AskFound {
+  // If the step size was inferred too, the last query has its value substituted.
+  const { question, answer } = answered.at(-1)!;
+  const { underTest, published } = question;
+  const { bound, claim, symbols = {} } = answer;
+  const tight =
+    bound === undefined ? undefined : withRight(underTest, claim, underTest.theorem.parse(bound, Object.keys(symbols)));
+  return {
+    ...foundOf(question, answer),
+    relaxation: answer.relaxationReason,
+    symbols,
+    attaining: tight && attainingCurve(tight, FIGURE_STEPS),
+    formulas: answered.flatMap(({ answer: { result } }) =>
+      result ? typesetLine(claimAsTyped(result, underTest.theorem.notation)) : [],
+    ),
+    ...queryStatement(tight && published === undefined ? tight : underTest),
+  };
 }
 
 /** Replaces the names of measures by the formulas that a user would type. */
-const claimAsTyped = (found: string): string =>
+const claimAsTyped = (found: string, { objective: f, iterate: x } = DEFAULT_NOTATION): string =>
   found
-    .replace(/\bgap\b/, 'f(x) - f*')
-    .replace(/\bdistSquared\b/, '|x - x*|^2')
-    .replace(/\bdist\b/, '|x - x*|')
-    .replace(/\bgradSquared\b/, '|∇f(x)|^2')
-    .replace(/\bgradNorm\b/, '|∇f(x)|');
+    .replace(/\bgap\b/, `${f}(${x}) - ${f}*`)
+    .replace(/\bdistSquared\b/, `|${x} - ${x}*|^2`)
+    .replace(/\bdist\b/, `|${x} - ${x}*|`)
+    .replace(/\bgradSquared\b/, `|∇${f}(${x})|^2`)
+    .replace(/\bgradNorm\b/, `|∇${f}(${x})|`);
 
 /**
  * Selects worst cases with the same parameters, to be plotted against k. It prefers parameters that violate the bound,
@@ -127,8 +126,8 @@ const parametersText = (at: Observation['at']): string =>
     .sort()
     .join(', ');
 
-function foundOf(question: Question, answer: Answer): AskFound {
-  const claim = answer.result && claimAsTyped(answer.result);
+function foundOf(question: Question, answer: Answer): Omit<AskFound, 'formulas' | 'symbols' | 'latex' | 'glossary'> {
+  const claim = answer.result && claimAsTyped(answer.result, question.underTest.theorem.notation);
   const { points = 0, tests = 0, why, where, published, status } = answer;
   const curve = curveOf(question, answer.values);
   const worst = curve.map(({ k, value, slack }) => ({
@@ -144,12 +143,4 @@ function foundOf(question: Question, answer: Answer): AskFound {
   if (published.counterexample) return { ...base, summary: 'false', failsAt: published.counterexample.k };
   if (published.verdict !== 'holds') return { ...base, summary: 'inconclusive' };
   return { ...base, summary: published.tight ? 'sharp' : 'loose', slack: published.slack };
-}
-
-/** Returns the message that the page shows for an error. */
-function messageFor(error: Error): string {
-  if (!(error instanceof BoundlabError))
-    return `Cannot formulate a performance estimation problem for this: ${error.message}.`;
-  const { problem, advice } = error;
-  return advice || `${problem[0]!.toUpperCase()}${problem.slice(1)}.`;
 }

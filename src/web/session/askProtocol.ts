@@ -1,41 +1,73 @@
 /** The messages between the page and its worker for a typed query. */
 
+import type { Progress } from '../../api/control.js';
+import type { ErrorFacts } from '../../common/errors.js';
+import type { Headline } from '../../format/explain.js';
 import type { AnswerStatus } from '../../inference/answer.js';
+import type { Verdict } from '../../testing/verdict.js';
 import type { AttainingCurve } from './attaining.js';
 
-/** A query as the user typed it. */
+export const FIELDS = ['assumes', 'method', 'where', 'claim'] as const;
+export type Field = (typeof FIELDS)[number];
+
+/** A theorem as the user typed it. A line of `assumes` or `where` is one value of `--assume` or `--where`. */
+export interface TheoremForm extends Readonly<Record<Field, string>> {
+  /** As `check --quick`. */
+  readonly quick?: boolean;
+}
+
 export interface AskRequest {
   readonly kind: 'ask';
   readonly number: number;
-  readonly text: string;
-  /** Parsing is immediate, inference takes about a second, and the proof search takes longer. */
-  readonly stage: AskStage;
+  readonly form: TheoremForm;
+  readonly stage: 'read' | RunStage;
 }
 
-export type AskStage = 'read' | 'answer' | 'proof';
+/** The slow requests: `check`, `ask` without the proof search, and the proof search for the last answer. */
+export type RunStage = 'check' | 'answer' | 'proof';
+
+/** The worker sends these while it works on a request. */
+export interface AskProgress extends Progress {
+  readonly kind: 'progress';
+  readonly number: number;
+}
+
+/** A typeset line of "Read as". */
+export interface ReadingLine {
+  readonly html: string;
+  /** HTML of the parts of the line that the user did not state. */
+  readonly defaults?: string;
+  readonly isClaim: boolean;
+}
 
 export interface QueryStatement {
-  /** HTML of the sentence before the formula. */
-  readonly sentence: string;
-  /** The formula as MathML, in pieces between which lines may break. */
-  readonly terms: readonly string[];
-  /** HTML that explains the symbols that the sentence does not introduce. */
-  readonly here: string;
-  /** The theorem as a file, and as LaTeX. */
+  readonly reading: readonly ReadingLine[];
+  /** Whether the theorem contains a `?`. */
+  readonly isQuestion: boolean;
+  /** The theorem as a file. */
   readonly file: string;
-  readonly latex: string;
-  /** The hypotheses that boundlab added, such as 'minimizer' and 'eta: (0, 1/L]'. */
-  readonly inferred: readonly string[];
+}
+
+export interface FormError extends Pick<ErrorFacts, 'source' | 'span' | 'advice'> {
+  /** It is missing if the error is about the whole theorem. */
+  readonly field?: Field;
+  readonly problem: string;
+}
+
+/** The result of `check`. */
+export interface Checked extends Headline, Pick<Verdict, 'verdict'> {
+  /** The evidence or the counterexample, as the command line prints it. */
+  readonly report: string;
+  /** False for an O(...) claim, which cannot be compared with a worst case. */
+  readonly hasBound: boolean;
 }
 
 export interface AskAnswer {
   readonly kind: 'ask';
   readonly number: number;
-  readonly stage: AskStage;
-  /** The parsed query. It includes the answer once there is one. */
   readonly statement?: QueryStatement;
-  /** An error message with advice. */
-  readonly error?: string;
+  readonly error?: FormError;
+  readonly checked?: Checked;
   readonly found?: AskFound;
   /** The parameters for which the bound is proved for every k. */
   readonly region?: readonly string[];
@@ -50,8 +82,16 @@ export interface AskFound {
   readonly status: AnswerStatus;
   /** The claim with the inferred formula, such as 'f(x) - f* <= L*D^2/(4*k + 2)'. */
   readonly claim?: string;
-  /** That claim as MathML. */
-  readonly math?: string;
+  /** HTML of the inferred parameters and of that claim. */
+  readonly formulas: readonly string[];
+  /** The definitions of the symbols that the formulas introduce. */
+  readonly symbols: Readonly<Record<string, string>>;
+  /** Why the computed values are only upper bounds on the worst case. */
+  readonly relaxation?: string;
+  /** The theorem in LaTeX, with the answers in place of each `?`. */
+  readonly latex: string;
+  /** HTML that explains the standard symbols, such as D. */
+  readonly glossary: string;
   /** A restriction of the formula, such as 'h = 1'. */
   readonly only?: string;
   /** The number of worst cases that the formula matches. `tests` of them were held out from the fit. */

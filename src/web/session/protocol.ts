@@ -1,6 +1,7 @@
 /** The messages between the page and its worker for the interactive figure of a theorem. */
 
 import type { Series } from '../../api/seriesData.js';
+import type { TheoremJson } from '../../theorem/json.js';
 import type { Control, ControlValues } from './control.js';
 import type { Computed } from './controls.js';
 import type { Picture } from './picture.js';
@@ -12,6 +13,8 @@ export interface Request {
   /** A serial number, which the reply repeats. */
   readonly number: number;
   readonly theorem: string;
+  /** The statement of a theorem that is not in the handbook. */
+  readonly definition?: TheoremJson;
   /** The key of a test case. The default is the one that shows the claim best. */
   readonly testCase?: string;
   /** The seed of the run, and of the instance if it is sampled. */

@@ -8,6 +8,7 @@ import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { buildSetup, type TheoremUnderTest, theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
 import { violatedHypotheses } from '../../simulation/userTestCase.js';
+import { type TheoremJson, theoremFromJson } from '../../theorem/json.js';
 import { axisName } from './axisName.js';
 import type { Slider } from './control.js';
 import { computedOf, controlsOf, withControlValues } from './controls.js';
@@ -77,6 +78,7 @@ export class Session {
   private compute({
     number,
     theorem,
+    definition,
     testCase,
     seed,
     runs,
@@ -85,7 +87,7 @@ export class Session {
     isBrief,
     sweep,
   }: Request): Omit<LiveAnswer, 'seconds'> {
-    const testCases = this.testCasesOf(theorem);
+    const testCases = this.testCasesOf(theorem, definition);
     const opened =
       testCase === undefined || testCase === DISTANT_START_KEY
         ? this.openedFirst(theorem, testCases, { claim, seed })
@@ -211,18 +213,23 @@ export class Session {
     }
   }
 
-  private testCasesOf(id: string): TestCaseChoices {
+  private testCasesOf(id: string, definition?: TheoremJson): TestCaseChoices {
     let cached = this.testCases.get(id);
     if (!cached) {
-      cached = new TestCaseChoices(this.resolveUnderTest(id));
+      cached = new TestCaseChoices(this.resolveUnderTest(id, definition));
       this.testCases.set(id, cached);
     }
     return cached;
   }
 
-  private resolveUnderTest(id: string): TheoremUnderTest {
-    const theorem = this.library.theorems[id];
-    if (!theorem) throw new BoundlabError({ where: 'live page', problem: `unknown theorem "${id}"` });
+  private resolveUnderTest(id: string, definition?: TheoremJson): TheoremUnderTest {
+    const theorem = definition ? theoremFromJson(definition) : this.library.theorems[id];
+    if (!theorem)
+      throw new BoundlabError({
+        where: `theorem ${id}`,
+        problem: 'the page does not contain its code',
+        advice: 'Use boundlab run.',
+      });
     return theoremUnderTest(id, theorem, this.library);
   }
 }

@@ -2,11 +2,12 @@
 
 import { useState } from 'preact/hooks';
 import type { ReportData } from '../../data/data.js';
+import { DESCENT } from '../ask/examples.js';
 import { lineThrough } from '../figure/paths.js';
 import { bestAt, DEFAULTS, guaranteeText, KINDS } from '../known/table.js';
 import { hashOf } from '../route.js';
 
-const KNOWN = 'f convex, L-smooth\nx+ = x - 1/L*∇f(x)';
+const KNOWN = `f ${DESCENT.assumes.replace('\n', ', ')}\n${DESCENT.method}`;
 /** The number of function classes on the card. */
 const ROWS = 3;
 
@@ -29,14 +30,14 @@ export function Cards({ data }: { readonly data: ReportData }) {
 }
 
 function AskCard() {
-  const [claim, setClaim] = useState('f(x) - f* <= ?');
+  const [claim, setClaim] = useState(DESCENT.claim);
   return (
     <section aria-labelledby="card-ask">
       <h2 id="card-ask">Ask</h2>
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          location.hash = hashOf('ask', '', { q: `${KNOWN}\n${claim}` });
+          location.hash = hashOf('ask', '', { assumes: DESCENT.assumes, method: DESCENT.method, claim });
         }}
       >
         <p>Write what you know, and ? where you don’t. boundlab infers the tight bound.</p>

@@ -37,7 +37,7 @@ export function Find({ data, filter, update }: Props) {
     : found(theorems, filter, finder);
   const visible = fitting.slice(0, most);
   return (
-    <section id="find" aria-labelledby="textbook">
+    <section id="find" aria-labelledby="textbook" aria-busy={filter.q !== '' && !finder}>
       <h2 id="textbook">{filter.q ? 'Results in the handbook' : 'The textbook, tested'}</h2>
       {data.survey && namesSurvey(filter.q) && (
         <p>

@@ -43,6 +43,8 @@ function Row({ theorem }: { readonly theorem: TheoremSummary }) {
       <td class="tight">
         {state === 'refuted' ? (
           <span class="refuted">refutes a {theorem.claimedIn ? 'published claim' : 'common belief'}</span>
+        ) : state === 'wrong' ? (
+          <span class="refuted">failed its check</span>
         ) : (
           tightText(tight)
         )}

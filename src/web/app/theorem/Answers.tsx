@@ -51,7 +51,7 @@ export function Answers({ theorem, claim, without, show, setControls }: Props & 
       ) : (
         <>
           <IsTight theorem={theorem} claim={entry} index={claim} show={() => show(closestOf(theorem))} />
-          {theorem.reach && claim === firstClaim(theorem.claims) ? (
+          {theorem.reach && entry.verdict !== 'violated' && claim === firstClaim(theorem.claims) ? (
             <HowLong reach={theorem.reach} setControls={setControls} />
           ) : (
             <WhatBreaks theorem={theorem} claim={claim} show={show} />
@@ -172,6 +172,7 @@ function IsTight({ theorem, claim, index, show }: ClaimProps & Pick<Props, 'show
   const isLower = claim.is === '>=';
   const loosest = Math.max(...worst.map(({ boundOverWorst }) => (isLower ? 1 / boundOverWorst : boundOverWorst)));
   const link = <ShowLink id={theorem.id} show={show} />;
+  if (claim.verdict === 'violated') return <Answer question="Is it tight?" answer="No, it is false" isNo />;
   if (isEquality(claim))
     return (
       <Answer question="Is it tight?" answer="Exact">

@@ -32,7 +32,7 @@ export function Missing({ data, id }: { readonly data: ReportData; readonly id: 
           ))}
       </ul>
       <p>
-        <a href={hashOf('ask', '', { q: ' ' })}>Search all {data.theorems.length}</a>
+        <a href={hashOf('search', '', { q: ' ' })}>Search all {data.theorems.length}</a>
       </p>
     </main>
   );

@@ -53,7 +53,7 @@ interface Props {
 
 /** Runs the test case in the page's worker, and redraws the figure after every change. */
 export function Stage({ theorem, state, update }: Props) {
-  const { opening, id } = theorem;
+  const { opening, id, definition } = theorem;
   const [isReleased, setReleased] = useState(false);
   const stateKey = JSON.stringify(state);
   useEffect(() => {
@@ -64,7 +64,13 @@ export function Stage({ theorem, state, update }: Props) {
   const [key, setKey] = useState<string>();
   const isUnchanged = isOpening(state, theorem);
   // The slower parts of a request, such as the sweep, wait until the slider is released.
-  const question = { theorem: id, runs: RUNS, ...state, ...(isReleased ? key && { sweep: key } : { isBrief: true }) };
+  const question = {
+    theorem: id,
+    definition,
+    runs: RUNS,
+    ...state,
+    ...(isReleased ? key && { sweep: key } : { isBrief: true }),
+  };
   const { answer: newest, failure } = useEngine(isUnchanged && !isReleased ? undefined : question);
   const answer = newest?.theorem === id ? newest : 'none' in opening ? undefined : opening;
   const main = answer && mainSlider(answer.controls);

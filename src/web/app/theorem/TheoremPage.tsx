@@ -75,7 +75,7 @@ function Crumbs({ data, listed: { area, tier } }: { readonly data: ReportData; r
   const family = data.areas.find(({ key }) => key === area)?.title ?? area;
   return (
     <p class="crumbs">
-      <a href={hashOf('ask', '', { q: family })}>{family}</a>
+      <a href={hashOf('search', '', { q: family })}>{family}</a>
       {tier && `, ${tier}`}
     </p>
   );

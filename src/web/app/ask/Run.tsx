@@ -1,0 +1,68 @@
+/** Checks a theorem or infers its `?`, and shows the progress and the result. */
+
+import type { Checked, QueryStatement, TheoremForm } from '../../session/askProtocol.js';
+import { CopyButton } from '../CopyButton.js';
+import { useRun } from '../engine.js';
+import { linkHere } from '../route.js';
+import { ErrorMessage } from './Form.js';
+import { Inferred } from './Solved.js';
+
+const ACTIVITIES = { check: 'Checking', answer: 'Computing worst cases', proof: 'Searching for a proof' };
+
+interface Props {
+  readonly form: TheoremForm;
+  readonly statement: QueryStatement;
+  readonly update: (some: Partial<TheoremForm>) => void;
+}
+
+/** One instance serves one form. Removing it stops the computation. */
+export function Run({ form, statement, update }: Props) {
+  const { state, start, stop } = useRun(form, statement.isQuestion ? 'answer' : 'check');
+  const { busy, stopped, step, finished, checked, found, error } = state;
+  return (
+    <>
+      <div aria-live="polite">{checked && <Verdict checked={checked} />}</div>
+      <div class="progress">
+        {busy && (
+          <button type="button" onClick={stop}>
+            Stop
+          </button>
+        )}
+        {stopped && (
+          <button type="button" onClick={() => start(stopped === 'check' ? 'check' : 'answer')}>
+            Run again
+          </button>
+        )}
+        <p>
+          <b role="status">{busy ? `${ACTIVITIES[busy]}…` : stopped && 'Stopped before it finished.'}</b>{' '}
+          {busy && <span class="step">{step}</span>}
+        </p>
+      </div>
+      {busy && finished.length > 0 && <p class="small finished">{finished.join('; ')}</p>}
+      {error && <ErrorMessage error={error} />}
+      {found && <Inferred found={found} run={state} use={(claim) => update({ claim })} />}
+      {!busy && !stopped && (
+        <div class="tools">
+          {checked?.hasBound && !found && !error && (
+            <button type="button" onClick={() => start('answer')}>
+              Infer the tight bound
+            </button>
+          )}
+          {found && <CopyButton text={found.latex}>Copy as LaTeX theorem</CopyButton>}
+          <CopyButton text={statement.file}>Copy as theorem file</CopyButton>
+          <CopyButton text={linkHere}>Copy link</CopyButton>
+        </div>
+      )}
+    </>
+  );
+}
+
+function Verdict({ checked: { label, remark, verdict, report } }: { readonly checked: Checked }) {
+  return (
+    <section class="checked" aria-label="Verdict" data-verdict={verdict}>
+      <h2>{label}</h2>
+      {remark && <p>{remark}</p>}
+      <pre>{report}</pre>
+    </section>
+  );
+}

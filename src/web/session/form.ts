@@ -1,0 +1,43 @@
+/** Reads the form of the Ask page as a theorem, and finds the field that an error is about. */
+
+import { builtinRegistry } from '../../api/builtinRegistry.js';
+import type { LoadedTheorem } from '../../api/handbook.js';
+import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.js';
+import { BoundlabError, type UnsupportedError } from '../../common/errors.js';
+import { theoremUnderTest } from '../../simulation/experiment.js';
+import { requirementsOf } from '../../simulation/registry.js';
+import { FIELDS, type FormError, type TheoremForm } from './askProtocol.js';
+
+const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
+
+/**
+ * Returns the theorem of a form, and the same as the source code of a file.
+ *
+ * @throws {@link BoundlabError} if a field is invalid.
+ */
+export function readForm(form: TheoremForm): { loaded: LoadedTheorem; file: string } {
+  const json = {
+    assumes: linesOf(form.assumes),
+    method: form.method,
+    where: linesOf(form.where),
+    claim: form.claim.trim(),
+  };
+  const theorem = theoremFromJson(json);
+  // This places an unknown assumption at its field.
+  requirementsOf(builtinRegistry, theorem, 'assumes');
+  const underTest = theoremUnderTest(UNTITLED_ID, theorem, builtinRegistry);
+  return {
+    loaded: { ...underTest, displayName: `${UNTITLED_ID}.ts`, isUserTheorem: true },
+    file: formatTheoremFile(json),
+  };
+}
+
+/** Places an error at the only field that contains its text, or else at the field that it names. */
+export function formError(error: BoundlabError | UnsupportedError, form: TheoremForm): FormError {
+  if (!(error instanceof BoundlabError)) return { problem: `not supported: ${error.message}` };
+  const { where, problem, advice, source, span } = error;
+  const path = where.split(', ').at(-1)!;
+  const named = FIELDS.find((field) => path.startsWith(field));
+  const containing = source ? FIELDS.filter((field) => form[field].includes(source)) : [];
+  return { field: containing.length === 1 ? containing[0] : named, problem, advice, source, span };
+}
