@@ -16,7 +16,7 @@ import boundlab as bl
 first = timed(lambda: bl.theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1))
 gd = bl.theorem("gd/convex-last-iterate-exact")
 later = statistics.median(timed(lambda: gd.worst_case(steps=5, h=1 - i / 100)) for i in range(30))
-p = bl.problem("convex/huber")
+p = bl.Problem.from_scenario("convex/huber")
 gradient = statistics.median(timed(lambda: p.gradient(p.start)) for _ in range(200))
 print(json.dumps([importing, first, later, gradient]))
 `;

@@ -11,19 +11,22 @@ export { type BoundOptions, type BoundResult, bound } from './api/bound.js';
 export { type Builtin, builtins } from './api/builtins.js';
 export { type CheckOptions, check } from './api/check.js';
 export { type CheckIterateOptions, checkIterate, type IterateCheck } from './api/checkIterate.js';
-export { type CompareOptions, type Comparison, compare, type SweepOptions, sweep } from './api/compare.js';
 export type { Control, Progress } from './api/control.js';
-export type { DataInput, DataProblem } from './api/data.js';
+export type { DataInput } from './api/data.js';
 export * from './api/definers.js';
 export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
 export { library, type TheoremInput, type UserDefinitions } from './api/handbook.js';
 export type { ListResult } from './api/list.js';
 export { list } from './api/listHandbook.js';
-export { type DrawOptions, draw, type Oracles, oracles, type ProblemDescription } from './api/problems.js';
+export type { ReproduceOptions } from './api/measureRates.js';
+export type { ProblemOptions, ScenarioChoice } from './api/problem/parts.js';
+export { type DataProblemOptions, Problem } from './api/problem/problem.js';
+export type { FunctionOptions, Loss } from './api/problem/userFunction.js';
+export { type Oracles, oracles, type ProblemDescription } from './api/problems.js';
 export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
-export { type ReproduceOptions, type Reproduction, reproduce } from './api/reproduce.js';
-export { type RunOptions, type RunTable, run } from './api/run.js';
+export type { CurvePoint, CurveSummary, ResultRow, ResultTable } from './api/resultTable.js';
+export type { RunOptions, Theorems } from './api/runMethods.js';
 export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
 export {
   type LoggedSchedule,
@@ -41,10 +44,10 @@ export {
   schedule,
   scheduleCost,
 } from './api/schedule.js';
-export { type Series, type SeriesOptions, series } from './api/series.js';
 export { show, type TheoremDescription } from './api/show.js';
 export { type SurveyEntry, type SurveyOptions, type SurveyTheorem, survey } from './api/survey.js';
 export { type TestProblem, type TestProblemsOptions, testProblems } from './api/testProblems.js';
+export { type AdaptableTheorem, type ParameterValues, type TheoremAt, theorem } from './api/theoremAt.js';
 export { type Standing, verdictStatus } from './api/verdictStatus.js';
 export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';
 export { type WorstCaseOptions, type WorstCaseResult, worstCase } from './api/worstCase.js';
@@ -57,9 +60,10 @@ export {
   UnsupportedError,
 } from './common/errors.js';
 export { type ExplanationOptions, explainVerdict } from './format/explain.js';
+export { type Results, reproduce, run } from './integrations/experiments.js';
 export type { Field, Scalar, Space, Vector } from './numerics/spaces/space.js';
 export type { Certificate } from './pep/certificate/certificate.js';
-export type { Compressor, Network, Noise, Objective, Problem } from './problems/problem.js';
+export type { Compressor, Network, Noise, Objective, Problem as ScenarioProblem } from './problems/problem.js';
 export type { Level } from './simulation/effort.js';
 export type { Library } from './simulation/registry.js';
 export type { Claim, DeclaredCase, Observation, ObserveContext, Quantifier, Theorem } from './simulation/theorem.js';

@@ -6,9 +6,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { optimizeLate } from './api/node/jitFlags.js';
-import { BoundlabError } from './common/errors.js';
 import { escaped } from './common/escaped.js';
 import { toPng } from './integrations/image.js';
+import { display } from './integrations/jupyter.js';
 import type { Figure } from './plots/figure.js';
 import { type SvgSize, toSvg } from './plots/svg.js';
 
@@ -18,8 +18,8 @@ optimizeLate();
 /** The options of {@link show}. */
 export interface ShowOptions extends SvgSize {
   /**
-   * Default 'svg'. 'png' needs the optional package `@resvg/resvg-js`. 'plotly' is interactive,
-   * and needs a Plotly renderer in the notebook.
+   * The default 'plotly' is interactive if the notebook has a Plotly renderer, and is shown as SVG otherwise.
+   * 'png' needs the optional package `@resvg/resvg-js`.
    */
   readonly as?: 'svg' | 'png' | 'plotly';
 }
@@ -35,22 +35,22 @@ const HEIGHT = 480;
  *
  * @throws {@link BoundlabError} outside a notebook.
  * @example
- * await show(seriesFigure(series('gd/pl-linear')));
+ * await show(reproduce('gd/pl-linear').figure);
  */
 export async function show(figure: Figure | string, options: ShowOptions = {}): Promise<void> {
-  const display = kernelDisplay('show');
-  if (typeof figure === 'string') return display.raw('image/svg+xml', figure);
+  if (typeof figure === 'string') return display('show', { 'image/svg+xml': figure });
   const size = { width: options.width ?? WIDTH, height: options.height ?? figure.layout.height ?? HEIGHT };
-  if (options.as === 'plotly') showInteractive(figure, size);
-  else if (options.as === 'png') display.raw('image/png', await toPng(toSvg(figure, size)));
-  else display.raw('image/svg+xml', toSvg(figure, size));
+  const svg = toSvg(figure, size);
+  if (options.as === 'png') return display('show', { 'image/png': Buffer.from(await toPng(svg)).toString('base64') });
+  const plotly = { data: figure.data, layout: { ...figure.layout, ...size } };
+  display('show', { 'image/svg+xml': svg, ...(options.as !== 'svg' && { 'application/vnd.plotly.v1+json': plotly }) });
 }
 
 /**
  * Saves a figure, or the text of an SVG image, as an SVG file.
  *
  * @example
- * saveSvg(seriesFigure(series('gd/pl-linear')), 'rate.svg', { width: 600 });
+ * saveSvg(reproduce('gd/pl-linear').figure, 'rate.svg', { width: 600 });
  */
 export function saveSvg(figure: Figure | string, path: string, size?: SvgSize): void {
   writeFileSync(path, `${typeof figure === 'string' ? figure : toSvg(figure, size)}\n`);
@@ -80,7 +80,7 @@ export function saveCsv(rows: readonly TableRow[], path: string): void {
  * table([{ k: 1, gap: 1 / 6 }]);
  */
 export function table(rows: readonly TableRow[]): void {
-  kernelDisplay('table').raw('text/html', tableHtml(rows));
+  display('table', { 'text/html': tableHtml(rows) });
 }
 
 /**
@@ -103,30 +103,4 @@ export function tableHtml(rows: readonly TableRow[]): string {
 
 function textOf(value: TableRow[string]): string {
   return typeof value === 'number' ? String(Number(value.toPrecision(4))) : String(value ?? '');
-}
-
-function showInteractive({ data, layout }: Figure, size: { width: number; height: number }): void {
-  const figure = { data, layout: { ...layout, ...size } };
-  // The protocol expects an object, although tslab's types allow only strings.
-  kernelDisplay('show').raw('application/vnd.plotly.v1+json', figure);
-}
-
-/** The part of tslab's display API that is used here. */
-interface Display {
-  raw(contentType: string, content: unknown): void;
-}
-
-/** The global object that tslab defines in a cell. Its `require` returns the module of the running kernel. */
-interface Kernel {
-  require(id: 'tslab'): { readonly display: Display };
-}
-
-function kernelDisplay(where: string): Display {
-  const kernel: Kernel | undefined = Reflect.get(globalThis, '__tslab__');
-  if (kernel) return kernel.require('tslab').display;
-  throw new BoundlabError({
-    where: `boundlab/notebook, ${where}`,
-    problem: 'this works only in a Jupyter notebook with the TypeScript kernel tslab',
-    advice: 'Outside a notebook, use `boundlab run ID --plot FILE`, or pass the figure to Plotly.',
-  });
 }

@@ -13,8 +13,8 @@ const figure: Figure = {
 /** Installs a fake kernel, and returns the list in which it records what cells display. */
 function listening(): [type: string, content: unknown][] {
   const shown: [string, unknown][] = [];
-  const display = { raw: (type: string, content: unknown) => shown.push([type, content]) };
-  vi.stubGlobal('__tslab__', { require: () => ({ display }) });
+  const lastWriteDisplayData = ({ data }: { data: object }) => shown.push(...Object.entries(data));
+  vi.stubGlobal('__tslab__', { require: { main: { require: () => ({ lastWriteDisplayData }) } } });
   return shown;
 }
 
@@ -23,24 +23,25 @@ afterEach(() => {
 });
 
 describe('show', () => {
-  it('passes the figure to Plotly on request', async () => {
+  it('passes the figure to Plotly, with an image as the fallback', async () => {
     const shown = listening();
-    await show(figure, { as: 'plotly', width: 300 });
+    await show(figure, { width: 300 });
     expect(shown).toEqual([
+      ['image/svg+xml', expect.stringMatching(/^<svg /)],
       ['application/vnd.plotly.v1+json', { data: figure.data, layout: { width: 300, height: 200 } }],
     ]);
   });
 
-  it('shows an SVG by default', async () => {
+  it('shows only an SVG on request', async () => {
     const shown = listening();
-    await show(figure);
+    await show(figure, { as: 'svg' });
     expect(shown).toEqual([['image/svg+xml', expect.stringMatching(/^<svg .*height="200".*>measured</s)]]);
   });
 
   it('draws the text of a PNG', async () => {
     const shown = listening();
     for (const text of ['gap', 'gap', 'loss']) await show({ ...figure, layout: { title: { text } } }, { as: 'png' });
-    const [first, same, retitled] = shown.map(([, png]) => Buffer.from(png as Uint8Array));
+    const [first, same, retitled] = shown.map(([, png]) => Buffer.from(png as string, 'base64'));
     expect(shown[0][0]).toBe('image/png');
     expect(first.equals(same)).toBe(true);
     expect(first.equals(retitled)).toBe(false);

@@ -42,6 +42,7 @@ export default defineConfig({
       }),
       section('How to: work with results', {
         'how-to/run-the-survey': 'Run the survey',
+        'how-to/compare-methods': 'Compare methods on your problem',
         'how-to/reproduce-a-rate': 'Reproduce a rate',
         'how-to/replay-a-counterexample': 'Replay a counterexample',
         'how-to/resolve-inconclusive': 'Resolve an inconclusive verdict',

@@ -7,7 +7,7 @@ import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
 import { library } from '../../src/api/handbook.js';
 import { countRates, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
-import { reproductionSvg } from '../../src/plots/index.js';
+import { reproductionSvg } from '../../src/plots/reproduction.js';
 import { isMovedToData, type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 const ON_DATA = [

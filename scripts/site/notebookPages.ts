@@ -27,14 +27,8 @@ const codeBlock = (language: string, code: Lines): string => `~~~${language}\n${
 const image = (type: string, base64: string): string =>
   `<p><img alt="The figure that the code above draws" src="data:${type};base64,${base64.replace(/\s/g, '')}"></p>`;
 
-/** Points links at the site's handbook. It is a separate application, so they must bypass the router of VitePress. */
-const linkToHandbook = (markdown: string): string =>
-  markdown
-    .replace(
-      /\[([^\]]*)\]\((?:\.\.\/)+report\/handbook\.html([^)]*)\)/g,
-      '<a href="../handbook/$2" target="_self">$1</a>',
-    )
-    .replace(/(,? on the page)? that `npm run report` (writes|builds)/g, '');
+/** The pages are written one folder below the root of the documentation. */
+const linkToDocs = (markdown: string): string => markdown.replace(/\]\((?:\.\.\/)+docs\//g, '](../');
 
 function renderOutput({ text, data = {} }: Output): string {
   const { 'image/svg+xml': svg, 'image/png': png, 'text/html': html } = data;
@@ -49,7 +43,7 @@ function renderOutput({ text, data = {} }: Output): string {
 }
 
 function renderCell({ cell_type, metadata, source, outputs = [] }: Cell, language: string): string {
-  if (cell_type === 'markdown') return linkToHandbook(joinLines(source));
+  if (cell_type === 'markdown') return linkToDocs(joinLines(source));
   const code = codeBlock(language, source);
   const input = metadata.jupyter?.source_hidden ? `::: details Code\n${code}\n:::` : code;
   return [input, ...outputs.map(renderOutput)].join('\n\n');

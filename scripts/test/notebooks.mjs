@@ -8,6 +8,7 @@
  * - --test writes no HTML, and executes only a sample of the notebooks.
  * - --python selects the interpreter of the Python notebooks, which must have the boundlab package.
  * - --install-kernel only registers the TypeScript kernel with Jupyter.
+ * - --open starts Jupyter with both kernels instead, and installs nothing.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,7 +25,7 @@ import {
 } from 'node:fs';
 import { createServer } from 'node:net';
 import { availableParallelism, tmpdir } from 'node:os';
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, delimiter, join, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -33,14 +34,16 @@ import { preparePage } from './notebookPage.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The slowest notebooks start first, so that no core is idle at the end. */
-const LONGEST = ['08-your-own-theorem', '01-gradient-descent', '04-sgd'];
+const LONGEST = ['7-your-own-theorem', '6-generalization'];
 /** A regular test run executes these. The others make the same calls for other theorems, and run nightly. */
-const SAMPLE = ['01-gradient-descent', '07-generalization', '09-which-schedule', 'for-pepit-users'];
+const SAMPLE = ['1-first-order', 'your-own-problem', 'your-own-problem-in-python', 'for-pepit-users'];
+const PLOTLY = 'application/vnd.plotly.v1+json';
 const NEEDED = 'the Debian packages jupyter-nbconvert, python3-ipykernel and jupyter-client, or those of pip';
 
 const { values, positionals } = parseArgs({
   options: {
     write: { type: 'boolean' },
+    open: { type: 'boolean' },
     test: { type: 'boolean' },
     'install-kernel': { type: 'boolean' },
     python: { type: 'string', default: 'python3' },
@@ -93,6 +96,13 @@ function installKernel(temporary) {
   process.exit(0);
 }
 
+function openNotebooks() {
+  const app = ['lab', 'notebook'].find((name) => spawnSync('jupyter', [name, '--version']).status === 0);
+  if (!app) fail('Jupyter was not found. Install it with: pip install jupyterlab numpy pandas matplotlib');
+  const PYTHONPATH = [join(root, 'src', 'python'), env.PYTHONPATH].filter(Boolean).join(delimiter);
+  process.exit(spawnSync('jupyter', [app], { cwd: folder, env: { ...env, PYTHONPATH }, stdio: 'inherit' }).status ?? 1);
+}
+
 /** Links node_modules/boundlab to the repository, so that notebooks can import 'boundlab'. */
 function linkSelf() {
   const link = join(root, 'node_modules', 'boundlab');
@@ -143,14 +153,14 @@ function cellErrors({ cells }) {
 
 /**
  * Serializes a notebook without the metadata that changes in every run. The `jupyter` field, which folds cells, is
- * retained.
+ * retained. Of each figure only the image is stored, since Plotly's JSON would take thousands of lines.
  */
 function serialize(notebook) {
   const cells = notebook.cells.map(({ metadata: { jupyter }, ...cell }) => ({
     ...cell,
     metadata: jupyter ? { jupyter } : {},
   }));
-  return `${JSON.stringify({ ...notebook, cells }, null, 1)}\n`;
+  return `${JSON.stringify({ ...notebook, cells }, (key, value) => (key === PLOTLY ? undefined : value), 1)}\n`;
 }
 
 /** Exports an executed notebook as HTML. */
@@ -200,6 +210,7 @@ const env = {
   ...(values.write && { BOUNDLAB_PROGRESS: '0' }),
   JUPYTER_PATH: [kernelFolder(temporary), process.env.JUPYTER_PATH].filter(Boolean).join(':'),
 };
+if (values.open) openNotebooks();
 const waiting = [...new Set([...LONGEST, ...wanted])].filter((name) => wanted.includes(name)).values();
 let failed = 0;
 const worker = async () => {

@@ -89,12 +89,12 @@ import { theorems } from 'boundlab/theorems';
 import { quadratic } from 'boundlab/scenarios';
 import { diagonalQuadratic } from 'boundlab/functions';
 import { worstCase } from 'boundlab';
-import { seriesFigure } from 'boundlab/plots';
+import { resultsFigure } from 'boundlab/plots';
 import { show } from 'boundlab/notebook';
 
 const verdict: Verdict = check(tightRate);
 const worst: number = worstCase('gd/pl-linear', { steps: 1 }).value;
-export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, seriesFigure, show];
+export const all = [verdict, worst, theorems, quadratic, diagonalQuadratic, resultsFigure, show];
 `,
   );
   const tsc = join(root, 'node_modules', isNightly ? 'typescript' : 'typescript-native', 'bin', 'tsc');

@@ -1,12 +1,15 @@
 /** The use case `prove --best-rate`: the best linear convergence rate that a quadratic Lyapunov function gives. */
+
 import { type BestRate, searchBestRate } from '../proofs/search/rate.js';
+import { evaluateGiven } from '../simulation/givenValues.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { apartFromSet } from './optionFields.js';
 
 /** The options of {@link bestRate}. */
 export interface BestRateOptions extends UserDefinitions {
   /** Values of the constants and of the method's parameters. Default: L = 1, mu = 0.1. */
-  readonly set?: Readonly<Record<string, number>>;
+  readonly set?: Readonly<Record<string, number | string>>;
 }
 
 /** The result of {@link bestRate}: the contraction factor for one iteration, at the given parameter values. */
@@ -32,8 +35,8 @@ export interface BestRateResult extends BestRate {
  * @see Taylor, Van Scoy and Lessard (2018).
  */
 export function bestRate(theorem: TheoremInput, options: BestRateOptions = {}, control?: Control): BestRateResult {
-  const loaded = resolveTheorem(theorem, options, ['set']);
-  const symbols = { L: 1, mu: 0.1, ...options.set };
+  const loaded = resolveTheorem(theorem, apartFromSet(options), ['set']);
+  const symbols = evaluateGiven(loaded.theorem, { L: 1, mu: 0.1, ...options.set }, () => ({}));
   reporter(control)('Searching for the best rate by bisection');
   const started = Date.now();
   const found = searchBestRate(loaded.theorem, symbols, () => control?.signal?.throwIfAborted());

@@ -10,6 +10,7 @@ import * as methods from '../library/methods/index.generated.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Measure } from '../simulation/measure.js';
 import type { Method } from '../simulation/method.js';
+import { nameOf } from '../simulation/registry.js';
 import { type Coverage, coverage } from '../testing/coverage.js';
 import { Finder } from './catalog/finder.js';
 import { toIndexEntry } from './catalog/indexed.js';
@@ -80,7 +81,10 @@ function allBuiltins(): Builtin[] {
       const { axis, satisfies, title } = value as unknown as Scenario;
       const { symbol, dimension } = value as unknown as Measure;
       const { parameters, init, rule } = value as unknown as Method;
-      if (axis && satisfies) return [{ kind: 'scenarios', name, description: `${title}: ${satisfies.join(', ')}` }];
+      if (axis && satisfies) {
+        const description = `${title}: ${satisfies.join(', ')}\nexported as ${name}`;
+        return [{ kind: 'scenarios', name: nameOf(library, value as unknown as Scenario), description }];
+      }
       if (symbol && dimension) return [{ kind: 'measures', name: symbol, description: title, unit: dimension }];
       if (!init || !parameters) return [];
       const bindings = Object.entries(parameters).map(([parameter, [, symbol]]) => `${parameter} = ${symbol}`);

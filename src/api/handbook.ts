@@ -53,6 +53,12 @@ export function resolveTheorem(
 ): LoadedTheorem {
   validateOptions(options, ['file', 'scenarios', 'assumptions', ...optionNames]);
   if (typeof input === 'object' && input !== null && 'isUserTheorem' in input) return input;
+  if ('subject' in Object(input))
+    throw new DefinitionError({
+      where: 'theorem',
+      problem: 'only run and reproduce take the values of at(...)',
+      advice: 'Pass the theorem itself. Most other functions take values in the option "set".',
+    });
   const extended = libraryWith(options);
   if (typeof input === 'string') return fromHandbook(input, extended);
   const handbookId = idOf(input);

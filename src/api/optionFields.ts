@@ -8,6 +8,7 @@ import {
   code,
   either,
   flag,
+  formula,
   listOf,
   number,
   record,
@@ -15,7 +16,9 @@ import {
   text,
 } from '../common/validateFields.js';
 import { LOSS_NAMES } from '../diagnostics/data/model.js';
+import { isSweep } from '../reproduce/definition.js';
 import { LEVELS } from '../simulation/effort.js';
+import type { GivenValues } from '../simulation/givenValues.js';
 
 const integer =
   (minimum: number): Check =>
@@ -29,6 +32,10 @@ const positive: Check = (value) => (Number.isFinite(value) && (value as number) 
 const fraction: Check = (value) =>
   typeof value === 'number' && value >= 0 && value <= 1 ? undefined : 'a number from 0 to 1';
 const numbers = recordOf(number, 'a number');
+const vector: Check = (value) =>
+  Object(value).length > 0 && Array.from(value as number[]).every(Number.isFinite)
+    ? undefined
+    : 'a vector of finite numbers';
 const definitions = recordOf(code, 'a result of scenario() or assumption()');
 const anything: Check = () => undefined;
 
@@ -50,13 +57,28 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   tight: flag,
   at: either(numbers, callable, 'an object of indices, or a function'),
   problem: record,
-  noise: text,
-  values: recordOf(listOf(number, 'a list of numbers'), 'a list of numbers'),
   count: integer(0),
   k: integer(0),
   iterates: listOf(anything, 'a list of vectors'),
   x: record,
   y: record,
+  // The user's problem
+  on: anything,
+  noise: record,
+  batch: integer(1),
+  variance: positive,
+  network: record,
+  compressor: record,
+  d: integer(2),
+  title: text,
+  start: vector,
+  minimizer: vector,
+  lowerBound: number,
+  examples: integer(1),
+  assumes: listOf(text, "a list such as ['convex', 'smooth(L)']"),
+  constants: numbers,
+  measure: text,
+  sweep: isSweep,
   // The user's data
   data: either(text, record, 'the name of a data set, or { input, loss, ... }'),
   model: oneOf('logistic', 'mlp'),
@@ -91,14 +113,12 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   evaluations: integer(1),
   round: integer(0),
   before: record,
-  shownRuns: integer(0),
   tolerance: number,
   timeLimit: positive,
   // What to compute
   run: integer(0),
   claimIndex: integer(0),
   demoIndex: integer(0),
-  ablation: integer(0),
   proof: flag,
   valueOnly: either(flag, oneOf('unless violated'), "true, false or 'unless violated'"),
   lowDimension: flag,
@@ -123,4 +143,11 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
 export function validateOptions(options: object, names: readonly string[]): void {
   const fields = Object.fromEntries(names.map((name) => [name, OPTION_FIELDS[name]]));
   checkFields(options, fields, 'options', 'an object of options');
+}
+
+/** Validates the option `set` of a use case that accepts formulas in it, and returns the other options. */
+export function apartFromSet<Options extends { readonly set?: GivenValues }>(options: Options): Options {
+  if (record(options)) return options;
+  checkFields({ set: options.set }, { set: recordOf(formula, 'a number or a formula') }, 'options');
+  return { ...options, set: undefined };
 }

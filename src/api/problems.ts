@@ -1,17 +1,16 @@
-/** Objective functions with known constants: drawn from a scenario, or declared by the user. */
+/** Objective functions with known constants, drawn from a scenario for property tests. */
 
 import { DefinitionError, InstanceError } from '../common/errors.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import { record, sample } from '../problems/generators.js';
+import { sample } from '../problems/generators.js';
 import type { Problem } from '../problems/problem.js';
-import { scenario as defineScenario, type Scenario } from '../problems/scenario.js';
+import type { Scenario } from '../problems/scenario.js';
 import type { NamedInstance } from '../simulation/experiment.js';
 import { allFacts, candidates, type Library, nameOf, requirementsOf, scenarioNamed } from '../simulation/registry.js';
 import type { Theorem } from '../simulation/theorem.js';
-import { library as handbook, libraryWith, type UserDefinitions } from './handbook.js';
-import { validateOptions } from './optionFields.js';
+import { libraryWith, type UserDefinitions } from './handbook.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
@@ -33,41 +32,8 @@ export interface ProblemDescription extends ProblemReference {
 /** The name of a scenario, your own scenario, a list of assumptions, or a theorem, which stands for its assumptions. */
 export type ProblemSource = string | Scenario | readonly string[] | Theorem;
 
-/** The options of {@link draw}. */
-export interface DrawOptions extends UserDefinitions {
-  /** The random seed. Default 1. */
-  readonly seed?: number;
-  /** Describes this instance of the scenario instead of a random one. */
-  readonly instance?: unknown;
-}
-
 /** A scenario may reject an instance that has the right shape. */
 const ATTEMPTS = 100;
-
-/**
- * Draws an objective function. The result depends only on the arguments, so several methods can run on the same problem.
- *
- * @throws {@link DefinitionError} if the scenario or an assumption is unknown, or no scenario satisfies the assumptions.
- * @example
- * draw('data/logistic-regression', { seed: 2 }).constants.L;
- * draw(['strongly-convex(mu)', 'smooth(L)', 'minimizer']).scenario;
- */
-export function draw(source: ProblemSource, options: DrawOptions = {}): ProblemDescription {
-  validateOptions(options, ['seed', 'instance', 'scenarios', 'assumptions']);
-  const { seed = 1, instance } = options;
-  const { library, names, assumptions } = resolveSource(source, libraryWith(options));
-  if (instance !== undefined) {
-    if (assumptions.length > 0)
-      throw new DefinitionError({
-        where: 'instance',
-        problem: 'an instance belongs to one scenario',
-        advice: 'Give the name of its scenario instead of assumptions.',
-      });
-    return describeProblem(library, { scenario: names[0], instance });
-  }
-  const scenario = names[(hash(seed, 'scenario') >>> 0) % names.length];
-  return drawFromScenario(library, scenario, seed, assumptions);
-}
 
 /** Draws an instance of one scenario. `assumptions` determine the symbols of its constants. */
 export function drawFromScenario(
@@ -114,7 +80,7 @@ export interface Oracles {
  * Returns the functions of a problem, which throw an {@link InstanceError} for a vector of the wrong length.
  *
  * @example
- * const problem = draw('convex/huber');
+ * const [problem] = testProblems('momentum/nesterov-convex', { count: 1 });
  * oracles(problem).gradient(problem.start);
  */
 export function oracles(reference: ProblemReference, options: UserDefinitions = {}): Oracles {
@@ -145,57 +111,6 @@ export function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
 export function expectDimension<T extends ArrayLike<number>>(x: T, dimension: number, where = 'x'): T {
   if (x.length === dimension) return x;
   throw new InstanceError({ where, expected: `a vector of length ${dimension}`, received: `length ${x.length}` });
-}
-
-/** An objective function that the user computes, with the properties that the user asserts. */
-export interface DeclaredProblem {
-  readonly title: string;
-  /** Returns f(x) and the gradient, which has the length of `start`. */
-  readonly evaluate: (x: Float64Array) => readonly [value: number, gradient: readonly number[]];
-  readonly start: readonly number[];
-  /** For example ['convex', 'smooth(L)']. A given `minimizer` adds the assumption of that name. */
-  readonly assumes: readonly string[];
-  /** A value for each symbol in `assumes`. */
-  readonly constants: Readonly<Record<string, number>>;
-  readonly minimizer?: readonly number[];
-}
-
-/**
- * Turns the user's function into a scenario whose only instance is `{}`. The assumptions are trusted, not verified.
- *
- * @throws {@link DefinitionError} if an assumption is unknown, or one of its constants has no value.
- */
-export function declaredScenario(declared: DeclaredProblem): Scenario {
-  const { title, evaluate, start, assumes, constants, minimizer } = declared;
-  const dim = start.length;
-  const facts: Record<string, number[]> = minimizer ? { minimizer: [] } : {};
-  const reject = (problem: string): never => {
-    throw new DefinitionError({ where: title, problem });
-  };
-  for (const { requirement, assumption } of requirementsOf(handbook, { assumptions: assumes, claims: [] }, title))
-    facts[requirement.fact] = (assumption.constants ?? []).map(({ symbol: usual }, i) => {
-      const symbol = requirement.symbols[i] ?? usual;
-      return constants[symbol] ?? reject(`the constant ${symbol} of ${requirement.property} has no value`);
-    });
-  if (facts.minimizer && !minimizer) reject('the assumption "minimizer" needs the coordinates of a minimizer');
-  if (minimizer) expectDimension(minimizer, dim, 'minimizer');
-  let last: { readonly x: Float64Array; readonly result: ReturnType<typeof evaluate> } | undefined;
-  const at = (x: Float64Array): ReturnType<typeof evaluate> => {
-    if (!last?.x.every((entry, i) => entry === x[i])) last = { x: x.slice(), result: evaluate(x.slice()) };
-    return last.result;
-  };
-  const objective: Problem['objective'] = {
-    dim,
-    float64: () => ({
-      value: (x) => at(x)[0],
-      gradient: (x, out) => out.set(expectDimension(at(x)[1], dim, 'gradient')),
-    }),
-  };
-  const build = (): Problem => ({
-    ...{ dim, start, minimizer, objective, facts },
-    minimum: minimizer && at(Float64Array.from(minimizer))[0],
-  });
-  return defineScenario({ title, satisfies: Object.keys(facts).join(' '), instance: record({}), build });
 }
 
 interface ResolvedSource {
@@ -251,7 +166,11 @@ export function buildProblem(library: Library, { scenario, instance }: ProblemRe
 }
 
 /** Collects the constants of the given assumptions. Without any, declared constants take precedence over implied ones. */
-function constantsOf(library: Library, problem: Problem, assumptions: readonly string[]): Record<string, number> {
+export function constantsOf(
+  library: Library,
+  problem: Problem,
+  assumptions: readonly string[],
+): Record<string, number> {
   const { facts: declared, start, minimizer, minimum } = problem;
   const facts = allFacts(library, declared);
   const named =
@@ -267,6 +186,7 @@ function constantsOf(library: Library, problem: Problem, assumptions: readonly s
       if (symbol !== undefined) constants[symbol] = value;
     }
   if (minimizer) constants.D = Math.sqrt(start.reduce((sum, entry, i) => sum + (entry - minimizer[i]) ** 2, 0));
+  if (!problem.objective) return constants;
   const { value, penalty } = oraclesOf(problem);
   if (minimum !== undefined) constants.Delta = value(start) + penalty(start) - minimum;
   return constants;

@@ -8,7 +8,6 @@
 import { DefinitionError, FormulaError, MissingOracleError } from '../common/errors.js';
 import { type CertifiedModel, withConditionNumber } from '../diagnostics/data/constants.js';
 import { dataScenarios } from '../diagnostics/data/scenarios.js';
-import { soleSymbol } from '../language/ir/formula.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
 import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
@@ -25,6 +24,7 @@ import {
   parseDemo,
   sweepsIterations,
 } from '../reproduce/definition.js';
+import { meanInterval } from '../reproduce/fit.js';
 import { observeCurves } from '../reproduce/observation.js';
 import { assumesMinimizer, isStochastic, moveToData, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
 import { planDemo, rateClaims } from '../reproduce/plan.js';
@@ -37,7 +37,8 @@ import {
   TOLERANCE,
   testBound,
 } from '../reproduce/rules.js';
-import { describeSetting } from '../reproduce/setting.js';
+import { describeNoise, describeSetting, parameterValues } from '../reproduce/setting.js';
+import { leftSideTitle } from '../reproduce/sharedMeasure.js';
 import { refineIfAffordable, Sweep } from '../reproduce/sweep.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
@@ -92,7 +93,15 @@ export interface Reproduction {
   /** The slopes are fitted to this many points at the end of the sweep. */
   readonly fittedPoints: number;
   /** Empty if no experiment fits the theorem. */
-  readonly points: readonly { readonly x: number; readonly measured: number | null; readonly bound: number | null }[];
+  readonly points: readonly {
+    readonly x: number;
+    readonly measured: number | null;
+    readonly bound: number | null;
+    /** The 95% interval of a mean. */
+    readonly low?: number;
+    readonly high?: number;
+    readonly parameters?: Readonly<Record<string, number>>;
+  }[];
   /** The measured quantity at the initial point, for a quantity that falls with the number of iterations. */
   readonly initial: number | null;
   /** Whether the bound is above `initial` at every point, so that it guarantees no progress. */
@@ -100,11 +109,15 @@ export interface Reproduction {
   /** The same sweep without a part of the method. The points end where a control diverges or misses the target. */
   readonly controls: readonly {
     readonly name: string;
+    readonly runs?: number;
     readonly fitted: number | null;
     readonly points: readonly { readonly x: number; readonly measured: number }[];
   }[];
   /** The problem, the noise and the rule for the parameters, in words. */
   readonly setting: readonly string[];
+  readonly noise?: string;
+  /** The left side of the claim, unless iterations are counted. */
+  readonly measure?: string;
   /** The parts of the problem, and the constants and parameters, at the last point. */
   readonly problem: readonly { readonly scenario: string; readonly title: string; readonly instance: unknown }[];
   readonly constants: Readonly<Record<string, number>>;
@@ -132,8 +145,6 @@ export interface Reproduction {
  *
  * @returns The status `inconclusive` with a reason if no problem or sweep fits.
  * @throws {@link DefinitionError} if the theorem states no rate, or a declared demonstration is outside its hypotheses.
- * @example
- * const { status, fitted, boundSlope } = reproduce('momentum/nesterov-convex'); // 'same rate', about -2 and -2
  */
 export function reproduce(theorem: TheoremInput, options: ReproduceOptions = {}, control?: Control): Reproduction {
   const loaded = resolveTheorem(theorem, options, ['demoIndex', 'seed', 'runs', 'data', 'model']);
@@ -264,15 +275,17 @@ function demonstrate(given: Demo, options: ReproduceOptions, control?: Control):
     interval: finite(fit.interval),
     boundSlope: finite(fit.boundSlope),
     fittedPoints: demo.fittedPoints,
-    points: fit.points.map(({ x, measured, bound }) => ({ x, measured: finite(measured), bound: finite(bound) })),
+    points: pointsOf(sweep, fit),
     initial: finite(initial),
     vacuous: initial !== undefined && fit.points.every(({ bound }) => bound >= initial),
-    controls: controls.map(({ name, fitted, points }) => ({
+    controls: controls.map(({ name, runs, fitted, points }) => ({
       name,
+      runs,
       fitted: finite(fitted),
       points: points.map(({ x, measured }) => ({ x, measured })),
     })),
     setting: describeSetting(sweep),
+    noise: describeNoise(sweep),
     problem: problemOf(sweep),
     constants: sweep.constants(),
     runs: sweep.isRandom ? sweep.options.runs : 1,
@@ -281,6 +294,15 @@ function demonstrate(given: Demo, options: ReproduceOptions, control?: Control):
   };
   return data?.constants === 'unknown' ? withoutBound(measurement) : measurement;
 }
+
+const pointsOf = (sweep: Sweep, fit: Fit): Reproduction['points'] =>
+  fit.points.map(({ x, measured, bound }, i) => ({
+    x,
+    measured: finite(measured),
+    bound: finite(bound),
+    ...(sweep.statistic().kind !== 'quantile' && meanInterval(sweep.first(i + 1)[i])),
+    parameters: parameterValues(sweep.demo.underTest.theorem, sweep.scopeAt(i)),
+  }));
 
 const withoutBound = (measurement: Measurement): Measurement => ({
   ...measurement,
@@ -370,19 +392,24 @@ function asScenarios(certified: CertifiedModel) {
 function classify(sweep: Sweep, fit: Fit, data: Reproduction['data']): Judgment | { status: 'measured' } {
   const isExact = !data || (data.constants === 'certified' && !data.approximate);
   const excess = isExact ? testBound(sweep, fit) : undefined;
-  return excess ?? (data ? { status: 'measured' } : compareSlopes(sweep, fit));
+  return excess ?? (data ? { status: 'measured' } : compareSlopes(sweep.demo, fit));
 }
 
-function labelsOf({ spec, swept, claim, underTest }: Demo): Pick<Reproduction, 'variable' | 'xLabel' | 'yLabel'> {
-  const { symbolInfo, measures } = underTest.theorem;
+function labelsOf({
+  spec,
+  swept,
+  claim,
+  underTest,
+}: Demo): Pick<Reproduction, 'variable' | 'measure' | 'xLabel' | 'yLabel'> {
+  const { symbolInfo } = underTest.theorem;
   const variable = spec.against ?? swept;
   const description = standardSymbol(variable, symbolInfo)?.description;
-  const title =
-    measures.find(({ symbol }) => symbol === soleSymbol(claim.left))?.title ?? formulaText(claim.left, claim.notation);
+  const title = leftSideTitle(underTest.theorem, claim);
   // Titles are written for the iteration k. Other sweeps measure at the end of a run.
   const measured = swept === 'k' ? title : title.replace(/(?<![A-Za-z])k\b/g, 'T');
   return {
     variable,
+    ...(!spec.stepsTo && !spec.observe && { measure: formulaText(claim.left, claim.notation) }),
     xLabel: spec.xLabel ?? (description ? `${variable} (${description})` : variable),
     yLabel:
       spec.yLabel ?? (spec.stepsTo ? `iterations to relative accuracy ${spec.stepsTo.toExponential()}` : measured),

@@ -1,22 +1,30 @@
-/** The use case `run`: one simulation of a theorem, as a table of both sides of each claim. */
+/** The command `run`: one simulation of a theorem on one of its test cases, as a table of both sides of each claim. */
 
 import { InstanceError } from '../common/errors.js';
+import { formatValues } from '../common/layout.js';
+import { leftSideTitle } from '../reproduce/sharedMeasure.js';
+import { allConstants } from '../reproduce/tuning.js';
+import { definedParameters, determinedParameters } from '../simulation/bindParameters.js';
 import { rowScope } from '../simulation/compare.js';
 import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecords.js';
-import { claimText, statedValues } from '../simulation/describe.js';
+import { claimStatement, claimText, inEngineSymbols, statedValues } from '../simulation/describe.js';
 import {
   type ComposedInstance,
   floatField,
+  type TestCase,
   type TheoremUnderTest,
   theoremUnderTest,
 } from '../simulation/experiment.js';
+import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../simulation/givenValues.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
-import type { Claim, Measurements } from '../simulation/theorem.js';
-import { claimNumber, completeTestCase, type UserTestCase } from '../simulation/userTestCase.js';
+import type { Claim, Measurements, Theorem } from '../simulation/theorem.js';
+import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, theoremOnData } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { apartFromSet } from './optionFields.js';
 import { type RecordColumn, recordsOf } from './records.js';
+import { type ResultTable, tabulate } from './resultTable.js';
 import { type ChosenRun, demoRun, tightRun, typicalRun, typicalRunOn } from './runDefaults.js';
 import { type Series, seriesIn } from './seriesData.js';
 import {
@@ -27,7 +35,9 @@ import {
 } from './testCaseOptions.js';
 
 /** The options of {@link run}. */
-export interface RunOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
+export interface RunOptions extends Omit<TestCaseOptions, 'set'>, SamplingOptions, UserDefinitions {
+  /** Values of parameters, such as `{ h: 0.5 }` or `{ eta: '1/L' }`. */
+  readonly set?: GivenValues;
   /** Runs on a linear model of the user's data instead of a scenario. Stochastic gradients come from sampled rows. */
   readonly data?: DataProblem;
   /** Uses the longest test case that the theorem lists as tight or as an example. Default false. */
@@ -69,8 +79,19 @@ export interface RunTable {
  * @example
  * run('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
  */
-export function run(theorem: TheoremInput, options: RunOptions = {}, control?: Control): RunTable {
-  return tableOf(simulate(theorem, options, control));
+export function run(
+  theorem: TheoremInput,
+  options: RunOptions = {},
+  control?: Control,
+  { plot, claimIndex, records }: RunExports = {},
+): RunTable & { readonly plots?: ResultTable[]; readonly records?: RecordColumn[] } {
+  const simulation = simulate(theorem, options, control);
+  if (claimIndex !== undefined) claimNumber(simulation.underTest, claimIndex);
+  return {
+    ...tableOf(simulation),
+    ...(plot && { plots: plotData(simulation, claimIndex) }),
+    ...(records && { records: recordsOf(simulation) }),
+  };
 }
 
 interface RunExports {
@@ -81,27 +102,8 @@ interface RunExports {
   readonly records?: boolean;
 }
 
-/**
- * Like {@link run}, but also returns plot data or raw records of the same simulation.
- *
- * @throws {@link InstanceError} if a plot is requested and no claim applies to any iteration.
- */
-export function runWithExports(
-  theorem: TheoremInput,
-  { plot, claimIndex, records, ...options }: RunOptions & RunExports,
-  control?: Control,
-): { table: RunTable; series?: Series[]; records?: RecordColumn[] } {
-  const simulation = simulate(theorem, options, control);
-  if (claimIndex !== undefined) claimNumber(simulation.underTest, claimIndex);
-  return {
-    table: tableOf(simulation),
-    series: plot ? plotData(simulation, claimIndex) : undefined,
-    records: records ? recordsOf(simulation) : undefined,
-  };
-}
-
 function simulate(theorem: TheoremInput, options: RunOptions, control?: Control): Simulation {
-  const resolved = resolveTheorem(theorem, options, [...SIMULATION_OPTIONS, 'tight', 'data']);
+  const resolved = resolveTheorem(theorem, apartFromSet(options), [...SIMULATION_OPTIONS, 'tight', 'data']);
   if (options.data && (options.scenario ?? options.instance) !== undefined)
     throw new InstanceError({
       where: '--data',
@@ -111,13 +113,34 @@ function simulate(theorem: TheoremInput, options: RunOptions, control?: Control)
     ? theoremOnData(resolved, options.data, options, control)
     : { loaded: resolved, instance: options.instance };
   reporter(control)('simulating');
-  const given = toSimulationOptions({ ...options, instance });
-  const { underTest, testCase, runs } = chooseRun(
-    theoremUnderTest(loaded.id, loaded.theorem, loaded.library),
-    given,
-    options,
+  const { set = {} } = options;
+  const early = independentOfProblem(loaded.theorem, set);
+  const given = toSimulationOptions({ ...options, set: early, instance });
+  const chosen = chooseRun(theoremUnderTest(loaded.id, loaded.theorem, loaded.library), given, options);
+  const isComplete = Object.keys(set).every((name) => name in early);
+  const testCase = isComplete ? chosen.testCase : withGivenValues(chosen, set, given.outside);
+  return new Simulation(chosen.underTest, testCase, { ...given, runs: given.runs ?? chosen.runs });
+}
+
+/** Leaves out the values that need the problem first: formulas, and definitions that must be solved numerically. */
+function independentOfProblem({ parameters }: Theorem, set: GivenValues): TestCase['parameters'] {
+  const numbers = withoutFormulas(set);
+  const defined = definedParameters(parameters, numbers);
+  if (defined.length === determinedParameters(parameters, numbers).length) return numbers;
+  return Object.fromEntries(Object.entries(numbers).filter(([name]) => !defined.includes(name)));
+}
+
+function withGivenValues({ underTest, testCase }: ChosenRun, set: GivenValues, outside?: boolean): TestCase {
+  const { theorem } = underTest;
+  const { instance, parameters } = testCase;
+  const constants = allConstants(underTest, instance, parameters.T);
+  const values = evaluateGiven(theorem, inEngineSymbols(theorem, set), () => constants);
+  // The swept variable of a demonstration has already selected the instance.
+  const remaining = Object.entries(values).filter(
+    ([name]) => name in theorem.parameters || typeof set[name] === 'string',
   );
-  return new Simulation(underTest, testCase, { ...given, runs: given.runs ?? runs });
+  const solved = solveDefinitions(theorem.parameters, Object.fromEntries(remaining), constants);
+  return exactTestCase(underTest, { instance, params: { ...parameters, ...solved }, outside });
 }
 
 function chooseRun(underTest: TheoremUnderTest, given: UserTestCase, { tight, data, seed = 1 }: RunOptions): ChosenRun {
@@ -130,7 +153,7 @@ function chooseRun(underTest: TheoremUnderTest, given: UserTestCase, { tight, da
   return (hasProblem ? undefined : demoRun(underTest, given)) ?? typicalRun(underTest, given, seed);
 }
 
-function plotData(simulation: Simulation, claimIndex: number | undefined): Series[] {
+function plotData(simulation: Simulation, claimIndex: number | undefined): ResultTable[] {
   const indices = claimIndex === undefined ? [...simulation.underTest.theorem.claims.keys()] : [claimIndex];
   const series = indices.map((index) => seriesIn(simulation, index)).filter(({ at }) => at.length > 0);
   if (series.length === 0)
@@ -139,7 +162,32 @@ function plotData(simulation: Simulation, claimIndex: number | undefined): Serie
       problem: 'the claim applies to no iteration of this run',
       advice: 'Try another instance, or more --steps.',
     });
-  return series;
+  return series.map((one) => plotTable(simulation, one));
+}
+
+function plotTable({ underTest, testCase, runs }: Simulation, series: Series): ResultTable {
+  const { id, title, index, at, bound, measured, scenario, params, seed, outside } = series;
+  const claim = underTest.theorem.claims[series.claim];
+  const [text, measure] = [claimStatement(claim), leftSideTitle(underTest.theorem, claim)];
+  const failure = at[series.violated.indexOf(true)];
+  const notes = [
+    failure !== undefined && `the claim fails at ${index} = ${failure}`,
+    outside && `the hypotheses do not hold: ${outside}`,
+  ];
+  const curve = {
+    ...{ name: `measured: ${measured.estimator}`, theorem: id, claim: text, problem: scenario, runs },
+    noise: testCase.instance.noise?.scenario ?? 'none',
+    note: notes.filter(Boolean).join('; ') || null,
+    points: at.map((x, i) => ({
+      x,
+      value: measured.values[i],
+      low: measured.lower?.[i],
+      high: measured.upper?.[i],
+      bound: bound[i],
+    })),
+  };
+  const setting = [`Claim: ${text}`, `Problem: ${scenario}; ${formatValues(params)}`];
+  return tabulate({ title, xLabel: index, yLabel: measure, setting, variable: index, measure, seed }, [curve]);
 }
 
 function tableOf(simulation: Simulation): RunTable {

@@ -4,11 +4,11 @@ import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { iterationText } from '../language/print/notation.js';
 import { hash } from '../numerics/random.js';
 import { worstCase } from '../pep/worstCase.js';
+import { determinedParameters } from '../simulation/bindParameters.js';
 import { composeInstance, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { type Library, requirementsOf } from '../simulation/registry.js';
 import { completeTestCase } from '../simulation/userTestCase.js';
 import { describeCase } from '../testing/describeTestCase.js';
-import { expectMethod, unsetParameters, unsetParametersError } from './compare.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import {
@@ -192,3 +192,28 @@ function* worstFunctions(underTest: TheoremUnderTest, { T, ...symbols }: Values,
     }
   }
 }
+
+/** @throws {@link InstanceError} unless the theorem is about a method on a class of functions. */
+export function expectMethod(id: string, { method, problem, instance }: TheoremUnderTest['theorem']): void {
+  if (!method || problem || instance)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      problem: 'the theorem defines its own experiment or function, so it cannot run on another problem',
+    });
+}
+
+/** Lists the parameters that have a range but no value, either given or determined by a definition. */
+function unsetParameters(
+  { theorem: { parameters } }: TheoremUnderTest,
+  set: Readonly<Record<string, number>>,
+): string[] {
+  const withValues = [...Object.keys(set), ...determinedParameters(parameters, set)];
+  return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !withValues.includes(name));
+}
+
+const unsetParametersError = ({ id }: TheoremUnderTest, names: readonly string[]): InstanceError =>
+  new InstanceError({
+    where: `theorem ${id}`,
+    problem: `the theorem does not prescribe ${names.join(' and ')}`,
+    advice: `Give ${names.length > 1 ? 'them values' : 'it a value'}.`,
+  });

@@ -12,20 +12,25 @@ import { exactnessOf } from '../pep/exactness.js';
 import type { FormulatedPep } from '../pep/formulate.js';
 import { toSdpa } from '../pep/gram/sdpa.js';
 import { type Minimized, minimize } from '../pep/minimize.js';
+import { readClaim } from '../pep/query/readClaim.js';
+import { completed } from '../pep/query/symbols.js';
 import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
 import { claimStatement, inEngineSymbols, statedValues } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import { evaluateGiven, withoutFormulas } from '../simulation/givenValues.js';
 import { expectWholeClasses } from '../simulation/hypotheses.js';
 import type { Claim } from '../simulation/theorem.js';
+import { claimNumber } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { apartFromSet } from './optionFields.js';
 
 /** The options of {@link worstCase}. */
 export interface WorstCaseOptions extends UserDefinitions {
   /** The number of iterations. Default: the first of 10, 5, 2 and 1 for which the PEP can be formulated. */
   readonly steps?: number;
   /** Values of constants and parameters, such as `{ L: 1, h: 0.5 }`. The others get default values. */
-  readonly set?: Readonly<Record<string, number>>;
+  readonly set?: Readonly<Record<string, number | string>>;
   /** The index of the claim, from 0. Default: the first claim that applies. */
   readonly claimIndex?: number;
   /** The relative gap between the solver's lower and upper estimate, from 1e-10 to 1e-4. Default 1e-8. */
@@ -106,7 +111,7 @@ const DEFAULT_STEPS = [10, 5, 2, 1];
  * @see Drori and Teboulle (2014); Taylor, Hendrickx and Glineur (2017).
  */
 export function worstCase(theorem: TheoremInput, options: WorstCaseOptions = {}, control?: Control): WorstCaseResult {
-  const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
+  const loaded = resolveTheorem(theorem, apartFromSet(options), OPTION_NAMES);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   expectWholeClasses(underTest.theorem);
   const { claimIndex = 0 } = options;
@@ -193,7 +198,10 @@ function solve(
   displayName?: string,
 ): SolvedWorstCase & Pick<WorstCaseResult, 'minimized'> {
   const { steps: horizon, claimIndex: claim, tolerance: accuracy, valueOnly, lowDimension } = options;
-  const symbols = inEngineSymbols(underTest.theorem, options.set);
+  const given = inEngineSymbols(underTest.theorem, options.set);
+  const symbols = evaluateGiven(underTest.theorem, given, () =>
+    completed(readClaim(underTest, claimNumber(underTest, claim ?? 0)), horizon, withoutFormulas(given)),
+  );
   const settings = { construct: !valueOnly, displayName, now: Date.now, watch, accuracy, lowDimension };
   const query = { horizon, symbols, claim };
   if (options.minimize === undefined) return answer(underTest, query, settings);

@@ -133,6 +133,14 @@ export const OPTIONS = {
   strict: () => new Option('--strict', 'Assume nothing by default; the argument may be the lines after "Read as"'),
   claimIndex: () =>
     option('--claim-index <i>', 'Select one claim of the theorem; the first has index 0', integer('--claim-index', 0)),
+  setFormulas: () =>
+    option(
+      '--set <name=value...>',
+      'Fix the values of parameters or constants, as in h=0.5 or eta=1/L',
+      assignments('--set', 'NAME=VALUE with a number or a formula, such as eta=1/L', (text) =>
+        Number.isNaN(Number(text)) ? text : finite(text),
+      ),
+    ),
   set: () =>
     option(
       '--set <name=value...>',

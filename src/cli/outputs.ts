@@ -11,12 +11,12 @@ import type { Builtin } from '../api/builtins.js';
 import type { ListEntry } from '../api/catalog/listEntry.js';
 import type { IterateCheck } from '../api/checkIterate.js';
 import type { ScenarioResult } from '../api/checkScenario.js';
-import type { Comparison } from '../api/compare.js';
 import type { Diagnosis } from '../api/diagnose.js';
 import type { OptimizerResult } from '../api/optimizer.js';
 import type { ProblemDescription } from '../api/problems.js';
 import type { ProveResult } from '../api/prove.js';
 import type { Reproduction } from '../api/reproduce.js';
+import type { ResultTable } from '../api/resultTable.js';
 import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
@@ -81,10 +81,10 @@ export type ReportJson = ReportOutput;
 export type ProveResultJson = ProveResult;
 /** The result of `bound` in `serve`. */
 export type BoundJson = BoundResult;
-/** The result of `compare`, `sweep` and `series` in `serve`. */
-export type ComparisonJson = Comparison;
-/** The result of `draw` in `serve`, or one entry in the result of `testProblems`. */
-export type ProblemJson = ProblemDescription | TestProblem;
+/** The result of `run`, `reproduce` and `plotTestCase` in `serve`. */
+export type ResultsJson = ResultTable;
+/** The result of `problem` in `serve`, or one entry in the result of `testProblems`. */
+export type ProblemJson = (ProblemDescription & { readonly noise: string }) | TestProblem;
 /** The result of `diagnose` in `serve`. */
 export type DiagnosisJson = Diagnosis;
 /** The result of `checkIterate` in `serve`. */

@@ -1,9 +1,9 @@
 /** Writes the file of `--plot` as an HTML page or as an image. */
 
 import { extname } from 'node:path';
-import type { Series } from '../api/seriesData.js';
+import type { ResultTable } from '../api/resultTable.js';
 import { toPng } from '../integrations/image.js';
-import { type Figure, seriesFigure, type ThemeName, toSvg } from '../plots/index.js';
+import { type Figure, resultsFigure, type ThemeName, toSvg } from '../plots/index.js';
 import { figurePage } from './figurePage.js';
 import { expectWritable, writeOutput } from './files.js';
 import { UsageError } from './usage.js';
@@ -29,9 +29,8 @@ export function plotFormat(file: string): PlotFormat {
 }
 
 /** Plots both sides of each claim against the iteration. */
-export async function writePlot(file: string, format: PlotFormat, all: readonly Series[]): Promise<void> {
-  const figure = (series: Series, theme: ThemeName) => seriesFigure(series, { title: series.title, theme });
-  await writeFigures(file, format, all[0].title, (theme) => all.map((series) => figure(series, theme)));
+export async function writePlot(file: string, format: PlotFormat, all: readonly ResultTable[]): Promise<void> {
+  await writeFigures(file, format, all[0].title, (theme) => all.map((table) => resultsFigure(table, { theme })));
 }
 
 /** Writes all figures to an HTML page, or only the first figure to an image. */

@@ -2,13 +2,14 @@
 
 import { plotlyScript } from '../api/node/plotly.js';
 import type { Reproduction } from '../api/reproduce.js';
+import { rateTable } from '../api/resultTable.js';
 import { ratesOf, type SurveyEntry, surveyKey } from '../api/survey.js';
 import { escaped } from '../common/escaped.js';
 import { explainReproduction, formatExponent } from '../format/reproduction.js';
 import { itemParts, surveyHtml } from '../format/surveyHtml.js';
 import { type CellItem, describeCoverage, PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
-import { reproductionFigure } from '../plots/reproductionFigure.js';
+import { type Figure, resultsFigure } from '../plots/index.js';
 import { type ThemeName, themeOf } from '../plots/theme.js';
 import { jsonText } from '../web/html.js';
 
@@ -46,8 +47,18 @@ const drawAll = () => document.querySelectorAll('.plot').forEach((plot) => obser
 dark.addEventListener('change', drawAll);
 drawAll();`;
 
+/** The page shows the title and the setting as text, which wraps on a phone. */
+function bareFigure(rate: Reproduction, theme: ThemeName): Figure {
+  const { data, layout } = resultsFigure(rateTable(rate), { theme });
+  const legend = { orientation: 'h', x: 0, y: 1.02, yanchor: 'bottom' } as const;
+  return {
+    data,
+    layout: { ...layout, title: undefined, height: undefined, legend, margin: { l: 60, r: 10, t: 30, b: 50 } },
+  };
+}
+
 function figureHtml(rate: Reproduction): string {
-  const figures = { light: reproductionFigure(rate, 'light'), dark: reproductionFigure(rate, 'dark') };
+  const figures = { light: bareFigure(rate, 'light'), dark: bareFigure(rate, 'dark') };
   const slopes = `slope ${formatExponent(rate.fitted)}, bound ${formatExponent(rate.boundSlope)}`;
   return `<figure><div class="plot"></div><script type="application/json">${jsonText(figures)}</script>
 <figcaption><b>${rate.status}${rate.caveat ? `, but ${escaped(rate.caveat)}` : ''}</b>: ${slopes}. <br>${rate.setting.map(escaped).join('<br>')}<br>${escaped(rate.note ?? '')}

@@ -1,16 +1,12 @@
 /** Plotly figures as plain data: `boundlab/plots`. */
 
-export type { Scales } from '../api/axisScales.js';
 export { type AnalysisFigureOptions, analysisFigure } from './analysis.js';
 export type * from './figure.js';
 export { notation } from './notation.js';
 export { type OrderFigureOptions, orderFigure } from './order.js';
-export type { WorstPoint } from './plotWindow.js';
-export { type RateFigureOptions, type RatePoints, rateFigure } from './rate.js';
-export { type ReproductionPlot, type ReproductionSvgOptions, reproductionSvg } from './reproduction.js';
+export { type ResultsFigureOptions, resultsFigure, type Scales } from './results.js';
 export { type ScanFigureOptions, scanFigure } from './scan.js';
 export { type ScheduleFigureOptions, scheduleFigure } from './schedule.js';
-export { type SeriesFigureOptions, seriesFigure } from './series.js';
 export { type SvgSize, toSvg } from './svg.js';
 export { type Theme, type ThemeName, themeOf } from './theme.js';
 export { type VerdictFigureOptions, verdictFigure } from './verdict.js';

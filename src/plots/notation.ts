@@ -111,11 +111,6 @@ export function notation(latex: string): string {
     .trim();
 }
 
-/** Replaces the name of a Greek letter by its character: 'eta' becomes 'η'. Other names are unchanged. */
-export function displaySymbol(symbol: string): string {
-  return /^[a-zA-Z]{2,}$/.test(symbol) ? (GREEK[symbol] ?? symbol) : symbol;
-}
-
 /** Breaks a text between words into lines of at most `width` characters. */
 export function wrapWords(text: string, width: number): string[] {
   const lines: string[] = [];

@@ -51,12 +51,6 @@ function tickText(mantissa: number, exponent: number, maxExponent: number): stri
   return mantissa === 1 ? power : `${mantissa}·${power}`;
 }
 
-/** Returns the empirical quantile at a level between 0 and 1. */
-export function quantile(values: readonly number[], level: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.round(level * (sorted.length - 1))];
-}
-
 export function minimum(values: readonly number[]): number {
   return values.reduce((a, b) => Math.min(a, b));
 }

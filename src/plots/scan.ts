@@ -1,8 +1,8 @@
 /** Draws the result of `scan` as a heat map. */
 
 import type { Scan, ScanLine } from '../api/scan.js';
+import { unicodeSymbol } from '../common/greek.js';
 import type { ContourTrace, Figure, FigureAxis, LineStyle } from './figure.js';
-import { displaySymbol } from './notation.js';
 import { logTicks, shortNumber } from './scales.js';
 import { axis, frame, type Heading, type Theme, type ThemeName, themeOf } from './theme.js';
 
@@ -29,8 +29,8 @@ const [LOW, HIGH] = [-2, 1];
 export function scanFigure(scan: Scan, options: ScanFigureOptions = {}): Figure {
   const theme = themeOf(options.theme);
   const z = scan.ratio.map((row) => row.map(colorLevel));
-  const x = options.x ?? displaySymbol(scan.x.symbol);
-  const y = options.y ?? displaySymbol(scan.y.symbol);
+  const x = options.x ?? unicodeSymbol(scan.x.symbol);
+  const y = options.y ?? unicodeSymbol(scan.y.symbol);
   const text = scan.ratio.map((row) =>
     row.map((ratio) => (ratio === Number.POSITIVE_INFINITY ? '∞' : shortNumber(ratio))),
   );

@@ -27,14 +27,14 @@ interface Scale {
 }
 
 const FONT = 13;
-const LEGEND = { row: 22, key: 38, gap: 18 };
+const LEGEND = { left: 18, row: 22, key: 38, gap: 28 };
 const COLOR_BAR = 110;
 
 /**
  * Returns a figure as the text of an SVG file. This needs neither a browser nor Plotly.
  *
  * @example
- * writeFileSync('rate.svg', toSvg(seriesFigure(series('gd/pl-linear'))));
+ * writeFileSync('rate.svg', toSvg(reproduce('gd/pl-linear').figure));
  */
 export function toSvg({ data, layout }: Figure, { width = 860, height = layout.height ?? 480 }: SvgSize = {}): string {
   const theme = themeOf();
@@ -50,14 +50,22 @@ export function toSvg({ data, layout }: Figure, { width = 860, height = layout.h
       hasGrid ? 0 : 0.05,
     ),
   );
-  const left = 44 + Math.max(20, ...y.ticks.map(({ label }) => textWidth(label, FONT)));
-  const keys = legendOf(layout.showlegend === false ? [] : traces, left, width);
-  const legendHeight = LEGEND.row * ((keys.at(-1)?.row ?? -1) + 1);
+  const left =
+    26 +
+    18 * linesOf(layout.yaxis?.title?.text ?? '').length +
+    Math.max(20, ...y.ticks.map(({ label }) => textWidth(label, FONT)));
+  const keys = legendOf(layout.showlegend === false ? [] : traces, width);
   const box = {
     left,
     right: width - (hasGrid ? COLOR_BAR : 24),
     top: layout.margin?.t ?? 24,
-    bottom: height - 60 - legendHeight,
+    bottom:
+      height -
+      60 -
+      legendHeight(
+        keys.map(({ trace }) => trace),
+        width,
+      ),
   };
   const plane: Plane = {
     x: (value) => box.left + x.position(value) * (box.right - box.left),
@@ -75,14 +83,19 @@ export function toSvg({ data, layout }: Figure, { width = 860, height = layout.h
     heading(layout),
     axes(layout, { x, y }, plane, box),
     // A nested viewport clips the marks, without an id that could collide with another figure on the page.
-    element('svg', { ...area, viewBox: Object.values(area).join(' ') }, marks.join('')),
+    element('svg', { ...area, viewBox: Object.values(area).join(' '), 'aria-hidden': 'true' }, marks.join('')),
     decorations(layout, plane, box),
     ...traces.map((trace) => (trace.type === 'heatmap' ? colorBar(trace, box) : '')),
     ...keys.map((key) => legendEntry(key.trace, key.x, box.bottom + 68 + LEGEND.row * key.row)),
   ];
   const style = { 'font-family': layout.font?.family ?? 'sans-serif', fill: ink, color: ink };
   const viewBox = `0 0 ${width} ${height}`;
-  return element('svg', { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox, ...style }, content.join('\n'));
+  const label = { role: 'img', 'aria-label': linesOf(layout.title?.text ?? 'Figure').join(' ') };
+  return element(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox, ...style, ...label },
+    content.join('\n'),
+  );
 }
 
 function scaleOf(axis: FigureAxis, values: readonly Coordinate[], margin: number): Scale {
@@ -223,8 +236,12 @@ function colorBar({ colorscale, colorbar, zmin, zmax }: HeatmapTrace, { right, t
   return [...slices, ...labels, text(colorbar.title?.text ?? '', x, middle, FONT, style)].join('');
 }
 
+export const legendHeight = (traces: readonly Trace[], width: number): number =>
+  LEGEND.row * ((legendOf(traces, width).at(-1)?.row ?? -1) + 1);
+
 /** Arranges the entries of the legend in rows. */
-function legendOf(traces: readonly Trace[], left: number, width: number): { trace: Trace; x: number; row: number }[] {
+function legendOf(traces: readonly Trace[], width: number): { trace: Trace; x: number; row: number }[] {
+  const { left } = LEGEND;
   let [x, row] = [left, 0];
   return traces
     .filter(({ type, showlegend }) => showlegend ?? type === 'scatter')

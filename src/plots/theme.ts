@@ -120,8 +120,9 @@ export function frame(theme: Theme, { title, subtitle }: Heading, overrides: Lay
   };
 }
 
-/** Converts '#rrggbb' to 'rgba(...)' with the given opacity. */
+/** Gives a color an opacity. Plotly needs the color as '#rrggbb'. */
 export function translucent(color: string, opacity: number): string {
+  if (!color.startsWith('#')) return `color-mix(in srgb, ${color} ${100 * opacity}%, transparent)`;
   const channels = [1, 3, 5].map((from) => Number.parseInt(color.slice(from, from + 2), 16));
   return `rgba(${channels.join(', ')}, ${opacity})`;
 }

@@ -2,7 +2,6 @@
 
 import type { Figure, ScatterTrace } from './figure.js';
 import { logTicks, paddedRange, shortNumber } from './scales.js';
-import { worstMarker } from './series.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
 
 /** The exact worst case of a claim and its bound, at one horizon. */
@@ -61,7 +60,7 @@ export function worstCaseFigure(points: readonly HorizonPoint[], options: WorstC
         visible.map(({ value }) => value),
         {
           line: { color: theme.exact, width: 1.5 },
-          marker: worstMarker(theme),
+          marker: { color: theme.paper, size: 9, symbol: 'circle', line: { color: theme.exact, width: 2.5 } },
           customdata: visible.map(({ value, bound }) => shortNumber(bound / value)),
           hovertemplate: '%{y:.6~g}, bound/worst = %{customdata}<extra>exact worst case</extra>',
         },

@@ -14,6 +14,8 @@ import type { Stream } from '../numerics/random.js';
 export interface InstanceGenerator<T> {
   /** The structure of the data, from which the interactive page builds its controls. */
   readonly form: GeneratorForm;
+  /** The default of `Problem.fromScenario`, which may be far larger than the values that tests draw. */
+  readonly typical?: T;
   /**
    * Returns a fast-check arbitrary that favors the ends of ranges.
    * @internal
@@ -394,8 +396,13 @@ export function filter<T>(
  * Generates and perturbs with one generator, but validates and shrinks with a wider one that also accepts computed
  * data.
  */
-export function generatedAs<T>(generated: InstanceGenerator<T>, accepted: InstanceGenerator<T>): InstanceGenerator<T> {
+export function generatedAs<T>(
+  generated: InstanceGenerator<T>,
+  accepted: InstanceGenerator<T>,
+  typical?: T,
+): InstanceGenerator<T> {
   return {
+    typical,
     form: generated.form,
     draw: generated.draw,
     perturb: generated.perturb,

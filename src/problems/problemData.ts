@@ -57,6 +57,8 @@ export interface ProblemData {
   /** For each component, the point that a method with memory has stored before its first iteration. */
   readonly stored?: readonly (readonly number[])[];
   readonly facts: Facts;
+  /** The points at which the facts are tested, instead of random ones. */
+  readonly testPoints?: readonly Float64Array[];
   /** Named constants of the instance that formulas can use. */
   readonly constants?: Readonly<Record<string, number>>;
   /**

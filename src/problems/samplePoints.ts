@@ -8,11 +8,15 @@ import type { Problem } from './problem.js';
  * around |x_0 - x*|.
  */
 export function* samplePoints(
-  { start, minimizer }: Problem,
+  { start, minimizer, testPoints }: Problem,
   other: readonly number[],
   stream: Stream,
   count: number,
 ): Generator<Float64Array> {
+  if (testPoints) {
+    const stride = Math.ceil(testPoints.length / count);
+    return yield* testPoints.filter((_, i) => i % stride === 0).map((x) => x.slice());
+  }
   const size = Math.max(1e-3, ...start.map((xi, i) => Math.abs(xi - (minimizer?.[i] ?? 0))));
   for (let number = 0; number < count; number++) {
     const radius = number < 2 ? 0 : size * 10 ** (1 - 3 * stream.uniform());

@@ -23,6 +23,7 @@ export function transformedProblem(problem: Problem, by: Similarity): Problem {
     start: point(start),
     minimizer: minimizer && point(minimizer),
     minimum: minimum === undefined ? undefined : by.value * minimum,
+    testPoints: undefined,
     stored: stored?.map(point),
     objective: objective && movedObjective(objective, by),
     components: components?.map((component) => movedObjective(component, by)),

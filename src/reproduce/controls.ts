@@ -29,6 +29,7 @@ export interface ControlResult extends Pick<Control, 'name' | 'kind'> {
   /** They end where the control diverges or misses the target. */
   readonly points: readonly Point[];
   readonly fitted: number;
+  readonly runs: number;
   /** Whether the points end at the limit on work, which is not a failure of the control. */
   readonly isCutShort: boolean;
 }
@@ -115,6 +116,7 @@ function measure({ demo, options }: Sweep, { name, kind, prepare }: Control): Co
     name,
     kind,
     points,
+    runs: sweep.isRandom ? runs : 1,
     isCutShort,
     fitted: points.length < 3 ? Number.NaN : exponentOf(points.slice(-demo.fittedPoints)),
   };

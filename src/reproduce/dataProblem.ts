@@ -1,12 +1,14 @@
 /** Turns a classifier on real data into scenarios, with certified constants or with constants from a pilot run. */
+
 import { sharedArena } from '../numerics/arena.js';
 import { plainKernels } from '../numerics/kernels.js';
-import { type Stream, stream } from '../numerics/random.js';
+import { stream } from '../numerics/random.js';
 import { largestEigenvalue } from '../numerics/spectrum.js';
 import { record } from '../problems/generators.js';
 import type { Objective } from '../problems/problem.js';
 import { noise, type ScenarioInstance, scenario } from '../problems/scenario.js';
 import { type Classifier, type LabeledData, logisticRegression, tanhNetwork } from './classifiers.js';
+import { drawBatch } from './miniBatches.js';
 import { minimize, RIDGE, withRidge } from './ridge.js';
 
 export type ModelName = 'logistic' | 'mlp';
@@ -31,7 +33,6 @@ const HIDDEN_UNITS = 48;
 
 const { dot, addScaled } = plainKernels;
 const norm = (x: Float64Array): number => Math.sqrt(dot(x, x));
-const drawBatch = (n: number, random: Stream): number[] => Array.from({ length: BATCH_SIZE }, () => random.index(n));
 
 interface Model {
   readonly title: string;
@@ -139,7 +140,7 @@ export function dataProblem(data: LabeledData, model: ModelName, needsMinimizer 
       constants: { Ginf: batchNorm },
       float64(kernels) {
         const loss = classifier.compile(kernels);
-        return (x, out, random) => void loss(x, drawBatch(n, random), out);
+        return (x, out, random) => void loss(x, drawBatch(n, BATCH_SIZE, random), out);
       },
     }),
   });
@@ -226,7 +227,7 @@ function estimate(classifier: Classifier, n: number): Constants {
     let k = 0;
     for (const checkpoint of PILOT.checkpoints) {
       for (; k < checkpoint; k++) {
-        loss(x, drawBatch(n, random), gradient);
+        loss(x, drawBatch(n, BATCH_SIZE, random), gradient);
         addScaled(x, -PILOT.stepSize, gradient);
       }
       observe('L', curvature());
@@ -234,7 +235,7 @@ function estimate(classifier: Classifier, n: number): Constants {
       observe('fullNorm', norm(full));
       let variance = 0;
       for (let i = 0; i < PILOT.batches; i++) {
-        loss(x, drawBatch(n, random), gradient);
+        loss(x, drawBatch(n, BATCH_SIZE, random), gradient);
         observe('batchNorm', norm(gradient));
         addScaled(gradient, -1, full);
         variance += dot(gradient, gradient) / PILOT.batches;

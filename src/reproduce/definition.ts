@@ -71,7 +71,7 @@ const numberThat =
 const atLeast = (least: number): Check =>
   numberThat(`an integer >= ${least}`, (n) => Number.isInteger(n) && n >= least);
 
-const isSweep: Check = (value) => {
+export const isSweep: Check = (value) => {
   const [ends, ...others] = Object.values(Object(value));
   const isRange =
     Array.isArray(ends) &&

@@ -2,7 +2,9 @@
  * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
  * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
  */
+import { evaluate } from '../language/ir/formula.js';
 import { fitSlope } from '../simulation/fitSlope.js';
+import type { Claim } from '../simulation/theorem.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 
 /** One run at one point of a sweep. */
@@ -57,6 +59,18 @@ export function summarize(samples: Samples, statistic: Statistic): Point {
       ? values.sort((a, b) => a - b)[Math.max(0, Math.ceil((1 - statistic.failureProbability) * values.length) - 1)]
       : mean(values);
   return { x: mean(samples.map(({ x }) => x)), measured, bound: mean(samples.map(({ bound }) => bound)) };
+}
+
+export function statisticOf({ quantifier }: Claim, scope: Readonly<Record<string, number>>): Statistic {
+  if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
+  return { kind: 'quantile', failureProbability: evaluate(quantifier.delta, scope) };
+}
+
+/** Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
+export function meanInterval(samples: Samples): { low: number; high: number } | undefined {
+  const values = samples.map(({ value }) => value);
+  const radius = T_975[Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
+  return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
 }
 
 /** The least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */

@@ -1,7 +1,9 @@
 /** Chooses the problems on which a rate is measured, from the assumptions of a theorem. */
+
 import { AXES, type Axis } from '../problems/assumption.js';
 import { buildSetup, type ComposedInstance, factsOf, type TheoremUnderTest } from '../simulation/experiment.js';
-import { GRADIENT_LENGTHS, impliedProperties, requirementsOf } from '../simulation/registry.js';
+import { GRADIENT_LENGTHS, impliedProperties, type Library, requirementsOf } from '../simulation/registry.js';
+import type { Theorem } from '../simulation/theorem.js';
 import { NoExperiment } from './definition.js';
 
 /** The sizes of a problem that a plan varies. */
@@ -26,7 +28,13 @@ export interface Problems {
   /** Whether the curvatures can be varied. */
   readonly hasSpectrum: boolean;
   at(sizes?: Partial<Sizes>): ComposedInstance;
+  /** One problem that shows a rate over several decades of iterations. */
+  typical(d?: number): ComposedInstance;
 }
+
+type Assuming = Pick<TheoremUnderTest, 'id' | 'library'> & {
+  readonly theorem: Pick<Theorem, 'assumptions' | 'claims'>;
+};
 
 const USUAL: Sizes = { d: 8, scale: 1, flattest: 1 / 4, D: 1, n: 6, noise: 1, tilt: 2 };
 
@@ -76,15 +84,29 @@ function productFields({ d, scale, flattest, D, n, noise, tilt }: Sizes, asymmet
   };
 }
 
+const typicalSizes = (hasConditionNumber: boolean, d = 100): Sizes => ({
+  ...USUAL,
+  d,
+  flattest: hasConditionNumber ? 1e-2 : 1e-8,
+});
+
+/** The default fields of a product. Any other scenario has none here. */
+export function typicalProductFields({ scenarios }: Library, name: string): Record<string, number> {
+  const { scaling = {} } = (name.startsWith('products/') && scenarios[name]) || {};
+  return Object.fromEntries(
+    Object.entries(productFields(typicalSizes(false), 1)).filter(([field]) => field in scaling),
+  );
+}
+
 /** Whether the assumptions include a growth condition, such as strong convexity. */
-export function assumesGrowth({ id, theorem, library }: TheoremUnderTest): boolean {
+export function assumesGrowth({ id, theorem, library }: Assuming): boolean {
   const facts = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
   const implied = impliedProperties(library, facts);
   return ['strongly-convex', 'pl', 'quadratic-growth', 'strongly-monotone@A'].some((fact) => implied.has(fact));
 }
 
 /** @throws {@link NoExperiment} if no scenario of variable size satisfies the assumptions. */
-export function chooseProblems(underTest: TheoremUnderTest): Problems {
+export function chooseProblems(underTest: Assuming): Problems {
   const { id, theorem, library } = underTest;
   const required = requirementsOf(library, theorem, `theorem ${id}`);
   const factsOn = (axis: Axis): string[] =>
@@ -128,6 +150,9 @@ export function chooseProblems(underTest: TheoremUnderTest): Problems {
     hasConditionNumber,
     hasComponents,
     hasSpectrum: !satisfies.includes('isotropic@each'),
+    typical(d) {
+      return this.at(typicalSizes(hasConditionNumber, d));
+    },
     at: (sizes) =>
       Object.fromEntries(
         [['objective', objective], ...others].map(([axis, scenario]) => [

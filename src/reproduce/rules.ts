@@ -1,6 +1,6 @@
 /** Compares the measured slope of a sweep with the slope of the bound, and confirms any excess over the bound. */
 import { confirmViolation } from './confirmation.js';
-import { hasExplicitBound, sweepsIterations } from './definition.js';
+import { type Demo, hasExplicitBound, sweepsIterations } from './definition.js';
 import { exceedsBound, exponentOf, jackknife, type Point, summarize } from './fit.js';
 import type { Sweep } from './sweep.js';
 
@@ -45,7 +45,10 @@ export function fitSweep(sweep: Sweep): Fit {
 export const approachesBound = ({ points, fitted, boundSlope }: Fit): boolean =>
   lagBehind(points, fitted, boundSlope) > TOLERANCE && points.every(({ measured, bound }) => measured <= bound);
 
-export function compareSlopes({ demo }: Sweep, { points, fitted, boundSlope, interval = 0 }: Fit): Judgment {
+export function compareSlopes(
+  demo: Pick<Demo, 'spec' | 'swept' | 'fittedPoints'>,
+  { points, fitted, boundSlope, interval = 0 }: Fit,
+): Judgment {
   const tail = points.slice(-demo.fittedPoints);
   const undefinedAt = tail.find(({ measured }) => !(measured > 0 && Number.isFinite(measured)));
   if (undefinedAt) {

@@ -5,15 +5,16 @@ import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Axis } from '../problems/assumption.js';
-import { symbolText } from '../simulation/describe.js';
+import { statedValues, symbolText } from '../simulation/describe.js';
 import { buildSetup } from '../simulation/experiment.js';
 import { isOfFamily } from '../simulation/hypotheses.js';
 import { parameterFormula } from '../simulation/method.js';
+import type { Theorem } from '../simulation/theorem.js';
 import { isStepSize } from './definition.js';
 import type { Sweep } from './sweep.js';
 
 /** Rounds to three digits, or to more where that would give 1, which is the excluded limit of many parameters. */
-function short(value: number): string {
+export function shortValue(value: number): string {
   if (Number.isInteger(value)) return formatNumber(value);
   let digits = 3;
   while (Number(value.toPrecision(digits)) === 1) digits++;
@@ -23,10 +24,8 @@ function short(value: number): string {
 export function describeSetting(sweep: Sweep): string[] {
   const { underTest, casesAt, values, spec } = sweep.demo;
   const { instance } = sweep.lastTestCase();
-  const { objective, noise } = buildSetup(underTest, instance);
+  const { objective } = buildSetup(underTest, instance);
   const title = (axis: Axis) => instance[axis] && underTest.library.scenarios[instance[axis].scenario].title;
-  const variance = noise?.facts['bounded-variance']?.[0];
-  const error = noise?.facts['absolute-error']?.[0];
   const lines = {
     Problem: [
       title('objective'),
@@ -36,16 +35,34 @@ export function describeSetting(sweep: Sweep): string[] {
     ],
     Network: [title('network')],
     Compressor: [title('compressor')],
-    Noise: [
-      title('noise') ?? (sweep.isRandom ? 'only random sampling' : 'none'),
-      variance !== undefined && `variance ${short(variance)}`,
-      error !== undefined && `norm ${short(error)}`,
-    ],
+    Noise: [describeNoise(sweep)],
     Steps: describeParameters(sweep),
   };
   return Object.entries(lines).flatMap(([label, parts]) =>
     parts.some(Boolean) ? `${label}: ${parts.filter(Boolean).join(', ')}` : [],
   );
+}
+
+export function describeNoise(sweep: Sweep): string {
+  const { underTest } = sweep.demo;
+  const { instance } = sweep.lastTestCase();
+  const { noise } = buildSetup(underTest, instance);
+  const title = instance.noise && underTest.library.scenarios[instance.noise.scenario].title;
+  const variance = noise?.facts['bounded-variance']?.[0];
+  const error = noise?.facts['absolute-error']?.[0];
+  const parts = [
+    title ?? (sweep.isRandom ? 'only random sampling' : 'none'),
+    variance !== undefined && `variance ${shortValue(variance)}`,
+    error !== undefined && `norm ${shortValue(error)}`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}
+
+/** Selects the values of the author's parameters from a scope, with some terms of each sequence. */
+export function parameterValues(theorem: Theorem, scope: Readonly<Record<string, number>>): Record<string, number> {
+  const isParameter = (name: string): boolean => name in theorem.parameters || !(name in scope);
+  const entries = Object.entries(statedValues(theorem, scope));
+  return Object.fromEntries(entries.filter(([name, value]) => isParameter(name) && Number.isFinite(value)));
 }
 
 /** Lists the formulas of the parameters, and the values of the free ones from the first to the last point. */
@@ -64,8 +81,10 @@ function describeParameters({ demo }: Sweep): string[] {
   const ofTheorem = Object.entries(theorem.parameters).flatMap(([name, rule]) => {
     if (isOfFamily(theorem, name)) return [];
     const symbol = symbolText(theorem, name);
+    const given = theorem.fixedValues?.[name];
+    if (given !== undefined) return `${symbol} = ${given}`;
     if (rule.kind === 'formula') return `${symbol} = ${print(rule.formula)}`;
-    const [from, to] = [first[name], last[name]].map(short);
+    const [from, to] = [first[name], last[name]].map(shortValue);
     return from === to ? `${symbol} = ${to}` : `${symbol} = ${from} to ${to}${demo.goal ? ' (tuned)' : ''}`;
   });
   const all = [...ofMethod, ...ofTheorem];

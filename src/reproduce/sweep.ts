@@ -10,11 +10,19 @@ import { suggestKnown } from '../common/suggestions.js';
 import { type Streams, seededStreams, watchedStreams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, comparer, rowScope } from '../simulation/compare.js';
-import { floatField, measuredSymbols, type Prepared, prepare, type TestCase } from '../simulation/experiment.js';
+import {
+  buildSetup,
+  floatField,
+  measuredSymbols,
+  type Prepared,
+  prepare,
+  scopeOf,
+  type TestCase,
+} from '../simulation/experiment.js';
 import { isOfFamily } from '../simulation/hypotheses.js';
 import { exactTestCase, ruledOut } from '../simulation/userTestCase.js';
 import { type Demo, logSpaced, NoExperiment } from './definition.js';
-import { type Sample, type Samples, type Statistic, summarize } from './fit.js';
+import { type Sample, type Samples, type Statistic, statisticOf, summarize } from './fit.js';
 import { WorkCounter, WorkExceeded } from './work.js';
 
 export interface SweepOptions {
@@ -112,11 +120,15 @@ export class Sweep {
 
   /** How the runs at one point are combined. */
   statistic(): Statistic {
-    const { claim, where } = this.demo;
-    const { quantifier } = claim;
-    if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
-    const delta = comparer({ ...claim, left: quantifier.delta }, floatField, where).left;
-    return { kind: 'quantile', failureProbability: toNumber(delta(this.prepare(this.lastTestCase()).scope)) };
+    return statisticOf(this.demo.claim, this.scopeAt(this.chosen.length - 1));
+  }
+
+  /** The constants and parameters at one point. */
+  scopeAt(point: number): Readonly<Record<string, number>> {
+    const { underTest } = this.demo;
+    const testCase = this.chosen[point]?.testCase ?? this.lastTestCase();
+    const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+    return scope as unknown as Record<string, number>;
   }
 
   lastTestCase(): TestCase {

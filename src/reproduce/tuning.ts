@@ -1,4 +1,5 @@
 /** Evaluates and tunes the bound of a theorem with a single claim, without running the method. */
+
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import { conjuncts } from '../language/ir/traverse.js';
 import { float64 } from '../numerics/arithmetic.js';
@@ -13,6 +14,7 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from '../simulation/experiment.js';
+import { evaluateGiven, solveDefinitions } from '../simulation/givenValues.js';
 import { fewestIterations, minimizeBound } from '../simulation/tuneBound.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import { type Goal, NoExperiment } from './definition.js';
@@ -43,7 +45,7 @@ export function tune(
   underTest: TheoremUnderTest,
   instance: ComposedInstance,
   horizon: number,
-  { cost, fixed }: Goal = {},
+  { cost, fixed: usual }: Goal = {},
 ): TunedTestCase | undefined {
   const { parameters: rules, claims } = underTest.theorem;
   const [{ right, when }] = claims;
@@ -59,6 +61,7 @@ export function tune(
   const evaluate = compile(right, float64);
 
   for (const T of [horizon, horizon - 1]) {
+    const fixed = { ...usual, ...fixedParameters(underTest, instance, T) };
     const caseOf = (free: Values): TestCase => ({ instance, parameters: { ...free, T } });
     const isAdmissible = (free: Values): boolean => ruledOut(underTest, caseOf(free)) === undefined;
     const boundIn =
@@ -87,5 +90,24 @@ export function expectTuned(
 ): TunedTestCase {
   const tuned = tune(underTest, instance, T, goal);
   if (tuned) return tuned;
-  throw new NoExperiment(`no parameters were found for which the claim applies after ${T} iterations`);
+  const given = Object.entries(underTest.theorem.fixedValues ?? {}).map(([name, value]) => `${name} = ${value}`);
+  const parameters = given.length > 0 ? `parameters with ${given.join(', ')}` : 'parameters';
+  throw new NoExperiment(`no ${parameters} were found for which the claim applies after ${T} iterations`);
+}
+
+/** The constants of a problem and the horizon, with D and Delta even if the theorem does not use them. */
+export function allConstants(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values {
+  const mentioning = { ...underTest, mentioned: new Set(['D', 'Delta']) };
+  return { ...constantsOf(mentioning, instance, buildSetup(underTest, instance), floatField), T };
+}
+
+/** Evaluates the values that the user gave, on one problem. */
+export const givenNumbers = (underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values =>
+  evaluateGiven(underTest.theorem, underTest.theorem.fixedValues ?? {}, () => allConstants(underTest, instance, T));
+
+/** The free parameters that the user's values determine. A value that contradicts its definition is kept. */
+export function fixedParameters(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values {
+  const { parameters, fixedValues } = underTest.theorem;
+  if (!fixedValues) return {};
+  return solveDefinitions(parameters, givenNumbers(underTest, instance, T), allConstants(underTest, instance, T));
 }

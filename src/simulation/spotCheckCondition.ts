@@ -28,6 +28,8 @@ const ROUNDS = [...Array(24).keys()];
 const NOISY_POINTS = 4;
 const DRAWS_FOR_MEAN = 2000;
 const DRAWS_FOR_ALL = 500;
+/** At the iterates of a run, each sample may be a call to another process. */
+const DRAWS_AT_GIVEN_POINTS = 200;
 
 /**
  * Searches for a violation of a condition at random points of a problem.
@@ -102,11 +104,9 @@ class ConditionSearch {
     const streams = { of: () => (this.isExact ? inTurn(stream) : stream) };
     const start = vectorFrom(problem!.start);
     this.run = frameOf(room, { space, oracle: this.samples.oracle, start, streams }, given);
-    this.run.indices[DRAWS_SLOT] = this.isExact
-      ? oracle.components
-      : quantifiers.some(({ kind }) => kind === 'draw')
-        ? DRAWS_FOR_ALL
-        : DRAWS_FOR_MEAN;
+    const usual = quantifiers.some(({ kind }) => kind === 'draw') ? DRAWS_FOR_ALL : DRAWS_FOR_MEAN;
+    const draws = problem!.testPoints ? DRAWS_AT_GIVEN_POINTS : usual;
+    this.run.indices[DRAWS_SLOT] = this.isExact ? oracle.components : draws;
     if (room.isCounted) this.run.indices[COUNT_SLOT] = oracle.components;
     if (star === undefined) return;
     if (!problem!.minimizer) throw new UnsupportedError('the problem gives no minimizer');

@@ -449,6 +449,11 @@ export interface Theorem {
   readonly ablations: readonly Ablation[];
   /** The `demo` field as it was written. `parseDemo` validates it. */
   readonly demo?: unknown;
+  /**
+   * The numbers or formulas that the user gave to some parameters. Only tuning reads them.
+   * @internal
+   */
+  readonly fixedValues?: Readonly<Record<string, number | string>>;
 }
 
 /** Returns the statement that some parameters follow their rules. */

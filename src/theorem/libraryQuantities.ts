@@ -7,6 +7,7 @@ import { parseFormula } from '../language/check/formula.js';
 import { checkMeasureAlone } from '../language/check/measure.js';
 import { measuredVariable } from '../language/check/theoremScope.js';
 import { apply, COUNTER, literal, NOW, oracle, reference, SCALAR, variable } from '../language/ir/build.js';
+import { soleSymbol } from '../language/ir/formula.js';
 import type { Expr, ExprOf } from '../language/ir/nodes.js';
 import { withoutRegularizer } from '../language/ir/rewrites.js';
 import { shapeOf } from '../language/ir/shape.js';
@@ -159,3 +160,10 @@ const isOfConstants = (expr: Expr): boolean =>
   expr.op === 'variable'
     ? expr.variable.role === 'parameter'
     : expr.op === 'literal' || (isApply(expr, 'sqrt', 'multiply', 'divide') && expr.args.every(isOfConstants));
+
+/** Returns the library's measure that a text names or writes out. */
+export function recognizeMeasure(text: string): Measure | undefined {
+  if (LIBRARY_MEASURES.has(text)) return LIBRARY_MEASURES.get(text);
+  const formula = libraryFormulaOf(checkMeasureAlone(parseExpression({ text, where: 'measure' })).expr);
+  return formula && LIBRARY_MEASURES.get(soleSymbol(formula) ?? '');
+}

@@ -1,6 +1,8 @@
 /** Tests the evaluation of a bound without a run. */
+
 import { describe, expect, it } from 'vitest';
-import { bound, InstanceError, series, theorem } from '../../src/index.js';
+import { bound, InstanceError, theorem } from '../../src/index.js';
+import { series } from '../support/series.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 const smooth = ['convex', 'smooth(L)', 'minimizer'] as const;
@@ -15,7 +17,7 @@ describe('bound', () => {
   });
 
   it('agrees with a run for a bound that contains a sequence', () => {
-    const { at, bound: expected, constants } = series('momentum/nesterov-convex', { claimIndex: 1, steps: 9 });
+    const { at, bound: expected, constants } = series('momentum/nesterov-convex', { claim: 1, horizon: 9 });
     const { L, D } = constants;
     expect(bound('momentum/nesterov-convex', { L, D, k: at }, { claimIndex: 1 }).values).toEqual(expected);
   });

@@ -1,10 +1,10 @@
 /** Tests the comparison of a solver's own iterate with a bound. */
 import { describe, expect, it } from 'vitest';
-import { checkIterate, draw, testProblems, theorem } from '../../src/index.js';
+import { checkIterate, Problem, testProblems, theorem } from '../../src/index.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 // Gradient descent attains the bound 1/14 on this function at x_3 = 4/7 (Drori and Teboulle, 2014).
-const problem = { ...draw('convex/huber', { instance: { L: 1, kink: 1 / 7, start: 1 } }), set: { h: 1 } };
+const problem = { ...Problem.fromScenario('convex/huber', { L: 1, kink: 1 / 7, start: 1 }), set: { h: 1 } };
 const verdictAt = (x: number): string => checkIterate(GD, { problem, k: 3, iterates: [[x]] }).verdict;
 const withClaim = (claim: string, method = 'x+ = x - ∇f(x)/L') =>
   theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method, parameters: { h: '(0, 1]' }, claim });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '../../src/api/run.js';
-import { series } from '../../src/api/series.js';
 import { claimText } from '../../src/simulation/describe.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { everyNth } from '../support/nightly.js';
+import { series } from '../support/series.js';
 
 const FIXED = 'gd/convex-last-iterate-exact';
 const EXACT = 'sgd/strongly-convex-additive-noise';
@@ -17,7 +17,7 @@ describe('series', () => {
   it.each(everyNth(6, claims))(
     'has an entry for each iteration to which $id, claim $index applies',
     ({ id, index, text }) => {
-      const { at, bound, measured, runs, claim, text: said, latex } = series(id, { claimIndex: index, runs: 4 });
+      const { at, bound, measured, runs, claim, text: said, latex } = series(id, { claim: index, runs: 4 });
       expect({ claim, said }).toEqual({ claim: index, said: text });
       expect(latex.left).not.toMatch(/,\\;| = /);
       expect(at.length).toBeGreaterThan(0);
@@ -43,7 +43,7 @@ describe('series', () => {
 
   it('gives an exact expectation no band, and a sampled mean one that contains it', () => {
     expect(series(EXACT).measured.lower).toBeUndefined();
-    const { at, measured } = series('variance-reduction/saga-strongly-convex', { runs: 50, steps: 40 });
+    const { at, measured } = series('variance-reduction/saga-strongly-convex', { runs: 50, horizon: 40 });
     expect(measured.estimator).toBe('mean of 50 runs');
     at.forEach((_, i) => {
       expect(measured.lower?.[i]).toBeLessThanOrEqual(measured.values[i]);
@@ -64,13 +64,13 @@ describe('series', () => {
       ablations.map(({ drops }, index) => ({ id, index, drops })),
     ),
   )('runs the counterexample of $id to $drops', ({ id, index }) => {
-    const { at, measured } = series(id, { ablation: index, runs: 4 });
+    const { at, measured } = series(id, { counterexample: index, runs: 4 });
     expect(at.length).toBeGreaterThan(0);
     expect(measured.values).toHaveLength(at.length);
   });
 
   it('continues beyond the iterations to which the claim applies', () => {
-    const { outside, measured } = series(FIXED, { set: { h: 2.1 }, steps: 30, ignoreAssumptions: true });
+    const { outside, measured } = series(FIXED, { params: { h: 2.1 }, horizon: 30, outside: true });
     expect(outside).toBe('h = 2.1, not in (0, 1]');
     expect(measured.values).toHaveLength(31);
   });
@@ -81,10 +81,10 @@ describe('series', () => {
     );
     expect(later.length).toBeGreaterThan(0);
     for (const { id, counterexample, claim } of later)
-      expect(series(id, { ablation: counterexample, runs: 2 }).claim).toBe(claim);
+      expect(series(id, { counterexample, runs: 2 }).claim).toBe(claim);
   });
 
   it('lists the available claims for an unknown one', () => {
-    expect(() => series(FIXED, { claimIndex: 7 })).toThrow(`${FIXED} has no claim with index 7`);
+    expect(() => series(FIXED, { claim: 7 })).toThrow(`${FIXED} has no claim with index 7`);
   });
 });

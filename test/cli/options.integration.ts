@@ -38,7 +38,10 @@ const INVALID: readonly (readonly [string, string])[] = [
     'check gd/pl-linear --evaluations 900 --shard 3/3',
     '--shard: error: 900 evaluations can be split into at most 2 shards, not 3\n  hint: Ask for more --evaluations, or a --budget.',
   ],
-  ['worst-case gd/pl-linear --set L', '--set: error: expected NAME=VALUE with a number, such as eta=0.5, got "L"'],
+  [
+    'worst-case gd/pl-linear --set L',
+    '--set: error: expected NAME=VALUE with a number or a formula, such as eta=1/L, got "L"',
+  ],
   [
     'new theorem My_Bound',
     'boundlab new theorem: error: "My_Bound" is not a valid name\n  hint: Use a name in lower case, such as my-bound or mine/my-bound.',

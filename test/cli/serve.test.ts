@@ -8,7 +8,12 @@ const mine = { assumes: ['convex'], method: 'x+ = x - grad f(x)/L', claim: 'gap 
 describe('serve', () => {
   it('answers each malformed message with its error code, and goes on', () => {
     const lines = ['{', '3', request('nothing', {}), request('bound', []), request('bound', { theorem: 7 })];
-    const responses = exchange([...lines, '', '{"method": "bound"}', request('draw', { source: 'convex/huber' })]);
+    const responses = exchange([
+      ...lines,
+      '',
+      '{"method": "bound"}',
+      request('problem', { problem: { scenario: 'convex/huber' } }),
+    ]);
     expect(responses.map(({ error }) => error?.code)).toEqual([-32700, -32600, -32601, -32602, -32602, undefined]);
   });
 
@@ -41,8 +46,8 @@ describe('serve', () => {
   });
 
   it('calls back into the client, and ends the request if the callback fails', () => {
-    const declared = { title: 'f', evaluate: { $callback: 5 }, start: [2], assumes: ['convex'], constants: {} };
-    const evaluate = request('evaluate', { problem: { declared }, oracle: 'value', x: [3] });
+    const problem = { evaluate: { $callback: 5 }, options: { start: [3] } };
+    const evaluate = request('evaluate', { problem, oracle: 'value', x: [3] });
     const [call, success] = exchange([evaluate, '{"id": "callback-1", "result": [9, [6]]}']);
     expect(call).toMatchObject({ id: 'callback-1', method: 'callback', params: { handle: 5 } });
     expect(success.result.data).toBe(9);

@@ -8,10 +8,11 @@ import { gaussian, huber, positive, quadratic, record } from 'boundlab/scenarios
 import { Command } from 'commander';
 import { check } from '../../src/api/check.js';
 import { library } from '../../src/api/handbook.js';
+import { Problem } from '../../src/api/problem/problem.js';
 import { replay } from '../../src/api/replay.js';
 import { run } from '../../src/api/run.js';
+import { runMethods } from '../../src/api/runMethods.js';
 import { scan } from '../../src/api/scan.js';
-import { series } from '../../src/api/series.js';
 import { worstCase } from '../../src/api/worstCase.js';
 import { merge } from '../../src/cli/commands/merge.js';
 import { verify } from '../../src/cli/commands/verify.js';
@@ -184,9 +185,10 @@ export const inputPoints: readonly InputPoint[] = [
     enter: (given: never) => worstCase('gd/convex-last-iterate-exact', given),
   },
   {
-    name: 'options of series',
-    valid: () => ({ ...point(), claimIndex: 0, steps: 3, runs: 2, seed: 1 }),
-    enter: (given: never) => series('gd/pl-linear', given),
+    name: 'options of a problem',
+    valid: () => ({ d: 3, spread: 10, noise: { variance: 0.1 } }),
+    enter: (given: never) =>
+      runMethods('gd/pl-linear', { on: Problem.fromScenario('large/spectral-quadratic', given), steps: 2 }),
   },
   {
     name: 'options of scan',

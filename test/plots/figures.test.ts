@@ -1,17 +1,17 @@
-/** Tests the figures of runs, scans, rates, worst cases and verdicts. */
+/** Tests the figures of runs, scans, worst cases and verdicts. */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
+import { tabulate } from '../../src/api/resultTable.js';
+import { run as runTestCase } from '../../src/api/run.js';
 import type { Scan } from '../../src/api/scan.js';
-import { series } from '../../src/api/series.js';
-import type { Series } from '../../src/api/seriesData.js';
+import { Problem, run } from '../../src/index.js';
 import {
   type Figure,
-  rateFigure,
+  resultsFigure,
   type ScatterTrace,
   scanFigure,
-  seriesFigure,
   themeOf,
   toSvg,
   verdictFigure,
@@ -23,44 +23,24 @@ const number = fc.oneof(
   fc.constantFrom(0, -1, Number.NaN, Infinity),
 );
 
-/** Series of any length and with any numbers, including infinite ones. */
-const anySeries: fc.Arbitrary<Series> = fc.integer({ min: 1, max: 12 }).chain((length) => {
-  const values = fc.array(number, { minLength: length, maxLength: length });
-  return fc
-    .record({
-      bound: values,
-      measured: values,
-      band: fc.option(fc.tuple(values, values)),
-      runs: fc.array(values, { maxLength: 3 }),
-      violated: fc.array(fc.boolean(), { minLength: length, maxLength: length }),
-      ratio: values,
-      index: fc.constantFrom('k', 'i', 'row'),
-      is: fc.constantFrom('<=', '>=', '='),
-    })
-    .map(({ bound, measured, band, ...rest }) => ({
-      schema: 'boundlab/series@1' as const,
-      id: 'any/series',
-      title: 'Any series',
-      claim: 0,
-      text: 'gap <= L',
-      quantifier: 'every-run',
-      latex: { left: 'f(x_k) - f^\\star', right: '\\frac{L}{k}' },
-      scenario: 'convex/huber',
-      instance: {},
-      params: { eta: 0.5 },
-      constants: { L: 1 },
-      seed: 1,
-      at: Array.from({ length }, (_, k) => k),
-      bound,
-      measured: {
-        statistic: 'mean' as const,
-        estimator: 'one run',
-        values: measured,
-        ...(band && { lower: band[0], upper: band[1] }),
-      },
-      ...rest,
-    }));
-});
+type Point = Partial<Record<'value' | 'low' | 'high' | 'bound', number>>;
+
+const tableOf = (curves: readonly Point[][]) =>
+  tabulate(
+    { title: 'Any', xLabel: 'k', yLabel: 'gap', setting: [], variable: 'k', measure: 'gap', seed: 1 },
+    curves.map((points, i) => ({
+      ...{ name: `curve ${i}`, theorem: 'any', problem: 'any', noise: 'none', runs: 1 },
+      points: points.map((point, x) => ({ ...point, x })),
+    })),
+  );
+
+/** Curves of any length and with any numbers, including infinite ones. */
+const anyTable = fc
+  .array(fc.array(fc.record({ value: number, low: number, high: number, bound: number })), {
+    minLength: 1,
+    maxLength: 3,
+  })
+  .map(tableOf);
 
 const anyScan: fc.Arbitrary<Scan> = fc
   .array(fc.array(number, { minLength: 3, maxLength: 3 }), { minLength: 2, maxLength: 2 })
@@ -97,48 +77,55 @@ function expectDrawable({ data, layout: { xaxis, yaxis } }: Figure): void {
 const named = (figure: Figure, start: string): ScatterTrace =>
   figure.data.find(({ name }) => name.startsWith(start)) as ScatterTrace;
 
-describe('seriesFigure', () => {
+describe('resultsFigure', () => {
+  const GD = 'gd/convex-last-iterate-exact';
+  const options = { on: Problem.fromScenario('large/spectral-quadratic', { spread: 10 }), steps: 20 };
+
   it('is plain JSON without a coordinate that its axes cannot show', () => {
     fc.assert(
-      fc.property(fc.array(anySeries, { minLength: 1, maxLength: 3 }), (all) => {
-        const figure = seriesFigure(all, { title: 'any', worst: [{ k: 1, value: 1 }] });
-        expectPlain(figure);
-        expectDrawable(figure);
+      fc.property(anyTable, (table) => {
+        expectPlain(resultsFigure(table));
+        expectDrawable(resultsFigure(table));
       }),
     );
   });
 
-  it('draws the numbers of the series', () => {
-    const data = series('gd/convex-last-iterate-exact');
-    const figure = seriesFigure(data, { scales: 'linear' });
-    expect(named(figure, 'bound').y).toEqual(data.bound);
-    expect(named(figure, 'measured').y).toEqual(data.measured.values);
-    expect(named(figure, 'bound').x).toEqual(data.at);
+  it('draws the numbers of the table', () => {
+    const results = run(GD, options);
+    const figure = resultsFigure(results, { scales: 'linear' });
+    expect(named(figure, 'bound').y).toEqual(results.rows.map(({ bound }) => bound));
+    expect(named(figure, GD).y).toEqual(results.rows.map(({ value }) => value));
   });
 
   it('shows powers of k on log-log axes, and geometric decay over a linear k', () => {
-    expect(seriesFigure(series('gd/convex-last-iterate-exact')).layout.xaxis?.type).toBe('log');
-    const { xaxis, yaxis } = seriesFigure(series('decentralized/gossip-linear-consensus')).layout;
-    expect([xaxis?.type, yaxis?.type]).toEqual(['linear', 'log']);
+    expect(run(GD, options).figure.layout.xaxis?.type).toBe('log');
+    const { xaxis, yaxis } = run('gd/pl-linear', options).figure.layout;
+    expect([xaxis?.type, yaxis?.type]).toEqual([undefined, 'log']);
   });
 
-  it('marks where a counterexample breaks the bound', () => {
-    const figure = seriesFigure(series('gd/convex-last-iterate-exact', { ablation: 0 }));
-    // A gap of 1 - exp(-18) at a start 6 away, h = 1: the bound falls below it at the first k with L D^2/(4k + 2) < gap.
-    expect(named(figure, 'breaks the bound').name).toBe('breaks the bound at <i>k</i> = 9');
+  it('says where a test case breaks the bound', () => {
+    const instance = { objective: { scenario: 'convex/huber', instance: { L: 1, kink: 4, start: 1 } } };
+    const { plots } = runTestCase(GD, { instance, set: { h: 2 }, steps: 3, ignoreAssumptions: true }, undefined, {
+      plot: true,
+    });
+    expect(resultsFigure(plots![0]).layout.title?.subtitle?.text).toContain('the claim fails at k = 1');
   });
 
-  it('tells several series apart by colour and name', () => {
-    const one = series('gd/convex-last-iterate-exact');
-    const { data } = seriesFigure([one, one], { names: ['first', 'second'] });
-    const colours = data.map((trace) => (trace as ScatterTrace).line?.color);
-    expect(data.map(({ name }) => name)).toEqual(['first', 'first: bound', 'second', 'second: bound']);
-    expect(new Set(colours)).toEqual(new Set(themeOf().series.slice(0, 2)));
+  it('draws each bound dashed, in the color of its curve', () => {
+    const [blue, red] = themeOf().series;
+    const data = run({ first: GD, second: GD }, options).figure.data as ScatterTrace[];
+    expect(data.map(({ name, line }) => [name, line?.color, line?.dash])).toEqual([
+      ['first', blue, undefined],
+      ['first: bound', blue, 'dash'],
+      ['second', red, undefined],
+      ['second: bound', red, 'dash'],
+    ]);
   });
 
-  it('labels the quantity with its standard symbol', () => {
-    const { yaxis } = seriesFigure(series('sgd/strongly-convex-additive-noise', { runs: 2 })).layout;
-    expect(yaxis?.title?.text).toBe('E[‖<i>x</i><sub><i>k</i></sub> − <i>x</i>*‖<sup>2</sup>]');
+  it('keeps a huge bound from flattening the curves, and says so', () => {
+    const { data, layout } = resultsFigure(tableOf([[{ value: 1, bound: 2 }], [{ value: 0.1, bound: 2e7 }]]));
+    expect(layout.yaxis?.range?.[1]).toBeLessThan(1);
+    expect(data.at(-1)?.name).toContain('off the scale');
   });
 });
 
@@ -156,26 +143,6 @@ describe('scanFigure', () => {
             else expect(Math.abs(level - (map.zmin + map.zmax) / 2)).toBeLessThanOrEqual((map.zmax - map.zmin) / 2);
           }
       }),
-    );
-  });
-});
-
-describe('rateFigure', () => {
-  it('draws both slopes, the claimed one through the first point', () => {
-    fc.assert(
-      fc.property(
-        fc.double({ min: -3, max: 0, noNaN: true }),
-        fc.double({ min: -3, max: 0, noNaN: true }),
-        (slope, claimed) => {
-          const k = [0, 1, 10, 100];
-          const figure = rateFigure({ k, values: [5, 2, 1, 0.5], slope, claimed });
-          expectPlain(figure);
-          expectDrawable(figure);
-          const { y } = named(figure, 'claimed');
-          expect(y[0]).toBeCloseTo(2, 12);
-          expect(Math.log10(Number(y[2]) / Number(y[0])) / 2).toBeCloseTo(claimed, 12);
-        },
-      ),
     );
   });
 });
@@ -211,9 +178,9 @@ describe('verdictFigure', () => {
 });
 
 describe('toSvg', () => {
-  it('writes only finite coordinates, for any series or scan', () => {
+  it('writes only finite coordinates, for any table or scan', () => {
     const anyFigure = fc.oneof(
-      anySeries.map((one) => seriesFigure(one)),
+      anyTable.map((one) => resultsFigure(one)),
       anyScan.map((one) => scanFigure(one)),
     );
     fc.assert(

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toLatex } from '../../src/api/formulas.js';
+import { unicodeSymbol } from '../../src/common/greek.js';
 import { notation } from '../../src/plots/index.js';
 
 const f = '<i>f</i>';
@@ -38,4 +39,9 @@ describe('notation', () => {
       ),
     );
   });
+});
+
+it('tells a square from an index by the declared notation', () => {
+  expect(['sigma2', 'beta2', 'zeta2', 'L1'].map((name) => unicodeSymbol(name))).toEqual(['σ²', 'β₂', 'ζ2', 'L1']);
+  expect(unicodeSymbol('zeta2', '\\zeta^2')).toBe('ζ²');
 });

@@ -101,8 +101,9 @@ def test_stateful_optimizer_runs_like_its_update_rule():
 
     methods = [bl.optimizer(make, lr="1/(2*L)"), "x+ = x - grad f(x)/(2*L) + (x - x-)/2"]
     theorems = [bl.theorem(assumes=SMOOTH, method=method, claim="gap <= L*D^2") for method in methods]
-    code, rule = bl.compare(theorems, on=bl.problem("data/least-squares"), steps=10).curves
-    assert code.measured["values"] == pytest.approx(rule.measured["values"], abs=1e-12)
+    on = bl.Problem.from_scenario("data/least-squares")
+    code, rule = ([row["value"] for row in bl.run(theorem, on, steps=10).rows] for theorem in theorems)
+    assert code == pytest.approx(rule, abs=1e-12)
 
 
 def test_exception_in_a_callback_keeps_its_traceback(gd):

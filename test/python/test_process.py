@@ -125,7 +125,7 @@ def test_threads_get_their_own_results():
 
 
 def test_callback_may_call_boundlab(gd):
-    p = bl.problem("convex/huber")
+    p = bl.Problem.from_scenario("convex/huber")
     same = bl.Problem.from_function(
         lambda x: (p.value(x), p.gradient(x)),
         p.start,
@@ -133,7 +133,7 @@ def test_callback_may_call_boundlab(gd):
         constants={"L": p.L},
         minimizer=p.minimizer,
     )
-    assert gd.run(same, 5).curves[0].measured == gd.run(p, 5).curves[0].measured
+    assert bl.run(gd, same, 5).curves[0].last == bl.run(gd, p, 5).curves[0].last
 
 
 def test_progress_bar_appears_on_a_terminal_and_is_erased(gd, monkeypatch):
@@ -142,8 +142,8 @@ def test_progress_bar_appears_on_a_terminal_and_is_erased(gd, monkeypatch):
     monkeypatch.setattr(sys, "stderr", terminal)
     monkeypatch.setattr(_progress, "_DELAY", 0)
     monkeypatch.setattr(_progress, "_INTERVAL", 0)
-    gd.sweep(bl.problem("convex/huber"), 5, h=[0.5, 1])
-    assert "[##########          ] run 2 of 2" in terminal.getvalue()
+    bl.run(gd.at(h=[0.5, 1]), bl.Problem.from_scenario("convex/huber"), 5)
+    assert "[##########          ] h = 0.5, run 1" in terminal.getvalue()
     assert terminal.getvalue().endswith("\r\033[K")
 
 

@@ -100,7 +100,7 @@ def test_check_agrees_with_the_command_line(definition, arguments):
 @pytest.fixture(scope="module")
 def results(gd, mine):
     violated = mine.with_claim(FALSE_CLAIM).check()
-    problem = bl.problem("data/logistic-regression")
+    problem = bl.Problem.from_scenario("data/logistic-regression")
     return {
         "violated": violated,
         "holds": bl.theorem("gd/pl-linear").check(),
@@ -109,9 +109,9 @@ def results(gd, mine):
         "worst cases": gd.worst_case([1, 2]),
         "answer": mine.ask(proof=False),
         "proof": gd.prove(),
-        "rate": gd.reproduce(),
-        "runs": bl.compare({"GD": gd, "Nesterov": "momentum/nesterov-convex"}, on=problem, steps=20),
-        "sweep": gd.sweep(on=problem, steps=20, h=np.array([0.5, 1])),
+        "rate": bl.reproduce(gd),
+        "runs": bl.run({"GD": gd, "Nesterov": "momentum/nesterov-convex"}, on=problem, steps=20),
+        "sweep": bl.run(gd.at(h=np.array([0.5, 1])), on=problem, steps=20),
     }
 
 
@@ -120,7 +120,12 @@ def results(gd, mine):
 )
 def test_result_can_be_shown_tabulated_plotted_and_saved(results, name):
     result = results[name]
-    assert "<table>" in result._repr_html_() if hasattr(result, "_repr_html_") else r"f^\star" in result._repr_latex_()
+    if isinstance(result, bl.Results):
+        assert list(result._repr_mimebundle_()) == ["application/vnd.plotly.v1+json", "image/svg+xml"]
+    elif hasattr(result, "_repr_html_"):
+        assert "<table>" in result._repr_html_()
+    else:
+        assert r"f^\star" in result._repr_latex_()
     result.to_csv("table.csv")
     with open("table.csv", encoding="utf-8") as file:
         header, *rows = csv.reader(file)
@@ -144,9 +149,8 @@ def test_results_are_frozen_and_typed(results):
 
 def test_frames_of_runs(results):
     frame = results["runs"].to_pandas()
-    assert list(frame.columns) == ["theorem", "k", "measured", "bound", "ratio"]
-    assert frame.query("k == 1").set_index("theorem")["measured"].to_dict().keys() == {"GD", "Nesterov"}
-    assert frame.query("k == 1")["measured"].nunique() == 1
+    assert frame.query("x == 1")["curve"].tolist() == ["GD", "Nesterov"]
+    assert frame.query("x == 1")["value"].nunique() == 1
     assert results["sweep"].to_pandas()["h"].unique().tolist() == [0.5, 1]
 
 
@@ -159,7 +163,7 @@ def test_run_on_a_python_function(gd):
         constants={"L": 1},
         minimizer=[0, 0],
     )
-    assert gd.run(bowl, 3, h=1).to_pandas()["measured"].tolist() == [0.75, 1 / 16, 1 / 64, 1 / 256]
+    assert bl.run(gd.at(h=1), bowl, 3).to_pandas()["value"].tolist() == [0.75, 1 / 16, 1 / 64, 1 / 256]
 
 
 @pytest.mark.parametrize(
@@ -172,8 +176,8 @@ def test_run_on_a_python_function(gd):
         (lambda gd: gd.check(seed=math.nan), bl.DefinitionError, "seed"),
         (lambda gd: gd.bound(L=1, D=1, k=1), bl.InstanceError, "needs a value for h"),
         (lambda gd: gd.worst_case(3, h=5), bl.InstanceError, "h"),
-        (lambda gd: gd.run("convex/huber", 5), bl.InstanceError, "expected a Problem"),
-        (lambda gd: bl.problem("convex/huber").gradient([1, 2]), bl.InstanceError, "length 1"),
+        (lambda gd: bl.run(gd, "convex/huber", 5), bl.InstanceError, "expected a Problem"),
+        (lambda gd: bl.Problem.from_scenario("convex/huber").gradient([1, 2]), bl.InstanceError, "length 1"),
         (lambda gd: bl.theorem("adam/update-size").worst_case(2), bl.UnsupportedError, "method|experiment"),
     ],
 )
@@ -191,7 +195,7 @@ def test_analyze_certifies_the_constants_that_numpy_computes():
     random = np.random.default_rng(0)
     features = random.standard_normal((40, 3))
     labels = np.where(features[:, 0] + random.standard_normal(40) > 0, "yes", "no")
-    analysis = bl.Problem.logistic(features, labels, ridge=0.1, intercept=False).analyze(target=0.05)
+    analysis = bl.Problem.from_data(features, labels, loss="logistic", ridge=0.1, intercept=False).analyze(target=0.05)
     L = np.linalg.eigvalsh(features.T @ features / 40)[-1] / 4 + 0.1
     assert L <= analysis.constants["L"]["value"] <= 1.001 * L
     table = analysis.to_pandas().set_index("method")
@@ -200,4 +204,4 @@ def test_analyze_certifies_the_constants_that_numpy_computes():
     plt.close()
     features[3, 1] = np.nan
     with pytest.raises(bl.InstanceError, match="row 3"):
-        bl.Problem.logistic(features, labels).analyze()
+        bl.Problem.from_data(features, labels, loss="logistic").analyze()

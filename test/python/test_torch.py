@@ -33,8 +33,9 @@ def test_weight_decay_is_refuted():
 def test_learning_rate_follows_its_schedule():
     methods = [bl.torch_optimizer(torch.optim.SGD, lr="1/(L*(k + 2))"), "x+ = x - grad f(x)/(L*(k + 2))"]
     theorems = [bl.theorem(assumes=SMOOTH, method=method, claim="gap <= L*D^2") for method in methods]
-    code, rule = bl.compare(theorems, on=bl.problem("data/least-squares"), steps=10).curves
-    assert code.measured["values"] == pytest.approx(rule.measured["values"], abs=1e-12)
+    on = bl.Problem.from_scenario("data/least-squares")
+    code, rule = ([row["value"] for row in bl.run(theorem, on, steps=10).rows] for theorem in theorems)
+    assert code == pytest.approx(rule, abs=1e-12)
 
 
 @bl.for_all("gd/convex-last-iterate-exact", h=1, count=20)

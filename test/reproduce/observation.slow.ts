@@ -1,6 +1,7 @@
 /** Tests demonstrations with the field `observe`, and compares those of the handbook with the theory. */
 import { describe, expect, it } from 'vitest';
-import { reproduce, theorem } from '../../src/index.js';
+import { reproduce } from '../../src/api/reproduce.js';
+import { theorem } from '../../src/index.js';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 import { storedRates } from '../../src/web/data/storedRates.js';
 

@@ -178,5 +178,5 @@ it('sweeps the size of an array in a theorem about data', () => {
     demo: { on: ({ d }) => on({ x: new Array<number>(d).fill(0.5) }), sweep: { d: [1, 1000] } },
   });
   const { status, points } = reproduce(norms);
-  expect([status, points[4]]).toEqual(['same rate', { x: 100, measured: 5, bound: 10 }]);
+  expect([status, points[4]]).toEqual(['same rate', { x: 100, measured: 5, bound: 10, parameters: {} }]);
 });

@@ -1,7 +1,9 @@
 /** Tests that every use case treats the definition of a parameter as a hypothesis. */
+
 import { describe, expect, it } from 'vitest';
+import { run } from '../../src/api/run.js';
 import { InstanceError, UnsupportedError } from '../../src/common/errors.js';
-import { ask, bound, compare, draw, replay, run, series, sweep, worstCase } from '../../src/index.js';
+import { ask, bestRate, bound, replay, worstCase } from '../../src/index.js';
 import { evaluate } from '../../src/language/ir/formula.js';
 import type { Expr } from '../../src/language/ir/nodes.js';
 import { readClaim } from '../../src/pep/query/readClaim.js';
@@ -12,13 +14,13 @@ import { hypothesesOf } from '../../src/simulation/hypotheses.js';
 import { checkRule, ruleOf } from '../../src/simulation/parameterRules.js';
 import { completeTestCase } from '../../src/simulation/userTestCase.js';
 import { library } from '../support/library.js';
+import { series } from '../support/series.js';
 
 type Values = Readonly<Record<string, number>>;
 
 const GD = 'gd/convex-last-iterate-exact';
 const NESTEROV = 'momentum/nesterov-convex';
-const problem = draw('convex/huber', { instance: { L: 2, kink: 0.125, start: 4 } });
-const instance = { objective: { scenario: problem.scenario, instance: problem.instance } };
+const instance = { objective: { scenario: 'convex/huber', instance: { L: 2, kink: 0.125, start: 4 } } };
 const steps = 3;
 
 const parseRules = (texts: Record<string, string>) =>
@@ -49,9 +51,8 @@ describe.each(
   Object.entries<(id: string, set: Values) => unknown>({
     worstCase: (id, set) => worstCase(id, { steps, set: { L: 2, ...set }, valueOnly: true }).bound,
     run: (id, set) => run(id, { instance, steps, set }).rows,
-    series: (id, set) => series(id, { instance, steps, set }),
+    series: (id, set) => series(id, { instance, horizon: steps, params: set }),
     replay: (id, set) => replay(id, { instance, steps, set }),
-    compare: (id, set) => compare([id], { problem, steps, set }),
     bound: (id, set) => bound(id, { L: 2, D: 1, k: steps, ...set }),
   }),
 )('%s', (_, call) => {
@@ -70,13 +71,17 @@ describe.each(
   });
 });
 
-it('sweeps the step size without violating the bound', () => {
-  const { curves } = sweep(GD, { problem, steps: 200, values: { eta: [0.01, 0.1] } });
-  expect(curves.map(({ violated }) => violated.includes(true))).toEqual([false, false]);
+it('evaluates a formula with the constants of the problem', () => {
+  const eta = '1/(5*L)';
+  expect(run(GD, { instance, steps, set: { eta } }).params.h).toBe(0.2);
+  expect(worstCase(GD, { steps, set: { L: 2, eta }, valueOnly: true }).symbols.h).toBe(0.2);
+  expect(bestRate('gd/strongly-convex-distance', { set: { L: 4, mu: 1, eta: '1/L' } }).rate).toBeCloseTo(0.5625, 5);
+  expect(() => run(GD, { instance, steps, set: { eta: '3/L' } })).toThrow('h = 3');
+  expect(() => run(GD, { instance, steps, set: { eta: 'h/L' } })).toThrow('h has no fixed value');
 });
 
 it('replaces the free parameter of a default test case', () => {
-  expect(series(GD, { set: { eta: 0.01 } }).violated).not.toContain(true);
+  expect(series(GD, { params: { eta: 0.01 } }).violated).not.toContain(true);
 });
 
 it('rejects a query or a minimization that would vary a determined parameter', () => {

@@ -1,8 +1,11 @@
 /** Resolves the theorem of a client of `serve`, whose method may be the client's own code. */
 
+import { DefinitionError } from '../../common/errors.js';
 import { externalMethod } from '../../diagnostics/optimizers/externalMethod.js';
 import type { RunSegment } from '../../diagnostics/optimizers/program.js';
-import type { LoadedTheorem, UserDefinitions } from '../handbook.js';
+import { specFromJson } from '../../theorem/json.js';
+import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from '../handbook.js';
+import { withMethod } from '../theoremAt.js';
 import { resolveJson, type TheoremJson } from '../theoremJson.js';
 
 /** An optimizer that the other process runs. */
@@ -14,10 +17,18 @@ interface RemoteOptimizer {
   readonly follow: (segments: readonly RunSegment[]) => number[][][];
 }
 
-/** @throws {@link DefinitionError} if the id is unknown or the theorem is invalid. */
+/**
+ * @param json - A handbook id, the source text of a theorem, or `{ original, method }` for a theorem with another method.
+ * @throws {@link DefinitionError} if the id is unknown or the theorem is invalid.
+ */
 export function resolveClientTheorem(json: string | TheoremJson, definitions: UserDefinitions = {}): LoadedTheorem {
-  const { name, settings, follow }: RemoteOptimizer = Object(Object(json).method);
-  if (typeof follow !== 'function') return resolveJson(json, definitions);
-  const method = externalMethod(name, settings, () => follow);
-  return resolveJson({ ...(json as TheoremJson), method: undefined }, definitions, method);
+  const { original, method } = Object(json);
+  const { name, settings, follow }: RemoteOptimizer = Object(method);
+  const remote = typeof follow === 'function' ? externalMethod(name, settings, () => follow) : undefined;
+  if (original === undefined)
+    return resolveJson(remote ? { ...(json as TheoremJson), method: undefined } : json, definitions, remote);
+  const replacement = remote ?? specFromJson({ method }).method;
+  if (!replacement) throw new DefinitionError({ where: 'theorem', problem: 'the field "method" is missing' });
+  const { theorem } = resolveClientTheorem(original, definitions);
+  return resolveTheorem(withMethod(theorem, replacement), definitions, []);
 }

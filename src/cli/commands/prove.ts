@@ -25,7 +25,7 @@ interface Options extends InlineOptions {
   readonly lean?: string;
   readonly standalone?: boolean;
   readonly bestRate?: boolean;
-  readonly set?: Readonly<Record<string, number>>;
+  readonly set?: Readonly<Record<string, number | string>>;
   readonly workers: number;
   readonly shard?: Shard;
   readonly timeLimit?: number;

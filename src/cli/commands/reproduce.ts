@@ -9,11 +9,14 @@ import {
   type Reproduction,
   reproduce as reproduceOne,
 } from '../../api/reproduce.js';
+import { rateTable } from '../../api/resultTable.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
 import { explainReproduction, formatExponent } from '../../format/reproduction.js';
 import { columns, green, red } from '../../format/table.js';
-import { reproductionPage, reproductionSvg } from '../../plots/reproduction.js';
+import { reproductionSvg } from '../../plots/reproduction.js';
+import { resultsFigure } from '../../plots/results.js';
 import { dataOptions, dataProblem } from '../dataFile.js';
+import { figurePage } from '../figurePage.js';
 import { expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from '../loadTheoremFiles.js';
@@ -90,6 +93,11 @@ function chooseData(flags: Options): ReproduceOptions['data'] {
 }
 
 const hasFailed = ({ status }: Reproduction): boolean => status === 'bound exceeded' || status === 'inconclusive';
+
+const reproductionPage = (results: readonly Reproduction[]): string =>
+  figurePage(results.length === 1 ? results[0].title : 'Reproduced rates', (theme) =>
+    results.map((result) => resultsFigure(rateTable(result), { theme })),
+  );
 
 function plotter(file: string): (results: readonly Reproduction[]) => string {
   const draw = { '.svg': reproductionSvg, '.html': reproductionPage }[extname(file).toLowerCase()];

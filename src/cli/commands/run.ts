@@ -1,7 +1,7 @@
 /** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
 
 import type { DataOptions } from '../../api/data.js';
-import { type RunOptions, type RunRow, type RunTable, runWithExports } from '../../api/run.js';
+import { type RunOptions, type RunRow, type RunTable, run as runTestCase } from '../../api/run.js';
 import { columns, dim, shortNumber } from '../../format/table.js';
 import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
@@ -24,18 +24,17 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
   const workspace = await loadWorkspace([argument, ...files], options.inline);
-  const { table, series, records } = runWithExports(
+  const { plots, records, ...table } = runTestCase(
     loadedTheorem(workspace, selectOne(workspace, argument).id),
     {
-      ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex },
+      ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs },
       tight: options.tight,
-      plot: plot !== undefined,
-      records: parquet !== undefined,
       data: dataProblem(options),
     },
     dataProgress(options),
+    { claimIndex, plot: plot !== undefined, records: parquet !== undefined },
   );
-  if (plot && format && series) await plotting?.writePlot(plot, format, series);
+  if (plot && format && plots) await plotting?.writePlot(plot, format, plots);
   if (parquet && records) writeOutput(parquet, (await import('../parquet.js')).toParquet(records, metadata(table)));
   stdout().write(json ? `${JSON.stringify(table, encodeNonFinite)}\n` : `${text(table, options.data !== undefined)}\n`);
   for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);

@@ -7,22 +7,25 @@ import { bound } from '../../api/bound.js';
 import { builtins } from '../../api/builtins.js';
 import { check } from '../../api/check.js';
 import { checkIterate } from '../../api/checkIterate.js';
-import { compare, sweep, toComparison } from '../../api/compare.js';
 import type { Control } from '../../api/control.js';
 import { diagnose } from '../../api/diagnose.js';
 import type { LoadedTheorem, UserDefinitions } from '../../api/handbook.js';
 import { list } from '../../api/list.js';
+import { measureRates } from '../../api/measureRates.js';
 import { resolveClientTheorem } from '../../api/node/clientTheorem.js';
 import { optimizer, withTheorems } from '../../api/optimizer.js';
 import { validateOptions } from '../../api/optionFields.js';
-import { type DeclaredProblem, declaredScenario, draw, oracles, type ProblemReference } from '../../api/problems.js';
+import { Problem } from '../../api/problem/problem.js';
+import type { Loss } from '../../api/problem/userFunction.js';
 import { prove } from '../../api/prove.js';
 import { replay, replayOptions } from '../../api/replay.js';
-import { reproduce } from '../../api/reproduce.js';
+import type { ResultTable } from '../../api/resultTable.js';
+import { run as runTestCase } from '../../api/run.js';
+import { runMethods, type Theorems } from '../../api/runMethods.js';
 import { scheduleWithRates } from '../../api/schedule.js';
-import { series } from '../../api/series.js';
 import { statement } from '../../api/show.js';
 import { testProblems } from '../../api/testProblems.js';
+import { theoremAt } from '../../api/theoremAt.js';
 import { UNTITLED_ID } from '../../api/theoremJson.js';
 import { holds } from '../../api/verdictStatus.js';
 import { worstCase } from '../../api/worstCase.js';
@@ -36,9 +39,9 @@ import { typesetAnswer, typesetClaim } from '../../format/latex.js';
 import { explainOptimizer } from '../../format/optimizer.js';
 import { explainProof } from '../../format/proof.js';
 import { explainReplay } from '../../format/replay.js';
-import { explainReproduction } from '../../format/reproduction.js';
 import { scheduleText } from '../../format/schedule.js';
 import { explainWorstCase } from '../../format/worstCase.js';
+import { type Figure, resultsFigure, toSvg } from '../../plots/index.js';
 import { handbook } from '../handbook.js';
 import { readSchedule } from '../scheduleInput.js';
 
@@ -58,18 +61,36 @@ interface Response {
   readonly rates?: Float64Array;
   /** For `check`: whether a test that expects the theorem to hold passes. */
   readonly passed?: boolean;
+  /** For a table of curves: its figure as Plotly's JSON, and as an image. */
+  readonly figure?: Figure;
+  readonly svg?: string;
 }
 
 type Method = (params: Params, control: Control) => Response | Promise<Response>;
 
-/** Replaces a problem that the client computes by a reference to a scenario. */
+/** Calls the constructor of `Problem` that fits the fields. */
+function problemFromJson({ scenario, instance, assumptions, features, labels, evaluate, options }: Params): Problem {
+  if (typeof evaluate === 'function') {
+    const remote = evaluate as (w: Float64Array, rows?: readonly number[]) => ReturnType<Loss>;
+    // Sending the list of all examples would take longer than the loss itself.
+    const isFull = (rows: readonly number[]): boolean =>
+      rows.length === (Object(options).examples ?? 0) && rows.every((row, i) => row === i);
+    return Problem.fromFunction((w, rows) => (isFull(rows) ? remote(w) : remote(w, rows)), options);
+  }
+  if (features) return Problem.fromData(features, labels, options);
+  return assumptions
+    ? Problem.fromAssumptions(assumptions, options)
+    : Problem.fromScenario(scenario, { ...Object(instance), ...Object(options) });
+}
+
+/** Replaces a problem by a reference to its scenario. */
 function withProblem({ problem, ...options }: Params): { options: never; definitions: UserDefinitions } {
-  const declared: DeclaredProblem | undefined = Object(problem).declared;
-  if (!declared)
-    return { options: (problem === undefined ? options : { ...options, problem }) as never, definitions: {} };
+  if (problem === undefined) return { options: options as never, definitions: {} };
+  const { library, instance, source } = Problem.partsOf(resolveProblem(problem));
+  const { scenario, instance: fields } = instance.objective!;
   return {
-    options: { ...options, problem: { ...Object(problem), scenario: declared.title, instance: {} } } as never,
-    definitions: { scenarios: { [declared.title]: declaredScenario(declared) } },
+    options: { ...options, problem: { scenario, instance: fields } } as never,
+    definitions: source === 'scenario' ? {} : { scenarios: { [scenario]: library.scenarios[scenario] } },
   };
 }
 
@@ -84,13 +105,34 @@ function cacheLast<T, R>(compute: (json: T) => R): (json: T) => R {
 }
 
 const cachedTheorem = cacheLast(resolveClientTheorem);
-const cachedOracles = cacheLast(oracles);
+const cachedProblem = cacheLast(problemFromJson);
 
-/** A function of the client is valid for one request only, so a theorem that contains one is not cached. */
-const resolve = (json: never, definitions: UserDefinitions): LoadedTheorem =>
-  definitions.scenarios || Object(Object(json).method).follow
-    ? resolveClientTheorem(json, definitions)
-    : cachedTheorem(json);
+/** A function of the client is valid for one request only, so a problem or a theorem that contains one is not cached. */
+const resolveProblem = (json: unknown): Problem =>
+  (Object(json).evaluate ? problemFromJson : cachedProblem)(Object(json));
+
+function resolve(json: never, definitions: UserDefinitions): LoadedTheorem {
+  const { original, method } = Object(json) as Params;
+  const mayHaveFunction = definitions.scenarios || original || Object(method).follow;
+  return mayHaveFunction ? resolveClientTheorem(json, definitions) : cachedTheorem(json);
+}
+
+function withFigure(data: ResultTable): Response {
+  const figure = resultsFigure(data);
+  return { data, figure, svg: toSvg(figure) };
+}
+
+/** `theorems` is a list of `{ theorem, at }`, or an object of them whose keys name the curves. */
+const onCurves =
+  (measure: (theorems: Theorems, options: never, control: Control) => ResultTable): Method =>
+  ({ theorems, on, ...options }, control) => {
+    const entries = Object.entries(Object(theorems)).map(([name, json]) => {
+      const { theorem, at = {} } = Object(json) as Params;
+      return [name, theoremAt(resolve(theorem, {}), at)] as const;
+    });
+    const subjects = Array.isArray(theorems) ? entries.map(([, subject]) => subject) : Object.fromEntries(entries);
+    return withFigure(measure(subjects, { ...options, on: on && resolveProblem(on) } as never, control));
+  };
 
 const onTheorem =
   (answer: (theorem: LoadedTheorem, options: never, control: Control) => Response): Method =>
@@ -124,6 +166,8 @@ function expectList(name: string, value: unknown): never[] {
   throw new InstanceError({ where: name, expected: 'a list', received: formatValue(value) });
 }
 
+const ORACLES = ['value', 'gradient', 'penalty', 'prox'] as const;
+
 export const METHODS: Readonly<Record<string, Method>> = {
   hello: () => ({ data: { protocol: 1, version: BOUNDLAB_VERSION, node: process.versions.node } }),
   list: ({ query = [] }) => ({ data: list(handbook(), [query].flat().map(String)) }),
@@ -155,36 +199,18 @@ export const METHODS: Readonly<Record<string, Method>> = {
     const data = prove(defined, options, control);
     return { data, text: explainProof(data, styleOf(defined)), latex: [typesetClaim(defined.theorem, data.claim)] };
   }),
-  reproduce: onTheorem((defined, options, control) => {
-    const data = reproduce(defined, options, control);
-    const index = statement(defined).statements.indexOf(data.claim);
-    return { data, text: explainReproduction(data), latex: index < 0 ? [] : [typesetClaim(defined.theorem, index)] };
-  }),
+  at: onTheorem((defined, { values }: Params) => ({ data: theoremAt(defined, values).values })),
+  run: onCurves(runMethods),
+  reproduce: onCurves(measureRates),
   bound: onTheorem((defined, { symbols, ...options }: Params) => ({ data: bound(defined, Object(symbols), options) })),
-  series: onTheorem((defined, options, control) => ({ data: toComparison([series(defined, options, control)]) })),
-  sweep: onTheorem((defined, options, control) => ({ data: sweep(defined, options, control) })),
-  compare: ({ theorems, ...others }, control) => {
-    const { options, definitions } = withProblem(others);
-    const defined = expectList('theorems', theorems).map((theorem) => resolve(theorem, definitions));
-    return { data: compare(defined, options, control) };
-  },
-  draw: ({ source, ...others }) => {
-    const { options, definitions } = withProblem(others);
-    const { problem, ...drawOptions }: { problem?: ProblemReference } = options;
-    if (problem) return { data: draw(problem.scenario, { ...definitions, instance: problem.instance }) };
-    return { data: draw(typeof source === 'string' ? source : expectList('source', source).map(String), drawOptions) };
-  },
-  evaluate: ({ oracle, x, step, ...others }) => {
-    const { options, definitions } = withProblem(others);
-    const problem: ProblemReference = Object((options as Params).problem);
-    const all = definitions.scenarios ? oracles(problem, definitions) : cachedOracles(problem);
-    if (!Object.hasOwn(all, oracle))
-      throw new InstanceError({
-        where: 'oracle',
-        expected: Object.keys(all).join(' or '),
-        received: formatValue(oracle),
-      });
-    const value = all[oracle as keyof typeof all](expectList('x', x), step);
+  plotTestCase: onTheorem((defined, { claimIndex, ...options }: Params, control) =>
+    withFigure(runTestCase(defined, options, control, { claimIndex, plot: true }).plots![0]),
+  ),
+  problem: ({ problem }) => ({ data: { schema: 'boundlab/problem@1', ...resolveProblem(problem) } }),
+  evaluate: ({ problem, oracle, x, step }) => {
+    if (!ORACLES.includes(oracle))
+      throw new InstanceError({ where: 'oracle', expected: ORACLES.join(' or '), received: formatValue(oracle) });
+    const value = resolveProblem(problem)[oracle as (typeof ORACLES)[number]](expectList('x', x), step);
     return { data: typeof value === 'number' ? value : Float64Array.from(value) };
   },
   analyze: ({ input, ...options }, control) => {

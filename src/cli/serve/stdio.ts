@@ -67,13 +67,14 @@ const pause = new Int32Array(new SharedArrayBuffer(4));
 
 /** Repeats a read or write on a descriptor that the parent made nonblocking, and exits if the other end is closed. */
 function blocking(transfer: () => number): number {
-  for (;;)
+  // The answer to a callback usually arrives within a fraction of a millisecond.
+  for (let milliseconds = 0.02; ; milliseconds = Math.min(1, 1.5 * milliseconds))
     try {
       return transfer();
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === 'EPIPE' || code === 'EOF' || code === 'ECONNRESET') exit(0);
       if (code !== 'EAGAIN' && code !== 'EINTR') throw error;
-      Atomics.wait(pause, 0, 0, 1);
+      Atomics.wait(pause, 0, 0, milliseconds);
     }
 }

@@ -10,6 +10,7 @@ Examples
 'gap <= L*D^2/(4*k + 2)'
 """
 
+from ._analysis import Analysis
 from ._diagnose import Diagnosis, diagnose
 from ._errors import (
     BoundlabError,
@@ -21,13 +22,13 @@ from ._errors import (
     UnsupportedError,
 )
 from ._generated import VERSION
-from ._linear import Analysis, LinearModel
 from ._optimizer import Optimizer, optimizer, torch_optimizer
-from ._problem import Problem, problem
-from ._results import Answer, Proof, Replay, Reproduction, Reproductions, Runs, Verdict, WorstCase, WorstCases
+from ._problem import Problem
+from ._results import Answer, Figure, Proof, Replay, Results, Verdict, WorstCase, WorstCases
+from ._runs import reproduce, run
 from ._table import Table
 from ._testing import assert_holds, for_all
-from ._theorem import Theorem, builtins, compare, reproduce, search, theorem
+from ._theorem import Theorem, TheoremAt, builtins, search, theorem
 from ._training_setup import OptimizerVerdict, Schedule, check_optimizer, schedule
 
 __version__ = VERSION
@@ -35,18 +36,17 @@ __version__ = VERSION
 __all__ = [
     "theorem",
     "Theorem",
+    "TheoremAt",
     "search",
     "builtins",
-    "problem",
     "Problem",
-    "compare",
+    "run",
     "reproduce",
     "assert_holds",
     "for_all",
     "optimizer",
     "torch_optimizer",
     "Optimizer",
-    "LinearModel",
     "Analysis",
     "diagnose",
     "Diagnosis",
@@ -60,9 +60,8 @@ __all__ = [
     "Answer",
     "Proof",
     "Replay",
-    "Reproduction",
-    "Reproductions",
-    "Runs",
+    "Results",
+    "Figure",
     "Table",
     "BoundlabError",
     "DefinitionError",

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
+import html
 import math
 import re
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-    from ._generated import LabeledSeries
-
-# A run that has converged would otherwise fill a logarithmic axis with its rounding errors.
-_DECADES_BELOW_BOUND = 6
-_SYNONYMS = {r"\lVert": r"\Vert", r"\rVert": r"\Vert", r"\le": r"\leq", r"\ge": r"\geq", r"\tfrac": r"\frac"}
+_DASHES = {"dash": "--", "dot": ":"}
 
 
 def axes(ax: Axes | None) -> Axes:
@@ -42,52 +39,40 @@ def panels(ax: Sequence[Axes] | None, count: int) -> list[Axes]:
     return given[:count]
 
 
-def math_label(latex: str, fallback: str) -> str:
-    """Return a label in math mode, or `fallback` if Matplotlib's subset of LaTeX cannot typeset it."""
-    from matplotlib.mathtext import MathTextParser
+def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool) -> Axes:
+    """Draw the lines and bands of a figure in Plotly's JSON."""
+    import matplotlib.pyplot as plt
 
-    label = "$" + "".join(_SYNONYMS.get(part, part) for part in re.split(r"(\\[a-zA-Z]+)", latex)) + "$"
-    try:
-        MathTextParser("path").parse(label)
-    except ValueError:
-        return fallback
-    return label
-
-
-def draw_curves(ax: Axes, curves: Sequence[LabeledSeries], labels: Sequence[str], scales: str) -> None:
-    """Draw each run as a solid line, and its bound as a dashed line of the same color."""
-    import numpy
-
-    log_x, log_y = scales == "log-log", scales != "linear"
-    for curve, label in zip(curves, labels):
-        at = numpy.array(curve.at, dtype=float)
-        visible = at > 0 if log_x else numpy.full(len(at), True)
-        marker = "o" if visible.sum() < 3 else None
-        measured = numpy.array(curve.measured["values"], dtype=float)
-        (line,) = ax.plot(at[visible], measured[visible], marker=marker, label=label)
-        color = line.get_color()
-        ax.plot(at[visible], numpy.array(curve.bound)[visible], linestyle="--", marker=marker and "_", color=color)
-        if "lower" in curve.measured:
-            lower, upper = (numpy.array(curve.measured[side])[visible] for side in ("lower", "upper"))
-            ax.fill_between(at[visible], lower, upper, color=color, alpha=0.2, linewidth=0)
-        if (violated := visible & numpy.array(curve.violated, dtype=bool)).any():
-            ax.plot(at[violated], measured[violated], "x", color="red", markersize=9, zorder=3, label="violates the bound")
-    ax.plot([], [], linestyle="--", color="gray", label="bound")
-    if log_x:
-        ax.set_xscale("log")
-    bounds = [value for curve in curves for value in curve.bound if 0 < value < math.inf]
-    if log_y and bounds:
-        ax.set_yscale("log", nonpositive="mask")
-        if ax.get_ylim()[0] < (floor := min(bounds) * 10.0**-_DECADES_BELOW_BOUND):
-            measured_values = (value for curve in curves for value in curve.measured["values"] if value < math.inf)
-            ax.set_ylim(floor, 3 * max(*bounds, *measured_values))
-    first = curves[0]
-    ax.set_xlabel("" if first.index == "row" else f"${first.index}$")
-    quantities = {
-        rf"\mathbb{{E}}[{c.latex['left']}]" if c.quantifier == "in-expectation" else c.latex["left"] for c in curves
-    }
-    ax.set_ylabel(math_label(quantities.pop(), "measured") if len(quantities) == 1 else "measured")
+    ax = ax or plt.subplots(figsize=(7, 5), layout="constrained")[1]
+    below: list[float] = []
+    for trace in figure["data"]:
+        x, y, line = trace["x"], [math.nan if value is None else value for value in trace["y"]], trace["line"]
+        if "fill" in trace:
+            ax.fill_between(x, below, y, color=line["color"], alpha=0.2, linewidth=0)
+        elif line["width"] > 0:
+            style = {"linestyle": _DASHES.get(line.get("dash"), "-"), "linewidth": 0.75 * line["width"]}
+            if "marker" in trace:
+                style |= {"marker": "D", "fillstyle": "none"} if "symbol" in trace["marker"] else {"marker": "."}
+            ax.plot(x, y, color=line["color"], label=_label(trace["name"]), **style)
+        below = y
+    layout = figure["layout"]
+    for name in "xy":
+        axis = layout[f"{name}axis"]
+        scale = axis.get("type", "linear")
+        ax.set(**{f"{name}label": _label(axis["title"]["text"]), f"{name}scale": scale})
+        if "range" in axis:
+            ax.set(**{f"{name}lim": [10**end if scale == "log" else end for end in axis["range"]]})
+    if has_title:
+        heading = [layout["title"]["text"], layout["title"].get("subtitle", {}).get("text", "")]
+        ax.set_title(_label("<br>".join(heading)), loc="left", fontsize="x-small")
     legend(ax)
+    return ax
+
+
+def _label(markup: str) -> str:
+    """Convert line breaks and subscripts from Plotly's HTML."""
+    text = markup.replace("$", r"\$").replace("<br>", "\n")
+    return html.unescape(re.sub(r"<sub>(.*?)</sub>", r"$_{\1}$", text))
 
 
 def legend(ax: Axes) -> None:

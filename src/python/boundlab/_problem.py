@@ -1,14 +1,15 @@
-"""Objective functions with known constants."""
+"""Objective functions with their noise and their constants."""
 
 from __future__ import annotations
 
+import copy
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
+from ._analysis import Analysis
 from ._codec import Callback, Vector, to_array
 from ._engine import call
 from ._errors import InstanceError
-from ._linear import LinearModel
 
 if TYPE_CHECKING:
     from numpy import float64
@@ -16,7 +17,12 @@ if TYPE_CHECKING:
 
 
 class Problem:
-    """A function f + h to minimize, with an initial point. Create one with `problem` or `Problem.from_function`.
+    """A function f + h to minimize, with its initial point, its constants and its stochastic gradient.
+
+    Create one with `from_scenario`, `from_assumptions`, `from_data` or `from_function`. Each takes `noise`:
+    ``{"batch": 32}`` averages examples that are drawn with replacement, ``{"variance": 0.1}`` adds a random sign to
+    each coordinate, and ``{"scenario": "noise/gaussian", "sigma2": 1}`` names another model. `network` and
+    `compressor` name scenarios in the same way.
 
     Each constant is also an attribute, such as ``p.L``, ``p.mu`` or ``p.D``. Vectors have the shape (dimension,).
 
@@ -24,44 +30,155 @@ class Problem:
     ----------
     dimension : int
     minimum : float or None
-        The optimal value of f + h.
+        The optimal value of f + h, or a lower bound if there is no minimizer.
+    noise : str
+        The stochastic gradient in words.
     constants : dict
         The constants by their symbols. In `for_all` they include the theorem's parameters, such as the step size.
     raw : dict
         The JSON, whose `scenario` and `instance` identify the problem.
     """
 
-    def __init__(self, raw: dict[str, Any], declared: dict[str, Any] | None = None) -> None:
+    def __init__(self, raw: dict[str, Any], source: dict[str, Any] | None = None) -> None:
         self.raw = raw
         self.dimension: int = raw["dimension"]
         self.minimum: float | None = raw.get("minimum")
         self.constants: dict[str, float] = {symbol: float(value) for symbol, value in raw["constants"].items()}
-        self._reference = {"declared": declared} if declared else {key: raw[key] for key in ("scenario", "instance")}
+        self.noise: str = raw.get("noise", "none")
+        self._reference = source or {key: raw[key] for key in ("scenario", "instance")}
 
     @staticmethod
-    def from_function(
-        value_and_gradient: Callable[[NDArray[float64]], tuple[float, ArrayLike]],
-        start: ArrayLike,
-        *,
-        assumes: Sequence[str],
-        constants: Mapping[str, float] | None = None,
-        minimizer: ArrayLike | None = None,
-        title: str = "your function",
-    ) -> Problem:
-        """Use your own function as a problem. Its assumptions and constants are trusted, not verified.
+    def from_scenario(name: str, /, **options: Any) -> Problem:
+        """Build a problem with certified constants from a scenario.
 
         Parameters
         ----------
-        value_and_gradient : callable
-            Maps x of shape (d,) to f(x) and the gradient, of shape (d,).
+        name : str
+            A name from ``builtins("scenarios")``. The scenarios "large/..." and "products/..." have a default size
+            that shows a rate. Most others are small test cases.
+        **options
+            `noise`, `network`, `compressor`, and values for any fields of the scenario, such as the dimension `d`.
+
+        Raises
+        ------
+        DefinitionError
+            If the scenario or a field is unknown.
+
+        Examples
+        --------
+        >>> p = bl.Problem.from_scenario("convex/huber", L=2, kink=0.5, start=3)
+        >>> p.gradient(p.start)
+        array([1.])
+        """
+        return _build(scenario=name, options=_given(**options))
+
+    @staticmethod
+    def from_assumptions(assumes: Sequence[str], /, *, d: int = 100, **parts: Mapping[str, Any] | None) -> Problem:
+        """Build the synthetic problem in dimension `d` with the least structure that satisfies the assumptions.
+
+        Assumptions on noise add noise with variance 1, unless `noise` is given.
+
+        Raises
+        ------
+        UnsupportedError
+            If no problem of variable size satisfies the assumptions.
+
+        Examples
+        --------
+        >>> p = bl.Problem.from_assumptions(["strongly-convex(mu)", "smooth(L)"])
+        >>> p.mu < p.L
+        True
+        """
+        return _build(assumptions=_texts(assumes), options=_given(d=d, **parts))
+
+    @staticmethod
+    def from_data(
+        features: Any,
+        labels: ArrayLike,
+        *,
+        loss: Literal["logistic", "squared", "huber"],
+        ridge: float = 0,
+        standardize: bool = False,
+        intercept: bool = True,
+        weights: ArrayLike | None = None,
+        huber_threshold: float | None = None,
+        title: str | None = None,
+        **parts: Mapping[str, Any] | None,
+    ) -> Problem:
+        """Build f(x) = mean_i loss(<a_i, x>, y_i) + ridge/2 |x|^2, with certified constants and the initial point 0.
+
+        Parameters
+        ----------
+        features : array_like or SciPy sparse matrix of shape (n, d)
+        labels : array_like of shape (n,)
+            For the logistic loss, any two distinct values.
+        loss : {"logistic", "squared", "huber"}
+        ridge : float, default 0
+        standardize : bool, default False
+            Give each feature mean 0 and variance 1. This changes all constants.
+        intercept : bool, default True
+            Append a column of ones.
+        weights : array_like of shape (n,), optional
+        huber_threshold : float, optional
+        title : str, optional
+            The name of the data in figures.
+        **parts : dict
+            Such as ``noise={"batch": 32}``.
+
+        Raises
+        ------
+        InstanceError
+            If the data is malformed or too large.
+        """
+        import numpy
+
+        options = _given(loss=loss, ridge=ridge, standardize=standardize, intercept=intercept, title=title, **parts)
+        options |= _given(huberThreshold=huber_threshold)
+        if weights is not None:
+            options["weights"] = vector(weights, "weights")
+        return _build(features=_matrix(features), labels=numpy.asarray(labels).tolist(), options=options)
+
+    @staticmethod
+    def from_function(
+        loss: Callable[..., tuple[float, ArrayLike]],
+        start: ArrayLike,
+        *,
+        assumes: Sequence[str] = (),
+        constants: Mapping[str, float] | None = None,
+        examples: int | None = None,
+        lower_bound: float | None = None,
+        minimizer: ArrayLike | None = None,
+        title: str | None = None,
+        **parts: Mapping[str, Any] | None,
+    ) -> Problem:
+        """Use your own loss. Its assumptions are not certified, but are tested at iterates of each run.
+
+        Parameters
+        ----------
+        loss : callable
+            Maps w of shape (d,) to the value and the gradient, of shape (d,), in float64. With `examples`, it is called
+            as ``loss(w, rows)``, and returns the means over `rows`: an integer array, whose entries may repeat.
         start : array_like of shape (d,)
         assumes : list of str
-            What you assert about f, such as ``["convex", "smooth(L)"]``.
+            Such as ``["smooth(L)", "bounded-variance(sigma2)"]``. Assumptions on noise are about one mini-batch.
         constants : dict, optional
             A value for each symbol in `assumes`.
+        examples : int, optional
+            The number of examples, from which mini-batches are drawn.
+        lower_bound : float, optional
+            A lower bound on the loss, such as 0. It takes the role of f* if no minimizer is known.
         minimizer : array_like of shape (d,), optional
-            Needed for claims about f(x) - f* or the distance to x*.
+            Needed for theorems that assume a minimizer, which include those on convex functions.
         title : str, optional
+        **parts : dict
+            Such as ``noise={"batch": 32}``.
+
+        Raises
+        ------
+        DefinitionError
+            If a constant is missing or belongs to no assumption.
+        InstanceError
+            If the loss returns a wrong shape.
 
         Examples
         --------
@@ -71,24 +188,42 @@ class Problem:
         >>> quadratic.D
         5.0
         """
+        import numpy
 
-        def evaluate(x: NDArray[float64]) -> list[Any]:
-            value, gradient = value_and_gradient(x)
-            return [float(value), vector(gradient, "gradient")]
+        def evaluate(w: NDArray[float64], rows: list[int] | None = None) -> list[Any]:
+            result = loss(w) if examples is None else loss(w, numpy.array(rows) if rows else numpy.arange(examples))
+            if not isinstance(result, (tuple, list)) or len(result) != 2 or to_array(result[0]).size != 1:
+                raise InstanceError(f"loss: expected a number and a gradient, got {result!r}.")
+            return [to_array(result[0]).item(), vector(result[1], "gradient")]
 
-        declared = {"title": title, "evaluate": Callback(evaluate), "start": vector(start, "start")}
-        declared |= {
-            "assumes": [assumes] if isinstance(assumes, str) else list(assumes),
-            "constants": dict(constants or {}),
-        }
+        options = _given(constants=constants, examples=examples, lowerBound=lower_bound, title=title, **parts)
+        options |= {"start": vector(start, "start"), "assumes": _texts(assumes)}
         if minimizer is not None:
-            declared["minimizer"] = vector(minimizer, "minimizer")
-        return Problem(call("draw", problem={"declared": declared})["data"], declared)
+            options["minimizer"] = vector(minimizer, "minimizer")
+        return _build(evaluate=Callback(evaluate), options=options)
 
-    @staticmethod
-    def logistic(features: Any, labels: ArrayLike, **options: Any) -> LinearModel:
-        """Return logistic regression on your data, whose `analyze()` certifies its constants. See `LinearModel`."""
-        return LinearModel(features, labels, loss="logistic", **options)
+    def analyze(self, *, target: float | None = None, seed: int = 1) -> Analysis:
+        """Certify L, mu and the noise of sampling one row, and run a few methods with the step sizes that theory prescribes.
+
+        Parameters
+        ----------
+        target : float, optional
+            The optimality gap to reach. By default about a thousandth of the initial gap.
+        seed : int, default 1
+            The seed for sampling rows.
+
+        Raises
+        ------
+        InstanceError
+            Unless the problem comes from `from_data`.
+        """
+        if "features" not in self._reference:
+            raise InstanceError("analyze: only a problem from Problem.from_data can be analyzed.")
+        options = self._reference["options"]
+        data = {name: self._reference[name] for name in ("features", "labels")} | _given(weights=options.get("weights"))
+        model = {name: options.get(name) for name in ("loss", "ridge", "standardize", "intercept", "huberThreshold")}
+        response = call("analyze", input=data, target=target, seed=seed, **model)
+        return Analysis._decode(response["data"], text=response["text"])
 
     @property
     def start(self) -> NDArray[float64]:
@@ -127,7 +262,8 @@ class Problem:
 
     def __repr__(self) -> str:
         constants = ", ".join(f"{symbol} = {value:.6g}" for symbol, value in self.constants.items())
-        return f"<Problem {self.raw['scenario']}, dimension {self.dimension}: {constants}>"
+        noise = "" if self.noise == "none" else f", {self.noise}"
+        return f"<Problem {self.raw['scenario']}, dimension {self.dimension}{noise}: {constants}>"
 
 
 def vector(values: Any, name: str) -> Vector:
@@ -137,29 +273,33 @@ def vector(values: Any, name: str) -> Vector:
     return Vector(array.copy())
 
 
-def problem(source: str | Sequence[str], /, *, seed: int = 1, instance: Mapping[str, Any] | None = None) -> Problem:
-    """Draw a problem with certified constants. The result depends only on the arguments.
+def reference(problem: Problem) -> dict[str, Any]:
+    if not isinstance(problem, Problem):
+        raise InstanceError(f"expected a Problem, such as bl.Problem.from_scenario(...), got {problem!r}.")
+    return problem._reference
 
-    Parameters
-    ----------
-    source : str or list of str
-        The name of a scenario (see ``builtins("scenarios")``), or assumptions that the problem must satisfy.
-    seed : int, default 1
-    instance : dict, optional
-        The data of one instance of the scenario, instead of random data.
 
-    Raises
-    ------
-    DefinitionError
-        If the scenario or an assumption is unknown, or no scenario satisfies the assumptions.
+def _build(**source: Any) -> Problem:
+    return Problem(call("problem", problem=source)["data"], source)
 
-    Examples
-    --------
-    >>> p = bl.problem("convex/huber", instance={"L": 2, "kink": 0.5, "start": 3})
-    >>> p.gradient(p.start)
-    array([1.])
-    >>> p = bl.problem(["strongly-convex(mu)", "smooth(L)"], seed=2)
-    >>> p.mu <= p.L
-    True
-    """
-    return Problem(call("draw", source=source, seed=seed, instance=instance)["data"])
+
+def _given(**options: Any) -> dict[str, Any]:
+    return {name: copy.deepcopy(value) for name, value in options.items() if value is not None}
+
+
+def _texts(texts: Sequence[str]) -> list[str]:
+    return [texts] if isinstance(texts, str) else list(texts)
+
+
+def _matrix(features: Any) -> Any:
+    if hasattr(features, "tocsr"):
+        rows = features.tocsr(copy=True)
+        rows.sum_duplicates()
+        return {
+            "columns": rows.shape[1],
+            **{name: Vector(getattr(rows, name)) for name in ("indptr", "indices", "data")},
+        }
+    array = to_array(features)
+    if array.ndim != 2:
+        raise InstanceError(f"features: expected a matrix, got an array of shape {array.shape}.")
+    return [Vector(row) for row in array.copy()]

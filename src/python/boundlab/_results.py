@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import functools
 import math
-import textwrap
-from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Self
 
 from . import _generated, _plot
 from ._errors import UnsupportedError
-from ._problem import Problem, problem
-from ._table import Row, Tabular, html_table, text_table
+from ._problem import Problem
+from ._table import Row, Table, Tabular, html_table, text_table
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -82,7 +80,7 @@ class Verdict(Report, _generated.Verdict):
         """Plot the run on the counterexample, or else the largest measured/bound in each scenario. Return the axes."""
         if found := self.counterexample:
             options = {"claimIndex": found.claim, "seed": found.seed, "ignoreAssumptions": found.outside}
-            return self.theorem._series(found.instance, found.params, **options).plot(ax)
+            return self.theorem._run_test_case(found.instance, found.params, **options).plot(ax)
         ratios = sorted((one.max_ratio, one.name) for one in self.scenarios if one.max_ratio is not None)[-20:]
         ax = _plot.axes(ax)
         ax.barh([name for _, name in ratios], [ratio for ratio, _ in ratios])
@@ -106,7 +104,7 @@ class Replay(Report, _generated.Replay):
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot the run on the test case next to the bound. Return the axes."""
-        return self.theorem._series(
+        return self.theorem._run_test_case(
             self.instance, self.params, claimIndex=self.claim["index"], ignoreAssumptions=True
         ).plot(ax)
 
@@ -140,7 +138,7 @@ class WorstCase(Report, _generated.WorstCaseOutput):
             reason = data.get("whyNoFunction", "the worst case consists of more than an objective function")
             raise UnsupportedError(f"no worst-case function is available: {reason}")
         objective = test_case["instance"]["objective"]
-        return problem(objective["scenario"], instance=objective["instance"])
+        return Problem.from_scenario(objective["scenario"], **objective["instance"])
 
     def _rows(self) -> list[Row]:
         bound = {} if self.query else {"bound": self.bound}
@@ -246,120 +244,60 @@ class Proof(Report, _generated.ProveResult):
         return self.theorem.worst_case(range(1, 11), claim=int(self.claim)).plot(ax)
 
 
-@dataclass(frozen=True, eq=False, repr=False)
-class Reproduction(Report, _generated.Reproduction):
-    """The result of `reproduce` for one theorem. `to_pandas()` has the measured value and the bound at each point.
+class Figure(dict[str, Any]):
+    """A figure as Plotly's JSON. A notebook shows it with Plotly if it has that renderer, and as SVG otherwise.
 
     Attributes
     ----------
-    variable : str
-        The symbol on the horizontal axis, such as "k", "T" or "kappa".
-    fitted, bound_slope : float
-        The slopes of the measurements and of the bound on logarithmic axes.
-    status : str
-        "same rate", "faster", "bound exceeded", or "inconclusive" with a `reason`. On real data it is "measured".
-    controls : list of dict
-        The same sweep without a part of the method: `name`, `fitted` and `points`.
-    caveat : str or None
-        Set if the controls do not show that the slope comes from the method.
-    vacuous : bool
-        Whether the bound is above the initial value everywhere, so that it guarantees no progress.
+    svg : str
+        The static image.
     """
 
-    def _rows(self) -> list[Row]:
-        return [{self.variable: one["x"], "measured": one["measured"], "bound": one["bound"]} for one in self.points]
-
-    def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the measurements, the bound and the controls on logarithmic axes. Return the axes."""
-        ax = _plot.axes(ax)
-        x, measured, bound = ([one[key] or math.nan for one in self.points] for key in ("x", "measured", "bound"))
-        slope = "" if self.fitted is None else f", slope {self.fitted:.2f}"
-        (line,) = ax.loglog(x, measured, marker="o", markersize=3, label=f"measured{slope}")
-        ax.loglog(
-            x, bound, linestyle="--", color=line.get_color(), label="bound (vacuous)" if self.vacuous else "bound"
-        )
-        for control in self.controls:
-            curve = ([point[key] for point in control["points"]] for key in ("x", "measured"))
-            ax.loglog(*curve, linestyle=":", label=control["name"])
-        ax.set(xlabel=self.x_label, ylabel=textwrap.fill(self.y_label, 36), title=self.theorem.name)
-        verdict = f"{self.status}, but {self.caveat}" if self.caveat else self.status
-        caption = "\n".join(textwrap.fill(text, 64) for text in [f"Result: {verdict}", *self.setting])
-        ax.annotate(caption, (0, 0), (0, -42), "axes fraction", "offset points", va="top", fontsize="x-small")
-        _plot.legend(ax)
-        return ax
-
-
-class Reproductions(list[Reproduction], Tabular):
-    """The result of `reproduce` for several theorems: a list of `Reproduction`, with one row for each."""
-
-    def _rows(self) -> list[Row]:
-        columns = ("variable", "fitted", "bound_slope", "status", "caveat", "vacuous")
-        return [{"theorem": one.theorem.name} | {column: getattr(one, column) for column in columns} for one in self]
+    def __init__(self, figure: dict[str, Any], svg: str) -> None:
+        super().__init__(figure)
+        self.svg = svg
 
     def __repr__(self) -> str:
-        return text_table(self._rows())
+        return f"<Figure: {self['layout']['title']['text']}>"
 
-    def _repr_html_(self) -> str:
-        return html_table(self._rows())
-
-    def plot(self, ax: Sequence[Axes] | None = None) -> Sequence[Axes]:
-        """Plot each reproduction in its own panel. Return their axes."""
-        return [one.plot(panel) for one, panel in zip(self, _plot.panels(ax, len(self)))]
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, Any]:
+        return {"application/vnd.plotly.v1+json": dict(self), "image/svg+xml": self.svg}
 
 
-@dataclass(frozen=True, eq=False, repr=False)
-class Runs(_generated.Comparison, Tabular):
-    """The result of `compare`, `Theorem.run` and `Theorem.sweep`.
-
-    `to_pandas()` has the columns theorem, k, measured, bound and ratio, and one for each swept parameter.
+class Results(Tabular):
+    """The result of `run` and `reproduce`: one table and one figure. A notebook shows the figure.
 
     Attributes
     ----------
+    rows : Table
+        The columns are curve, theorem, role, variable, x, measure, value, low, high, bound, problem, noise, runs, seed,
+        and one for each parameter. `to_pandas()` and `to_csv(path)` return and save them.
     curves : list
-        One for each run, with the fields `at` (the iterations), `measured`, `bound`, `params` and `constants`.
+        For each curve: `name`, `status`, `note`, `last`, `slack`, and the slopes `fitted`, `interval`, `bound_slope`.
+    setting : list of str
+        The problem, the noise and the parameters in words.
+    figure : Figure
     """
 
-    names: list[str]
-    """The name of each run's theorem."""
-    swept: list[str]
-    """The parameters of a sweep."""
+    def __init__(self, response: dict[str, Any]) -> None:
+        self.raw: dict[str, Any] = response["data"]
+        self.rows = Table(self.raw["rows"])
+        self.curves = [_generated.CurveSummary._decode(curve) for curve in self.raw["curves"]]
+        self.setting: list[str] = self.raw["setting"]
+        self.figure = Figure(response["figure"], response["svg"])
 
     def _rows(self) -> list[Row]:
-        return [
-            {"theorem": name}
-            | {symbol: curve.varied[symbol] for symbol in self.swept}
-            | {curve.index: k, "measured": measured, "bound": bound, "ratio": ratio}
-            for name, curve in zip(self.names, self.curves)
-            for k, measured, bound, ratio in zip(curve.at, curve.measured["values"], curve.bound, curve.ratio)
-        ]
-
-    def _labels(self) -> list[str]:
-        return [
-            ", ".join([*([] if self.swept else [name]), *(f"{symbol} = {x:.4g}" for symbol, x in curve.varied.items())])
-            for name, curve in zip(self.names, self.curves)
-        ]
-
-    def _summary(self) -> list[Row]:
-        return [
-            {"run": label, "problem": curve.scenario, "claim": curve.text}
-            | (
-                {curve.index: curve.at[-1], "measured": curve.measured["values"][-1], "bound": curve.bound[-1]}
-                if curve.at
-                else {}
-            )
-            | ({"note": f"hypotheses not met: {curve.outside}"} if curve.outside else {})
-            | ({"bound violated": "yes"} if any(curve.violated) else {})
-            for label, curve in zip(self._labels(), self.curves)
-        ]
+        return list(self.rows)
 
     def __repr__(self) -> str:
-        return text_table(self._summary())
+        columns = ("name", "status", "fitted", "bound_slope", "last", "slack", "note")
+        used = [column for column in columns if any(getattr(curve, column) is not None for curve in self.curves)]
+        summary = text_table([{column: getattr(curve, column) for column in used} for curve in self.curves])
+        return "\n".join([summary, "", f"Measure: {self.raw['yLabel']}", *self.setting])
 
-    def _repr_html_(self) -> str:
-        return html_table(self._summary())
+    def _repr_mimebundle_(self, **_: Any) -> dict[str, Any]:
+        return self.figure._repr_mimebundle_()
 
-    def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot each run as a solid line and its bound as a dashed line. Return the axes."""
-        ax = _plot.axes(ax)
-        _plot.draw_curves(ax, self.curves, self._labels(), self.scales)
-        return ax
+    def plot(self, ax: Axes | None = None, *, title: bool = True) -> Axes:
+        """Draw the figure with Matplotlib, and return the axes. ``title=False`` leaves the setting to your caption."""
+        return _plot.draw_figure(ax, self.figure, title)

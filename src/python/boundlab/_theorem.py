@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, overload
 
 from . import _generated
@@ -12,19 +13,8 @@ from ._codec import Vector, to_array
 from ._engine import call
 from ._errors import DefinitionError, InstanceError
 from ._optimizer import Optimizer
-from ._problem import Problem
-from ._results import (
-    Answer,
-    Proof,
-    Replay,
-    Reproduction,
-    Reproductions,
-    Runs,
-    Verdict,
-    WorstCase,
-    WorstCases,
-    display_math,
-)
+from ._problem import Problem, reference
+from ._results import Answer, Proof, Replay, Results, Verdict, WorstCase, WorstCases, display_math
 from ._table import Table
 
 if TYPE_CHECKING:
@@ -69,6 +59,44 @@ class Theorem:
         __tracebackhide__ = True
         return call(method, theorem=self._to_json(), **params)
 
+    def at(self, **values: float | str | Iterable[float | str]) -> TheoremAt:
+        """Set parameters for `run` and `reproduce`, by their symbols in the statement. The others minimize the bound.
+
+        Parameters
+        ----------
+        **values : float, str or list
+            A formula may use the constants, the horizon and the other values. A list gives one curve for each entry.
+
+        Raises
+        ------
+        DefinitionError
+            If the theorem has no such parameter.
+
+        Examples
+        --------
+        >>> bl.theorem("sgd/nonconvex-fixed-step").at(eta=[0.01, "1/L"])
+        <sgd/nonconvex-fixed-step at eta = [0.01, '1/L']>
+        """
+        return TheoremAt(self, self._call("at", values=values)["data"])
+
+    def with_method(self, method: str | Sequence[str] | Optimizer) -> Theorem:
+        """State the same claims under the same hypotheses for your method. Proofs and test cases are not carried over.
+
+        Parameters
+        ----------
+        method : str, list of str or Optimizer
+            An update rule, or code from `optimizer` or `torch_optimizer`. It may use the theorem's parameters.
+
+        Examples
+        --------
+        >>> step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="eta")
+        >>> mine = bl.theorem("sgd/nonconvex-fixed-step").with_method(step)
+        """
+        if isinstance(self._definition, str):
+            return theorem(original=self._definition, method=method)
+        fields = {name: value for name, value in self._definition.items() if name not in ("mutants", "proof")}
+        return theorem(**{**fields, "method": method})
+
     def with_claim(self, claim: str) -> Theorem:
         """Return a theorem with the same assumptions and method, and another claim.
 
@@ -77,7 +105,7 @@ class Theorem:
         DefinitionError
             If the claim is invalid, or this theorem is from the handbook.
         """
-        if isinstance(self._definition, str):
+        if isinstance(self._definition, str) or "original" in self._definition:
             raise DefinitionError(
                 f"{self.name} is from the handbook, and cannot be changed. Use bl.theorem(assumes=...)."
             )
@@ -207,36 +235,6 @@ class Theorem:
         response = self._call("prove", claimIndex=claim, latex=latex, lean=lean, standalone=lean)
         return Proof._from_response(self, response)
 
-    def reproduce(
-        self,
-        *,
-        demo: int = 0,
-        seed: int = 1,
-        runs: int | None = None,
-        data: Literal["fashion-mnist"] | None = None,
-        model: Literal["logistic", "mlp"] | None = None,
-    ) -> Reproduction:
-        """Measure the theorem's rate, and compare the fitted slope with the slope of the bound.
-
-        Parameters
-        ----------
-        demo : int, default 0
-            The index of the demonstration, if the theorem has several.
-        seed : int, default 1
-            The seed of the noise.
-        runs : int, optional
-            The number of runs at each point, if the method is random.
-        data, model : str, optional
-            Train this model on real data instead. The exponent is then reported, but not tested.
-
-        Raises
-        ------
-        DefinitionError
-            If the theorem states no rate.
-        """
-        response = self._call("reproduce", demoIndex=demo, seed=seed, runs=runs, data=data, model=model)
-        return Reproduction._from_response(self, response)
-
     def bound(self, *, claim: int = 0, ignore_assumptions: bool = False, **symbols: ArrayLike) -> NDArray[float64]:
         """Evaluate the right side of a claim, without a run.
 
@@ -270,34 +268,8 @@ class Theorem:
         response = self._call("bound", symbols=columns, claimIndex=claim, ignoreAssumptions=ignore_assumptions)
         return to_array(response["data"]["values"]).reshape(arrays[0].shape if arrays else ())[()]
 
-    def run(self, on: Problem, steps: int, **options: Any) -> Runs:
-        """Run the method on a problem, next to the bound. The options are those of `compare`."""
-        return compare([self], on, steps, **options)
-
-    def sweep(self, on: Problem, steps: int, **options: Any) -> Runs:
-        """Run the method on a problem for several values of its parameters.
-
-        Parameters
-        ----------
-        on : Problem
-        steps : int
-        **options
-            The options of `compare`. A parameter may have a list of values, and every combination is run.
-
-        Examples
-        --------
-        >>> gd = bl.theorem("gd/convex-last-iterate-exact")
-        >>> len(gd.sweep(on=bl.problem("convex/huber"), steps=20, h=[0.25, 0.5, 1]).curves)
-        3
-        """
-        values = {name: list(value) for name, value in options.items() if _is_list(value)}
-        fixed = {name: value for name, value in options.items() if name not in values}
-        data = self._call("sweep", values=values, **_run_options(on, steps, **fixed))["data"]
-        return Runs._decode(data, names=[self.name] * len(data["curves"]), swept=list(values))
-
-    def _series(self, instance: Any, parameters: Mapping[str, float], **options: Any) -> Runs:
-        data = self._call("series", instance=instance, set=parameters, **options)["data"]
-        return Runs._decode(data, names=[self.name], swept=[])
+    def _run_test_case(self, instance: Any, parameters: Mapping[str, float], **options: Any) -> Results:
+        return Results(self._call("plotTestCase", instance=instance, set=parameters, **options))
 
     def problems(
         self, *, count: int = 50, seed: int = 1, steps: int | None = None, **parameters: float
@@ -356,7 +328,7 @@ class Theorem:
         iterates = [Vector(row) for row in (array if array.ndim == 2 else array[None])]
         values = {**problem.raw.get("set", {}), **parameters}
         response = self._call(
-            "checkIterate", problem=_reference(problem), k=k, iterates=iterates, set=values, claimIndex=claim
+            "checkIterate", problem=reference(problem), k=k, iterates=iterates, set=values, claimIndex=claim
         )
         if response["data"]["verdict"] != "holds":
             raise AssertionError(response["text"])
@@ -403,6 +375,25 @@ class Theorem:
 
     def _repr_latex_(self) -> str:
         return display_math(self._formulas())
+
+
+@dataclass(frozen=True, eq=False, repr=False)
+class TheoremAt:
+    """A theorem with values for some of its parameters, for `run` and `reproduce`. Create one with `Theorem.at`."""
+
+    theorem: Theorem
+    values: dict[str, Any]
+
+    def at(self, **values: float | str | Iterable[float | str]) -> TheoremAt:
+        """Add or replace values."""
+        return self.theorem.at(**{**self.values, **values})
+
+    def with_method(self, method: str | Sequence[str] | Optimizer) -> TheoremAt:
+        """Replace the method, and keep the values."""
+        return self.theorem.with_method(method).at(**self.values)
+
+    def __repr__(self) -> str:
+        return f"<{self.theorem.name} at {', '.join(f'{name} = {value}' for name, value in self.values.items())}>"
 
 
 def theorem(
@@ -473,108 +464,6 @@ def as_theorem(subject: Theorem | str) -> Theorem:
 
 def _camel_case(name: str) -> str:
     return re.sub(r"_(\w)", lambda match: match[1].upper(), name)
-
-
-def _is_list(value: Any) -> bool:
-    return isinstance(value, Iterable) and not isinstance(value, str) and getattr(value, "ndim", 1) > 0
-
-
-def _reference(problem: Problem) -> dict[str, Any]:
-    if not isinstance(problem, Problem):
-        raise InstanceError(f"expected a Problem, such as bl.problem('data/logistic-regression'), got {problem!r}.")
-    return problem._reference
-
-
-def _run_options(
-    on: Problem,
-    steps: int,
-    claim: int = 0,
-    noise: str | None = None,
-    runs: int | None = None,
-    seed: int = 1,
-    ignore_assumptions: bool = False,
-    **parameters: float,
-) -> dict[str, Any]:
-    options = {"claimIndex": claim, "noise": noise, "runs": runs, "seed": seed, "ignoreAssumptions": ignore_assumptions}
-    return {"problem": _reference(on), "steps": steps, "set": parameters, **options}
-
-
-def compare(
-    theorems: Sequence[Theorem | TheoremId | str] | Mapping[str, Theorem | TheoremId | str],
-    on: Problem,
-    steps: int,
-    *,
-    claim: int = 0,
-    noise: str | None = None,
-    runs: int | None = None,
-    seed: int = 1,
-    ignore_assumptions: bool = False,
-    **parameters: float,
-) -> Runs:
-    """Run the methods of several theorems on the same problem, each next to its bound.
-
-    Parameters
-    ----------
-    theorems : list or dict
-        Theorems or handbook ids. The keys of a dict are used as their names.
-    on : Problem
-    steps : int
-        The number of iterations.
-    claim : int, default 0
-        The index of each theorem's claim.
-    noise : str, optional
-        The scenario of the gradient noise. By default one that fits is chosen, and the result names it.
-    runs : int, optional
-        The number of runs of a random method, 100 by default.
-    seed : int, default 1
-        The seed of the noise.
-    ignore_assumptions : bool, default False
-        Run even if the hypotheses are not met.
-    **parameters : float
-        Values for the theorems that have these parameters. If one free parameter is left out, it gets the value in its
-        range with the smallest bound at the last iteration, and the legend shows it.
-
-    Raises
-    ------
-    InstanceError
-        If the problem violates the hypotheses of a theorem, or a parameter has no value.
-
-    Examples
-    --------
-    >>> p = bl.problem("data/logistic-regression")
-    >>> runs = bl.compare(["gd/convex-last-iterate-exact", "momentum/nesterov-convex"], on=p, steps=200)
-    >>> list(runs.to_pandas().columns)
-    ['theorem', 'k', 'measured', 'bound', 'ratio']
-    """
-    if isinstance(theorems, (str, Theorem)):
-        theorems = [theorems]
-    subjects = [as_theorem(one) for one in (theorems.values() if isinstance(theorems, Mapping) else theorems)]
-    names = list(theorems) if isinstance(theorems, Mapping) else [one.name for one in subjects]
-    options = _run_options(on, steps, claim, noise, runs, seed, ignore_assumptions, **parameters)
-    data = call("compare", theorems=[one._to_json() for one in subjects], **options)["data"]
-    return Runs._decode(data, names=names, swept=[])
-
-
-@overload
-def reproduce(theorems: Theorem | str, /, **options: Any) -> Reproduction: ...  # type: ignore
-
-
-@overload
-def reproduce(theorems: Iterable[Theorem | str], /, **options: Any) -> Reproductions: ...
-
-
-def reproduce(theorems: Theorem | str | Iterable[Theorem | str], /, **options: Any) -> Reproduction | Reproductions:
-    """Measure the rate of one theorem, or of each in a list. The options are those of `Theorem.reproduce`.
-
-    Examples
-    --------
-    >>> rate = bl.reproduce("gd/convex-last-iterate-exact")
-    >>> rate.status, round(rate.fitted, 1)
-    ('same rate', -1.0)
-    """
-    if isinstance(theorems, (str, Theorem)):
-        return as_theorem(theorems).reproduce(**options)
-    return Reproductions(one.reproduce(**options) for one in [*map(as_theorem, theorems)])
 
 
 def search(query: str = "") -> Table:

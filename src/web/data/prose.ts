@@ -1,9 +1,6 @@
 /** Typesets the plain-text formulas in sentences with Unicode characters. */
 
-import { GREEK } from '../../common/greek.js';
-
-/** Names that stand for one symbol. */
-const SIGNS: Readonly<Record<string, string>> = { ...GREEK, sigma2: 'σ²', grad: '∇' };
+import { unicodeSymbol } from '../../common/greek.js';
 
 const SUBSCRIPTS: Readonly<Record<string, string>> = { i: 'ᵢ', j: 'ⱼ', k: 'ₖ', t: 'ₜ', 0: '₀', 1: '₁', 2: '₂' };
 const SUPERSCRIPTS: Readonly<Record<string, string>> = {
@@ -23,17 +20,11 @@ export function prose(text: string): string {
     .replace(/(?<= )-(?= )/g, '−')
     .replace(/\bsqrt\((\w)\)/g, '√$1')
     .replace(/\bsqrt\(/g, '√(')
-    .replace(/(?<![\w-])([A-Za-z]+?)([0-2]?)(?![\w-])/g, greek)
+    .replace(/(?<![\w-])[A-Za-z]+\d?(?![\w-])/g, (name) => (name === 'grad' ? '∇' : unicodeSymbol(name)))
     .replace(/_([ijkt012])(?![\w{])/g, (_, index: string) => SUBSCRIPTS[index])
     .replace(/\^([kn]|-?\d+(?:\.\d+)?)(?!\w|\.\d)/g, (_, exponent: string) =>
       exponent.replace(/./g, (sign) => SUPERSCRIPTS[sign]),
     )
     .replace(/∇ (?=[a-z])/g, '∇')
     .replace(/\d+\.\d{8,}(?:e[+-]?\d+)?/g, (digits) => String(Number(Number(digits).toPrecision(6))));
-}
-
-/** 'eta' is η, 'sigma2' σ², 'beta1' β₁; other words stay. */
-function greek(text: string, word: string, digit: string): string {
-  if (Object.hasOwn(SIGNS, text)) return SIGNS[text];
-  return Object.hasOwn(GREEK, word) && digit in SUBSCRIPTS ? `${GREEK[word]}${SUBSCRIPTS[digit]}` : text;
 }

@@ -24,8 +24,10 @@ export function isMovedToData({ id, demoIndex, data }: StoredRate, { theorems }:
 
 /** Reduces a result to what its figure and caption show, with 4 significant digits. */
 export function toStoredRate(result: Reproduction): StoredRate {
-  const { id, demoIndex, status, xLabel, yLabel, fitted, boundSlope, points, initial, vacuous, note, data } = result;
-  const { controls, setting, caveat } = result;
+  const { id, demoIndex, status, xLabel, yLabel, fitted, boundSlope, initial, vacuous, note, data } = result;
+  const { setting, caveat } = result;
+  const points = result.points.map(({ x, measured, bound }) => ({ x, measured, bound }));
+  const controls = result.controls.map(({ runs: _, ...control }) => control);
   const fields = { id, demoIndex, status, xLabel, yLabel, fitted, boundSlope, points, initial, vacuous };
   return withDigits({ ...fields, controls, setting, caveat, note, data }, 4);
 }

@@ -5,6 +5,7 @@ import { check } from '../../api/check.js';
 import { type Control, reporter } from '../../api/control.js';
 import type { LoadedTheorem } from '../../api/handbook.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { unicodeSymbol } from '../../common/greek.js';
 import { explainFindings, headline } from '../../format/explain.js';
 import type { Answer } from '../../inference/answer.js';
 import type { AnsweredQuestion } from '../../inference/answers.js';
@@ -17,7 +18,6 @@ import { queryStatement } from '../data/queryStatement.js';
 import type { AskAnswer, AskFound, AskRequest, Checked } from './askProtocol.js';
 import { attainingCurve } from './attaining.js';
 import { formError, readForm } from './form.js';
-import { symbolText } from './symbols.js';
 import { typesetLine, typesetReading } from './typesetReading.js';
 
 /** The number of iterations that the figure of the worst-case function shows. */
@@ -122,7 +122,7 @@ function worstIfAny(...args: Parameters<typeof worstValue>): Observation | undef
 
 const parametersText = (at: Observation['at']): string =>
   Object.entries(at)
-    .map(([name, value]) => `${symbolText(name)} = ${Number(Number(value).toPrecision(3))}`)
+    .map(([name, value]) => `${unicodeSymbol(name)} = ${Number(Number(value).toPrecision(3))}`)
     .sort()
     .join(', ');
 

@@ -1,8 +1,8 @@
 /** Labels the horizontal axis of a theorem's figure. */
 
+import { unicodeSymbol } from '../../common/greek.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import type { Theorem } from '../../simulation/theorem.js';
-import { symbolText } from './symbols.js';
 
 /** The number of characters that fit below a figure on a phone. */
 const MAX_LENGTH = 46;
@@ -19,5 +19,5 @@ export function axisName(index: string, { symbolInfo }: Theorem): string {
   const own = Object.hasOwn(symbolInfo, index) ? shortDescription(symbolInfo[index].description) : undefined;
   if (index === 'k') return `${own && !own.includes('steps') ? own : 'steps'} k`;
   const description = own ?? shortDescription(standardSymbol(index, symbolInfo)?.description);
-  return description ? `${description} ${symbolText(index)}` : 'the comparisons, one after another';
+  return description ? `${description} ${unicodeSymbol(index)}` : 'the comparisons, one after another';
 }

@@ -1,5 +1,6 @@
 /** Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. */
 
+import { unicodeSymbol } from '../../common/greek.js';
 import { compile } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { formulaText } from '../../language/print/formula.js';
@@ -12,7 +13,7 @@ import type { ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { shortDescription } from './axisName.js';
 import type { Control, ControlValues } from './control.js';
 import { type InstanceControl, instanceControls } from './instanceControls.js';
-import { symbolText, formulaText as withGreekLetters } from './symbols.js';
+import { formulaText as withGreekLetters } from './symbols.js';
 
 /** The largest number of controls of one figure. */
 const MAX_CONTROLS = 8;
@@ -40,7 +41,7 @@ function explained({ symbolInfo }: Theorem, control: Control): Control {
   if (description === undefined)
     return control.label.includes(' ') ? control : { ...control, description: unnamed(control.label) };
   const symbol = isOwn && own?.latex ? singleCharacter(own.latex) : undefined;
-  return { ...control, label: symbol ?? symbolText(name), description };
+  return { ...control, label: symbol ?? unicodeSymbol(name, isOwn ? own?.latex : undefined), description };
 }
 
 /** The description of a number that the theorem does not explain. */
@@ -58,7 +59,7 @@ const FIELD_DESCRIPTIONS: Readonly<Record<string, string>> = {
 
 /** Converts LaTeX such as '\sigma' to one character, or returns undefined if it is longer. */
 function singleCharacter(latex: string): string | undefined {
-  const text = symbolText(latex.replace(/^\\(?:var)?/, ''));
+  const text = unicodeSymbol(latex.replace(/^\\(?:var)?/, ''));
   return text.length === 1 ? text : undefined;
 }
 
@@ -131,7 +132,7 @@ function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Con
   return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]): Control[] => {
     const value = testCase.parameters[name];
     if (rule.kind === 'formula' || value === undefined || isOfFamily(underTest.theorem, name)) return [];
-    const base = { key: `parameters.${name}`, group: 'parameters', label: symbolText(name) } as const;
+    const base = { key: `parameters.${name}`, group: 'parameters', label: unicodeSymbol(name) } as const;
     if (rule.kind === 'choice') {
       const options = [...new Set([...rule.values, value])].sort((a, b) => a - b);
       return options.length > 1 ? [{ ...base, kind: 'choice', value, options }] : [];
@@ -193,7 +194,7 @@ export function computedOf(underTest: TheoremUnderTest, testCase: TestCase): Com
     if (rule.kind !== 'formula' || name in testCase.parameters) return [];
     return [
       {
-        symbol: symbolText(name),
+        symbol: unicodeSymbol(name),
         formula: withGreekLetters(formulaText(rule.formula, underTest.theorem.notation)),
         value: floatField.toNumber(scope[name]),
       },

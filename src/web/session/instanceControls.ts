@@ -1,9 +1,9 @@
 /** Derives sliders and selectors from the generator of an instance. */
 
+import { unicodeSymbol } from '../../common/greek.js';
 import type { GeneratorForm, InstanceGenerator } from '../../problems/generators.js';
 import type { Control, ControlValue, Group } from './control.js';
 import { lengthOf, resized, withLargest, withMagnitude, withSpread } from './lists.js';
-import { symbolText } from './symbols.js';
 
 /** A control, with the function that applies its value to the instance. */
 export interface InstanceControl {
@@ -68,7 +68,7 @@ function lengthControl(
 
 function fieldControls(field: string, form: GeneratorForm, value: unknown, { group }: At): InstanceControl[] {
   const key = `${group}.${field}`;
-  const label = symbolText(field);
+  const label = unicodeSymbol(field);
   if (form.kind === 'number') {
     const { min, max, scale, isInteger } = form;
     const control = { kind: 'slider', key, group, label, value: value as number, min, max, scale, isInteger } as const;

@@ -1,14 +1,6 @@
-/** Writes symbols and formulas as Unicode text. */
+/** Writes formulas as Unicode text. */
 
-import { GREEK } from '../../common/greek.js';
-
-/** Converts 'sigma2' to 'σ²' and 'eta' to 'η'. Other names are unchanged. */
-export function symbolText(symbol: string): string {
-  const [, name, index] = /^([a-zA-Z]+?)(\d*)$/.exec(symbol) ?? [];
-  if (name === undefined || !Object.hasOwn(GREEK, name)) return symbol;
-  const character = GREEK[name];
-  return index === '2' ? `${character}²` : `${character}${index ?? ''}`;
-}
+import { unicodeSymbol } from '../../common/greek.js';
 
 /** A formula in a line of text: '(1 - 2·μ·η)^k·Δ'. */
 export function formulaText(formula: string): string {
@@ -18,7 +10,7 @@ export function formulaText(formula: string): string {
 /** Converts the symbols and comparisons in a sentence, as in 'h ≤ 1'. */
 export function sentenceText(text: string): string {
   return text
-    .replace(/\b[a-zA-Z]+\d*\b/g, (name) => symbolText(name))
+    .replace(/\b[a-zA-Z]+\d*\b/g, (name) => unicodeSymbol(name))
     .replaceAll('<=', '≤')
     .replaceAll('>=', '≥');
 }

@@ -46,20 +46,22 @@ it('merges the results of shards into the output of a single run', async () => {
   expect(await shard('1/2')).toEqual({ ...first, stderr: '' });
 });
 
-it.each(['svg', 'html'])('writes a figure as %s that needs no script', async (extension) => {
+it.each(['svg', 'html'])('writes a figure as %s', async (extension) => {
   const folder = emptyFolder();
   const flags = ['--demo-index', '0', '--json', '--quiet', '--plot', `rate.${extension}`];
   const ended = await boundlab(['reproduce', NESTEROV, ...flags], folder);
   const [{ points }] = jsonLines<Reproduction>(ended);
   const figure = readFileSync(join(folder, `rate.${extension}`), 'utf8');
   for (const text of [
-    'same rate: slope −2.00',
+    'Result: same rate',
+    'measured (slope −2.00)',
     'without momentum (slope −1.00)',
     'Problem: ',
     'Noise: none',
     'Steps: ',
   ])
-    expect(figure).toContain(text);
+    expect(figure.includes(text), text).toBe(true);
+  if (extension === 'html') return;
   // One more circle is in the legend.
   expect(figure.match(/<circle/g)).toHaveLength(points.length + 1);
   expect(figure).not.toMatch(/<script|NaN|undefined/);

@@ -1,0 +1,167 @@
+/** Builds the parts of a problem (objective, noise, network and compressor) as instances of scenarios. */
+
+import { DefinitionError, InstanceError } from '../../common/errors.js';
+import { formatNumber } from '../../common/layout.js';
+import { extensionOf } from '../../common/lazy.js';
+import { checkFields } from '../../common/validateFields.js';
+import { hash } from '../../numerics/random.js';
+import type { Axis } from '../../problems/assumption.js';
+import { record, sample } from '../../problems/generators.js';
+import type { Noise, Problem } from '../../problems/problem.js';
+import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
+import type { Scenario } from '../../problems/scenario.js';
+import { miniBatches } from '../../reproduce/miniBatches.js';
+import type { ComposedInstance, NamedInstance } from '../../simulation/experiment.js';
+import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../simulation/registry.js';
+import { OPTION_FIELDS } from '../optionFields.js';
+
+/** The name of a scenario, and values for some of its fields. */
+export interface ScenarioChoice {
+  readonly scenario: string;
+  readonly [field: string]: unknown;
+}
+
+/** The parts of a problem besides its objective function. */
+export interface ProblemOptions {
+  /**
+   * The stochastic gradient. `batch` averages that many examples, drawn with replacement. `variance` adds a random sign
+   * to each coordinate, scaled so that E|g - ∇f|^2 has this value. Default: none.
+   */
+  readonly noise?: { readonly batch: number } | { readonly variance: number } | ScenarioChoice;
+  /** The mixing matrix of a decentralized method, such as `{ scenario: 'large/uniform-ring' }`. */
+  readonly network?: ScenarioChoice;
+  /** For example `{ scenario: 'compressors/random-k', entries: 2 }`. */
+  readonly compressor?: ScenarioChoice;
+}
+
+/** A problem as the simulator takes it. */
+export interface ProblemParts {
+  readonly library: Library;
+  readonly instance: ComposedInstance;
+  /** The constants of a function are declared by the user. All others are certified. */
+  readonly source: 'scenario' | 'data' | 'function';
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Adds a part that is already built, as a scenario with one instance. */
+export function withPart(parts: ProblemParts, axis: Axis, title: string, part: Problem | Noise): ProblemParts {
+  const satisfies = Object.keys(part.facts);
+  const scenario: Scenario = { axis, title, satisfies, needs: [], instance: record({}), build: () => part };
+  const scenarios = Object.assign(extensionOf(parts.library.scenarios), { [title]: scenario });
+  const instance = { ...parts.instance, [axis]: { scenario: title, instance: {} } };
+  return { ...parts, library: { ...parts.library, scenarios }, instance };
+}
+
+const DRAWS = 24;
+
+/**
+ * Completes the fields of a scenario. A size has its typical value. Other fields come from a fixed list of random
+ * instances, of which the one with the largest dimension and then the most distant initial point is used.
+ */
+export function completeInstance(
+  library: Library,
+  axis: Axis,
+  name: string,
+  given: Fields,
+  host?: Problem,
+): NamedInstance {
+  const scenario = scenarioNamed(library, name, axis);
+  if (scenario.axis !== axis)
+    throw new DefinitionError({
+      where: axis,
+      problem: `the scenario ${name} generates the ${scenario.axis}, not the ${axis}`,
+      advice: scenario.axis === 'objective' ? '' : `Give it as ${scenario.axis}: { scenario: '${name}' }.`,
+    });
+  const { form } = scenario.instance;
+  const fields = Object.entries(form.kind === 'record' ? form.fields : {});
+  checkFields(given, Object.fromEntries(fields.map(([field]) => [field, () => undefined])), `scenario ${name}`);
+  const typical = fields.flatMap(([field, { typical }]) => (typical === undefined ? [] : [[field, typical]]));
+  const fixed = { ...Object.fromEntries(typical), ...given };
+  const valid: { instance: unknown; dimension: number; distance: number }[] = [];
+  let failure: unknown;
+  for (let draw = 0; draw < (fields.every(([field]) => field in fixed) ? 1 : DRAWS); draw++)
+    try {
+      const instance = { ...Object(sample(scenario.instance, hash(name, draw))), ...fixed };
+      scenario.instance.check(instance, `scenario ${name}`, {}, true);
+      const { start = [], minimizer } = scenario.build(instance, host) as Partial<Problem>;
+      const distance = start.reduce((sum, entry, i) => sum + (entry - (minimizer?.[i] ?? 0)) ** 2, 0);
+      valid.push({ instance, dimension: start.length, distance });
+    } catch (error) {
+      if (!(error instanceof InstanceError)) throw error;
+      failure ??= error;
+    }
+  const [best] = valid.sort((a, b) => b.dimension - a.dimension || b.distance - a.distance);
+  if (!best) throw failure;
+  return { scenario: name, instance: best.instance, beyond: true };
+}
+
+export function buildPart<Part>({ library, instance }: ProblemParts, axis: Axis, host?: Problem): Part | undefined {
+  const part = instance[axis];
+  return part && (library.scenarios[part.scenario].build(part.instance, host) as Part);
+}
+
+/**
+ * Adds the noise, the network and the compressor to an objective.
+ *
+ * @param batchesOf - Builds the noise of mini-batches. Default: it averages the components of a finite sum.
+ */
+export function withOptions(
+  base: ProblemParts,
+  options: ProblemOptions,
+  batchesOf?: (size: number) => Noise,
+): ProblemParts {
+  const host = buildPart<Problem>(base, 'objective')!;
+  let parts = base;
+  for (const axis of ['noise', 'network', 'compressor'] as const) {
+    const choice = options[axis];
+    if (choice === undefined) continue;
+    if (axis === 'noise' && !('scenario' in choice)) parts = withNoise(parts, host, choice, batchesOf);
+    else parts = withScenario(parts, host, axis, choice as ScenarioChoice);
+  }
+  return parts;
+}
+
+function withScenario(parts: ProblemParts, host: Problem, axis: Axis, { scenario: name, ...given }: ScenarioChoice) {
+  const { library, instance } = parts;
+  const { needs, scaling = {} } = scenarioNamed(library, String(name), axis);
+  if (!satisfiesAll(library, library.scenarios[instance.objective!.scenario], needs))
+    throw new InstanceError({ where: axis, problem: `${name} needs an objective that satisfies ${needs.join(', ')}` });
+  const size = Object.keys(scaling).find((field) => scaling[field] === 'components');
+  const fields = { ...(size && host.components && { [size]: host.components.length }), ...given };
+  const part = completeInstance(library, axis, name, fields, { ...host, facts: allFacts(library, host.facts) });
+  return { ...parts, instance: { ...instance, [axis]: part } };
+}
+
+function withNoise(
+  parts: ProblemParts,
+  host: Problem,
+  choice: { readonly batch?: number; readonly variance?: number },
+  batchesOf = (size: number): Noise => miniBatches(host, oneComponent(parts, host), size),
+): ProblemParts {
+  const { batch, variance } = choice;
+  checkFields(choice, { batch: OPTION_FIELDS.batch, variance: OPTION_FIELDS.variance }, 'noise');
+  if ((batch === undefined) === (variance === undefined))
+    throw new DefinitionError({ where: 'noise', problem: 'exactly one of batch, variance and scenario is needed' });
+  if (batch !== undefined) return withPart(parts, 'noise', `mini-batches of ${batch}`, batchesOf(batch));
+  const size = Math.sqrt(variance! / host.dim);
+  const signs = parts.library.scenarios['large/coordinate-signs'].build({ size }, host) as Noise;
+  return withPart(parts, 'noise', `random signs with variance ${formatNumber(variance!)}`, signs);
+}
+
+/** The noise of sampling one component, with the constants that follow from those of the components. */
+function oneComponent({ library }: ProblemParts, host: Problem): Noise {
+  if (!host.components)
+    throw new InstanceError({
+      where: 'noise',
+      problem: 'the objective is not a finite sum, so it has no mini-batches',
+      advice: 'Give a variance instead.',
+    });
+  const facts = allFacts(library, host.facts);
+  const models = ['noise/bounded-sampling', 'noise/bounded-variance-sampling']
+    .map((name) => library.scenarios[name])
+    .filter(({ needs }) => needs.every((fact) => fact in facts))
+    .map((scenario) => scenario.build({}, { ...host, facts }) as Noise);
+  const merged = Object.assign({}, UNIFORM_SAMPLING.facts, ...models.map((noise) => noise.facts));
+  return { ...UNIFORM_SAMPLING, facts: merged, constants: models[0]?.constants };
+}

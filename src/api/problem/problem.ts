@@ -1,0 +1,177 @@
+/** The problem on which `run` and `reproduce` compare methods: an objective function together with its noise. */
+
+import { DefinitionError, formatValue } from '../../common/errors.js';
+import { formatValues } from '../../common/layout.js';
+import { checkFields, record } from '../../common/validateFields.js';
+import type { DataArrays } from '../../diagnostics/data/dataset.js';
+import type { ModelOptions } from '../../diagnostics/data/model.js';
+import type { Problem as BuiltProblem, Noise } from '../../problems/problem.js';
+import type { Scenario } from '../../problems/scenario.js';
+import { miniBatches } from '../../reproduce/miniBatches.js';
+import { chooseProblems, typicalProductFields } from '../../reproduce/problems.js';
+import { nameOf } from '../../simulation/registry.js';
+import { loadData } from '../data.js';
+import { library, libraryWith } from '../handbook.js';
+import { validateOptions } from '../optionFields.js';
+import { constantsOf, type Oracles, oraclesOf } from '../problems.js';
+import { buildPart, completeInstance, type ProblemOptions, type ProblemParts, withOptions } from './parts.js';
+import { type FunctionOptions, functionParts, type Loss } from './userFunction.js';
+
+const PART_OPTIONS = ['noise', 'network', 'compressor'];
+
+/** The options of `Problem.fromData`. */
+export interface DataProblemOptions extends ModelOptions, ProblemOptions {
+  /** A weight for each example. */
+  readonly weights?: DataArrays['weights'];
+  /** The name of the data in figures. Default 'your data'. */
+  readonly title?: string;
+}
+
+/**
+ * A function f + h to minimize, with its initial point, its constants and its stochastic gradient. Nothing in it is
+ * random: the seed of a run selects only the sample paths.
+ *
+ * @example
+ * const problem = Problem.fromScenario('large/spectral-dented', { d: 1000, noise: { variance: 0.1 } });
+ * problem.gradient(problem.start);
+ */
+export class Problem implements Oracles {
+  readonly title: string;
+  /** The name of the objective's scenario, and the values of all its fields. */
+  readonly scenario: string;
+  readonly instance: unknown;
+  readonly dimension: number;
+  readonly start: readonly number[];
+  readonly minimizer?: readonly number[];
+  /** The optimal value f*, or a lower bound on it if there is no `minimizer`. */
+  readonly minimum?: number;
+  /** The constants by their usual symbols, such as `{ L: 2, sigma2: 0.1, Delta: 1 }`. */
+  readonly constants: Readonly<Record<string, number>>;
+  /** The stochastic gradient in words, or 'none'. */
+  readonly noise: string;
+  readonly #parts: ProblemParts;
+  readonly #objective: BuiltProblem;
+  #oracles?: Oracles;
+
+  private constructor(parts: ProblemParts) {
+    const objective = buildPart<BuiltProblem>(parts, 'objective')!;
+    const noise = buildPart<Noise>(parts, 'noise', objective);
+    const { scenario, instance } = parts.instance.objective!;
+    this.#parts = parts;
+    this.#objective = objective;
+    this.title = parts.library.scenarios[scenario].title;
+    this.scenario = scenario;
+    this.instance = instance;
+    this.dimension = objective.dim;
+    this.start = objective.start;
+    this.minimizer = objective.minimizer;
+    this.minimum = objective.minimum;
+    const [sigma2] = noise?.facts['bounded-variance'] ?? [];
+    this.constants = { ...constantsOf(parts.library, objective, []), ...(sigma2 !== undefined && { sigma2 }) };
+    this.noise = describePart(parts, 'noise') ?? 'none';
+  }
+
+  /**
+   * Builds a problem with certified constants from a scenario. Those named `large/...` and `products/...` have a default
+   * size that shows a rate. Most others are small test cases.
+   *
+   * @param scenario - A name from `builtins('scenarios')`, or your own scenario.
+   * @param options - The noise, and values for any fields of the scenario, such as the dimension `d`.
+   * @throws {@link DefinitionError} if the scenario or a field is unknown.
+   * @throws {@link InstanceError} if a value is invalid.
+   */
+  static fromScenario(scenario: string | Scenario, options: ProblemOptions & Record<string, unknown> = {}): Problem {
+    checkFields({ options }, { options: record }, 'problem');
+    const { noise, network, compressor, ...fields } = options;
+    validateOptions({ noise, network, compressor }, PART_OPTIONS);
+    if (typeof scenario !== 'string' && !Object(scenario).build)
+      throw new DefinitionError({ where: 'scenario', expected: 'a name', received: formatValue(scenario) });
+    const name = typeof scenario === 'string' ? scenario : nameOf(library, scenario);
+    const extended = typeof scenario === 'string' ? library : libraryWith({ scenarios: { [name]: scenario } });
+    const objective = completeInstance(extended, 'objective', name, {
+      ...typicalProductFields(extended, name),
+      ...fields,
+    });
+    return new Problem(withOptions({ library: extended, instance: { objective }, source: 'scenario' }, options));
+  }
+
+  /**
+   * Builds the synthetic problem with the least structure that satisfies the assumptions. Its curvatures span eight
+   * decades, or two under a condition such as strong convexity.
+   *
+   * @param assumptions - For example `['convex', 'smooth(L)']`. Assumptions on noise add noise with variance 1.
+   * @param options - The dimension `d` (default 100), and parts that replace the chosen ones.
+   * @throws {@link UnsupportedError} if no problem of variable size satisfies the assumptions.
+   */
+  static fromAssumptions(
+    assumptions: readonly string[],
+    options: ProblemOptions & { readonly d?: number } = {},
+  ): Problem {
+    validateOptions({ ...options, assumes: assumptions }, ['assumes', 'd', ...PART_OPTIONS]);
+    const theorem = { assumptions, claims: [] };
+    const instance = chooseProblems({ id: 'assumptions', theorem, library }).typical(options.d);
+    return new Problem(withOptions({ library, instance, source: 'scenario' }, options));
+  }
+
+  /**
+   * Builds f(x) = mean_i loss(<a_i, x>, y_i) + ridge/2 |x|^2, with certified constants and the initial point 0.
+   *
+   * @param features - An n × d matrix, as rows or in compressed sparse rows. A column of ones is appended by default.
+   * @param labels - n values. The logistic loss takes any two distinct values.
+   * @throws {@link InstanceError} if the data is malformed or too large.
+   */
+  static fromData(
+    features: DataArrays['features'],
+    labels: DataArrays['labels'],
+    options: DataProblemOptions,
+  ): Problem {
+    const { weights, ...others } = { ...options };
+    validateOptions(others, ['loss', 'ridge', 'standardize', 'intercept', 'huberThreshold', 'title', ...PART_OPTIONS]);
+    const loaded = loadData({ name: others.title ?? 'your data', features, labels, weights }, others, library);
+    const { problem, sampling, instance } = loaded.data;
+    const base = { library: loaded.library, instance: { objective: instance.objective }, source: 'data' } as const;
+    return new Problem(withOptions(base, others, (size) => miniBatches(problem, sampling, size)));
+  }
+
+  /**
+   * Uses your own loss, computed in float64. Its assumptions are not certified, but are tested at iterates of each run.
+   *
+   * @throws {@link DefinitionError} if a constant is missing or belongs to no assumption.
+   * @throws {@link InstanceError} if the loss returns a wrong shape.
+   */
+  static fromFunction(loss: Loss, options: FunctionOptions): Problem {
+    const names = ['start', 'assumes', 'constants', 'examples', 'lowerBound', 'minimizer', 'title'];
+    validateOptions(options, [...names, ...PART_OPTIONS]);
+    return new Problem(functionParts(loss, options));
+  }
+
+  /** @internal */
+  static partsOf(problem: unknown): ProblemParts {
+    if (problem instanceof Problem) return problem.#parts;
+    throw new DefinitionError({
+      where: 'on',
+      expected: "a Problem, such as Problem.fromScenario('large/spectral-quadratic')",
+      received: formatValue(problem),
+    });
+  }
+
+  readonly value: Oracles['value'] = (x) => this.#evaluator().value(x);
+  readonly gradient: Oracles['gradient'] = (x) => this.#evaluator().gradient(x);
+  readonly penalty: Oracles['penalty'] = (x) => this.#evaluator().penalty(x);
+  readonly prox: Oracles['prox'] = (x, step) => this.#evaluator().prox(x, step);
+
+  #evaluator(): Oracles {
+    if (!this.#objective.objective)
+      throw new DefinitionError({ where: this.scenario, problem: 'this problem has no objective function' });
+    return (this.#oracles ??= oraclesOf(this.#objective));
+  }
+}
+
+/** Returns the title of a part with its numerical fields. */
+export function describePart({ library, instance }: ProblemParts, axis: keyof ProblemOptions): string | undefined {
+  const part = instance[axis];
+  if (!part) return undefined;
+  const numbers = Object.entries(Object(part.instance)).filter(([, value]) => typeof value === 'number');
+  const values = formatValues(Object.fromEntries(numbers) as Record<string, number>);
+  return [library.scenarios[part.scenario].title, values].filter(Boolean).join(', ');
+}

@@ -1,0 +1,136 @@
+/** The public `theorem`, whose result can be given values for its parameters, or another method. */
+
+import { DefinitionError, formatValue } from '../common/errors.js';
+import { inEngineSymbols, symbolText } from '../simulation/describe.js';
+import type { GivenValues } from '../simulation/givenValues.js';
+import { isOfFamily } from '../simulation/hypotheses.js';
+import type { MethodText } from '../simulation/method.js';
+import type { Theorem } from '../simulation/theorem.js';
+import { theorem as defineTheorem, specOf } from '../theorem/theorem.js';
+import type { Rules, TheoremSpec } from '../theorem/theoremSpec.js';
+import { resolveTheorem, type TheoremInput } from './handbook.js';
+
+/** For each parameter: a number, a formula such as '1/L', or a list of them. */
+export type ParameterValues = Readonly<Record<string, number | string | readonly (number | string)[]>>;
+
+/** A theorem, with the ways to adapt it. */
+export interface AdaptableTheorem extends Theorem {
+  /**
+   * Sets parameters for `run` and `reproduce`, by their symbols in the statement. The others minimize the bound.
+   *
+   * @param values - A formula may use the constants, the horizon and the other values. A list gives one curve for each entry.
+   * @throws {@link DefinitionError} if the theorem has no such parameter.
+   */
+  at(values: ParameterValues): TheoremAt;
+  /**
+   * States the same claims under the same hypotheses for your method. Proofs, sources and test cases are not carried over.
+   *
+   * @param method - An update rule, or a result of `method`. It may use the theorem's parameters.
+   * @throws {@link FormulaError} if a claim uses a variable that the method does not have.
+   */
+  withMethod(method: MethodText): AdaptableTheorem;
+}
+
+/** A theorem with values for some of its parameters, as `at` returns it. */
+export interface TheoremAt {
+  readonly subject: TheoremInput;
+  readonly values: ParameterValues;
+  at(values: ParameterValues): TheoremAt;
+  withMethod(method: MethodText): TheoremAt;
+}
+
+/**
+ * Defines a theorem (assumptions, a method, and claims about its iterates), or loads one from the handbook.
+ *
+ * Parses and checks the definition but does not test it; use `check` for that.
+ *
+ * @param spec - An id such as 'gd/pl-linear', or the definition. Formulas may use the counter `k`, the horizon `T`,
+ *   `D` = |x_0 - x*|, `Delta` = f(x_0) - f*, the parameters, and the constants named in `assumes`.
+ * @throws {@link DefinitionError} if the id or a field is unknown, or a field has the wrong type.
+ * @throws {@link FormulaError} if a formula has no meaning, or more than one.
+ * @example
+ * theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap <= L*D^2/(4*k + 2)',
+ * });
+ * theorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] });
+ */
+export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
+  spec: TheoremSpec<P, V> | string,
+): AdaptableTheorem {
+  const defined = typeof spec === 'string' ? resolveTheorem(spec, {}, []).theorem : defineTheorem(spec);
+  // The object keeps its identity, by which its id and its definition are found.
+  return Object.defineProperties(defined, {
+    at: { value: (values: ParameterValues) => theoremAt(defined, values), configurable: true },
+    withMethod: { value: (method: MethodText) => withMethod(defined, method), configurable: true },
+  }) as AdaptableTheorem;
+}
+
+export function theoremAt(subject: TheoremInput, values: ParameterValues): TheoremAt {
+  const { id, theorem: defined } = resolveTheorem(subject, {}, []);
+  expectValues(id, defined, values);
+  return {
+    subject,
+    values,
+    at: (more) => theoremAt(subject, { ...values, ...more }),
+    withMethod: (method) => theoremAt(withMethod(defined, method), values),
+  };
+}
+
+export function expectValues(id: string, defined: Theorem, values: ParameterValues): void {
+  if (Object(values) !== values)
+    throw new DefinitionError({ where: 'at', expected: 'values such as { eta: 0.1 }', received: formatValue(values) });
+  const names = Object.keys(defined.parameters).filter((name) => !isOfFamily(defined, name));
+  for (const [name, value] of Object.entries(inEngineSymbols(defined, values))) {
+    if (!names.includes(name))
+      throw new DefinitionError({
+        where: 'at',
+        problem: `${id} has no parameter "${name}"`,
+        advice: `Its parameters are: ${names.map((symbol) => symbolText(defined, symbol)).join(', ') || 'none'}.`,
+      });
+    const entries = [value].flat();
+    if (entries.length === 0 || !entries.every((entry) => typeof entry === 'string' || Number.isFinite(entry)))
+      throw new DefinitionError({
+        where: `at, ${name}`,
+        expected: 'a number, a formula or a list of them',
+        received: formatValue(value),
+      });
+    for (const entry of entries) if (typeof entry === 'string') defined.parse(entry);
+  }
+}
+
+/** Returns every combination of the listed values. */
+export const combinations = (values: ParameterValues): GivenValues[] =>
+  Object.entries(values).reduce<GivenValues[]>(
+    (all, [name, entries]) => all.flatMap((others) => [entries].flat().map((entry) => ({ ...others, [name]: entry }))),
+    [{}],
+  );
+
+const CLAIM_FIELDS = ['claim', 'assumes', 'samplingBound', 'finiteHorizonClaim', 'scale', 'tolerance'];
+const SETTING_FIELDS = [
+  'notation',
+  'parameters',
+  'testRanges',
+  'when',
+  'where',
+  'symbols',
+  'standardSymbols',
+  'measures',
+];
+
+const pick = (fields: object, names: readonly string[]) =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => names.includes(name)));
+
+export function withMethod(original: Theorem, method: MethodText): AdaptableTheorem {
+  const spec = specOf(original);
+  if (!spec?.method)
+    throw new DefinitionError({ where: original.title, problem: 'the theorem has no method to replace' });
+  const claims = Object.entries(spec.claims ?? {}).map(([name, claim]) => [name, pick(claim, CLAIM_FIELDS)]);
+  return theorem({
+    ...pick(spec, [...SETTING_FIELDS, ...CLAIM_FIELDS]),
+    ...(spec.claims && { claims: Object.fromEntries(claims) }),
+    title: 'Your method',
+    method,
+  } as TheoremSpec<Rules>);
+}

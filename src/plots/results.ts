@@ -1,0 +1,209 @@
+/** Draws the table of `run` or `reproduce`. Runs are solid, bounds dashed, and controls dotted. */
+
+import type { CurveSummary, ResultRow, ResultTable } from '../api/resultTable.js';
+import { unicodeSymbol } from '../common/greek.js';
+import { fitLine } from '../numerics/fitLine.js';
+import type { Figure, ScatterTrace } from './figure.js';
+import { wrapWords } from './notation.js';
+import { logTicks, maximum, minimum, paddedRange } from './scales.js';
+import { legendHeight } from './svg.js';
+import { axis, frame, type Theme, type ThemeName, themeOf, translucent } from './theme.js';
+
+/** On 'log-log' axes a power of k is a line, and on 'log-linear' axes a geometric decay is. */
+export type Scales = 'log-log' | 'log-linear' | 'linear';
+
+/** The options of {@link resultsFigure}. */
+export interface ResultsFigureOptions {
+  /** A theme, or CSS colors such as 'var(--ink)'. Default 'light'. */
+  readonly theme?: ThemeName | Partial<Theme>;
+  /** Default: chosen from the shape of the bounds. */
+  readonly scales?: Scales;
+  /** The width in pixels for which the text is wrapped. Default 860. */
+  readonly width?: number;
+}
+
+interface View {
+  readonly logX: boolean;
+  readonly logY: boolean;
+  /** The smallest and the largest value that the vertical axis is fitted to. */
+  readonly floor: number;
+  readonly ceiling: number;
+}
+
+/** A curve with at most this many points gets markers. */
+const FEW_POINTS = 15;
+/** A diverging run or a vacuous bound may widen the axis by this factor. More would flatten the other curves. */
+const HEADROOM = 1e4;
+
+/**
+ * Plots each curve of a result with its bound. The subtitle names the problem, the noise and the parameters.
+ *
+ * @example
+ * const on = Problem.fromScenario('large/spectral-quadratic');
+ * resultsFigure(run('momentum/nesterov-convex', { on }), { theme: 'dark', scales: 'log-linear' });
+ */
+export function resultsFigure(table: ResultTable, options: ResultsFigureOptions = {}): Figure {
+  const { width = 860 } = options;
+  const theme = typeof options.theme === 'object' ? { ...themeOf(), ...options.theme } : themeOf(options.theme);
+  const byCurve = table.curves.map(({ name }) => table.rows.filter(({ curve }) => curve === name));
+  const methods = byCurve.filter((_, i) => table.curves[i].role === 'method');
+  const view = chooseView(methods, options.scales ?? chooseScales(table, methods));
+  const data = table.curves.flatMap((curve, i) => {
+    const color = [theme.measured, theme.violated][i] ?? theme.series[i % theme.series.length];
+    const rows = byCurve[i].filter(({ x }) => !view.logX || x > 0);
+    return curveTraces(curve, rows, view, color, methods.length === 1 ? theme.ink : undefined);
+  });
+  const xs = data.flatMap(({ x }) => x as number[]);
+  if (table.initial && xs.length > 0) {
+    const [x, y] = [
+      [minimum(xs), maximum(xs)],
+      [table.initial, table.initial],
+    ];
+    data.push({ type: 'scatter', mode: 'lines', name: 'initial value', x, y, line: { color: theme.muted, width: 1 } });
+  }
+  const ys = data
+    .flatMap(({ y, hoverinfo }) => (hoverinfo ? [] : y))
+    .filter((y): y is number => typeof y === 'number' && y >= view.floor && y <= view.ceiling);
+  const [xRange, yRange] = [paddedRange(xs, view.logX, 0.03), paddedRange(ys, view.logY, 0.06)];
+
+  const title = wrapped([table.title], (width - 36) / 8.8);
+  const subtitle = wrapped(
+    [...table.curves.flatMap((curve) => verdict(curve, methods.length)), ...table.setting],
+    (width - 36) / 6.7,
+  );
+  const top = 26 + 21 * title.length + 16.5 * subtitle.length;
+  const layout = frame(
+    theme,
+    { title: table.title, subtitle: subtitle.join('<br>') },
+    {
+      xaxis: axis(theme, typeset(table.xLabel), {
+        range: xRange,
+        ...(view.logX && { type: 'log', ...logTicks(xRange, 'count') }),
+      }),
+      yaxis: axis(theme, wrapped([table.yLabel], 32).join('<br>'), {
+        range: yRange,
+        ...(view.logY && { type: 'log', ...logTicks(yRange, 'power') }),
+      }),
+      margin: { l: 72, r: 24, t: top, b: 60 },
+      height: Math.ceil(top + Math.min(340, 0.55 * width) + 60 + legendHeight(data, width)),
+      showlegend: true,
+    },
+  );
+  return { data, layout: { ...layout, title: { ...layout.title, text: title.join('<br>') } } };
+}
+
+/** Writes kappa as κ, and x_0 or x_(k-1) with a subscript. */
+const typeset = (text: string): string =>
+  text
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replace(/\b[A-Za-z]+\d?\b/g, (name) => unicodeSymbol(name))
+    .replace(
+      /_(?:\(([^)]*)\)|\{([^}]*)\}|(\w)\b)/g,
+      (_, round, curly, single) => `<sub>${round ?? curly ?? single}</sub>`,
+    );
+
+const wrapped = (lines: readonly string[], columns: number): string[] =>
+  lines.flatMap((line) => wrapWords(line, columns)).map(typeset);
+
+const slopeText = (slope: number | null): string =>
+  slope === null ? '' : ` (slope ${(Math.abs(slope) < 0.005 ? 0 : slope).toFixed(2).replace('-', '−')})`;
+
+function verdict({ name, role, status, note }: CurveSummary, methods: number): string[] {
+  const isPlain = status === 'within bound' || status === 'measured';
+  if (role === 'control' || (isPlain && !note)) return [];
+  return [`${methods > 1 ? name : 'Result'}: ${[!isPlain && status, note].filter(Boolean).join('; ')}`];
+}
+
+/** @param boundColor - Set if the figure has one method, whose bound then needs no name. */
+function curveTraces(
+  curve: CurveSummary,
+  rows: readonly ResultRow[],
+  view: View,
+  color: string,
+  boundColor?: string,
+): ScatterTrace[] {
+  const name = typeset(curve.name);
+  const drawable = (value: number | null): number | null =>
+    value === null || (view.logY && value <= 0) ? null : value;
+  const common = {
+    type: 'scatter',
+    mode: 'lines',
+    x: rows.map(({ x }) => x),
+    legendgroup: name,
+    hovertemplate: '%{x:.4~g}: %{y:.4~g}',
+  } as const;
+  const measured = { ...common, name: name + slopeText(curve.fitted), y: rows.map(({ value }) => drawable(value)) };
+  const label = rows.length > 0 ? measured.name : `${name} (no result)`;
+  if (curve.role === 'control') return [{ ...measured, name: label, line: { color, width: 2, dash: 'dot' } }];
+
+  const traces: ScatterTrace[] = [];
+  const banded = rows.filter(({ low, high }) => low !== null && drawable(high) !== null);
+  if (banded.length > 0) {
+    const x = banded.map((row) => row.x);
+    const edge = {
+      ...common,
+      x,
+      line: { color, width: 0 },
+      hoverinfo: 'skip',
+      hovertemplate: '',
+      showlegend: false,
+    } as const;
+    const [low, high] = [banded.map((row) => Math.max(row.low!, view.floor)), banded.map((row) => row.high)];
+    traces.push({ ...edge, name: `${name}: low`, y: low });
+    traces.push({ ...edge, name: `${name}: high`, y: high, fill: 'tonexty', fillcolor: translucent(color, 0.2) });
+  }
+  const markers = rows.length <= FEW_POINTS && ({ mode: 'lines+markers', marker: { color, size: 7 } } as const);
+  traces.push({ ...measured, line: { color, width: 2 }, ...markers });
+
+  const bounds = rows.flatMap(({ bound }) => drawable(bound) ?? []);
+  if (bounds.length === 0) return traces;
+  const offScale = minimum(bounds) > view.ceiling ? ` off the scale at ${minimum(bounds).toExponential(0)}` : '';
+  const ink = boundColor ?? color;
+  traces.push({
+    ...common,
+    name: `${boundColor ? '' : `${name}: `}bound${offScale}${slopeText(curve.boundSlope)}`,
+    y: rows.map(({ bound }) => drawable(bound)),
+    line: { color: ink, width: 1.5, dash: 'dash' },
+    // A claim about the last iteration has one point.
+    ...(bounds.length < 3 && { mode: 'lines+markers', marker: { color: ink, size: 9, symbol: 'diamond-open' } }),
+  });
+  return traces;
+}
+
+type Rows = readonly ResultRow[];
+
+function chooseScales({ curves }: ResultTable, methods: readonly Rows[]): Scales {
+  const rows = methods.flat();
+  const sides = rows.flatMap(({ value, bound }) => [value ?? [], bound ?? []].flat());
+  const size = maximum([0, ...sides.map(Math.abs)]);
+  // The gap of a converged run can be negative by a rounding error.
+  if (size === 0 || sides.some((side) => side < -1e-9 * size)) return 'linear';
+  if (curves.some(({ fitted }) => fitted !== null)) return 'log-log';
+  const isShort = new Set(rows.map(({ x }) => x)).size <= 3;
+  return isShort || (curves[0].variable === 'k' && methods.some(decaysGeometrically)) ? 'log-linear' : 'log-log';
+}
+
+/** Tests whether the logarithm of the bound is closer to linear in k than in log k. */
+function decaysGeometrically(rows: Rows): boolean {
+  const points = rows.filter(({ x, bound }) => x > 0 && bound !== null && bound > 0);
+  const y = points.map(({ bound }) => Math.log(bound!));
+  const quality = (scale: (k: number) => number): number =>
+    fitLine(
+      points.map(({ x }) => scale(x)),
+      y,
+    ).determination;
+  return points.length > 2 && quality((k) => k) > quality(Math.log);
+}
+
+function chooseView(methods: readonly Rows[], scales: Scales): View {
+  const [logX, logY] = [scales === 'log-log', scales !== 'linear'];
+  const positive = (rows: Rows, side: 'value' | 'bound'): number[] =>
+    rows.map((row) => row[side] ?? 0).filter((value) => value > 0);
+  const values = positive(methods.flat(), 'value');
+  if (!logY) return { logX, logY, floor: -Number.MAX_VALUE, ceiling: Number.MAX_VALUE };
+  const start = maximum(methods.map((rows) => positive(rows, 'value')[0] ?? 0)) || 1;
+  const ownBounds = methods.length === 1 ? positive(methods[0], 'bound') : [];
+  const floor = Math.max(minimum([start, ...values]) / HEADROOM, start * Number.EPSILON);
+  return { logX, logY, floor, ceiling: HEADROOM * maximum([start, ...ownBounds]) };
+}

@@ -1,0 +1,60 @@
+/** Runs `Problem`, `at` and `withMethod` across the scenarios and the theorems of the handbook. */
+import { expect, it } from 'vitest';
+import {
+  BoundlabError,
+  builtins,
+  library,
+  Problem,
+  reproduce,
+  run,
+  theorem,
+  UnsupportedError,
+} from '../../src/index.js';
+import { rateClaims } from '../../src/reproduce/plan.js';
+import { isOfFamily } from '../../src/simulation/hypotheses.js';
+
+it.each(builtins('scenarios'))('accepts the listed scenario $name', ({ name }) => {
+  const { axis } = library.scenarios[name];
+  if (axis === 'objective') expect(Problem.fromScenario(name).dimension).toBeGreaterThan(0);
+  else expect(() => Problem.fromScenario(name)).toThrow(`Give it as ${axis}`);
+});
+
+/** Returns no problem if none has the assumptions and the oracles that the theorem needs. */
+function problemFor(id: string): Problem[] {
+  try {
+    const on = Problem.fromAssumptions(library.theorems[id].assumptions, { d: 8 });
+    run(id, { on, steps: 31, runs: 1 });
+    return [on];
+  } catch (error) {
+    if (error instanceof UnsupportedError) return [];
+    throw error;
+  }
+}
+
+const proved = Object.entries(library.theorems)
+  .filter(([, stated]) => rateClaims(stated).some(({ proof }) => proof))
+  .flatMap(([id]) => problemFor(id).map((on) => ({ id, on })));
+
+it.each(proved)('never exceeds the bound of $id for any value of a parameter', ({ id, on }) => {
+  const stated = theorem(id);
+  const options = { on, steps: 31, runs: 4 };
+  const { rows, curves } = run(stated, options);
+  expect(curves[0]).toMatchObject({ status: 'within bound' });
+  for (const name of Object.keys(stated.parameters).filter((symbol) => !isOfFamily(stated, symbol)))
+    for (const factor of [0.5, 3]) {
+      const value = factor * Number(rows[0][name]);
+      try {
+        const changed = run(stated.at({ [name]: value }), options);
+        expect(changed.rows[0][name]).toBeCloseTo(value, 8);
+        expect(changed.curves[0].note ?? '').not.toContain('counterexample');
+      } catch (error) {
+        if (!(error instanceof BoundlabError && error.message.includes('no bound applies'))) throw error;
+      }
+    }
+});
+
+it('keeps a given value at every point of a planned sweep', () => {
+  const { rows, curves } = reproduce(theorem('gd/convex-last-iterate-exact').at({ eta: '1/(4*L)' }));
+  expect(curves.map(({ role, status }) => [role, status])[0]).toEqual(['method', 'same rate']);
+  expect(rows.filter(({ role }) => role === 'method').map(({ h }) => h)).toEqual(new Array(6).fill(0.25));
+});

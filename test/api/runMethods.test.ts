@@ -1,0 +1,221 @@
+/** Tests problems with their noise, and the comparison of methods on them. */
+import { describe, expect, it } from 'vitest';
+import { check, type Loss, Problem, type Results, reproduce, run, theorem } from '../../src/index.js';
+
+const gd = theorem('gd/convex-last-iterate-exact');
+const sgd = theorem('sgd/nonconvex-fixed-step');
+const huber = Problem.fromScenario('convex/huber', { L: 2, kink: 0.125, start: 4 });
+const dented = Problem.fromScenario('large/spectral-dented', { d: 4, noise: { variance: 0.25 } });
+const noisy = { on: dented, steps: 30, runs: 3 };
+
+const column = ({ rows }: Results, name: string, curve = rows[0].curve) =>
+  rows.filter((row) => row.curve === curve).map((row) => row[name]);
+const statuses = ({ curves }: Results) => curves.map(({ status }) => status);
+
+const features = Array.from({ length: 40 }, (_, i) => [Math.sin(i), Math.cos(3 * i)]);
+const labels = features.map(([a], i) => (a + Math.sin(7 * i) > 0 ? 1 : -1));
+const logistic: Loss = (w, rows) => {
+  const margin = (i: number) => labels[i] * (features[i][0] * w[0] + features[i][1] * w[1]);
+  const mean = (term: (i: number) => number) => rows.reduce((sum, i) => sum + term(i), 0) / rows.length;
+  const partial = (j: number) => mean((i) => (-labels[i] * features[i][j]) / (1 + Math.exp(margin(i))));
+  return [mean((i) => Math.log1p(Math.exp(-margin(i)))), [partial(0), partial(1)]];
+};
+const declared = {
+  ...{ start: [0, 0], examples: 40, noise: { batch: 4 }, lowerBound: 0 },
+  ...{ assumes: ['smooth(L)', 'bounded-variance(sigma2)'], constants: { L: 0.2, sigma2: 0.3 } },
+};
+
+describe('Problem', () => {
+  it.each([1, 4])('gives a hand-written loss the rows of the built-in one, with batches of %i', (batch) => {
+    const data = Problem.fromData(features, labels, { loss: 'logistic', intercept: false, noise: { batch } });
+    const { L, sigma2 } = data.constants;
+    const known = { constants: { L, sigma2 }, lowerBound: data.minimum, noise: { batch } };
+    const own = Problem.fromFunction(logistic, { ...declared, ...known });
+    const [first, second] = [data, own].map((on) => run(sgd.at({ eta: '1/L' }), { ...noisy, on }));
+    expect(sigma2).toBeCloseTo(features.flat().reduce((sum, a) => sum + a * a, 0) / 40 / batch, 10);
+    for (const name of ['value', 'high', 'bound'])
+      expect(column(second, name)).toEqual(column(first, name).map((x) => x && expect.closeTo(x as number, 10)));
+    expect(statuses(second)).toEqual(['within bound']);
+  });
+
+  it('rejects a loss that sums over its rows', () => {
+    expect(() => Problem.fromFunction((w, rows) => [rows.length, w], declared)).toThrow('not the sum');
+  });
+
+  it('takes Delta from a lower bound', () => {
+    expect(Problem.fromFunction(logistic, { ...declared, lowerBound: -1 }).constants.Delta).toBeCloseTo(
+      1 + Math.LN2,
+      12,
+    );
+  });
+
+  it.each([
+    [{ constants: { L: 0.02, sigma2: 0.3 } }, 'smooth with L = 0.02'],
+    [{ constants: { L: 0.2, sigma2: 0.01 } }, 'bounded-variance with sigma2 = 0.01'],
+    [{ lowerBound: 0.68 }, 'bounded-below'],
+  ])('says that a run contradicts %o, and shows no bound', (wrong, text) => {
+    const results = run(sgd.at({ eta: 1 }), {
+      ...noisy,
+      on: Problem.fromFunction(logistic, { ...declared, ...wrong }),
+    });
+    expect(results.curves[0]).toMatchObject({ status: 'assumption contradicted', note: expect.stringContaining(text) });
+    expect(new Set(column(results, 'bound'))).toEqual(new Set([null]));
+  });
+
+  it.each<[object, string]>([
+    [{ constants: { L: 1, sigma2: 1, Delta: 1 } }, 'no assumption has the constant Delta'],
+    [{ constants: { L: 1 } }, 'sigma2 of bounded-variance has no value'],
+    [{ constants: { L: -1, sigma2: 1 } }, 'not defined for L = -1'],
+    [{ start: [0, 0, 0] }, 'expected a vector of length 3'],
+    [{ start: [[0, 0]] }, 'a vector of finite numbers'],
+    [{ examples: undefined }, 'need the number of examples'],
+    [{ noise: undefined }, 'the problem has none'],
+    [{ noise: 0.1 }, 'noise'],
+    [{ assumes: ['pl(mu)'], constants: { mu: 1 } }, 'needs the coordinates of a minimizer'],
+  ])('rejects a function with %o', (wrong, message) => {
+    expect(() => Problem.fromFunction(logistic, { ...declared, ...wrong })).toThrow(message);
+  });
+
+  it('rejects an unknown field, batches without examples, and an object that is no problem', () => {
+    expect(() => Problem.fromScenario('convex/huber', { d: 3 })).toThrow('unknown field "d"');
+    expect(() => Problem.fromScenario('convex/huber', { noise: { batch: 2 } })).toThrow('not a finite sum');
+    expect(() => run(gd, { on: { start: [1] } as never })).toThrow('expected a Problem');
+    expect(() => huber.gradient([1, 2])).toThrow('expected a vector of length 1');
+  });
+
+  it.each([Problem.fromScenario('large/spectral-quadratic'), Problem.fromAssumptions(['convex', 'smooth(L)'])])(
+    'shows 1/k and 1/k² at the default size of $scenario',
+    (on) => {
+      const { curves } = reproduce([gd, 'momentum/nesterov-convex'], { on });
+      expect(curves.map(({ status, fitted }) => [status, Math.round(fitted!)])).toEqual([
+        ['same rate', -1],
+        ['same rate', -2],
+      ]);
+    },
+  );
+});
+
+describe('at', () => {
+  it('takes numbers, formulas and lists, and solves for the free parameter', () => {
+    const { rows } = run(gd.at({ eta: [0.1, '1/L', '1/(L*T)'] }), { on: huber, steps: 4 });
+    const ends = rows.filter(({ x }) => x === 4).map(({ curve, h, bound }) => [curve, h, bound]);
+    expect(ends).toEqual([
+      ['eta = 0.1', 0.2, 32 / 5.2],
+      ['eta = 1/L', 1, 32 / 18],
+      ['eta = 1/(L*T)', 0.25, 32 / 6],
+    ]);
+  });
+
+  it.each([1e-9, 1e-3, 0.1, 1 / 3, 0.6, 0.666])('solves a definition with two unknowns for eta = %d', (eta) => {
+    const last = run(sgd.at({ eta }), noisy).rows.at(-1)!;
+    const { L, Delta, sigma2 } = dented.constants;
+    // Ghadimi and Lan (2013), Theorem 2.1.
+    expect(last.bound! / (((2 * Delta) / (eta * 30) + L * eta * sigma2) / (2 - L * eta))).toBeCloseTo(1, 9);
+  });
+
+  it('runs a value outside the hypotheses without a bound, and says why', () => {
+    const outside = [gd.at({ eta: 0.75 }), theorem('momentum/nesterov-convex').at({ eta: 0.75 })];
+    const { curves, rows } = run(outside, { on: huber, steps: 1 });
+    expect(curves.map(({ note }) => note)).toEqual([
+      'h = 1.5, not in (0, 1]',
+      'eta = 0.75, but the theorem requires eta = 1/L',
+    ]);
+    expect(curves.map(({ last }) => huber.constants.Delta - last!)).toEqual([0.75 / 16, 0.75 / 16]);
+    expect(rows.filter(({ bound }) => bound !== null)).toEqual([]);
+    expect(statuses(run(sgd.at({ eta: ['2.01/L', '10/L'] }), noisy))).toEqual(['no bound', 'no bound']);
+  });
+
+  it('minimizes the bound over the other parameters', () => {
+    expect(run(gd, { on: huber, steps: 5 }).rows[0].h).toBe(1);
+  });
+
+  it('never ignores a value', () => {
+    expect(() => gd.at({ beta: 1 })).toThrow('no parameter "beta"');
+    expect(() => gd.at({ h: [] })).toThrow('a number, a formula');
+    expect(() => run(gd.at({ eta: '1/(k + 1)' }), { on: huber })).toThrow('k has no fixed value');
+    expect(() => check(gd.at({ h: 1 }) as never)).toThrow('only run and reproduce');
+  });
+});
+
+describe('withMethod', () => {
+  it('keeps the claims and the values, but not the proofs', () => {
+    const rule = 'x+ = x - eta*g(x)';
+    const results = run({ theirs: sgd.at({ eta: 0.1 }), mine: sgd.at({ eta: 0.1 }).withMethod(rule) }, noisy);
+    for (const name of ['value', 'bound']) expect(column(results, name, 'mine')).toEqual(column(results, name));
+    expect(sgd.withMethod(rule).claims.filter(({ proof }) => proof)).toEqual([]);
+  });
+
+  it('confirms that a wrong method exceeds the bound', () => {
+    expect(statuses(run(gd.withMethod('x+ = x - eta/9*∇f(x)'), { on: huber, steps: 30 }))).toEqual(['bound exceeded']);
+  });
+});
+
+describe('run', () => {
+  const three = {
+    SGD: sgd.at({ eta: 0.01 }),
+    Momentum: theorem('momentum/unified-nonconvex').at({ beta: 0.9, s: 0 }),
+    Adam: theorem('adam/nonconvex-momentum').at({ alpha: 0.1, beta1: 0.9, beta2: 0.999 }),
+  };
+
+  it('gives all methods one noise and one measure at every iteration, and states them', () => {
+    const { rows, curves, figure } = run(three, noisy);
+    expect(rows.map(({ noise, measure }) => [noise, measure])).toEqual(
+      new Array(93).fill(['random signs with variance 0.25', 'meanGradSquared']),
+    );
+    expect(figure.layout.title?.subtitle?.text).toContain('variance 0.25');
+    expect(curves[2]).toMatchObject({ status: 'no bound', note: expect.stringContaining('instead') });
+  });
+
+  it('lets the seed change only the sample paths', () => {
+    const [first, second] = [1, 3].map((seed) => run(sgd, { ...noisy, seed }));
+    expect(column(first, 'bound')).toEqual(column(second, 'bound'));
+    expect(column(first, 'value')).not.toEqual(column(second, 'value'));
+  });
+
+  it('gives two theorems on one method the same curve', () => {
+    const on = Problem.fromScenario('large/planted-classification', { n: 30, d: 3, noise: { batch: 2 } });
+    const convex = theorem('sgd/smooth-convex-average-fixed-step').at({ eta: 0.1 });
+    const results = run({ SGD: sgd.at({ eta: 0.1 }), convex }, { ...noisy, on });
+    expect(column(results, 'value', 'convex')).toEqual(
+      column(results, 'value').map((x) => expect.closeTo(x as number, 12)),
+    );
+  });
+
+  it('recognizes a measure that is written out, and shows any other without a bound', () => {
+    const [gap, moved] = ['f(x) - f*', '|x - x0|'].map((measure) => run(gd, { on: huber, steps: 2, measure }));
+    expect([...statuses(gap), ...statuses(moved)]).toEqual(['within bound', 'no bound']);
+    expect(column(moved, 'value')).toEqual([0, 0.125, 0.25]);
+  });
+
+  it('shows no bound on a problem outside the assumptions, and names a method that ignores the noise', () => {
+    const { curves, setting } = run({ GD: gd.at({ h: 1 }) }, noisy);
+    expect(curves[0].note).toBe('the problem is not known to satisfy convex');
+    expect(setting.join()).toContain('not used by GD');
+    expect(() => run(gd, noisy)).toThrow('eta cannot be chosen');
+  });
+
+  it('rejects a stochastic method on a problem without noise', () => {
+    expect(() => run(sgd, { on: huber })).toThrow('the problem has no noise');
+  });
+
+  it('reports progress within a single run', () => {
+    const fractions: (number | undefined)[] = [];
+    run(gd, { on: huber, steps: 4 }, { onProgress: ({ fraction }) => fractions.push(fraction) });
+    expect(fractions).toEqual([0, 0.25, 0.5, 0.75, 1, 1]);
+  });
+});
+
+describe('reproduce', () => {
+  it('sweeps a step size beyond its range, with the rows of run', () => {
+    const { rows, curves } = reproduce(sgd, { ...noisy, sweep: { eta: [1e-3, 1] } });
+    expect(rows[0]).toEqual({ ...run(sgd.at({ eta: 1e-3 }), noisy).rows.at(-1), variable: 'eta', x: 1e-3 });
+    expect(rows.at(-1)?.bound).toBeNull();
+    expect(curves[0].note).toContain('no bound at 1 of the points');
+  });
+
+  it('rejects options that would have no effect', () => {
+    expect(() => reproduce(sgd, { steps: 10 })).toThrow('need a given problem');
+    expect(() => reproduce(sgd, noisy)).toThrow('the horizon is swept');
+    expect(() => reproduce(sgd.at({ eta: 1 }), { ...noisy, sweep: { eta: [1, 2] } })).toThrow('already has a value');
+  });
+});
