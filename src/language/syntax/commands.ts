@@ -94,7 +94,7 @@ export const INSTEAD: Readonly<Record<string, string>> = {
 export const LAYOUT: ReadonlySet<string> = new Set([
   ...list('left right middle limits nolimits textstyle displaystyle scriptstyle nonumber notag rm it qedhere enspace'),
   ...list('big Big bigg Bigg').flatMap((size) => ['', 'l', 'r', 'm'].map((side) => size + side)),
-  ...list('thinspace medspace thickspace negthinspace space allowbreak nobreak'),
+  ...list('thinspace medspace thickspace negthinspace space allowbreak nobreak MoveEqLeft'),
   ...',;:!> \n',
 ]);
 
@@ -113,7 +113,7 @@ export const FONTS: Readonly<Record<string, Font>> = Object.fromEntries([
   ...fonts('blackboard', 'mathbb mathds'),
   ...fonts('upright', 'mathrm mathsf mathit mathtt text textrm textnormal textit textbf textup mbox'),
   ...fonts('operator', 'operatorname'),
-  ...fonts('plain', 'mathop ensuremath boxed'),
+  ...fonts('plain', 'mathop ensuremath boxed lefteqn shoveleft shoveright'),
 ]);
 
 /** An accent becomes part of the name: `\bar x` is `xbar`. */

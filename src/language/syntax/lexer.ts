@@ -66,6 +66,7 @@ const WORD = /‹[^›]*›\w*|[A-Za-z][A-Za-z0-9]*/y;
 /** In LaTeX two adjacent letters are a product. Three or more are a word. */
 const LATEX_WORD = /[A-Za-z]{3,}|[A-Za-z]/y;
 const COMMAND = /\\([A-Za-z]+\*?|[\s\S]|$)/y;
+const BREAK_PRIORITY = /\[[0-4]\]/y;
 const SPACED_ROW_BREAK = /\\\\\[[-\d. ]+[a-z]{2}\]/y;
 /** The prime of x'_t is no transpose. */
 const PRIME_IN_NAME = /(?:'|\^\\prime|\^\{\\prime\})(?=_)/y;
@@ -83,7 +84,9 @@ const [SCRIPT_MEANINGS, SUPERSCRIPTS, SUBSCRIPTS] = ['0123456789+-ktnij', '⁰¹
 const UPRIGHT_FUNCTIONS = new Set(['prox', 'proj', 'Prox', 'Proj', 'sign', 'lmo']);
 
 /** Environments that only align their rows. */
-const ALIGNMENTS = new Set(['aligned', 'split', 'gathered', 'array']);
+const ALIGNMENTS = new Set(['aligned', 'alignedat', 'split', 'gathered', 'multlined', 'array']);
+/** The optional argument of such an environment. */
+const VERTICAL_POSITION = /\[[tcb]\]/y;
 
 /** Tests whether a text is LaTeX throughout. `\eta*gap` is not: it only borrows a letter. */
 export const isLatex = (text: string): boolean =>
@@ -103,6 +106,8 @@ class Lexer {
   private end = -1;
   /** For each open environment, whether it has cases. */
   private readonly environments: boolean[] = [];
+  /** The number of tokens before the & at which the current formula is aligned. */
+  private alignedAt: number | undefined;
 
   constructor(
     private readonly text: string,
@@ -126,7 +131,20 @@ class Lexer {
     // In a row of cases, the & separates the value from its condition.
     if (space.includes('&') && this.environments.at(-1) && !',;'.includes(this.tokens.at(-1)!.text))
       this.push('sign', ',', space.length);
+    else if (this.startsColumn(space)) this.push('sign', ';', space.length);
     else this.at += space.length;
+  }
+
+  /** In `a &= b & c &= d`, every second & starts another formula. That of `a &=& b` does not. */
+  private startsColumn(space: string): boolean {
+    if (this.environments.at(-1)) return false;
+    let isStart = false;
+    for (const character of space) {
+      if (character !== '&') continue;
+      isStart ||= this.alignedAt !== undefined && this.tokens.length > this.alignedAt + 1;
+      this.alignedAt = this.alignedAt === undefined ? this.tokens.length : undefined;
+    }
+    return isStart && ![',', ';'].includes(this.tokens.at(-1)!.text);
   }
 
   private match(pattern: RegExp): RegExpExecArray | null {
@@ -138,6 +156,7 @@ class Lexer {
     const from = this.at;
     this.at += length;
     const last = this.tokens.at(-1);
+    if (this.text.startsWith('\\\\', from) || (text === ';' && length === 1)) this.alignedAt = undefined;
     // \arg\min is one operator.
     if (last?.text === 'arg' && (text === 'min' || text === 'max'))
       this.change(-1, { text: `arg${text}`, to: this.at });
@@ -154,7 +173,7 @@ class Lexer {
     const word = number === undefined ? this.match(this.word)?.[0] : undefined;
     const character = String.fromCodePoint(this.text.codePointAt(this.at)!);
     if (character === '\\') this.command();
-    else if (number) this.push('number', number, number.length);
+    else if (number) this.push('number', number.replace(/\.$/, ''), number.length);
     else if (word) this.push('word', word, word.length);
     else if (Object.hasOwn(LETTERS, character)) this.letter(character);
     else if (character in COMBINING_ACCENTS && this.tokens.at(-1)?.is === 'word') {
@@ -223,6 +242,7 @@ class Lexer {
     else if (name === 'underset') this.underset(from);
     else if (name === 'overset' || name === 'stackrel') this.overset(from);
     else if (name === 'bf') this.decorated('mathbf', from);
+    else if (name === 'displaybreak') this.at += this.match(BREAK_PRIORITY)?.[0].length ?? 0;
     else if (WITH_IGNORED_ARGUMENT.has(name)) this.skipArgument();
     else if (LAYOUT.has(name)) this.at += Number((name === 'left' || name === 'right') && this.text[this.at] === '.');
     else this.reject('a command', { from, to: this.at });
@@ -286,7 +306,8 @@ class Lexer {
     const name = this.skipArgument().replace('*', '');
     if (command === 'begin' && !ALIGNMENTS.has(name) && !name.endsWith('cases'))
       this.reject('a supported environment', { from, to: this.at });
-    if (command === 'begin' && name === 'array') this.skipArgument();
+    this.alignedAt = undefined;
+    if (command === 'begin') this.skipColumnFormat(name);
     // \left\{\begin{array} is another way to write cases.
     const followsBrace = name === 'array' && this.tokens.at(-1)?.text === '{' && this.tokens.at(-2)?.text === '=';
     if (command === 'begin' && followsBrace) this.tokens.pop();
@@ -295,6 +316,12 @@ class Lexer {
     const length = this.at - from;
     this.at = from;
     this.push('sign', `\\${command}`, length);
+  }
+
+  private skipColumnFormat(environment: string): void {
+    if (!ALIGNMENTS.has(environment) || environment === 'split') return;
+    this.at += this.match(VERTICAL_POSITION)?.[0].length ?? 0;
+    if (environment === 'array' || environment === 'alignedat') this.skipArgument();
   }
 
   /** Skips the label above a relation, such as "def". Above an arrow or a symbol it would change the meaning. */

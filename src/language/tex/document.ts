@@ -3,7 +3,17 @@
 import { parseMinimal } from '@unified-latex/unified-latex-util-parse';
 import { BoundlabError } from '../../common/errors.js';
 import { Macros } from './macros.js';
-import { childrenOf, environmentOf, isFormula, isMacro, sourceOf, type TexNode, takeArguments } from './nodes.js';
+import {
+  childrenOf,
+  environmentOf,
+  isFormula,
+  isMacro,
+  ROW_BREAK,
+  sourceOf,
+  splitDisplay,
+  type TexNode,
+  takeArguments,
+} from './nodes.js';
 
 /**
  * Returns the text of a file of the paper, or undefined if it does not exist.
@@ -128,7 +138,7 @@ export class TexDocument {
   }
 
   private block(node: TexNode, file: string, above: readonly Annotation[]): void {
-    const content = [...childrenOf(node)];
+    const content = isFormula(node) ? splitDisplay(node).math : [...childrenOf(node)];
     const name = environmentOf(node) ?? 'equation';
     if (name === 'comment' || name === 'verbatim') return;
     if (name === 'document') this.isInPreamble = false;
@@ -149,7 +159,7 @@ export class TexDocument {
           ? {
               ...block,
               environment: 'equation',
-              content: content.filter(isFormula).flatMap((one) => [...childrenOf(one), ROW_BREAK]),
+              content: content.filter(isFormula).flatMap((one) => [...splitDisplay(one).math, ROW_BREAK]),
             }
           : block,
       );
@@ -167,8 +177,6 @@ export class TexDocument {
         this.labelled.set(name, { ...block, environment: 'equation', content: isByRow ? row : content });
   }
 }
-
-const ROW_BREAK: TexNode = { type: 'macro', content: '\\' };
 
 function parsed(text: string, file: string): TexNode[] {
   try {

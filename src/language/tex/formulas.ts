@@ -3,7 +3,16 @@
 import { BoundlabError } from '../../common/errors.js';
 import type { Block } from './document.js';
 import type { Macros } from './macros.js';
-import { childrenOf, environmentOf, isFormula, isMacro, sourceOf, type TexNode, takeArguments } from './nodes.js';
+import {
+  childrenOf,
+  environmentOf,
+  isFormula,
+  isMacro,
+  sourceOf,
+  splitDisplay,
+  type TexNode,
+  takeArguments,
+} from './nodes.js';
 
 export interface Formula {
   /** LaTeX between dollars, without the paper's macros. */
@@ -44,8 +53,10 @@ export function formulasIn(nodes: readonly TexNode[], macros: Macros, where: str
       node.type === 'group' && isMacro(nodes[i - 1], 'footnote', 'caption', 'Comment', 'COMMENT', 'tcp', 'tcc');
     if (isAside || environmentOf(node) === 'proof') return [];
     if (!isFormula(node)) return formulasIn(childrenOf(node), macros, where);
-    const content = macros.expand(childrenOf(node), where);
-    return hasRelation(content) ? [{ text: mathText(content), isDisplayed: node.type !== 'inlinemath' }] : [];
+    const { math, prose } = splitDisplay(node);
+    const content = macros.expand(math, where);
+    const own = hasRelation(content) ? [{ text: mathText(content), isDisplayed: node.type !== 'inlinemath' }] : [];
+    return [...own, ...formulasIn(prose, macros, where)];
   });
 }
 

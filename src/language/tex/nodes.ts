@@ -2,6 +2,8 @@
 
 import type * as Ast from '@unified-latex/unified-latex-types';
 import { gobbleArguments } from '@unified-latex/unified-latex-util-arguments';
+import { parseMathMinimal, parseMinimal } from '@unified-latex/unified-latex-util-parse';
+import { ownValue } from '../../common/suggestions.js';
 
 export type TexNode = Ast.Node;
 
@@ -19,7 +21,36 @@ export function environmentOf(node: TexNode): string | undefined {
 export const childrenOf = (node: TexNode): TexNode[] =>
   'content' in node && Array.isArray(node.content) ? node.content : [];
 
-export const isFormula = ({ type }: TexNode): boolean => ['inlinemath', 'displaymath', 'mathenv'].includes(type);
+/** The displays that unified-latex parses as text, each with the signature of its arguments. */
+const DISPLAYS: Readonly<Record<string, string>> = {
+  eqnarray: '',
+  alignat: 'm',
+  xalignat: 'm',
+  xxalignat: 'm',
+  IEEEeqnarray: 'o m',
+  dmath: 'o',
+};
+
+const displaySignature = (node: TexNode): string | undefined => ownValue(DISPLAYS, environmentOf(node) ?? '');
+
+export const isFormula = (node: TexNode): boolean =>
+  ['inlinemath', 'displaymath', 'mathenv'].includes(node.type) || displaySignature(node) !== undefined;
+
+export const ROW_BREAK: TexNode = { type: 'macro', content: '\\' };
+
+/** Splits a formula or a display into its mathematics and the prose between its rows. */
+export function splitDisplay(node: TexNode): { math: TexNode[]; prose: TexNode[] } {
+  const math = [...childrenOf(node)];
+  const prose: TexNode[] = [];
+  const signature = displaySignature(node);
+  if (signature) takeArguments(math, 0, signature);
+  for (let i = 0; i < math.length; i++) {
+    if (!isMacro(math[i], 'intertext', 'shortintertext')) continue;
+    prose.push(...parseMinimal(sourceOf(takeArguments(math, i + 1, 'm')[0])).content);
+    math[i] = ROW_BREAK;
+  }
+  return { math: signature === undefined ? math : parseMathMinimal(sourceOf(math)), prose };
+}
 
 /**
  * Removes the arguments that follow a position from a list of nodes, and returns them.

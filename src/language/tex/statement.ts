@@ -3,6 +3,7 @@
 import { parseMinimal } from '@unified-latex/unified-latex-util-parse';
 import { BoundlabError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
+import { offsetOf, scriptsOf } from '../check/targets.js';
 import { isScalarFunction } from '../ir/functions.js';
 import { allNodes, type Node, type StatementNode } from '../syntax/ast.js';
 import { isLatex } from '../syntax/lexer.js';
@@ -10,6 +11,7 @@ import { spanText } from '../syntax/source.js';
 import { parseStatements } from '../syntax/statements.js';
 import type { Annotation, Block, TexDocument } from './document.js';
 import { type Formula, formulasIn, mathText, readAlgorithm } from './formulas.js';
+import { splitAtCommas, splitHypotheses } from './lists.js';
 import { childrenOf, sourceOf } from './nodes.js';
 
 /** A statement as the fields of a theorem. */
@@ -40,7 +42,8 @@ class StatementReader {
   private readonly where: string[] = [];
   private readonly claims: string[] = [];
   private readonly ignored: string[] = [];
-  private method: string[] = [];
+  /** It is undefined if no annotation gives the method. */
+  private method: string[] | undefined;
   /** The names that are defined with a subscript. */
   private readonly quantities = new Set<string>();
   private readonly visited = new Set<Block>();
@@ -73,8 +76,10 @@ class StatementReader {
       }
     if (this.claims.length === 0)
       this.reject('no formula of the statement is a claim', 'Add % boundlab: claim FORMULA.');
-    const method = this.method.length > 0 ? this.method.join('\n') : undefined;
-    return { assumes: this.assumes, method, where: [...new Set(this.where)], claims: this.claims };
+    // A statement without assumptions is about sequences of numbers, whose recurrences are definitions.
+    const lines = this.method ?? (this.assumes.length > 0 ? findRecurrences(this.where, this.at) : []);
+    const where = [...new Set(this.where)].filter((text) => !lines.includes(text));
+    return { assumes: this.assumes, method: lines.join('\n') || undefined, where, claims: this.claims };
   }
 
   private reject(problem: string, advice?: string): never {
@@ -96,7 +101,8 @@ class StatementReader {
     const blocks = items.every((item) => REFERENCE.test(item)) ? items.flatMap((item) => this.blocksOf(item)) : [];
     const formulas = (): string[] =>
       blocks.length > 0 ? blocks.flatMap((block) => this.equationsOf(block)) : [this.formula(text)];
-    if (keyword === 'assume') for (const item of items) this.assume(item);
+    if (keyword === 'assume')
+      for (const item of splitHypotheses(text, (formula) => this.formula(formula))) this.assume(item);
     else if (keyword === 'where') this.where.push(...formulas());
     else if (keyword === 'ignore')
       this.ignored.push(...(text.startsWith('"') ? [] : formulas()).map((one) => one.replaceAll(' ', '')));
@@ -119,7 +125,7 @@ class StatementReader {
       : name
         ? { lines: name === 'none' ? [] : [name], where: values ? [this.formula(values)] : [] }
         : { lines: formulas(), where: [] };
-    this.method = [...this.method, ...lines];
+    this.method = [...(this.method ?? []), ...lines];
     this.where.push(...where);
   }
 
@@ -209,14 +215,24 @@ function isOfRun(node: Node): boolean {
   return ['bars', 'inner', 'derivative', 'reduce', 'bracket', 'conditionalMean'].includes(node.kind);
 }
 
-/** Splits a list at the commas outside brackets. */
-function splitAtCommas(text: string): string[] {
-  const items = [''];
-  let depth = 0;
-  for (const character of text) {
-    depth += Number('([{'.includes(character)) - Number(')]}'.includes(character));
-    if (character === ',' && depth === 0) items.push('');
-    else items[items.length - 1] += character;
-  }
-  return items.map((item) => item.trim()).filter(Boolean);
+/** Returns the formulas that define a sequence by its own members, directly or through other sequences. */
+function findRecurrences(texts: readonly string[], where: string): string[] {
+  const sequenceName = (node: Node): string[] => {
+    const use = scriptsOf(node);
+    return use?.scripts.some((script) => offsetOf(script)?.symbol) ? [use.head.name] : [];
+  };
+  const equations = texts.flatMap((text) =>
+    parseStatements({ text, where }).flatMap((line) =>
+      line.kind === 'assign'
+        ? sequenceName(line.target).map((name) => ({ text, name, uses: allNodes(line.value).flatMap(sequenceName) }))
+        : [],
+    ),
+  );
+  const recursive = equations.filter(({ name, uses }) => {
+    const reached = new Set(uses);
+    for (const used of reached)
+      for (const next of equations.flatMap((other) => (other.name === used ? other.uses : []))) reached.add(next);
+    return reached.has(name);
+  });
+  return [...new Set(recursive.map(({ text }) => text))];
 }
