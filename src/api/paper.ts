@@ -50,7 +50,7 @@ function statusOf(block: Block, document: TexDocument, title: string) {
     return { status: 'read', json } as const;
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
-    const { where, problem, advice, source, span } = error;
-    return { status: 'unread', error: { where, problem, advice, source, span } } as const;
+    const { where, problem, advice, source, span, reference = 'docs/how-to/check-a-paper.md' } = error;
+    return { status: 'unread', error: { where, problem, advice, source, span, reference } } as const;
   }
 }

@@ -12,6 +12,8 @@ export type ErrorFacts = {
   readonly span?: { readonly from: number; readonly to: number };
   /** What to do about it. */
   readonly advice?: string;
+  /** The section of the documentation that describes this input. */
+  readonly reference?: string;
 } & (
   | { /** What is wrong, as a sentence without a full stop. */ readonly problem: string }
   /** For a value of the wrong type or range, and for a syntax error. */
@@ -26,16 +28,18 @@ export class BoundlabError extends Error {
   readonly source?: string;
   readonly span?: ErrorFacts['span'];
   readonly advice: string;
+  readonly reference?: string;
 
   constructor(facts: ErrorFacts) {
-    const { location, where, source, advice = '' } = facts;
+    const { location, where, source, advice = '', reference } = facts;
     const problem = toSingleLine(
       'problem' in facts
         ? abridge(facts.problem, MAX_PROBLEM)
         : `expected ${facts.expected}, got ${abridge(facts.received)}`,
     );
     const context = [location ?? [], abridge(where)].flat().join(', ');
-    super(toSingleLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${advice && ` ${advice}`}`));
+    const help = [advice, reference && `See ${reference}.`].filter(Boolean).join(' ');
+    super(toSingleLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${help && ` ${help}`}`));
     this.name = new.target.name;
     this.location = location;
     this.where = where;
@@ -43,11 +47,12 @@ export class BoundlabError extends Error {
     this.source = source;
     this.span = facts.span;
     this.advice = advice;
+    this.reference = reference;
   }
 }
 
-/** Formats an error for a terminal: `file:line: error: problem`, then the offending text with a marker, then the hint. */
-export function formatError({ location, where, problem, source, span, advice }: BoundlabError): string {
+/** Formats an error for a terminal: `file:line: error: problem`, then the offending text with a marker, the hint and the reference. */
+export function formatError({ location, where, problem, source, span, advice, reference }: BoundlabError): string {
   const headline = location
     ? `${location}: error: ${abridge(where)}: ${problem}`
     : `${abridge(where)}: error: ${problem}`;
@@ -55,6 +60,7 @@ export function formatError({ location, where, problem, source, span, advice }: 
     toSingleLine(headline),
     ...(source ? excerpt(source, span) : []).map((line) => `    ${line}`),
     advice && `  hint: ${toSingleLine(advice)}`,
+    reference && `  see: ${reference}`,
   ]
     .filter(Boolean)
     .join('\n');

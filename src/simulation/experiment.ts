@@ -9,6 +9,7 @@
 import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import { lazyRecord } from '../common/lazy.js';
 import { extensibleCopy } from '../common/records.js';
+import { listed } from '../common/suggestions.js';
 import { compile, evaluate, freeSymbols, keysOfMeasure, previousKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { sharedArena } from '../numerics/arena.js';
@@ -494,7 +495,7 @@ function observeCustom(
         where: `theorem ${id}`,
         problem: `the experiment uses the unknown symbol "${symbol}"`,
 
-        advice: `Known here: ${Object.keys(scope).join(', ')}.`,
+        advice: `Known here: ${listed(Object.keys(scope))}.`,
       });
     return A.toNumber(value);
   };

@@ -80,10 +80,13 @@ function findCombinations(underTest: TheoremUnderTest): ScenarioCombination[] {
     const facts = needs
       .filter(({ assumption: { axis } }) => axis === empty.axis || (axis === 'noise' && empty.axis === 'objective'))
       .map(({ requirement }) => requirement.fact);
+    const ofAxis = needs.flatMap(({ assumption, requirement }) =>
+      assumption.axis === empty.axis ? requirement.fact : [],
+    );
+    const missing = missingCombination(library, empty.axis, ofAxis) ?? facts;
     throw new NoTestCase({
       where: `theorem ${id}`,
-      problem: `no ${empty.axis} in the library satisfies ${facts.join(', ')}`,
-
+      problem: `no ${empty.axis} in the library satisfies ${missing.join(' together with ')}`,
       advice: adviceWithoutScenario(library, facts),
     });
   }
@@ -157,6 +160,18 @@ function unusableReasons(underTest: TheoremUnderTest): (combination: ScenarioCom
     );
 }
 
+/** Returns a minimal set of the facts that no scenario satisfies, or undefined if a scenario satisfies all of them. */
+function missingCombination(library: Library, axis: string, facts: readonly string[]): readonly string[] | undefined {
+  const scenarios = Object.values(library.scenarios).filter((scenario) => scenario.axis === axis);
+  const isMissing = (subset: readonly string[]): boolean =>
+    subset.length > 0 && !scenarios.some((scenario) => satisfiesAll(library, scenario, subset));
+  if (!isMissing(facts)) return undefined;
+  return facts.reduce((missing, fact) => {
+    const others = missing.filter((other) => other !== fact);
+    return isMissing(others) ? others : missing;
+  }, facts);
+}
+
 function adviceWithoutScenario(library: Library, facts: readonly string[]): string {
   const conditions = facts.filter(isCondition).map((text) => `"${text}"`);
   if (conditions.length > 0)
@@ -166,7 +181,7 @@ function adviceWithoutScenario(library: Library, facts: readonly string[]): stri
     implied.has('lipschitz') || (!implied.has('constrained') && GRADIENT_LENGTHS.some((fact) => implied.has(fact)));
   if (implied.has('strongly-convex') && isBoundedEverywhere)
     return "The assumptions contradict each other: the gradient of a strongly convex function is unbounded. Assume 'constrained', and bound the gradient on the feasible set only, as in 'lipschitz(G)@set'.";
-  return 'The assumptions may contradict each other. If they do not, add a scenario that satisfies them.';
+  return 'Add a test problem with `boundlab new scenario NAME`. `boundlab worst-case` needs none.';
 }
 
 type Candidates = ReturnType<typeof candidates>;

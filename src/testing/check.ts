@@ -107,6 +107,7 @@ function untested({ id, theorem }: TheoremUnderTest, error: NoTestCase, options:
   return {
     schema: VERDICT_SCHEMA,
     id,
+    ...(options.displayName === id ? {} : { argument: options.displayName }),
     title: theorem.title,
     reading: theorem.reading(),
     ...notationField(theorem.notation),

@@ -49,7 +49,10 @@ describe('a theorem without a test case', () => {
   it.each([
     [{ ...sgd, assumes: boundedGradients }, /contradict each other/],
     [{ assumes: ['strongly-convex(mu)', 'smooth(L)', 'lipschitz(G)', 'minimizer'] }, /contradict each other/],
-    [{ assumes: ['smooth(L)', 'minimizer', 'nemirovski-worst', 'quadratic'] }, /no objective in the library satisfies/],
+    [
+      { assumes: ['smooth(L)', 'minimizer', 'nemirovski-worst', 'quadratic'] },
+      /no objective in the library satisfies nemirovski-worst together with quadratic\. Add/,
+    ],
     [{ parameters: { h: '[2, L/L]' }, claim: 'gap <= 1e-9*h*L*D^2' }, /is empty/],
     [{ parameters: { h: '[0, 1]' }, when: 'h > 2' }, /no admissible parameters/],
     [{ claim: 'gap <= 1e-9*L*D^2 when k < 0' }, /the condition of the claim is false/],

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { readingToJson } from '../../src/api/theoremJson.js';
 import { readingLines } from '../../src/format/reading.js';
 import { DEFAULTS, type DefaultId } from '../../src/theorem/defaults.js';
 import type { TheoremJson } from '../../src/theorem/json.js';
@@ -45,7 +46,7 @@ it.each(Object.entries(EXAMPLES))('marks, documents and switches off the default
   expect(reading.join('\n')).toContain(`[by default: ${mark}]`);
   expect(reference).toContain(rule);
   expect(() => read({ ...BASE, ...changes, strict: true })).toThrow(rule);
-  const pasted = read({ claim: readingLines(reading).join('\n'), strict: true });
+  const pasted = read(readingToJson(readingLines(reading).join('\n')));
   expect(pasted).toEqual(reading.map((line) => line.replace(` [by default: ${mark}]`, '')));
 });
 
@@ -70,7 +71,7 @@ it.each([
   ['assuming smooth(L), lipschitz(a) on the feasible set', 'the set X is not defined'],
 ])('rejects the reading %j', (hypotheses, problem) => {
   const claim = `${BASE.method}, for k = 0, 1, ...\n${hypotheses}\nf(x) <= a`;
-  expect(() => read({ claim, strict: true })).toThrow(problem);
+  expect(() => read(readingToJson(claim))).toThrow(problem);
 });
 
 it('keeps the name of a center next to its workers', () => {

@@ -138,13 +138,9 @@ function builtInCall(node: NodeOf<'call'>, scope: Scope): Expr[] | undefined {
 function asProduct(node: NodeOf<'call'>, args: (Expr | undefined)[], isValue: boolean, scope: Scope): Expr[] {
   const { callee, span } = node;
   const { name } = callee;
-  const [first] = args;
   if (args.length > 1 || (!isValue && (node.isTight || !scope.context.implicitValue))) {
     const names = [...Object.keys(functions), ...Object.keys(matrixFunctions), ...scope.functionNames()];
-    const isOfOnePoint = args.length === 1 && first && isColumn(first) && scope.context.time;
-    const hint = isOfOnePoint
-      ? `If it is the sum of two functions, define it: ${name} = ${scope.context.objective} + h. If it is a number, declare it and write ${name}*(...).`
-      : `${didYouMean(name, names)}A product needs a *.`;
+    const hint = `${didYouMean(name, names)}Functions are defined under \`where\`, and a product needs a *.`;
     fail(callee.span, `the function "${name}" is not defined`, hint);
   }
   const [factor, [operand]] = [checkName(callee, scope), checkedAgain(args, node, scope)];

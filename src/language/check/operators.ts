@@ -106,7 +106,7 @@ export function multiply(a: Expr, b: Expr): Expr {
   if (s.kind === 'vector' && t.kind === 'vector' && !s.isRow && t.isRow)
     return apply('outer', [a, b], { kind: 'matrix', rows: s.size, columns: t.size }, span);
   const fits = !isColumn(a) && (t.kind === 'matrix' || isColumn(b)) && isSame(sizesOf(s).at(-1)!, sizesOf(t)[0]);
-  if (!fits) return mismatch(a, b, span, "The transpose of A is A'.");
+  if (!fits) return mismatch(a, b, span);
   if (s.kind === 'vector')
     return apply('matmul', [a, b], t.kind === 'matrix' ? { ...s, size: t.columns } : SCALAR, span);
   return apply('matmul', [a, b], t.kind === 'matrix' ? { ...t, rows: s.rows } : { kind: 'vector', size: s.rows }, span);
@@ -136,7 +136,7 @@ export function transpose(of: Expr, span: Span): Expr {
     return fail(
       span,
       `"${spanText(of.span)}" is a number, and has no transpose`,
-      "The transpose of a power is (A^2)'.",
+      'A prime is the transpose of the symbol or bracket directly before it.',
     );
   const transposed: Type =
     type.kind === 'vector'
@@ -208,11 +208,7 @@ export function entry(of: Expr, index: Expr, span = of.span): Expr {
     fail(span, `"${spanText(index.span)}" is not an index`, "State a limit as in 'x -> x*'.");
   const [size, columns] = sizesOf(of.type);
   if (!size)
-    fail(
-      span,
-      `"${spanText(span)}" has too many subscripts`,
-      "A number has no entries. Declare a vector with its size, as in '[-1, 1]^d'.",
-    );
+    fail(span, `"${spanText(span)}" has too many subscripts`, 'It is read as a number here, which has no entries.');
   if (
     index.op === 'literal' &&
     (Number(index.digits) < 1 ||

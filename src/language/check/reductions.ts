@@ -56,7 +56,7 @@ export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
     fail(
       span,
       `${operator} over the set ${binder.domain} is not supported`,
-      `If ${name} is an index, give its range, as in ${operator}_{${name}=1}^{n}. For the size of the feasible set, assume bounded-set(R), or write |x_0 - x*| <= R.`,
+      `A range of integers is supported, as in ${operator}_{${name}=1}^{n}.`,
     );
   return checkOverRange(node, scope);
 }

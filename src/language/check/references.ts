@@ -328,7 +328,12 @@ function timedReference(
   const of = (indices.length > 0 && family) || single;
   if (!of) return fail(span, `${family!.name} has one value for each component`, `Write ${family!.name}_i.`);
   const coordinates = indices.slice(of.axes.length - 1);
-  if (coordinates.some(isIteration)) fail(span, 'the iteration is given twice');
+  if (coordinates.some(isIteration))
+    fail(
+      span,
+      'the iteration is given twice',
+      'The index of a coordinate needs a sum, a minimum or a maximum that binds it.',
+    );
   if (of.role !== 'definition') binding.prepare?.(of, span);
   const unclear = coordinates.find((index) => [...freeVariables(index)].some(({ sort }) => !sort));
   if (unclear && !explicitTime && of.type.kind === 'vector')

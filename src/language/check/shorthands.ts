@@ -409,6 +409,18 @@ export function inDependencyOrder(statements: readonly StatementNode[], counter:
     const time = use?.scripts.map(offsetOf).find((one) => one?.symbol === counter);
     return time ? `${use!.head.name} ${time.offset}` : abbreviations.find((name) => name === bareName(node));
   };
+  /** A sum over s up to t uses g_t if it has g_s. */
+  const lastTerms = (node: Node): string[] => {
+    if (node.kind !== 'reduce' || !node.binder.upper) return [];
+    const { variable: index, upper } = node.binder;
+    const end = offsetOf(upper.value);
+    if (end?.symbol !== counter) return [];
+    return allNodes(node.body).flatMap((term) => {
+      const use = scriptsOf(term);
+      const time = use?.scripts.map(offsetOf).find((script) => script?.symbol === index.name);
+      return time ? `${use!.head.name} ${end.offset - Number(upper.isStrict) + time.offset}` : [];
+    });
+  };
   const keys = statements.map((one) => (one.kind === 'assign' || one.kind === 'draw' ? timeOf(one.target) : undefined));
   const timed = keys.filter((key) => key !== undefined);
   const isInitial = (one: StatementNode): boolean =>
@@ -419,7 +431,7 @@ export function inDependencyOrder(statements: readonly StatementNode[], counter:
     if (i < 0 || started.has(i)) return;
     started.add(i);
     for (const key of operandNodes(statements[i]).flatMap((node) =>
-      allNodes(node).flatMap((one) => timeOf(one.kind === 'call' ? one.callee : one) ?? []),
+      allNodes(node).flatMap((one) => timeOf(one.kind === 'call' ? one.callee : one) ?? lastTerms(one)),
     ))
       add(keys.indexOf(key));
     ordered.push(statements[i]);

@@ -115,7 +115,7 @@ function inferCounter(statements: readonly StatementNode[]): string {
     fail(
       other.statement.span,
       `this line counts by ${other.symbol}, but an earlier one by ${first.symbol}`,
-      'Use one counter in all lines.',
+      'A second counter is not supported. An inner loop has no index, as in "m times: y = y - eta*∇f(y)".',
     );
   return first?.symbol ?? 'k';
 }
@@ -158,7 +158,11 @@ function readTarget(
   if (position < 0 && !head.mark && changing.has(head.name))
     position = offsets.findLastIndex((one) => one && one.symbol === undefined);
   if (node.kind === 'power' && position !== scripts.length - 1)
-    fail(node.span, 'only a variable can be given a value here', `Write ${head.name}^{${counter}+1} = ...`);
+    fail(
+      node.span,
+      'on the left side, a superscript other than the iteration is not supported',
+      'Powers belong on the right side, and other indices are subscripts.',
+    );
   const { name, subscripts } = spellings({ ...head, subscripts: scripts.filter((_, i) => i !== position) })[0];
   const [index, extra] = subscripts;
   if (extra) fail(extra.span, 'a variable of a method has at most one subscript besides the iteration');

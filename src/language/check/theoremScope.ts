@@ -11,14 +11,6 @@ import type { Binding, Context, Scope } from './scope.js';
 /** Hints for symbols that papers use and that have another name here. */
 const SUGGESTIONS: Readonly<Record<string, string>> = {
   e: "Euler's number on its own is exp(1).",
-  R: 'If it is the initial distance, define it: R = |x_0 - x*|.',
-  Delta0: 'If it is the initial gap, define it: Delta_0 = f(x_0) - f*.',
-  xbar: 'If it is the average of the iterates, define it: xbar_T = 1/T*sum_{t=1}^{T} x_t.',
-  kappa: 'If it is the condition number, define it: kappa = L/mu.',
-  sigma: 'If sigma^2 bounds the variance, assume bounded-variance(sigma^2).',
-  L: 'Add the assumption smooth(L).',
-  mu: 'Add the assumption strongly-convex(mu).',
-  G: 'Add the assumption lipschitz(G).',
 };
 
 const declare = (scope: Scope, variables: readonly Variable[], isSequence = false): Scope => {

@@ -162,7 +162,7 @@ class RuleChecker {
         `no line updates the iterate${setting.notation?.iterate ? ` ${name}` : ''}`,
         this.all.some((one) => one.kind === 'assign' && one.value.kind === 'reduce' && one.value.operator === 'argmin')
           ? `A minimizer of a sum of losses, as in ERM or follow the leader, is not supported. Write a step from ${name}_k to ${name}_{k+1}.`
-          : `Write ${name}+ = ${name} - eta*∇f(${name}), or ${name}_{k+1} = ${name}_k - ...`,
+          : `The iterate is one vector, with a line ${name}+ = ... or ${name}_{k+1} = ... Updating only coordinates or copies of it is not supported.`,
       );
   }
 
@@ -492,7 +492,7 @@ class RuleChecker {
         value.span,
         `"${spanText(value.span)}" is ${describeType(value.type)}, but ${assigned.name} ${isScalar(value) ? 'is a vector' : 'can only be a number or a vector'}`,
         value.op === 'variable' && value.variable.role === 'schedule'
-          ? `No line defines ${value.variable.name}. If it is the initial point, write ${this.iterate?.name ?? 'x'}_${this.first} for it everywhere, and leave out this line.`
+          ? `No line defines ${value.variable.name}.`
           : isScalar(value)
             ? 'The gradient is ∇f(x), and the vector of ones is 1_d.'
             : undefined,

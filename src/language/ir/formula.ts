@@ -3,9 +3,8 @@
  * expression that consists of operations on numbers. Its variables are looked up in a table of values.
  */
 
-import type { ErrorFacts } from '../../common/errors.js';
-import { FormulaError } from '../../common/errors.js';
-import { suggestName } from '../../common/suggestions.js';
+import { type ErrorFacts, FormulaError } from '../../common/errors.js';
+import { listed, suggestName } from '../../common/suggestions.js';
 import { type Arithmetic, float64 } from '../../numerics/arithmetic.js';
 import { fail, spanText } from '../syntax/source.js';
 import { apply, COUNTER, HORIZON, literal, reference, variable } from './build.js';
@@ -198,7 +197,7 @@ export function unknownSymbol({ variable: { name }, span }: Reference, keys: rea
     problem: `no assumption, parameter or measure gives "${name}" a value`,
     source: span.source.text,
     span: { from: span.from, to: span.to },
-    advice: `${suggestName(name, names)}Known here: ${names.join(', ')}.`,
+    advice: `${suggestName(name, names)}Known here: ${listed(names)}.`,
   };
   return new UnknownSymbolError(facts, name);
 }
@@ -230,7 +229,7 @@ export const notScalar = ({ span }: Expr): never =>
   fail(
     span,
     `"${spanText(span)}" cannot be used here`,
-    'This formula can only use numbers that are known before the run.',
+    'This formula supports only arithmetic on numbers that are known before the run, without sums or vectors.',
   );
 
 /** Tests whether a formula is affine in some values, so that its expectation is the formula of their expectations. */

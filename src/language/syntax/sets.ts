@@ -109,7 +109,7 @@ function interval(parser: ExpressionParser): SetNode {
 /** Parses `1..n`, `1, ..., n` or `0, 1, 2, ...`. */
 function parseIntegers(parser: ExpressionParser): Extract<SetNode, { kind: 'integers' }> {
   const first = parser.sum();
-  const hint = 'Write 1..n or {1, ..., n}.';
+  const hint = 'Write 1..n or {1, ..., n}. Other finite sets are not supported here.';
   return { kind: 'integers', first, ...(rangeEnd(parser, first) ?? fail(first.span, 'expected a range', hint)) };
 }
 

@@ -41,10 +41,27 @@ export function fail(span: Span, problem: string, hint?: string): never {
   throw new FormulaError(factsAt(span, problem, hint));
 }
 
+/** The section of the reference that describes each field of a theorem. */
+const SECTIONS = new Map([
+  ['assumes', 'notation.md#assumptions'],
+  ['method', 'formulas.md#update-rules'],
+  ['where', 'notation.md#definitions-and-conditions'],
+  ['when', 'notation.md#definitions-and-conditions'],
+  ['parameters', 'theorem-fields.md'],
+  ['claim', 'formulas.md#claims'],
+  ['claims', 'formulas.md#claims'],
+]);
+
+function referenceFor({ where }: Source): string | undefined {
+  const [field] = where.split(', ').at(-1)!.split('.');
+  return SECTIONS.has(field) ? `docs/reference/${SECTIONS.get(field)}` : undefined;
+}
+
 export const factsAt = ({ source, from, to }: Span, problem: string, advice?: string): ErrorFacts => ({
   where: source.where,
   problem,
   source: source.text,
   span: { from, to },
   advice,
+  reference: referenceFor(source),
 });

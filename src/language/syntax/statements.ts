@@ -180,7 +180,7 @@ function integers(parser: ExpressionParser): { first: Node; last: Node } {
   const { tokens } = parser;
   if (tokens.take('(')) return tokens.enclosed(')', () => integers(parser));
   const from = tokens.start;
-  const hint = 'Write i ~ 1..n, or u ~ normal and then sigma*u.';
+  const hint = 'Write i ~ 1..n or u ~ normal. Distributions with parameters are not supported.';
   const reject = (): never => fail(tokens.spanFrom(from), 'expected a range or the name of a distribution', hint);
   if (tokens.is('{') || tokens.is('[')) {
     const set = parseSet(parser);

@@ -37,7 +37,7 @@ export function tokenize(source: Source, isMultiline = false): Token[] {
   const { symbols } = source;
   const tokens = tokensOf(isMultiline ? source.text : source.text.replaceAll('\n', ' '), (expected, { from, to }) => {
     const text = source.text.slice(from, to);
-    const hint = 'If it is your own macro, write it out, or let `boundlab check paper.tex` expand it.';
+    const hint = 'boundlab reads a subset of LaTeX, and expands macros only in `check paper.tex`.';
     if (expected === 'a command')
       return fail({ source, from, to }, `the command ${text} is not supported`, ownValue(INSTEAD, text) ?? hint);
     const problem = expected === 'a character' ? 'part of the formula language' : expected;

@@ -7,6 +7,7 @@
  * (`frame.ts`).
  */
 
+import { listed } from '../../common/suggestions.js';
 import { COUNTER, NOW } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
 import { availableAfter } from '../../language/ir/time.js';
@@ -93,9 +94,7 @@ function parameterValues(uses: readonly Reference[], { scope, parameters, space 
         fail(
           span,
           `the symbol "${name}" has no value in this run`,
-          `Known here: ${Object.keys({ ...parameters, ...scope })
-            .filter((one) => /^\w/.test(one))
-            .join(', ')}.`,
+          `Known here: ${listed(Object.keys({ ...parameters, ...scope }).filter((one) => /^\w/.test(one)))}.`,
         ));
     // The integer parameters of a method are JavaScript numbers in every arithmetic.
     given[name] =

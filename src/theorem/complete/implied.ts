@@ -337,7 +337,7 @@ function ofLosses(given: readonly Property[], { rule, span }: Usage): Property[]
     fail(
       span,
       'online learning without a feasible set is not supported',
-      'Project the step, as in x_{t+1} = proj(x_t - eta*∇f_t(x_t)).',
+      'ℓ and f_t denote the loss of a round, and need a projected step. A fixed objective has another name, such as f.',
     );
   const convex = all.find(({ name }) => name === 'online-losses');
   const isImplied = all.some(({ name }) => name === 'strongly-convex-losses');

@@ -95,7 +95,7 @@ describe('boundlab mcp', () => {
   });
 
   it.each([
-    ['gap <= L*R^2 / k', /If it is the initial distance, define it/, true],
+    ['gap <= L*R^2 / k', /"R" is not defined.*formulas.md#claims/, true],
     ['gap <= D^2 / k', /different units: F for "gap"/, false],
   ])('explains the error in %s', LONG_TIMEOUT, async (claim, message, isError) => {
     const answer = await call(client, 'check', { theorem: claiming(claim) });

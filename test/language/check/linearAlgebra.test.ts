@@ -114,7 +114,7 @@ describe('a formula of vectors and matrices', () => {
     ['y_{1/2}', /must be an integer/],
     ['spur(A)', /"spur" is not defined/],
     ['tr(I_{1.5})', /is not a size/],
-    ["|A^-1'*y|", /The transpose of a power/],
+    ["|A^-1'*y|", /transpose of the symbol or bracket directly before it/],
     ['|y - max(y)|', /max_i v_i/],
     ['exp_n(y_1)', /takes no subscript/],
     ['sum_i y_i*w_i', /objects of different sizes/],

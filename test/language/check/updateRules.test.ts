@@ -67,7 +67,7 @@ describe('an update rule', () => {
     [`${STEP}; k >= 2`, 'this range gives the initial point the index 2'],
     ['x_2 = x; x+ = x', 'the initial value of x has the index 0'],
     ['x- = x - ∇f(x)', 'this value cannot be assigned'],
-    ['y^i = x; x+ = x', 'only a variable can be given a value here'],
+    ['y^i = x; x+ = x', 'a superscript other than the iteration is not supported'],
     [`(i) ~ 1..n; ${STEP}`, 'only a variable can be given a value here'],
     [`y_{i,j} = x_k; ${STEP}`, 'at most one subscript besides the iteration'],
     ['x_k+ = x_k - ∇f(x_k)', 'the iteration is given twice'],

@@ -43,7 +43,7 @@ describe('a line of a proof sketch', () => {
     expect(typeset(`|${number}|`)).toMatch(/^\|.*[^\\]\|$/),
   );
 
-  it.each(['E_k[a] = 0', 'a in [0, 1]', 'a_{1:k} = 0'])('cannot be %s', (line) =>
+  it.each(['E_k[a] = 0', 'a in {1, ..., 5}', 'a_{1:k} = 0'])('cannot be %s', (line) =>
     expect(() => typeset(line)).toThrow('this cannot be typeset in a proof sketch'),
   );
 });

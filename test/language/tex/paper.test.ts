@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { readPaper } from '../../../src/api/paper.js';
-import type { TheoremJson } from '../../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/theorem/json.js';
 
 const tex = String.raw;
 const STEP = tex`x_{t+1} = x_t - \nabla f(x_t)/L`;
@@ -265,4 +265,67 @@ describe('an algorithm', () => {
     [tex`\For{$t \ge 0$} \For{$i \ge 0$} \EndFor \EndFor`, 'no loop, or more than one'],
     [tex`\Fn{main}{\For{$t \ge 0$}{$${STEP}$}}`, 'its loop inside another command'],
   ])('is rejected: %s', (lines, problem) => expect(fieldsWith(lines)).toBe(`the algorithm has ${problem}`));
+});
+
+function readingOf(body: string): readonly string[] {
+  const [first] = statementsOf(body);
+  if (first.status !== 'read') throw new Error(JSON.stringify(first));
+  return theoremFromJson(first.json).reading();
+}
+
+describe('a display', () => {
+  const ALIGNED = tex`f(x_t) &\le f(x_0) \nonumber\\ &\quad + L D^2. \label{rate}`;
+  const CENTERED = tex`f(x_t) &\le& f(x_0) \\ && + L D^2.`;
+
+  it.each([
+    ...['equation', 'equation*', 'displaymath', 'dmath', 'gather'].map((name) => [name, `${BOUND} + L D^2.`]),
+    ...['align', 'align*', 'flalign'].map((name) => [name, ALIGNED]),
+    ...['alignat', 'alignat*', 'xalignat', 'xxalignat'].map((name) => [name, `{2}${ALIGNED}`]),
+    ['eqnarray', CENTERED],
+    ['eqnarray*', tex`\lefteqn{f(x_t)} \\ &\le& f(x_0) + L D^2`],
+    ['IEEEeqnarray', `{rCl}${CENTERED}`],
+    ['multline', tex`f(x_t) \displaybreak[0]\\ \shoveleft{\le f(x_0)} \\[2pt] + L D^2`],
+    ['subequations', environment('align', ALIGNED)],
+    ['equation', environment('split', ALIGNED)],
+    ['equation', environment('aligned', `[t]${ALIGNED}`)],
+    ['equation', environment('alignedat', `{2}${ALIGNED}`)],
+    ['equation', environment('gathered', tex`${BOUND} \\ + L D^2`)],
+  ])('%s with %s has its claim', (name, body) =>
+    expect(readingOf(theorem(environment(name, body))).slice(2)).toEqual(['f(x_t) <= f(x_0) + L*D^2']),
+  );
+
+  it('has one formula in each pair of columns', () => {
+    const columns = environment('align', tex`f(x_t) &\le f(x_0) & \|x_t - x^*\| &\le D`);
+    expect(readingOf(theorem(columns)).slice(2)).toEqual(['f(x_t) <= f(x_0)', '|x_t - x*| <= D']);
+  });
+
+  it('keeps a hypothesis in the text between its rows', () => {
+    const rows = environment('align', tex`f(x_t) &\le c R \intertext{for $c \ge 2$ and} R &= f(x_0)`);
+    expect(readingOf(theorem(rows)).join('\n')).toMatch(/c in \[2, inf\).*R = f\(x_0\)/s);
+  });
+});
+
+it.each([
+  [['convex', tex`\|\nabla f(x) - \nabla f(y)\| \le L\,\|x - y\|`]],
+  [[tex`f(y) \ge f(x) + \langle \nabla f(x), y - x\rangle`, 'L-smooth']],
+  [[tex`\|\nabla f(x) - \nabla f(y)\| \le L\|x - y\|, \forall x, y`, 'convex']],
+  [[tex`\|\nabla f(x) - \nabla f(y)\| \le L\|x - y\| \quad \forall x, y \in \mathbb{R}^d`, 'convex']],
+  [['f(y) >= f(x) + <∇f(x), y - x> for all x, y', 'smooth(L)']],
+])('reads the assumptions %j in one comment as in several', (assumptions) => {
+  const read = (lists: readonly string[]) =>
+    readingOf(theorem(undefined, lists.map((list) => `% boundlab: assume ${list}\n`).join('') + METHOD));
+  expect(read([assumptions.join(', ')])).toEqual(read(assumptions));
+  expect(read(assumptions)[1]).toMatch(/convex, smooth\(L\)|smooth\(L\), convex/);
+});
+
+it('finds an update rule inside the statement', () => {
+  expect(readingOf(theorem(tex`Let $${STEP}$. Then \[${BOUND}\]`, ASSUME))).toEqual(readingOf(theorem()));
+  const twoSequences = tex`Let $x_{t+1} = y_t - \nabla f(y_t)/L$ and $y_t = 2x_t - x_{t-1}$. Then \[${BOUND}\]`;
+  expect(readingOf(theorem(twoSequences, ASSUME))[0]).toMatch(/^y_t = .*; x_\{t \+ 1\} = /);
+});
+
+it("computes a step size after the algorithm's gradient if it sums that gradient", () => {
+  const method = tex`% boundlab: method g_t = \nabla f(x_t), \quad x_{t+1} = x_t - \eta_t g_t`;
+  const body = tex`Let $\eta_t = 1/\sqrt{1 + \sum_{s=0}^t \|g_s\|^2}$. Then \[${BOUND}\]`;
+  expect(readingOf(theorem(body, `${ASSUME}${method}\n`))[0]).toMatch(/g_t = .*; eta_t = .*; x_/);
 });

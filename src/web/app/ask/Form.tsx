@@ -78,7 +78,7 @@ export function Form({ form, error, update }: Props) {
 }
 
 /** Shows what is wrong, the offending text with its place marked, and the hint. */
-export function ErrorMessage({ error: { problem, source, span, advice } }: { readonly error: FormError }) {
+export function ErrorMessage({ error: { problem, source, span, advice, reference } }: { readonly error: FormError }) {
   const { from, to } = span ?? { from: 0, to: source?.length };
   return (
     <div class="form-error">
@@ -91,6 +91,7 @@ export function ErrorMessage({ error: { problem, source, span, advice } }: { rea
         </code>
       )}
       {advice && <p class="advice">Hint: {advice}</p>}
+      {reference && <p>See {reference}.</p>}
     </div>
   );
 }
