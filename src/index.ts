@@ -45,8 +45,14 @@ export {
   scheduleCost,
 } from './api/schedule.js';
 export { show, type TheoremDescription } from './api/show.js';
+export type { Iterates, Solver } from './api/solverRuns.js';
 export { type SurveyEntry, type SurveyOptions, type SurveyTheorem, survey } from './api/survey.js';
-export { type TestProblem, type TestProblemsOptions, testProblems } from './api/testProblems.js';
+export {
+  type TestProblem,
+  type TestProblemReference,
+  type TestProblemsOptions,
+  testProblems,
+} from './api/testProblems.js';
 export { type AdaptableTheorem, type ParameterValues, type TheoremAt, theorem } from './api/theoremAt.js';
 export { type Standing, verdictStatus } from './api/verdictStatus.js';
 export { type VerificationResult, type VerifyOptions, verify } from './api/verify.js';

@@ -7,12 +7,13 @@
 import { expect, vi } from 'vitest';
 import { type CheckOptions, check } from './api/check.js';
 import { type CheckIterateOptions, checkIterate } from './api/checkIterate.js';
-import { resolveTheorem } from './api/handbook.js';
+import { resolveTheorem, type UserDefinitions } from './api/handbook.js';
 import type { OptimizerOptions, OptimizerSource } from './api/optimizer.js';
+import { type Iterates, listIterates, type Solver } from './api/solverRuns.js';
 import { isTight, largestRatio } from './api/tightness.js';
 import { holds } from './api/verdictStatus.js';
 import { formatRatio } from './common/layout.js';
-import { explainVerdict } from './format/explain.js';
+import { type ExplanationOptions, explainVerdict } from './format/explain.js';
 import { explainIterate } from './format/iterate.js';
 import type { Theorem } from './simulation/theorem.js';
 import type { Verdict } from './testing/verdict.js';
@@ -35,14 +36,14 @@ export interface ProblemMatchers {
    * The point that a solver has reached after k iterations on this problem satisfies the claims of a theorem, up to rounding.
    *
    * @param iterates - The point x_k. A claim about a minimum or an average needs the list x_1, ..., x_k.
+   *   For a theorem with noise, pass a function that computes them from a stochastic gradient. It is run many times.
    * @example
    * expect(problem).toMeetBound('momentum/nesterov-convex', x, { k: 20 });
    */
-  toMeetBound(theorem: string | Theorem, iterates: Iterates, options: BoundOptions): void;
+  toMeetBound(theorem: string | Theorem, iterates: Iterates | Solver, options: BoundOptions): void;
 }
 
-type Iterates = ArrayLike<number> | readonly ArrayLike<number>[];
-type BoundOptions = Omit<CheckIterateOptions, 'problem' | 'iterates'>;
+type BoundOptions = Omit<CheckIterateOptions, 'problem' | 'iterates' | 'solver'>;
 
 /** Matchers for an optimizer, which is given as a Python expression, a JavaScript function or module, or `{ program }` with a command. */
 export interface OptimizerMatchers {
@@ -70,30 +71,46 @@ interface Result {
   readonly message: () => string;
 }
 
-function timedCheck(theorem: string | Theorem, options: CheckOptions = {}): Verdict {
-  return check(theorem, { now: () => performance.now(), ...options });
+/** A theorem without a file or a handbook id is named by its title, and no command can refer to it. */
+function styleOf(input: string | Theorem, { file }: UserDefinitions): ExplanationOptions {
+  const { id, theorem, isUserTheorem } = resolveTheorem(input, { file }, []);
+  return isUserTheorem && file === undefined ? { name: theorem.title, commands: false } : { name: id };
 }
 
-function result(pass: boolean, verdict: Verdict, expectation: string, evidence: string): Result {
-  return { pass, message: () => `expected ${verdict.id} ${pass ? 'not ' : ''}${expectation}\n\n${evidence}` };
+interface Checked {
+  readonly verdict: Verdict;
+  readonly style: ExplanationOptions;
 }
 
-function tightnessResult(verdict: Verdict, ratio: number | undefined, expectation: string): Result {
+function timedCheck(theorem: string | Theorem, options: CheckOptions = {}): Checked {
+  return { verdict: check(theorem, { now: () => performance.now(), ...options }), style: styleOf(theorem, options) };
+}
+
+function result(
+  pass: boolean,
+  { verdict, style }: Checked,
+  expectation: string,
+  evidence = explainVerdict(verdict, style),
+): Result {
+  return { pass, message: () => `expected ${style.name} ${pass ? 'not ' : ''}${expectation}\n\n${evidence}` };
+}
+
+function tightnessResult(checked: Checked, ratio: number | undefined, expectation: string): Result {
+  const { verdict } = checked;
   const largest = verdict.tightness
     ? `largest measured/bound ${formatRatio(largestRatio(verdict))}, on ${verdict.tightness.scenario}`
     : 'no ratio was measured';
-  const evidence = verdict.verdict === 'violated' ? explainVerdict(verdict) : largest;
-  return result(isTight(verdict, ratio), verdict, expectation, evidence);
+  return result(isTight(verdict, ratio), checked, expectation, verdict.verdict === 'violated' ? undefined : largest);
 }
 
 expect.extend({
   async toHold(theorem: string | Theorem, options?: CheckOptions): Promise<Result> {
-    const verdict = timedCheck(theorem, options);
-    return result(holds(verdict), verdict, 'to hold', explainVerdict(verdict));
+    const checked = timedCheck(theorem, options);
+    return result(holds(checked.verdict), checked, 'to hold');
   },
   async toBeViolated(theorem: string | Theorem, options?: CheckOptions): Promise<Result> {
-    const verdict = timedCheck(theorem, options);
-    return result(verdict.verdict === 'violated', verdict, 'to be violated', explainVerdict(verdict));
+    const checked = timedCheck(theorem, options);
+    return result(checked.verdict.verdict === 'violated', checked, 'to be violated');
   },
   async toBeTight(theorem: string | Theorem, ratio: number, options?: CheckOptions): Promise<Result> {
     return tightnessResult(timedCheck(theorem, options), ratio, `to be tight to ${ratio}`);
@@ -104,13 +121,14 @@ expect.extend({
   toMeetBound(
     problem: CheckIterateOptions['problem'],
     theorem: string | Theorem,
-    points: Iterates,
+    points: Iterates | Solver,
     options: BoundOptions,
   ): Result {
-    const list = (typeof points[0] === 'number' ? [points] : points) as readonly ArrayLike<number>[];
-    const checked = checkIterate(theorem, { ...options, problem, iterates: list.map((x) => Array.from(x)) });
-    const pass = checked.verdict === 'holds';
-    const explanation = (): string => explainIterate(checked, resolveTheorem(theorem, {}, []).theorem);
+    const source = typeof points === 'function' ? { solver: points } : { iterates: listIterates(points) };
+    const checked = checkIterate(theorem, { ...options, problem, ...source });
+    const pass = checked.passed;
+    const explanation = (): string =>
+      explainIterate(checked, resolveTheorem(theorem, {}, []).theorem, styleOf(theorem, options));
     return { pass, message: () => `expected the iterate ${pass ? 'not ' : ''}to meet the bound\n\n${explanation()}` };
   },
   async toMatchOptimizer(source: OptimizerSource, as: string, options: OptimizerOptions = {}): Promise<Result> {

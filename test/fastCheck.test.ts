@@ -62,6 +62,37 @@ describe('toMeetBound', () => {
   });
 });
 
+describe('toMeetBound with noise', () => {
+  const id = 'sgd/nonconvex-fixed-step';
+  const arbitrary = problems(id);
+  /** The faulty version never resets its gradient. */
+  const meetsBound = (isFaulty: boolean) =>
+    fc.property(arbitrary, (problem) => {
+      const sgd = (gradient: (x: readonly number[]) => number[]) => {
+        let x = problem.start;
+        let direction = x.map(() => 0);
+        return Array.from({ length: problem.T }, () => {
+          direction = minus(gradient(x), direction, isFaulty ? -1 : 0);
+          x = minus(x, direction, problem.constants.eta);
+          return x;
+        });
+      };
+      expect(problem).toMeetBound(id, sgd, { k: problem.T });
+    });
+
+  it('passes SGD', () => {
+    fc.assert(meetsBound(false), { seed: 1, numRuns: 30 });
+  });
+
+  it('fails an SGD that accumulates its gradients on a small, round problem', () => {
+    const { counterexample, errorInstance, numShrinks } = fc.check(meetsBound(true), { seed: 1 });
+    expect(String(errorInstance)).toContain('VIOLATED');
+    expect(numShrinks).toBeGreaterThan(0);
+    expect(counterexample?.[0].dimension).toBe(1);
+    expect(fc.stringify(counterexample)).not.toMatch(/\.\d{4}/);
+  });
+});
+
 describe('problems', () => {
   it('have the gradients and constants that they declare', () => {
     fc.assert(

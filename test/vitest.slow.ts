@@ -38,6 +38,12 @@ describe('the matchers', () => {
     );
   });
 
+  it('name a theorem without a file by its claim, and suggest no command', async () => {
+    const failure = expect(theorem({ parameters: { a: '[0, 2]' }, claim: 'a^2 <= a' })).toHold({ quick: true });
+    await expect(failure).rejects.toThrow('expected a^2 <= a to hold');
+    await expect(failure).rejects.not.toThrow('FILE.ts');
+  });
+
   it('say where a bound that is not tight was closest to it', async () => {
     await expect(expect(loose).toBeTight(0.999, { quick: true })).rejects.toThrow(
       /largest measured\/bound 0\.\d+, on \S+$/,

@@ -7,7 +7,8 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { formatOf } from '../diagnostics/optimizers/floatPrecision.js';
-import { comparisonRecords } from '../simulation/comparisonRecords.js';
+import { apply, conjunction, literal, NOW } from '../language/ir/build.js';
+import { comparisonRecords, leastOf } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
 import {
@@ -18,41 +19,56 @@ import {
   theoremUnderTest,
 } from '../simulation/experiment.js';
 import type { Measure } from '../simulation/measure.js';
-import type { Method, Step, Views } from '../simulation/method.js';
-import { catchUnsupported, TestRunner } from '../simulation/testRunner.js';
+import type { Method, MethodContext, Step, Views } from '../simulation/method.js';
+import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { decide } from '../testing/confirm.js';
 import { describeCase } from '../testing/describeTestCase.js';
+import { testClaim } from '../testing/testClaim.js';
 import type { CaseDescription, Outcome } from '../testing/verdict.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { expectDimension, type ProblemReference } from './problems.js';
-import { expectDeterministicSetting, testCaseOn } from './testProblems.js';
+import { expectDimension } from './problems.js';
+import { probeSolver, runSolver, type Solver } from './solverRuns.js';
+import { expectSolverSetting, type TestProblemReference, testCaseOn, unsetParameters } from './testProblems.js';
 import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './withheldIterates.js';
 
 /** The problem and the iterates that {@link checkIterate} tests. */
 export interface CheckIterateOptions extends UserDefinitions {
-  /** A result of `testProblems` or `draw`. */
-  readonly problem: ProblemReference & { readonly set?: Readonly<Record<string, number>> };
+  /** A result of `testProblems`. */
+  readonly problem: TestProblemReference;
   /** The number of iterations that the solver made. */
   readonly k: number;
   /** The last iterates in order, ending with x_k. A claim about a minimum or an average needs all of x_1, ..., x_k. */
-  readonly iterates: readonly (readonly number[])[];
+  readonly iterates?: readonly (readonly number[])[];
+  /** In place of `iterates`: a function that computes them, and is run many times. A theorem with noise needs it. */
+  readonly solver?: Solver;
+  /** The maximum sample size for a claim whose expectation cannot be computed exactly. Default 1024. */
+  readonly runs?: number;
+  /** The noise. Default: the noise of the problem. */
+  readonly noiseModel?: TestProblemReference['noiseModel'];
   /** Values of the parameters that the theorem does not prescribe, and of T. Default: those of the problem. */
   readonly set?: Readonly<Record<string, number>>;
   /** The index of the claim. Default: every claim that can be evaluated from the iterates. */
   readonly claimIndex?: number;
 }
 
+type IterateList = NonNullable<CheckIterateOptions['iterates']>;
+
+const DEFAULT_RUNS = 1024;
+
 /** Both sides of one claim at the user's iterate. */
 export interface IterateComparison {
   readonly index: number;
   readonly statement: string;
   readonly verdict: Outcome;
+  /** Both sides are NaN for a sampled claim that is not violated. */
   readonly measured: number;
   readonly bound: number;
-  /** Set if an iterate or a side of the claim is not finite. */
+  /** Set if an iterate or a side of the claim is not finite, or if the runs do not decide the claim. */
   readonly reason?: string;
+  /** For a `solver`: how its runs were compared with the bound, such as 'sampled mean'. */
+  readonly testMethod?: string;
 }
 
 /** The result of {@link checkIterate}: the verdict, and both sides of each claim. */
@@ -62,6 +78,8 @@ export interface IterateCheck {
   readonly k: number;
   /** For this problem and iteration only. `violated` also if an iterate is not finite. */
   readonly verdict: Outcome;
+  /** Whether a property test passes: each claim holds, or the runs of a `solver` do not refute it. */
+  readonly passed: boolean;
   readonly claims: readonly IterateComparison[];
   readonly instance: unknown;
   readonly description: CaseDescription;
@@ -69,7 +87,8 @@ export interface IterateCheck {
 
 /**
  * Compares both sides of a theorem's claims at the k-th iterate of an implementation. An excess that rounding can explain is not
- * a violation; iterates in float32 get the allowance of that format.
+ * a violation; iterates in float32 get the allowance of that format. An expectation over the runs of a `solver` is computed by
+ * enumerating all sample paths if there are few, and otherwise the sequential test of `check` decides.
  *
  * @throws {@link InstanceError} if the problem violates the hypotheses, or no claim can be evaluated at k.
  * @example
@@ -78,21 +97,33 @@ export interface IterateCheck {
  * checkIterate('momentum/nesterov-convex', { problem, k: 20, iterates: [iterates[20]] }).verdict; // 'holds'
  */
 export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions): IterateCheck {
-  const loaded = resolveTheorem(theorem, options, ['problem', 'k', 'iterates', 'set', 'claimIndex']);
+  const loaded = resolveTheorem(theorem, options, [
+    'problem',
+    'k',
+    'iterates',
+    'solver',
+    'runs',
+    'noiseModel',
+    'set',
+    'claimIndex',
+  ]);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
-  const { problem, k, iterates = [], claimIndex } = options;
-  if (!problem || !(iterates.length > 0 && iterates.length <= k + 1))
-    throw new InstanceError({ where: 'options', problem: 'give `problem`, `k`, and from 1 to k + 1 iterates' });
-  const set = { ...problem.set, ...options.set };
-  expectDeterministicSetting(underTest, set);
-  const testCase = testCaseOn(underTest, problem, { T: k, ...set });
-  if (k > testCase.parameters.T)
-    throw new InstanceError({ where: 'k', expected: `at most the horizon T = ${set.T}`, received: String(k) });
+  const { problem, k, solver, claimIndex } = options;
+  if (!problem || k === undefined || !solver === !options.iterates)
+    throw new InstanceError({ where: 'options', problem: 'give `problem`, `k`, and either `iterates` or `solver`' });
+  const testCase = givenTestCase(underTest, options);
+  const iterates = solver ? probeSolver(underTest, testCase, solver) : (options.iterates ?? []);
+  if (iterates.length === 0 || iterates.length > k + 1)
+    throw new InstanceError({
+      where: 'iterates',
+      expected: 'from 1 to k + 1 iterates',
+      received: String(iterates.length),
+    });
   for (const x of iterates) expectDimension(x, buildSetup(underTest, testCase.instance).objective!.dim);
   const selected = claimIndex === undefined ? underTest.theorem.claims : [claimNumber(underTest, claimIndex)];
   const results = selected
     .filter(({ expected }) => expected === 'holds' || claimIndex !== undefined)
-    .map((claim) => catchUnsupported(() => compareAt(underTest, claim, testCase, k, iterates)));
+    .map((claim) => catchUnsupported(() => compareAt(underTest, claim, testCase, { ...options, iterates })));
   const claims = results.filter((result): result is IterateComparison => !(result instanceof UnsupportedError));
   if (claims.length === 0)
     throw new InstanceError({
@@ -103,9 +134,36 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
   return {
     schema: 'boundlab/iterate@1',
     ...{ id: underTest.id, k, verdict: verdict ?? 'holds', claims },
+    passed: solver ? verdict !== 'violated' : verdict === undefined,
     instance: testCase.instance,
     description: describeCase(underTest, testCase),
   };
+}
+
+/** @throws {@link InstanceError} unless the options determine the test case on which the solver ran. */
+function givenTestCase(underTest: TheoremUnderTest, options: CheckIterateOptions): TestCase {
+  const { problem, k, solver, noiseModel = problem.noiseModel } = options;
+  const where = `theorem ${underTest.id}`;
+  const set = { ...problem.set, ...options.set };
+  expectSolverSetting(underTest);
+  const unset = unsetParameters(underTest, set);
+  if (unset.length > 0)
+    throw new InstanceError({
+      where,
+      problem: `the theorem does not prescribe ${unset.join(' and ')}`,
+      advice: 'Give the values that your solver used.',
+    });
+  const testCase = testCaseOn(underTest, { ...problem, noiseModel }, { T: k, ...set });
+  if (k > testCase.parameters.T)
+    throw new InstanceError({ where: 'k', expected: `at most the horizon T = ${set.T}`, received: String(k) });
+  if (testCase.instance.noise && !(solver && noiseModel))
+    throw new InstanceError({
+      where,
+      problem: `the theorem assumes noise, ${solver ? 'but the problem was not drawn for it' : 'so one run cannot test it'}`,
+      advice:
+        "Take one of the theorem's problems, and pass a function that maps a stochastic gradient to your iterates.",
+    });
+  return testCase;
 }
 
 /**
@@ -117,30 +175,29 @@ function compareAt(
   { id, theorem, library }: TheoremUnderTest,
   claim: Claim,
   testCase: TestCase,
-  k: number,
-  iterates: CheckIterateOptions['iterates'],
+  { k, iterates, solver, runs = DEFAULT_RUNS }: CheckIterateOptions & { readonly iterates: IterateList },
 ): IterateComparison {
   const statement = claimStatement(claim);
   const header = { index: theorem.claims.indexOf(claim), statement };
-  if (claim.quantifier.kind !== 'every-run') throw new UnsupportedError(`"${statement}" is not about a single iterate`);
-  if (!iterates.every((x) => x.every(Number.isFinite)))
-    return {
-      ...header,
-      verdict: 'violated',
-      measured: Number.NaN,
-      bound: Number.NaN,
-      reason: 'the iterate is not finite',
-    };
+  if (claim.quantifier.kind === 'limit' || (!solver && claim.quantifier.kind !== 'every-run'))
+    throw new UnsupportedError(`"${statement}" is not about a single iterate`);
+  if (!areFinite(iterates)) return { ...header, ...NOT_FINITE };
   const first = k + 1 - iterates.length;
-  const method = recordedMethod(theorem.method!, first, iterates);
-  const runnerWith = (measures: readonly Measure[]): TestRunner =>
-    new TestRunner(theoremUnderTest(id, { ...theorem, method, measures, claims: [claim] }, library), 1, effortOf({}));
+  const runnerWith = (measures: readonly Measure[], run: (context: MethodContext) => IterateList = () => iterates) => {
+    const method = recordedMethod(theorem.method!, first, iterates, run);
+    return new TestRunner(
+      theoremUnderTest(id, { ...theorem, method, measures, claims: [claim] }, library),
+      1,
+      effortOf({ runs }),
+    );
+  };
   const entry = { testCase, scenario: 'iterates', origin: 'case' } as const;
   const rowsAtK = (runner: TestRunner) =>
     comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: k });
   const measures = measuresIn(theorem, claimFormulas(claim));
   const isKnown = (step: number): boolean => step === 0 || step >= first;
   try {
+    if (leastOf(claim) && first > 1) throw new Withheld();
     rowsAtK(
       runnerWith(
         measures.map((measure) => ({
@@ -155,6 +212,18 @@ function compareAt(
     const needs = first > 1 ? 'earlier iterates; pass all of x_1, ..., x_k' : 'variables of the method other than x';
     throw new UnsupportedError(`"${statement}" depends on ${needs}`);
   }
+  if (solver) {
+    let hasDiverged = false;
+    const sampler = runnerWith(measures, (context) => {
+      const run = runSolver(solver, context);
+      if (run.length !== iterates.length)
+        throw new InstanceError({ where: 'solver', problem: 'the number of iterates differs between runs' });
+      hasDiverged ||= !areFinite(run);
+      return run;
+    });
+    const comparison = compareRuns(sampler, claim, entry, k);
+    return { ...header, ...(hasDiverged ? NOT_FINITE : comparison) };
+  }
   const runner = runnerWith(measures);
   const records = rowsAtK(runner).sort((a, b) => b.comparison.ratio - a.comparison.ratio);
   if (records.length === 0) throw new UnsupportedError(`"${statement}" does not apply at k = ${k}`);
@@ -167,12 +236,45 @@ function compareAt(
   return { ...header, verdict: decision?.outcome === 'violated' ? 'violated' : 'holds', measured, bound };
 }
 
-/** A method that visits the given iterates from iteration `first` on, and withholds the other variables of the original. */
-function recordedMethod(original: Method, first: number, iterates: CheckIterateOptions['iterates']): Method {
+const areFinite = (iterates: IterateList): boolean => iterates.every((x) => x.every(Number.isFinite));
+
+const NOT_FINITE = {
+  verdict: 'violated',
+  measured: Number.NaN,
+  bound: Number.NaN,
+  reason: 'the iterate is not finite',
+} as const;
+
+/** Tests a claim at iteration k over the runs of a solver. @throws {@link UnsupportedError} if it does not apply there. */
+function compareRuns(
+  runner: TestRunner,
+  claim: Claim,
+  entry: Entry,
+  k: number,
+): Omit<IterateComparison, 'index' | 'statement'> {
+  if (comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: k }).length === 0)
+    throw new UnsupportedError(`"${claimStatement(claim)}" does not apply at k = ${k}`);
+  const when = conjunction([claim.when, apply('=', [NOW, literal(k)])]);
+  const { verdict, violation, best, reason, testMethods } = testClaim(runner, { ...claim, when }, [entry]);
+  const { left = Number.NaN, right = Number.NaN } = (violation?.record ?? best)?.comparison ?? {};
+  return { verdict, measured: left, bound: right, reason, testMethod: testMethods[0] };
+}
+
+/**
+ * A method that visits the iterates of `run` from iteration `first` on, and withholds the other variables of the original.
+ *
+ * @param example - The iterates of one run, which show their number format.
+ */
+function recordedMethod(
+  original: Method,
+  first: number,
+  example: IterateList,
+  run: (context: MethodContext) => IterateList,
+): Method {
   const { title, latex, parameters } = original;
   // `spacing` is the relative rounding error of the iterates. If they all fit a shorter format than float64, that of
   // float32 is assumed. A coarser one is not, since a float64 solver can return round numbers too.
-  const spacing = formatOf(iterates.flat()) ? 2 ** -23 : Number.EPSILON;
+  const spacing = formatOf(example.flat()) ? 2 ** -23 : Number.EPSILON;
   return {
     ...{ title, latex, parameters },
     outside: { spacing: () => spacing, together: () => undefined },
@@ -183,6 +285,7 @@ function recordedMethod(original: Method, first: number, iterates: CheckIterateO
       const views = new Proxy(typeof started === 'function' ? {} : started.views, {
         get: (all, name: string) => withhold(all[name]),
       });
+      const iterates = run(context);
       const step: Step = (x, k) => {
         const next = iterates[k + 1 - first];
         if (next) coordinates.write(x, next.map(coordinates.field.of));

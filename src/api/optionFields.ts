@@ -60,6 +60,9 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   count: integer(0),
   k: integer(0),
   iterates: listOf(anything, 'a list of vectors'),
+  solver: callable,
+  noiseModel: record,
+  simplerThan: record,
   x: record,
   y: record,
   // The user's problem

@@ -1,13 +1,23 @@
 /** The use case `testProblems`: problems on which to test an implementation of a theorem's method. */
 
+import * as fc from 'fast-check';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { iterationText } from '../language/print/notation.js';
 import { hash } from '../numerics/random.js';
 import { worstCase } from '../pep/worstCase.js';
 import { determinedParameters } from '../simulation/bindParameters.js';
-import { composeInstance, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import { inEngineSymbols } from '../simulation/describe.js';
+import {
+  type NamedInstance,
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../simulation/experiment.js';
+import { drawTestCase, NeverFits, scenarioCombinations } from '../simulation/generateTestCase.js';
 import { type Library, requirementsOf } from '../simulation/registry.js';
-import { completeTestCase } from '../simulation/userTestCase.js';
+import { simplerTestCases } from '../simulation/simplerTestCases.js';
+import { combinationOf, completeTestCase, parametersOf } from '../simulation/userTestCase.js';
 import { describeCase } from '../testing/describeTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -27,18 +37,28 @@ export interface TestProblemsOptions extends UserDefinitions {
   readonly count?: number;
   /** The random seed. Default 1. */
   readonly seed?: number;
-  /** A value for each parameter that the theorem does not prescribe. */
+  /** Fixed values of parameters. The other free parameters are drawn for each problem. */
   readonly set?: Values;
-  /** The horizon T. It is required if the step size or the bound depends on T. */
+  /** The horizon T. By default it is drawn, if the step size or the bound depends on it. */
   readonly steps?: number;
+  /** Returns up to `count` simpler versions of this problem instead, to shrink a failure. */
+  readonly simplerThan?: TestProblemReference;
+}
+
+/** Identifies an objective function, its noise, and the parameters of a theorem. */
+export interface TestProblemReference extends ProblemReference {
+  readonly noiseModel?: NamedInstance;
+  readonly set?: Values;
 }
 
 /** A problem that satisfies the hypotheses of a theorem. Its `constants` include the parameters, such as the step size. */
 export interface TestProblem extends ProblemDescription {
-  /** How it was found: 'worst case at k = 5', 'tight example' or 'random'. */
+  /** How it was found: 'worst case at k = 5', 'tight example', 'random' or 'shrunk'. */
   readonly origin: string;
-  /** The values of the free parameters, and the horizon T if it was given. */
+  /** The values of the free parameters, and the horizon T if it was given or drawn. */
   readonly set: Values;
+  /** The scenario and the instance of the noise, if the theorem assumes noise. */
+  readonly noiseModel?: NamedInstance;
 }
 
 /** The worst-case function changes with the horizon. Together, those of these horizons also expose a method that is slightly slower. */
@@ -55,7 +75,7 @@ const ATTEMPTS = 5;
  * after 1 to 20 iterations (if there is a PEP), its tight examples, and random instances of every scenario. Run your solver on
  * them, and pass its iterates to {@link checkIterate}.
  *
- * @throws {@link InstanceError} if the theorem assumes noise or a network, or a parameter has no value.
+ * @throws {@link InstanceError} if the theorem assumes a network or a compressor.
  * @example
  * testProblems('momentum/nesterov-convex', { count: 5 }).map(({ origin, constants }) => [origin, constants.L]);
  */
@@ -64,13 +84,15 @@ export function testProblems(
   options: TestProblemsOptions = {},
   control?: Control,
 ): TestProblem[] {
-  const { library, scenarios, describe, special } = theoremProblems(theorem, options);
-  const { count = 50, seed = 1 } = options;
+  const { library, scenarios, draw, simpler, special } = theoremProblems(theorem, options);
+  const { count = 50, seed = 1, simplerThan } = options;
+  if (simplerThan) return [...fc.stream(simpler(simplerThan)).take(count)];
   const random: TestProblem[] = [];
   let rejection: InstanceError | undefined;
   for (let i = 0; random.length < count && i < ATTEMPTS * count; i++)
     try {
-      random.push(describe(drawFromScenario(library, scenarios[i % scenarios.length], hash(seed, i), [])));
+      const objective = drawFromScenario(library, scenarios[i % scenarios.length], hash(seed, i), []);
+      random.push(draw(objective, hash(seed, i)));
     } catch (error) {
       if (!(error instanceof InstanceError)) throw error;
       rejection ??= error;
@@ -85,79 +107,126 @@ export interface TheoremProblems {
   readonly library: Library;
   /** The scenarios whose objectives satisfy the assumptions. */
   readonly scenarios: readonly string[];
-  /** @throws {@link InstanceError} if the problem violates the hypotheses. */
-  describe(problem: ProblemReference): TestProblem;
+  /** Draws the noise and the free parameters. @throws {@link InstanceError} if the result violates the hypotheses. */
+  draw(objective: ProblemReference, seed: number): TestProblem;
+  /** Yields the simplifications of a problem that satisfy the hypotheses and keep the fixed values. */
+  simpler(problem: TestProblemReference): Generator<TestProblem>;
   /** Computes the worst-case functions, and adds the theorem's tight examples. */
   special(control?: Control): TestProblem[];
 }
 
-/** @throws {@link InstanceError} if the theorem assumes noise or a network, or a parameter has no value. */
+/** @throws {@link InstanceError} if the theorem assumes a network or a compressor. */
 export function theoremProblems(theorem: TheoremInput, options: TestProblemsOptions): TheoremProblems {
-  const loaded = resolveTheorem(theorem, options, ['count', 'seed', 'set', 'steps']);
+  const loaded = resolveTheorem(theorem, options, ['count', 'seed', 'set', 'steps', 'simplerThan']);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { library } = underTest;
   const { assumptions, tight, horizon } = underTest.theorem;
-  const set = { ...options.set, ...(options.steps !== undefined && { T: options.steps }) };
-  expectDeterministicSetting(underTest, set);
-  const describe = (problem: ProblemReference, origin = 'random'): TestProblem => {
-    const { constants, parameters } = describeCase(
-      underTest,
-      testCaseOn(underTest, problem, { T: horizon[1], ...set }),
-    );
+  expectSolverSetting(underTest);
+  const fixed = parametersOf(underTest, { params: options.set, horizon: options.steps });
+  const free = unsetParameters(underTest, fixed);
+  const defaultHorizon: Values = free.includes('T') ? {} : { T: horizon[1] };
+  const toTestCase = (problem: TestProblemReference) =>
+    testCaseOn(underTest, problem, { ...defaultHorizon, ...problem.set });
+  const toReference = ({ instance, parameters }: TestCase) => ({
+    ...instance.objective!,
+    noiseModel: instance.noise,
+    set: { ...Object.fromEntries(Object.entries(parameters).filter(([name]) => free.includes(name))), ...fixed },
+  });
+
+  function describe(testCase: TestCase, origin: string): TestProblem {
+    const problem = toReference(testCase);
+    const { set, noiseModel } = problem;
+    const { constants, parameters } = describeCase(underTest, toTestCase(problem));
     const description = describeProblem(library, problem, assumptions);
     return {
       ...description,
       constants: { ...description.constants, ...constants, ...parameters, ...set },
       origin,
       set,
+      ...(noiseModel && { noiseModel }),
     };
-  };
-  const admit = (problem: ProblemReference | undefined, origin: string): TestProblem[] => {
-    try {
-      return problem ? [describe(problem, origin)] : [];
-    } catch (error) {
-      if (error instanceof InstanceError) return [];
-      throw error;
+  }
+
+  function draw(problem: TestProblemReference, seed: number, origin = 'random'): TestProblem {
+    const given = { instance: instanceOf(problem), parameters: { ...defaultHorizon, ...problem.set, ...fixed } };
+    return describe(drawMissingParts(underTest, given, seed), origin);
+  }
+
+  function* simpler(problem: TestProblemReference): Generator<TestProblem> {
+    const original = toTestCase(problem);
+    for (const testCase of simplerTestCases(underTest, original)) {
+      const changed = Object.keys(original.parameters).filter(
+        (name) => testCase.parameters[name] !== original.parameters[name],
+      );
+      if (changed.every((name) => free.includes(name))) yield* ifAdmissible(() => describe(testCase, 'shrunk'));
     }
-  };
-  return {
-    library,
-    scenarios: objectivesSatisfying(library, assumptions),
-    describe,
-    special: (control) => [
-      ...[...worstFunctions(underTest, set, control)].flatMap(([origin, problem]) => admit(problem, origin)),
-      ...tight.flatMap((declaredCase) => admit(composeInstance(library, declaredCase).objective, 'tight example')),
-    ],
-  };
+  }
+
+  function special(control?: Control): TestProblem[] {
+    const examples = tight.map((declared) => ['tight example', resolveDeclaredCase(underTest, declared)] as const);
+    return [...worstFunctions(underTest, fixed, control), ...examples]
+      .filter(([, { instance }]) => instance.objective)
+      .flatMap(([origin, testCase], i) =>
+        ifAdmissible(() => draw(toReference(testCase), hash(options.seed ?? 1, i), origin)),
+      );
+  }
+
+  return { library, scenarios: objectivesSatisfying(library, assumptions), draw, simpler, special };
+}
+
+/** Returns a list with the problem, which is empty if the problem is rejected. */
+export function ifAdmissible<T>(build: () => T): T[] {
+  try {
+    return [build()];
+  } catch (error) {
+    if (error instanceof InstanceError) return [];
+    throw error;
+  }
+}
+
+const instanceOf = ({ scenario, instance, noiseModel }: TestProblemReference): TestCase['instance'] => ({
+  objective: { scenario, instance },
+  ...(noiseModel && { noise: noiseModel }),
+});
+
+/** Draws the noise and the parameters that a test case lacks. @throws {@link InstanceError} if none fit its objective. */
+function drawMissingParts(underTest: TheoremUnderTest, { instance, parameters }: TestCase, seed: number): TestCase {
+  const fitting = scenarioCombinations(underTest).filter(({ parts }) =>
+    parts.some(([, name]) => name === instance.objective?.scenario),
+  );
+  const combination =
+    fitting.length > 0 ? fitting[(hash(seed, 'noise') >>> 0) % fitting.length] : combinationOf(underTest, {}, instance);
+  const given = { instance: { slack: undefined, ...instance }, parameters };
+  return rejectUnfit(underTest, () => drawTestCase(underTest, combination, seed, 0, undefined, given, ATTEMPTS));
+}
+
+/** If no parameters fit a given problem, the error is in that problem and not in the theorem. */
+function rejectUnfit(underTest: TheoremUnderTest, build: () => TestCase): TestCase {
+  try {
+    return build();
+  } catch (error) {
+    if (error instanceof NeverFits)
+      throw new InstanceError({ where: `theorem ${underTest.id}`, problem: error.problem });
+    throw error;
+  }
 }
 
 /** Builds the test case of a theorem on a problem. @throws {@link InstanceError} if it violates the hypotheses. */
-export function testCaseOn(
-  underTest: TheoremUnderTest,
-  { scenario, instance }: ProblemReference,
-  set: Values,
-): TestCase {
-  return completeTestCase(underTest, { instance: { objective: { scenario, instance } }, params: set }, 1);
+export function testCaseOn(underTest: TheoremUnderTest, problem: TestProblemReference, set: Values): TestCase {
+  return rejectUnfit(underTest, () => completeTestCase(underTest, { instance: instanceOf(problem), params: set }, 1));
 }
 
-/** @throws {@link InstanceError} unless an objective function and `set` determine the run that the theorem describes. */
-export function expectDeterministicSetting(underTest: TheoremUnderTest, set: Values): void {
-  const { id, theorem, library, mentioned } = underTest;
+/** @throws {@link InstanceError} unless the theorem is about a method on an objective function, with or without noise. */
+export function expectSolverSetting({ id, theorem, library }: TheoremUnderTest): void {
   expectMethod(id, theorem);
-  const other = requirementsOf(library, theorem, id).find(({ assumption }) => assumption.axis !== 'objective');
+  const other = requirementsOf(library, theorem, id).find(
+    ({ assumption }) => !['objective', 'noise'].includes(assumption.axis),
+  );
   if (other)
     throw new InstanceError({
       where: `theorem ${id}`,
-      problem: `the assumption ${other.requirement.property} is about the ${other.assumption.axis}, but these problems have only an objective function`,
+      problem: `the assumption ${other.requirement.property} is about the ${other.assumption.axis}, but these problems have only an objective function and noise`,
       advice: 'State a theorem whose method is your optimizer, and check that.',
-    });
-  const unset = unsetParameters(underTest, set);
-  if (unset.length > 0) throw unsetParametersError(underTest, unset);
-  if (mentioned.has('T') && set.T === undefined)
-    throw new InstanceError({
-      where: `theorem ${id}`,
-      problem: 'the theorem depends on the horizon T',
-      advice: 'Give the number of iterations as `steps`.',
     });
 }
 
@@ -179,13 +248,15 @@ function* worstFunctions(underTest: TheoremUnderTest, { T, ...symbols }: Values,
     report(`worst-case function at ${iterationText(horizon, underTest.theorem.notation)}`);
     try {
       const { worstFunction } = worstCase(underTest, { horizon, symbols }, { construct: 'rough', watch });
-      const found = worstFunction?.trial?.instance.objective;
-      if (!found) continue;
+      const trial = worstFunction?.trial;
+      const found = trial?.instance.objective;
+      if (!worstFunction || !trial || !found) continue;
       for (const scale of START_SCALES) {
         // The minimizer of a constructed function is 0.
         const instance = { ...Object(found.instance), start: worstFunction.start.map((entry) => scale * entry) };
         const origin = `worst case at ${iterationText(horizon, underTest.theorem.notation)}${scale === 1 ? '' : `, start scaled by ${scale}`}`;
-        yield [origin, { scenario: found.scenario, instance }] as const;
+        const objective = { scenario: found.scenario, instance };
+        yield [origin, { ...trial, instance: { ...trial.instance, objective } }] as const;
       }
     } catch (error) {
       if (!(error instanceof UnsupportedError || error instanceof InstanceError)) throw error;
@@ -202,18 +273,11 @@ export function expectMethod(id: string, { method, problem, instance }: TheoremU
     });
 }
 
-/** Lists the parameters that have a range but no value, either given or determined by a definition. */
-function unsetParameters(
-  { theorem: { parameters } }: TheoremUnderTest,
-  set: Readonly<Record<string, number>>,
-): string[] {
-  const withValues = [...Object.keys(set), ...determinedParameters(parameters, set)];
-  return Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula' && !withValues.includes(name));
+/** Lists the free parameters that `set` does not determine, including the horizon T if the theorem depends on it. */
+export function unsetParameters({ theorem, mentioned }: TheoremUnderTest, set: Values): string[] {
+  const { parameters } = theorem;
+  const given = inEngineSymbols(theorem, set);
+  const withValues = [...Object.keys(given), ...determinedParameters(parameters, given)];
+  const free = Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula');
+  return [...free, ...(mentioned.has('T') ? ['T'] : [])].filter((name) => !withValues.includes(name));
 }
-
-const unsetParametersError = ({ id }: TheoremUnderTest, names: readonly string[]): InstanceError =>
-  new InstanceError({
-    where: `theorem ${id}`,
-    problem: `the theorem does not prescribe ${names.join(' and ')}`,
-    advice: `Give ${names.length > 1 ? 'them values' : 'it a value'}.`,
-  });

@@ -15,11 +15,12 @@ const HEADLINES: Readonly<Record<IterateCheck['verdict'], Headline>> = {
 /** Formats the problem and both sides of the claim that determines the verdict. */
 export function explainIterate(result: IterateCheck, theorem: Theorem, { name }: ExplanationOptions = {}): string {
   const { id, k, verdict, claims, instance, description } = result;
-  const { index, statement, measured, bound, reason } = claims.find((claim) => claim.verdict === verdict)!;
+  const { index, statement, measured, bound, reason, testMethod } = claims.find((claim) => claim.verdict === verdict)!;
   const sides = { measured: String(measured), bound: String(bound) };
   const rows: LabeledRow[] = [
     ...testCaseRows(instance, description),
     ...(Number.isNaN(bound) ? [] : sideRows(sides, theorem.claims[index].is, verdict === 'violated')),
+    ['tested by', ...(testMethod ? [testMethod] : [])],
     ['note', ...(reason ? [reason] : [])],
   ];
   return joinSections([

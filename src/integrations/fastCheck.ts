@@ -18,7 +18,12 @@ import {
   type ProblemSource,
   resolveSource,
 } from '../api/problems.js';
-import { type TestProblemsOptions, theoremProblems } from '../api/testProblems.js';
+import {
+  ifAdmissible,
+  type TestProblemReference,
+  type TestProblemsOptions,
+  theoremProblems,
+} from '../api/testProblems.js';
 import { InstanceError } from '../common/errors.js';
 import { counterexampleLines } from '../format/counterexample.js';
 import { arbitraryOf } from '../problems/generators.js';
@@ -83,12 +88,15 @@ interface UsualConstants {
   readonly mu: number;
   readonly G: number;
   readonly D: number;
+  readonly T: number;
 }
 
 /** A problem from {@link problems}, with its oracles and constants. */
 export interface GeneratedProblem extends ProblemDescription, Oracles, UsualConstants {
-  /** For the problems of a theorem: the values of its free parameters, and the horizon T if it was given. */
+  /** For the problems of a theorem: the values of its free parameters, and the horizon T if it was given or drawn. */
   readonly set?: Readonly<Record<string, number>>;
+  /** For the problems of a theorem with noise: the scenario and the instance of the noise. */
+  readonly noiseModel?: TestProblemReference['noiseModel'];
 }
 
 /** The options of {@link problems}. */
@@ -101,8 +109,8 @@ export type ProblemsOptions = Pick<TestProblemsOptions, 'set' | 'steps' | 'scena
  * Half of the problems of a theorem are worst cases of its method, if it has a PEP: a slightly wrong method fails only there.
  *
  * @param source - A theorem or its id, a list of assumptions, or a scenario or its name.
- * @param options - For a theorem: the values of parameters that it does not prescribe, and its horizon.
- * @throws {@link BoundlabError} if no objective function alone satisfies the source, or a parameter has no value.
+ * @param options - For a theorem: fixed values of parameters and of the horizon. The others are drawn, as is the noise.
+ * @throws {@link BoundlabError} if no problem satisfies the source, or it assumes a network or a compressor.
  * @example
  * fc.assert(
  *   fc.property(problems('momentum/nesterov-convex'), (p) => {
@@ -113,66 +121,72 @@ export type ProblemsOptions = Pick<TestProblemsOptions, 'set' | 'steps' | 'scena
  */
 export function problems(source: ProblemSource, options: ProblemsOptions = {}): fc.Arbitrary<GeneratedProblem> {
   const isTheorem = typeof source === 'string' ? Object.hasOwn(handbook.theorems, source) : 'claims' in source;
-  if (isTheorem) {
-    const { library, scenarios, describe, special } = theoremProblems(source as TheoremInput, options);
-    return new ProblemArbitrary(library, scenarios, describe, special());
-  }
+  if (isTheorem) return new ProblemArbitrary(theoremProblems(source as TheoremInput, options));
   const { library, names, assumptions } = resolveSource(source, libraryWith(options));
-  return new ProblemArbitrary(library, names, (problem) => describeProblem(library, problem, assumptions), []);
+  const draw = (problem: ProblemReference) => describeProblem(library, problem, assumptions);
+  function* simpler({ scenario, instance }: ProblemReference): Generator<ProblemDescription> {
+    for (const simple of library.scenarios[scenario].instance.simpler(instance))
+      yield* ifAdmissible(() => draw({ scenario, instance: simple }));
+  }
+  return new ProblemArbitrary({ library, scenarios: names, draw, simpler, special: () => [] });
 }
 
 /** The number of random instances that may be rejected in a row. */
 const ATTEMPTS = 500;
 
-class ProblemArbitrary extends fc.Arbitrary<GeneratedProblem> {
-  private readonly references: fc.Arbitrary<ProblemReference>;
+/** The problems of a theorem, of assumptions or of a scenario. `TheoremProblems` describes the fields. */
+interface ProblemFamily {
+  readonly library: Library;
+  readonly scenarios: readonly string[];
+  draw(objective: ProblemReference, seed: number): ProblemDescription;
+  simpler(problem: TestProblemReference): Generator<ProblemDescription>;
+  special(): ProblemDescription[];
+}
 
-  /** @param describe - Throws an {@link InstanceError} for a problem that is not admissible. */
-  constructor(
-    private readonly library: Library,
-    scenarios: readonly string[],
-    private readonly describe: (problem: ProblemReference) => ProblemDescription,
-    special: readonly ProblemReference[],
-  ) {
+class ProblemArbitrary extends fc.Arbitrary<GeneratedProblem> {
+  /** Throws an {@link InstanceError} if it draws a problem that is not admissible. */
+  private readonly descriptions: fc.Arbitrary<ProblemDescription>;
+
+  constructor(private readonly family: ProblemFamily) {
     super();
-    const random = fc.oneof(
-      ...scenarios.map((scenario) =>
-        arbitraryOf(library.scenarios[scenario].instance).map((instance) => ({ scenario, instance })),
+    const objectives = fc.oneof(
+      ...family.scenarios.map((scenario) =>
+        arbitraryOf(family.library.scenarios[scenario].instance).map((instance) => ({ scenario, instance })),
       ),
     );
-    this.references = special.length > 0 ? fc.oneof(random, fc.noBias(fc.constantFrom(...special))) : random;
+    const random = fc.tuple(objectives, fc.noBias(fc.nat())).map(([objective, seed]) => family.draw(objective, seed));
+    const special = family.special();
+    this.descriptions = special.length > 0 ? fc.oneof(random, fc.noBias(fc.constantFrom(...special))) : random;
   }
 
   generate(random: fc.Random, bias: number | undefined): fc.Value<GeneratedProblem> {
-    for (let attempt = 1; ; attempt++) {
-      const problem = this.build(this.references.generate(random, bias).value);
-      if (!(problem instanceof InstanceError)) return new fc.Value(problem, undefined);
-      if (attempt === ATTEMPTS) throw problem;
-    }
+    for (let attempt = 1; ; attempt++)
+      try {
+        return this.build(this.descriptions.generate(random, bias).value);
+      } catch (error) {
+        if (!(error instanceof InstanceError) || attempt === ATTEMPTS) throw error;
+      }
   }
 
   canShrinkWithoutContext(value: unknown): value is GeneratedProblem {
     return Object(value).schema === 'boundlab/problem@1';
   }
 
-  shrink({ scenario, instance }: GeneratedProblem): fc.Stream<fc.Value<GeneratedProblem>> {
-    return fc
-      .stream(this.library.scenarios[scenario].instance.simpler(instance).values())
-      .map((simpler) => this.build({ scenario, instance: simpler }))
-      .filter((problem): problem is GeneratedProblem => !(problem instanceof InstanceError))
-      .map((problem) => new fc.Value(problem, undefined));
+  shrink(problem: GeneratedProblem): fc.Stream<fc.Value<GeneratedProblem>> {
+    return fc.stream(this.family.simpler(problem)).map((simpler) => this.build(simpler));
   }
 
-  private build({ scenario, instance }: ProblemReference): GeneratedProblem | InstanceError {
-    try {
-      const description = this.describe({ scenario, instance });
-      // fast-check prints this for a counterexample.
-      const text = { [fc.toStringMethod]: () => `${scenario} ${JSON.stringify(instance)}` };
-      const constants = description.constants as unknown as UsualConstants;
-      return { ...constants, ...description, ...oraclesOf(buildProblem(this.library, description)), ...text };
-    } catch (error) {
-      if (error instanceof InstanceError) return error;
-      throw error;
-    }
+  private build(description: ProblemDescription & TestProblemReference): fc.Value<GeneratedProblem> {
+    // fast-check prints this for a counterexample.
+    const text = { [fc.toStringMethod]: () => problemText(description) };
+    const constants = description.constants as unknown as UsualConstants;
+    const oracles = oraclesOf(buildProblem(this.family.library, description));
+    return new fc.Value({ ...constants, ...description, ...oracles, ...text }, undefined);
   }
+}
+
+function problemText({ scenario, instance, noiseModel, set = {} }: TestProblemReference): string {
+  const noise = noiseModel ? [problemText(noiseModel)] : [];
+  const values = Object.entries(set).map(([name, value]) => `${name} = ${value}`);
+  return [`${scenario} ${JSON.stringify(instance)}`, ...noise, ...values].join(', ');
 }

@@ -38,11 +38,39 @@ describe('checkIterate', () => {
 });
 
 describe('testProblems', () => {
-  it('asks for free parameters and the horizon, and rejects a stochastic theorem', () => {
-    expect(() => testProblems(GD)).toThrow('does not prescribe h');
-    expect(() => testProblems(withClaim('gap <= L*D^2/T when k = T'), { set: { h: 1 } })).toThrow(
-      'depends on the horizon',
-    );
-    expect(() => testProblems('sgd/nonconvex-fixed-step')).toThrow('is about the noise');
+  it('draws the free parameters and the horizon, unless they are given', () => {
+    const atHorizon = withClaim('gap <= L*D^2/T when k = T');
+    const drawn = testProblems(atHorizon, { count: 10 }).filter(({ origin }) => origin === 'random');
+    for (const name of ['h', 'T']) expect(new Set(drawn.map(({ set }) => set[name])).size).toBeGreaterThan(2);
+    const set = { h: 0.123, T: 7 };
+    const simpler = testProblems(atHorizon, { set, simplerThan: { ...problem, set } });
+    expect(simpler.length).toBeGreaterThan(0);
+    for (const candidate of simpler) expect(candidate.set).toEqual(set);
+  });
+});
+
+describe('checkIterate with noise', () => {
+  // On f = x^2/2, one step from any point gives E[gap] = sigma2/2, which single runs exceed.
+  const oneStep = theorem({
+    assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+    method: 'x+ = x - g(x)/L',
+    claim: 'E[gap] <= sigma2/(2*L) when k >= 1',
+  });
+  const noisy = {
+    ...Problem.fromScenario('convex/huber', { L: 1, kink: 100, start: 1 }),
+    noiseModel: { scenario: 'noise/gaussian', instance: { sigma2: 1 } },
+  };
+  const checkStep = (eta: () => number) =>
+    checkIterate(oneStep, { problem: noisy, k: 1, solver: (gradient) => [1 - eta() * gradient([1])[0]] });
+
+  it('passes a solver that attains the bound in expectation, and refutes a longer step', () => {
+    expect(checkStep(() => 1)).toMatchObject({ passed: true, claims: [{ testMethod: 'sampled mean' }] });
+    expect(checkStep(() => 1.5)).toMatchObject({ passed: false, verdict: 'violated' });
+  });
+
+  it('rejects a single run, and a solver that does not repeat itself', () => {
+    expect(() => checkIterate(oneStep, { problem: noisy, k: 1, iterates: [[0]] })).toThrow('one run cannot test it');
+    let calls = 0;
+    expect(() => checkStep(() => 1 / ++calls)).toThrow('different iterates for the same gradients');
   });
 });

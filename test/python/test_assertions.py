@@ -51,6 +51,54 @@ def test_for_all_refutes_a_faulty_fista_and_replays_it():
     assert str(again.value) == str(failure.value)
 
 
+def test_for_all_draws_free_parameters():
+    drawn = set()
+
+    @bl.for_all("gd/convex-last-iterate-exact", count=10)
+    def solver(p, theorem):
+        drawn.add(p.h)
+        theorem.assert_bound(p, p.start - p.eta * p.gradient(p.start), k=1)
+
+    solver()
+    assert len(drawn) > 5
+
+
+def sgd(p, gradient, faulty=False):
+    """The faulty version never resets its gradient."""
+    iterates, direction = [p.start], 0
+    for _ in range(int(p.T)):
+        direction = gradient(iterates[-1]) + (direction if faulty else 0)
+        iterates.append(iterates[-1] - p.eta * direction)
+    return iterates
+
+
+@bl.for_all("sgd/nonconvex-fixed-step", count=10, steps=5)
+def test_for_all_passes_sgd(p, theorem):
+    theorem.assert_bound(p, lambda gradient: sgd(p, gradient), k=5)
+
+
+def test_for_all_shrinks_and_replays_a_faulty_sgd():
+    @bl.for_all("sgd/nonconvex-fixed-step", count=10, steps=5)
+    def solver(p, theorem):
+        theorem.assert_bound(p, lambda gradient: sgd(p, gradient, faulty=True), k=5)
+
+    with pytest.raises(AssertionError, match="VIOLATED") as failure:
+        solver()
+    assert "shrunk" in failure.value.__notes__[0]
+    smallest = eval(replay_line(failure.value), {"bl": bl, "solver": lambda p: p})
+    assert (smallest.dimension, smallest.T) == (1, 5)
+    with pytest.raises(AssertionError) as again:
+        solver(p=smallest)
+    assert str(again.value) == str(failure.value)
+
+
+def test_stochastic_gradient_rejects_a_wrong_shape():
+    theorem = bl.theorem("sgd/nonconvex-fixed-step")
+    p = theorem.problems(count=0, steps=1)[0]
+    with pytest.raises(bl.InstanceError, match="expected a vector of length"):
+        theorem.assert_bound(p, lambda gradient: gradient(np.zeros(p.dimension + 1)), k=1)
+
+
 class TestForAllInAClass:
     @pytest.mark.parametrize("steps", [3])
     @bl.for_all("composite/fista", count=10)

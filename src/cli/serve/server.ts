@@ -30,8 +30,13 @@ export async function serveRequests(channel: LineChannel): Promise<void> {
 
   function callClient(handle: unknown, args: readonly unknown[]): unknown {
     const id = `callback-${++callbacks}`;
-    send({ id, method: 'callback', params: { handle, args } });
-    const answer = parse(channel.read() ?? '{}');
+    const encoded = args.map((arg, i) => (typeof arg === 'function' ? { $callback: i } : arg));
+    send({ id, method: 'callback', params: { handle, args: encoded } });
+    let answer = parse(channel.read() ?? '{}');
+    while (answer.method === 'callback') {
+      send({ id: answer.id, ...callArgument(args, answer) });
+      answer = parse(channel.read() ?? '{}');
+    }
     if (answer.id === id && 'result' in answer) return answer.result;
     throw new CallbackError(answer.error?.message ?? `expected the response to ${id}`);
   }
@@ -64,6 +69,19 @@ export async function serveRequests(channel: LineChannel): Promise<void> {
     if (request.id === undefined && typeof request.method === 'string') continue;
     const response = answer(request);
     send({ id: request.id ?? null, ...(response instanceof Promise ? await response : response) });
+  }
+}
+
+/** Answers the client's call of a function that it received as an argument, such as the gradient of a solver. */
+function callArgument(received: readonly unknown[], { params }: Message): object {
+  const { handle, args } = Object(params);
+  const target = Number.isInteger(handle) && received[handle];
+  if (typeof target !== 'function' || !Array.isArray(args))
+    return failure(CODES.params, 'a callback needs the "handle" of a function, and a list "args"');
+  try {
+    return { result: target(...args) };
+  } catch (error) {
+    return describeError(error);
   }
 }
 

@@ -57,14 +57,30 @@ class _Engine:
                     progress.update(params["message"], params.get("fraction"))
                     continue
                 reply = {"jsonrpc": "2.0", "id": message["id"]}
+                args = [self._resolve_argument(arg, progress) for arg in params["args"]]
                 try:
-                    line = _codec.encode({**reply, "result": callbacks[params["handle"]](*params["args"])}, callbacks)
+                    line = _codec.encode({**reply, "result": callbacks[params["handle"]](*args)}, callbacks)
                 except Exception as error:
                     failure = failure or error
                     line = _codec.encode({**reply, "error": {"code": 1, "message": type(error).__name__}}, callbacks)
                 self._write(line)
                 progress.draw()
         return message, failure
+
+    def _resolve_argument(self, argument: Any, progress: ProgressBar) -> Any:
+        """Replace a handle by a function that calls the engine. It is valid until the callback returns."""
+        if not (isinstance(argument, dict) and "$callback" in argument):
+            return argument
+
+        def call_engine(*args: Any) -> Any:
+            params = {"handle": argument["$callback"], "args": args}
+            self._write(_codec.encode({"jsonrpc": "2.0", "id": 1, "method": "callback", "params": params}, []))
+            response = _codec.decode(self._read_line(progress))
+            if "error" in response:
+                raise from_response(response["error"])
+            return response["result"]
+
+        return call_engine
 
     def _write(self, line: bytes) -> None:
         rest = memoryview(line)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import math
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -44,7 +45,7 @@ class Problem:
         self.dimension: int = raw["dimension"]
         self.minimum: float | None = raw.get("minimum")
         self.constants: dict[str, float] = {symbol: float(value) for symbol, value in raw["constants"].items()}
-        self.noise: str = raw.get("noise", "none")
+        self.noise: str = raw["noiseModel"]["scenario"] if "noiseModel" in raw else raw.get("noise", "none")
         self._reference = source or {key: raw[key] for key in ("scenario", "instance")}
 
     @staticmethod
@@ -253,6 +254,12 @@ class Problem:
 
     def _evaluate(self, oracle: str, x: ArrayLike, step: float | None = None) -> Any:
         return call("evaluate", problem=self._reference, oracle=oracle, x=vector(x, "x"), step=step)["data"]
+
+    def _source(self) -> str:
+        """Return a Python expression for a problem of `Theorem.problems`."""
+        fields = {name: value for name, value in self.raw.items() if name not in ("schema", "title", "origin")}
+        fields["constants"] = {name: x if math.isfinite(x) else str(x) for name, x in self.constants.items()}
+        return f"bl.Problem({fields!r})"
 
     def __getattr__(self, name: str) -> float:
         constants = self.__dict__.get("constants", {})

@@ -8,11 +8,15 @@ import inspect
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from ._problem import Problem
 from ._progress import ProgressBar
 from ._theorem import Level, Theorem, as_theorem
 
 if TYPE_CHECKING:
     from ._generated import TheoremId
+
+# The number of simpler problems on which a failed test is repeated.
+_SHRINK_ATTEMPTS = 300
 
 
 def assert_holds(
@@ -61,7 +65,8 @@ def for_all(
     """Run a test on the problems of `Theorem.problems`, which include worst-case functions of the class.
 
     The test's first argument receives the problem, and an argument named `theorem` receives the theorem. Other arguments
-    are left to pytest. If the test fails, its exception gets a note with the problem and one line that replays it.
+    are left to pytest. A failing problem is shrunk to few coordinates and round numbers. The exception gets a note with
+    that problem and one line that replays it.
 
     Parameters
     ----------
@@ -71,20 +76,14 @@ def for_all(
 
     Examples
     --------
-    >>> @bl.for_all("gd/convex-last-iterate-exact", h=1, count=10)
+    >>> @bl.for_all("gd/convex-last-iterate-exact", count=10)
     ... def test_descent(p, theorem):
     ...     x = p.start
     ...     for _ in range(5):
-    ...         x = x - p.gradient(x) / p.L
+    ...         x = x - p.eta * p.gradient(x)
     ...     theorem.assert_bound(p, x, k=5)
     >>> test_descent()
     """
-    options: dict[str, Any] = {
-        "count": count,
-        "seed": seed,
-        **({} if steps is None else {"steps": steps}),
-        **parameters,
-    }
 
     def decorate(test: Callable[..., None]) -> Callable[..., None]:
         signature = inspect.signature(test)
@@ -105,25 +104,57 @@ def for_all(
             }
             if argument in arguments:
                 return test(**arguments)
-            problems = subject.problems(**options)
+
+            def failure_on(problem: Problem) -> BaseException | None:
+                __tracebackhide__ = True
+                try:
+                    test(**arguments, **{argument: problem})
+                except (KeyboardInterrupt, SystemExit):
+                    raise
+                except BaseException as error:
+                    # `pytest.fail` raises an exception that is not an Exception.
+                    return error
+                return None
+
+            def simplify(problem: Problem, limit: int) -> list[Problem]:
+                fixed = {"steps": steps, "set": parameters}
+                response = subject._call("testProblems", simplerThan=problem.raw, count=limit, **fixed)
+                return [Problem(raw) for raw in response["data"]]
+
+            problems = subject.problems(count=count, seed=seed, steps=steps, **parameters)
             with contextlib.closing(ProgressBar()) as progress:
                 for index, problem in enumerate(problems):
                     progress.update(f"problem {index + 1} of {len(problems)}", index / len(problems))
-                    try:
-                        test(**arguments, **{argument: problem})
-                    except (KeyboardInterrupt, SystemExit):
-                        raise
-                    except BaseException as error:
-                        # `pytest.fail` raises an exception that is not an Exception.
-                        listed = ", ".join(f"{name}={value!r}" for name, value in options.items())
-                        others = "".join(f", {name}={name}" for name in remaining.parameters if name != "self")
-                        error.add_note(f"\nFailed on {problem!r} ({problem.raw['origin']})")
-                        error.add_note(
-                            f"Replay: {test.__name__}({argument}={subject._source()}.problems({listed})[{index}]{others})"
-                        )
-                        raise
+                    if (error := failure_on(problem)) is None:
+                        continue
+                    progress.update("shrinking the counterexample", None)
+                    smallest, error = _shrink(problem, error, simplify, failure_on)
+                    origin = problem.raw["origin"] + ("" if smallest is problem else ", shrunk")
+                    others = "".join(f", {name}={name}" for name in remaining.parameters if name != "self")
+                    error.add_note(f"\nFailed on {smallest!r} ({origin})")
+                    error.add_note(f"Replay: {test.__name__}({argument}={smallest._source()}{others})")
+                    raise error
 
         run.__signature__ = remaining  # type: ignore[attr-defined]
         return run
 
     return decorate
+
+
+def _shrink(
+    problem: Problem,
+    error: BaseException,
+    simplify: Callable[[Problem, int], list[Problem]],
+    failure_on: Callable[[Problem], BaseException | None],
+) -> tuple[Problem, BaseException]:
+    """Move to the first simpler problem that fails with the same type of exception, until there is none."""
+    attempts = _SHRINK_ATTEMPTS
+    candidates = simplify(problem, attempts)
+    while candidates:
+        candidate = candidates.pop(0)
+        attempts -= 1
+        failure = failure_on(candidate)
+        if failure is not None and type(failure) is type(error):
+            problem, error = candidate, failure
+            candidates = simplify(problem, attempts)
+    return problem, error

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import copy
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, overload
 
 from . import _generated
-from ._codec import Vector, to_array
+from ._codec import Callback, Vector, to_array
 from ._engine import call
 from ._errors import DefinitionError, InstanceError
 from ._optimizer import Optimizer
-from ._problem import Problem, reference
+from ._problem import Problem, reference, vector
 from ._results import Answer, Proof, Replay, Results, Verdict, WorstCase, WorstCases, display_math
 from ._table import Table
 
@@ -283,14 +283,14 @@ class Theorem:
         count : int, default 50
         seed : int, default 1
         steps : int, optional
-            The horizon T. Required if the step size or the bound depends on it.
+            The horizon T. By default it is drawn as ``p.T``, if the step size or the bound depends on it.
         **parameters : float
-            A value for each parameter that the theorem does not prescribe.
+            Fixed values. The other free parameters are drawn for each problem, as is the noise.
 
         Raises
         ------
         InstanceError
-            If a parameter has no value, or the theorem assumes noise or a network.
+            If the theorem assumes a network or a compressor.
         """
         return [
             Problem(raw)
@@ -298,19 +298,30 @@ class Theorem:
         ]
 
     def assert_bound(
-        self, problem: Problem, x: ArrayLike, k: int, *, claim: int | None = None, **parameters: float
+        self,
+        problem: Problem,
+        x: ArrayLike | Callable[..., ArrayLike],
+        k: int,
+        *,
+        claim: int | None = None,
+        runs: int | None = None,
+        **parameters: float,
     ) -> None:
         """Assert that your solver's k-th iterate satisfies the theorem's bound, up to rounding errors.
 
         Parameters
         ----------
         problem : Problem
-        x : array_like of shape (d,) or (k, d)
+        x : array_like of shape (d,) or (k, d), or callable
             The iterate x_k. For a claim about a minimum or an average, pass x_1, ..., x_k as rows.
+            For a theorem with noise, pass a function that computes them from a stochastic gradient, which must be its
+            only source of randomness. It is run on all sample paths, or on a sample for a statistical test.
         k : int
             The number of iterations that the solver made.
         claim : int, optional
             By default, every claim that can be evaluated from `x` is tested.
+        runs : int, default 1024
+            The maximum sample size. A sample that does not refute the claim passes.
         **parameters : float
             Values of parameters and of T, if the problem does not come from `for_all` or `problems`.
 
@@ -322,15 +333,17 @@ class Theorem:
             If the problem violates the hypotheses, or no claim can be evaluated.
         """
         __tracebackhide__ = True
-        array = to_array(x)
-        if array.ndim not in (1, 2):
-            raise InstanceError(f"x: expected a vector or a list of vectors, got an array of shape {array.shape}.")
-        iterates = [Vector(row) for row in (array if array.ndim == 2 else array[None])]
-        values = {**problem.raw.get("set", {}), **parameters}
         response = self._call(
-            "checkIterate", problem=reference(problem), k=k, iterates=iterates, set=values, claimIndex=claim
+            "checkIterate",
+            problem=reference(problem),
+            noiseModel=problem.raw.get("noiseModel"),
+            set={**problem.raw.get("set", {}), **parameters},
+            k=k,
+            claimIndex=claim,
+            runs=runs,
+            **({"solver": _solver_callback(x)} if callable(x) else {"iterates": _iterates(x)}),
         )
-        if response["data"]["verdict"] != "holds":
+        if not response["data"]["passed"]:
             raise AssertionError(response["text"])
 
     def _source(self) -> str:
@@ -460,6 +473,20 @@ def theorem(
 
 def as_theorem(subject: Theorem | str) -> Theorem:
     return subject if isinstance(subject, Theorem) else theorem(subject)
+
+
+def _iterates(x: ArrayLike) -> list[Vector]:
+    array = to_array(x)
+    if array.ndim not in (1, 2):
+        raise InstanceError(f"x: expected a vector or a list of vectors, got an array of shape {array.shape}.")
+    return [Vector(row) for row in (array if array.ndim == 2 else array[None])]
+
+
+def _solver_callback(solver: Callable[..., ArrayLike]) -> Callback:
+    def run(sample: Callable[[Vector], list[float]]) -> list[Vector]:
+        return _iterates(solver(lambda x: to_array(sample(vector(x, "x")))))
+
+    return Callback(run)
 
 
 def _camel_case(name: str) -> str:

@@ -1,0 +1,74 @@
+/** Runs the user's complete solver on the stochastic gradients of a test case. */
+
+import { InstanceError, UnsupportedError } from '../common/errors.js';
+import { seededStreams } from '../numerics/random.js';
+import { prepare, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import type { Method, MethodContext } from '../simulation/method.js';
+import { expectDimension } from './problems.js';
+
+/** The point x_k, or the last iterates in order, ending with x_k. */
+export type Iterates = ArrayLike<number> | readonly ArrayLike<number>[];
+
+/** One run from the initial point. Each call of `gradient` draws new noise, which must be the only source of randomness. */
+export type Solver = (gradient: (x: ArrayLike<number>) => number[]) => Iterates;
+
+export function listIterates(points: Iterates): number[][] {
+  if (!(points?.length > 0)) throw new InstanceError({ where: 'solver', problem: 'the solver returned no iterate' });
+  const list = (typeof points[0] === 'number' ? [points] : points) as readonly ArrayLike<number>[];
+  return list.map((x) => Array.from(x));
+}
+
+/** @throws {@link UnsupportedError} if the streams enumerate sample paths, and this noise has too many. */
+export function runSolver(solver: Solver, { space, oracle, start, streams }: MethodContext): number[][] {
+  const { field, read, write } = space.coordinates;
+  const dimension = read(start).length;
+  const point = space.zeros();
+  const out = space.zeros();
+  let stream = streams.of('sample');
+  let interruption: UnsupportedError | undefined;
+  const iterates = solver((x) => {
+    write(point, Array.from(expectDimension(x, dimension), field.of));
+    try {
+      oracle.sample(point, out, stream);
+    } catch (error) {
+      if (!(error instanceof UnsupportedError)) throw error;
+      // The user's code must not see this exception, so the run ends with other noise and is then discarded.
+      interruption = error;
+      stream = seededStreams('discarded').of('sample');
+      oracle.sample(point, out, stream);
+    }
+    return read(out).map(field.toNumber);
+  });
+  if (interruption) throw interruption;
+  return listIterates(iterates).map((x) => expectDimension(x, dimension));
+}
+
+/** The number of runs with the same noise that must agree. */
+const REPETITIONS = 8;
+
+/**
+ * Returns the iterates of one run.
+ *
+ * @throws {@link InstanceError} if the solver has randomness of its own, which an exact expectation would miss.
+ */
+export function probeSolver(
+  { id, theorem, library }: TheoremUnderTest,
+  testCase: TestCase,
+  solver: Solver,
+): number[][] {
+  const runs: number[][][] = [];
+  const { title, latex, parameters } = theorem.method!;
+  const init: Method['init'] = (context) => {
+    runs.push(runSolver(solver, context));
+    return () => {};
+  };
+  const probe = theoremUnderTest(id, { ...theorem, method: { title, latex, parameters, init }, measures: [] }, library);
+  const prepared = prepare(probe, testCase, 'float64');
+  for (let i = 0; i < REPETITIONS; i++) prepared.run(seededStreams('probe'), [0]);
+  if (new Set(runs.map(String)).size === 1) return runs[0];
+  throw new InstanceError({
+    where: 'solver',
+    problem: 'the solver returned different iterates for the same gradients',
+    advice: 'Reset its state at the start of each run, and take all randomness from the gradient that it receives.',
+  });
+}
