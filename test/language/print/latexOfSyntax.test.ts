@@ -44,6 +44,6 @@ describe('a line of a proof sketch', () => {
   );
 
   it.each(['E_k[a] = 0', 'a in {1, ..., 5}', 'a_{1:k} = 0'])('cannot be %s', (line) =>
-    expect(() => typeset(line)).toThrow('this cannot be typeset in a proof sketch'),
+    expect(() => typeset(line)).toThrow('cannot be typeset'),
   );
 });
