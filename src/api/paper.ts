@@ -44,7 +44,7 @@ function statusOf(block: Block, document: TexDocument, title: string) {
     const { claims, ...fields } = readStatement(block, document);
     const numbered = Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, { claim }]));
     const claimFields = claims.length > 1 ? { claims: numbered } : { claim: claims[0] };
-    // The letters L, mu and G of a paper can mean anything.
+    // The symbols L, mu and G of a paper can mean anything.
     const json: TheoremJson = { title, ...fields, ...claimFields, standardSymbols: false };
     theoremFromJson(json);
     return { status: 'read', json } as const;

@@ -7,7 +7,7 @@ import type { InlineFlags } from './inlineTheorem.js';
 import { withOptions } from './options.js';
 import { errorText, serializeError } from './serializeError.js';
 import { type ProgramStreams, stderr, stdout, writingTo } from './streams.js';
-import { EXIT, isCodeFile, UsageError } from './usage.js';
+import { EXIT, isTheoremFile, UsageError } from './usage.js';
 
 declare const BOUNDLAB_VERSION: string;
 
@@ -111,11 +111,11 @@ function expectJsonForTimings({ timings, json }: { timings?: boolean; json?: boo
 }
 
 function expectFiles(args: readonly string[]): void {
-  const other = args.find((arg) => !isCodeFile(arg));
+  const other = args.find((arg) => !isTheoremFile(arg));
   if (other !== undefined)
     throw new UsageError({
       where: other,
-      problem: 'only .ts or .js files with scenarios and assumptions can follow the theorem',
+      problem: 'only .ts, .js or .json files can follow the first argument',
       advice: 'Put quotes around a formula that has spaces.',
     });
 }

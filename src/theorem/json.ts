@@ -24,7 +24,7 @@ export interface ClaimJson {
   readonly assumes?: readonly string[];
   /** A bound on the spread of a sampled quantity, such as 'Var[gap] <= 1'. */
   readonly samplingBound?: string;
-  /** For a claim about the infinite run: the consequence for a finite run that is tested in its place. */
+  /** For a claim about the infinite run: the consequence for a finite run that is tested instead. */
   readonly finiteHorizonClaim?: string;
   /** For an equality: the magnitude to which its rounding error is relative. */
   readonly scale?: string;
@@ -66,7 +66,7 @@ export interface TheoremJson extends Partial<ClaimJson> {
     readonly horizon?: string;
     readonly first?: 0 | 1;
   };
-  /** The LaTeX, description and unit of the theorem's own symbols. */
+  /** The LaTeX, description and unit of each symbol that the theorem introduces. */
   readonly symbols?: Readonly<Record<string, string>>;
   /** Several claims by name, instead of `claim`. */
   readonly claims?: Readonly<Record<string, ClaimJson>>;

@@ -92,7 +92,7 @@ function declaredFacts({ assumes = [], constants = {}, minimizer, lowerBound, no
     reject(`no assumption has the constant ${symbol}`, 'f*, Delta and D follow from the lower bound or the minimizer.');
   if (minimizer && lowerBound !== undefined) reject('the minimizer determines f*', 'Remove the lower bound.');
   if (minimizer) return { facts: { ...facts, minimizer: [] }, noiseFacts };
-  // These assumptions are about the true f*, and would be false for a lower bound in its place.
+  // These assumptions are about the true f*, and would be false for a lower bound.
   const needsMinimizer = Object.keys(facts).find((fact) => {
     const implied = impliedProperties(library, [fact]);
     return ['minimizer', 'strongly-convex', 'pl'].some((name) => implied.has(name));

@@ -27,7 +27,7 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
   if (write && !(selected.path && hasUnknowns(selected.theorem, set)))
     throw new UsageError({
       where: '--write',
-      problem: `"${argument}" is not a theorem file`,
+      problem: `"${argument}" is not a .ts or .js file`,
       advice: 'Pass the path of a theorem file that contains a ?, or remove --write.',
     });
   const cache = out === undefined ? undefined : new ResultLog(out, [fingerprintOf(workspace.inputs), selected.id, set]);

@@ -70,7 +70,7 @@ function proveOne(selected: SelectedTheorem, options: Options): number {
   if (write && !selected.path)
     throw new UsageError({
       where: '--write',
-      problem: `"${selected.style.name}" is not a theorem file`,
+      problem: `"${selected.style.name}" is not a .ts or .js file`,
       advice: 'Pass the path of a theorem file, or save the proof with --out FILE.',
     });
   const request = {

@@ -23,7 +23,7 @@ export function readForm(form: TheoremForm): { loaded: LoadedTheorem; file: stri
     claim: form.claim.trim(),
   };
   const theorem = theoremFromJson(json);
-  // This places an unknown assumption at its field.
+  // This assigns an unknown assumption to its field.
   requirementsOf(builtinRegistry, theorem, 'assumes');
   const underTest = theoremUnderTest(UNTITLED_ID, theorem, builtinRegistry);
   return {
@@ -32,7 +32,7 @@ export function readForm(form: TheoremForm): { loaded: LoadedTheorem; file: stri
   };
 }
 
-/** Places an error at the only field that contains its text, or else at the field that it names. */
+/** Assigns an error to the only field that contains its text, or else to the field that it names. */
 export function formError(error: BoundlabError | UnsupportedError, form: TheoremForm): FormError {
   if (!(error instanceof BoundlabError)) return { problem: `not supported: ${error.message}` };
   const { where, problem, advice, source, span, reference } = error;

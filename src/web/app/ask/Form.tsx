@@ -77,7 +77,7 @@ export function Form({ form, error, update }: Props) {
   );
 }
 
-/** Shows what is wrong, the offending text with its place marked, and the hint. */
+/** Shows what is wrong, the offending text with its span marked, and the hint. */
 export function ErrorMessage({ error: { problem, source, span, advice, reference } }: { readonly error: FormError }) {
   const { from, to } = span ?? { from: 0, to: source?.length };
   return (
