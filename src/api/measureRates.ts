@@ -11,8 +11,10 @@ import { type ReproduceOptions as DemoOptions, reproduce } from './reproduce.js'
 import { type MeasuredCurve, type ResultTable, rateTable, tabulate } from './resultTable.js';
 import {
   DEFAULT_STEPS,
+  describeCost,
   describeParameters,
   describeProblem,
+  joinNotes,
   listEntries,
   type Outcome,
   runAll,
@@ -79,7 +81,10 @@ function sweepOn(on: Problem, theorems: Theorems, options: ReproduceOptions, con
   });
   const { shared, outcomes } = runAll(jobs, { on, measure, runs, seed }, control);
   const byEntry = entries.map((_, i) => outcomes.slice(i * values.length, (i + 1) * values.length));
-  const curves = entries.map(({ name }, i) => ({ ...fitCurve(byEntry[i], swept, values, on), name }));
+  const curves = entries.map(({ name }, i) => {
+    const curve = fitCurve(byEntry[i], swept, values, on);
+    return { ...curve, name, note: joinNotes(curve.note, describeCost(byEntry[i])) };
+  });
   const setting = [
     ...describeProblem(on, curves, seed),
     ...entries.flatMap((entry, i) => describeParameters({ ...entry, named: [...entry.named, swept] }, byEntry[i])),

@@ -40,6 +40,7 @@ export interface RunOptions {
 }
 
 export const DEFAULT_STEPS = 1000;
+const OWN_SAMPLING = 'sampled by the method';
 
 export function runMethods(theorems: Theorems, options: RunOptions, control?: Control): ResultTable {
   validateOptions(options, ['on', 'steps', 'runs', 'seed', 'measure']);
@@ -49,7 +50,8 @@ export function runMethods(theorems: Theorems, options: RunOptions, control?: Co
   const { shared, outcomes } = runAll(jobs, { ...options, runs, seed }, control);
   const curves = outcomes.map((outcome, i): MeasuredCurve => {
     const points = outcome.points.map((samples) => toPoint(samples, outcome));
-    return { ...outcome.summary, name: entries[i].name, points };
+    const note = joinNotes(outcome.summary.note, describeCost([outcome]));
+    return { ...outcome.summary, name: entries[i].name, note, points };
   });
   const setting = [
     ...describeProblem(on, curves, seed),
@@ -148,7 +150,7 @@ export function runAll(
       theorem: underTest.id,
       claim: claim && !contradiction ? claimStatement(claim) : null,
       problem: on.title,
-      noise: testCase.instance.noise ? on.noise : 'none',
+      noise: testCase.instance.noise ? on.noise : result.isRandom ? OWN_SAMPLING : 'none',
       runs: result.points[0].length,
       ...(contradiction
         ? { status: 'assumption contradicted' as const, note: contradiction }
@@ -198,13 +200,24 @@ export function toPoint(samples: Samples, { summary, parameters }: Outcome): Mea
   };
 }
 
+export const joinNotes = (...notes: (string | false | null | undefined)[]): string | null =>
+  notes.filter(Boolean).join('; ') || null;
+
+/** The axis counts iterations, which favors a method with several gradients in each. */
+export function describeCost(outcomes: readonly Outcome[]): string | null {
+  const counts = outcomes.map(({ gradients }) => Math.round(gradients));
+  const ends = new Set([Math.min(...counts), Math.max(...counts)]);
+  return Math.max(...counts) > 1 ? `one iteration evaluates ${[...ends].join(' to ')} gradients on average` : null;
+}
+
 export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], seed: number): string[] {
   const parts = Problem.partsOf(on);
   const constants = ['L', 'mu', 'sigma2'].flatMap((name) =>
     Number.isFinite(on.constants[name]) ? `${name} = ${formatNumber(on.constants[name], 3)}` : [],
   );
   const runs = Math.max(...curves.map((curve) => curve.runs));
-  const exact = curves.filter(({ noise }) => noise !== on.noise).map(({ name }) => name);
+  const ignoring = curves.filter(({ noise }) => on.noise !== 'none' && noise !== on.noise).map(({ name }) => name);
+  const sampling = curves.filter(({ noise }) => noise === OWN_SAMPLING).map(({ name }) => name);
   const lines = {
     Problem: [
       `d = ${on.dimension}`,
@@ -215,7 +228,8 @@ export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], s
     Compressor: [describePart(parts, 'compressor')],
     Noise: [
       on.noise,
-      exact.length > 0 && `not used by ${exact.join(' and ')}`,
+      ignoring.length > 0 && `not used by ${ignoring.join(' and ')}`,
+      sampling.length > 0 && `separate sampling in ${sampling.join(' and ')}`,
       runs > 1 && `mean of ${runs} runs with its 95% interval, seed ${seed}`,
     ],
   };

@@ -9,6 +9,7 @@ import type { Measure } from '../simulation/measure.js';
 import { logSpaced } from './definition.js';
 import { type Sample, type Samples, type Statistic, statisticOf } from './fit.js';
 import type { RunPlan } from './planRun.js';
+import { watchGradients } from './probes.js';
 import type { SharedMeasure } from './sharedMeasure.js';
 import type { SweepOptions } from './sweep.js';
 
@@ -22,6 +23,9 @@ export interface SampledRuns {
   readonly scope: Readonly<Record<string, number>>;
   /** Some pairs of consecutive iterates of the first run. */
   readonly visited: readonly Float64Array[];
+  /** The mean number of gradient evaluations in one iteration. */
+  readonly gradients: number;
+  readonly isRandom: boolean;
 }
 
 /** A longer run is recorded at this many iterations or fewer. */
@@ -43,7 +47,9 @@ export function sampleRuns(plan: RunPlan, shared: SharedMeasure, { seed, runs, r
   const { T } = testCase.parameters;
   const visited = new Map<number, Float64Array>();
   const measures = claim || shared.claim ? underTest.theorem.measures : [shared.measure];
-  const theorem = { ...underTest.theorem, measures: [...measures, iterateRecorder(T, visited)] };
+  let calls = 0;
+  const method = watchGradients(underTest.theorem.method!, () => calls++);
+  const theorem = { ...underTest.theorem, method, measures: [...measures, iterateRecorder(T, visited)] };
   const prepared = prepare({ ...underTest, theorem }, testCase, 'float64');
   const at = recordedIterations(T);
   const byRun: Sample[][] = [];
@@ -59,7 +65,16 @@ export function sampleRuns(plan: RunPlan, shared: SharedMeasure, { seed, runs, r
   // A quantity that is divided by k has no value at k = 0.
   const isDefined = ([{ x, value }]: Samples): boolean => x > 0 || Number.isFinite(value);
   const statistic = claim ? statisticOf(claim, scope) : ({ kind: 'mean' } as const);
-  return { plan, points: points.filter(isDefined), statistic, scope, visited: [...visited.values()] };
+  const gradients = calls / (T * byRun.length);
+  return {
+    plan,
+    points: points.filter(isDefined),
+    statistic,
+    scope,
+    visited: [...visited.values()],
+    gradients,
+    isRandom,
+  };
 }
 
 function iterateRecorder(T: number, visited: Map<number, Float64Array>): Measure {

@@ -194,6 +194,25 @@ describe('run', () => {
     expect(() => run(gd, noisy)).toThrow('eta cannot be chosen');
   });
 
+  it('counts the gradients of an inner loop', () => {
+    const { curves, figure } = run([gd, gd.withMethod(['y = x', '5 times: y = y - eta*∇f(y)', 'x+ = y'])], {
+      on: huber,
+      steps: 3,
+    });
+    expect(curves.map(({ note }) => note)).toEqual([null, expect.stringContaining('evaluates 5 gradients')]);
+    expect(figure.layout.title?.subtitle?.text).toContain('evaluates 5 gradients');
+  });
+
+  it('says that SVRG draws its own samples', () => {
+    const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 0.1 });
+    const { rows, setting } = run(
+      { SVRG: theorem('variance-reduction/svrg').at({ m: 50 }) },
+      { on, steps: 2, runs: 1 },
+    );
+    expect(rows[0].noise).toBe('sampled by the method');
+    expect(setting).toContain('Noise: none; separate sampling in SVRG');
+  });
+
   it('rejects a stochastic method on a problem without noise', () => {
     expect(() => run(sgd, { on: huber })).toThrow('the problem has no noise');
   });
