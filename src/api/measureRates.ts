@@ -107,17 +107,26 @@ function fitCurve(
   const sides = points.map(({ x, value, bound }) => ({ x, measured: value!, bound: bound ?? Number.NaN }));
   const isHorizon = sweepsIterations({ swept });
   const fittedPoints = isHorizon ? FITTED_HORIZONS : values.length;
+  // A run outside the hypotheses may diverge. A curve without any bound has only a measured slope.
+  const inside = [...outcomes.keys()].filter((i) => outcomes[i].summary.status !== 'no bound');
+  const used = (inside.length > 0 ? inside : [...outcomes.keys()]).slice(-fittedPoints);
+  const usedSides = used.map((i) => sides[i]);
+  const usedSamples = used.map((i) => samples[i]);
   const slopes = {
-    fitted: exponentOf(sides.slice(-fittedPoints)),
-    boundSlope: exponentOf(sides.slice(-fittedPoints), 'bound'),
-    interval: samples[0].length > 1 ? jackknife(samples.slice(-fittedPoints), { kind: 'mean' }) : undefined,
+    fitted: exponentOf(usedSides),
+    boundSlope: exponentOf(usedSides, 'bound'),
+    interval: samples[0].length > 1 ? jackknife(usedSamples, { kind: 'mean' }) : undefined,
   };
   const summaries = outcomes.map(({ summary }) => summary);
   const [worst] = summaries.toSorted((a, b) => BY_SEVERITY.indexOf(a.status!) - BY_SEVERITY.indexOf(b.status!));
   const curve = { ...worst, ...slopes, points };
   if (worst.status !== 'within bound') return curve;
   const outside = summaries.filter(({ status }) => status === 'no bound');
-  if (outside.length > 0) return { ...curve, note: `no bound at ${outside.length} of the points: ${outside[0].note}` };
+  if (outside.length > 0)
+    return {
+      ...curve,
+      note: `no bound at ${outside.length} of the points, which the slopes leave out: ${outside[0].note}`,
+    };
   // Real data follow no power law, and neither does the error as a function of a step size.
   if (!isHorizon || Problem.partsOf(on).source !== 'scenario') return curve;
   const { status, reason } = compareSlopes({ swept, fittedPoints, spec: {} }, { ...slopes, points: sides });

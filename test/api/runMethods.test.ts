@@ -232,6 +232,19 @@ describe('reproduce', () => {
     expect(curves[0].note).toContain('no bound at 1 of the points');
   });
 
+  it('fits the slopes only inside the hypotheses', () => {
+    const on = Problem.fromAssumptions(['strongly-convex(mu)', 'smooth(L)'], { d: 4 });
+    const { L } = on.constants;
+    const { rows, curves } = reproduce('gd/strongly-convex-distance', {
+      on,
+      sweep: { eta: [0.1 / L, 3 / L] },
+      steps: 200,
+    });
+    expect(rows.at(-1)?.value).toBeGreaterThan(1e20);
+    expect(curves[0].fitted).toBeLessThan(0);
+    expect(curves[0].boundSlope).toBeLessThan(0);
+  });
+
   it('rejects options that would have no effect', () => {
     expect(() => reproduce(sgd, { steps: 10 })).toThrow('need a given problem');
     expect(() => reproduce(sgd, noisy)).toThrow('the horizon is swept');
