@@ -51,11 +51,12 @@ export function measureRates(theorems: Theorems, options: ReproduceOptions = {},
       problem: `${entries.length > 1 ? 'several curves' : 'the options sweep, steps and measure'} need a given problem`,
       advice: 'Give it as "on", or let reproduce choose the whole experiment for one theorem at a time.',
     });
-  const [{ name, underTest }] = entries;
+  const [{ name, underTest, caveat }] = entries;
   // A declared demonstration has its own parameters.
   const theorem = underTest.theorem.fixedValues ? { ...underTest.theorem, demo: undefined } : underTest.theorem;
   const rate = reproduce({ ...underTest, theorem, displayName: name, isUserTheorem: false }, others, control);
-  return rateTable({ ...rate, setting: [...new Set([...rate.setting, ...(rate.note ? [rate.note] : [])])] }, name);
+  const setting = [...new Set([...rate.setting, ...(rate.note ? [rate.note] : [])])];
+  return rateTable({ ...rate, setting, caveat: joinNotes(rate.caveat, caveat) ?? undefined }, name);
 }
 
 /** Each point is the end of its own runs, for which the free parameters are tuned again. */
@@ -81,9 +82,9 @@ function sweepOn(on: Problem, theorems: Theorems, options: ReproduceOptions, con
   });
   const { shared, outcomes } = runAll(jobs, { on, measure, runs, seed }, control);
   const byEntry = entries.map((_, i) => outcomes.slice(i * values.length, (i + 1) * values.length));
-  const curves = entries.map(({ name }, i) => {
+  const curves = entries.map(({ name, caveat }, i) => {
     const curve = fitCurve(byEntry[i], swept, values, on);
-    return { ...curve, name, note: joinNotes(curve.note, describeCost(byEntry[i])) };
+    return { ...curve, name, note: joinNotes(curve.note, describeCost(byEntry[i]), curve.claim && caveat) };
   });
   const setting = [
     ...describeProblem(on, curves, seed),

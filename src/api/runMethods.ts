@@ -18,7 +18,7 @@ import { validateOptions } from './optionFields.js';
 import { describePart, Problem } from './problem/problem.js';
 import { type MeasuredCurve, type ResultTable, tabulate } from './resultTable.js';
 import { expectMethod } from './testProblems.js';
-import { combinations, type TheoremAt } from './theoremAt.js';
+import { combinations, hasReplacedMethod, type TheoremAt } from './theoremAt.js';
 
 type Subject = TheoremInput | TheoremAt;
 
@@ -50,7 +50,7 @@ export function runMethods(theorems: Theorems, options: RunOptions, control?: Co
   const { shared, outcomes } = runAll(jobs, { ...options, runs, seed }, control);
   const curves = outcomes.map((outcome, i): MeasuredCurve => {
     const points = outcome.points.map((samples) => toPoint(samples, outcome));
-    const note = joinNotes(outcome.summary.note, describeCost([outcome]));
+    const note = joinNotes(outcome.summary.note, describeCost([outcome]), outcome.summary.claim && entries[i].caveat);
     return { ...outcome.summary, name: entries[i].name, note, points };
   });
   const setting = [
@@ -67,6 +67,8 @@ export interface Entry {
   readonly underTest: TheoremUnderTest;
   /** The parameters whose numbers are part of the name. */
   readonly named: readonly string[];
+  /** A note that accompanies the bound. */
+  readonly caveat: string | null;
 }
 
 const isSubject = (value: unknown): value is Subject =>
@@ -101,6 +103,9 @@ export function listEntries(theorems: Theorems, on?: Problem, definitions: UserD
       return {
         name: [...(needsTitle ? [title] : []), ...texts].join(', '),
         underTest: withValues(underTest, chosen),
+        caveat: hasReplacedMethod(theorem)
+          ? 'the bound is for the original method, and only a conjecture for this one'
+          : null,
         named: listed.flatMap(([name, x]) => (typeof x === 'number' ? name : [])),
       };
     });

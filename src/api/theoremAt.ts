@@ -122,15 +122,22 @@ const SETTING_FIELDS = [
 const pick = (fields: object, names: readonly string[]) =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => names.includes(name)));
 
+const conjectures = new WeakSet<Theorem>();
+
+/** Tests whether the claims of a theorem were taken over from another method. */
+export const hasReplacedMethod = (defined: Theorem): boolean => conjectures.has(defined);
+
 export function withMethod(original: Theorem, method: MethodText): AdaptableTheorem {
   const spec = specOf(original);
   if (!spec?.method)
     throw new DefinitionError({ where: original.title, problem: 'the theorem has no method to replace' });
   const claims = Object.entries(spec.claims ?? {}).map(([name, claim]) => [name, pick(claim, CLAIM_FIELDS)]);
-  return theorem({
+  const conjecture = theorem({
     ...pick(spec, [...SETTING_FIELDS, ...CLAIM_FIELDS]),
     ...(spec.claims && { claims: Object.fromEntries(claims) }),
     title: 'Your method',
     method,
   } as TheoremSpec<Rules>);
+  conjectures.add(conjecture);
+  return conjecture;
 }

@@ -145,6 +145,12 @@ describe('withMethod', () => {
     expect(sgd.withMethod(rule).claims.filter(({ proof }) => proof)).toEqual([]);
   });
 
+  it('marks the bound as a conjecture', () => {
+    const mine = gd.withMethod('x+ = x - eta*∇f(x)').at({ h: 1 });
+    for (const { curves } of [run(mine, { on: huber, steps: 3 }), reproduce(mine, { on: huber, sweep: { T: [1, 9] } })])
+      expect(curves[0].note).toContain('only a conjecture');
+  });
+
   it('confirms that a wrong method exceeds the bound', () => {
     expect(statuses(run(gd.withMethod('x+ = x - eta/9*∇f(x)'), { on: huber, steps: 30 }))).toEqual(['bound exceeded']);
   });
