@@ -181,7 +181,14 @@ function compareWithBound(
   });
   if (above.length === 0) {
     const chance = statistic.kind === 'quantile' && formatNumber(1 - statistic.failureProbability);
-    return { status: 'within bound', note: chance ? `the bound is for each run, with probability ${chance}` : null };
+    const crossing = bounded
+      .map((samples) => summarize(samples, statistic))
+      .find(({ measured, bound }) => measured > bound);
+    const note = joinNotes(
+      chance && `the bound is for each run, with probability ${chance}`,
+      crossing && `above the bound only at the level of rounding errors, first at k = ${crossing.x}`,
+    );
+    return { status: 'within bound', note };
   }
   const excess = `the measured value is above the bound at k = ${above[0][0].x}`;
   const significant = above.find((samples) => exceedsBound(samples, statistic));

@@ -219,6 +219,13 @@ describe('run', () => {
     expect(setting).toContain('Noise: none; separate sampling in SVRG');
   });
 
+  it('explains a curve that crosses its bound by rounding errors', () => {
+    const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 1 });
+    const [curve] = run('gd/strongly-convex-distance', { on, steps: 100 }).curves;
+    expect(curve.slack).toBeLessThan(1);
+    expect(curve).toMatchObject({ status: 'within bound', note: expect.stringContaining('rounding errors') });
+  });
+
   it('rejects a stochastic method on a problem without noise', () => {
     expect(() => run(sgd, { on: huber })).toThrow('the problem has no noise');
   });
