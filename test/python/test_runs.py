@@ -61,6 +61,18 @@ def test_matplotlib_draws_the_rows(python):
     assert lines["Momentum: bound"].get_linestyle() == "--"
 
 
+def test_results_on_the_same_axes_stay_distinct_and_in_view():
+    ax = plt.subplots()[1]
+    for variance in (100, 1, 0.01):
+        on = bl.Problem.from_scenario("large/spectral-dented", d=4, noise={"variance": variance})
+        bl.run(bl.theorem("sgd/nonconvex-fixed-step").at(eta=0.1), on, 20).plot(ax)
+    plt.close()
+    low, high = ax.get_ylim()
+    assert all(low < line.get_ydata()[-1] < high for line in ax.lines)
+    assert len({(line.get_color(), line.get_linestyle()) for line in ax.lines}) == len(ax.get_legend().texts) == 6
+    assert re.findall(r"variance ([\d.]+)", ax.get_title("left")) == ["100", "1", "0.01"]
+
+
 def test_reproduces_the_rate_of_a_new_theorem():
     mine = bl.theorem(
         assumes=["convex", "smooth(L)", "minimizer"],

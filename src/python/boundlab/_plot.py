@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 _DASHES = {"dash": "--", "dot": ":"}
+_GROUP = "boundlab-result-"
 
 
 def axes(ax: Axes | None) -> Axes:
@@ -40,33 +41,57 @@ def panels(ax: Sequence[Axes] | None, count: int) -> list[Axes]:
 
 
 def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool) -> Axes:
-    """Draw the lines and bands of a figure in Plotly's JSON."""
+    """Draw the lines and bands of a figure in Plotly's JSON. Further figures on the same axes are numbered."""
     import matplotlib.pyplot as plt
 
     ax = ax or plt.subplots(figsize=(7, 5), layout="constrained")[1]
+    earlier = {line.get_gid() for line in ax.lines if str(line.get_gid()).startswith(_GROUP)}
+    number = len(earlier) + 1
+    prefix = f"({number}) " if earlier else ""
+    colors = _unused_colors(ax, figure["data"]) if earlier else {}
+    layout = figure["layout"]
+    for name in "xy":
+        _set_axis(ax, name, layout[f"{name}axis"], prefix)
     below: list[float] = []
     for trace in figure["data"]:
         x, y, line = trace["x"], [math.nan if value is None else value for value in trace["y"]], trace["line"]
+        color = colors.get(trace.get("legendgroup"), line["color"])
         if "fill" in trace:
-            ax.fill_between(x, below, y, color=line["color"], alpha=0.2, linewidth=0)
+            ax.fill_between(x, below, y, color=color, alpha=0.2, linewidth=0)
         elif line["width"] > 0:
             style = {"linestyle": _DASHES.get(line.get("dash"), "-"), "linewidth": 0.75 * line["width"]}
             if "marker" in trace:
                 style |= {"marker": "D", "fillstyle": "none"} if "symbol" in trace["marker"] else {"marker": "."}
-            ax.plot(x, y, color=line["color"], label=_label(trace["name"]), **style)
+            ax.plot(x, y, color=color, label=prefix + _label(trace["name"]), gid=f"{_GROUP}{number}", **style)
         below = y
-    layout = figure["layout"]
-    for name in "xy":
-        axis = layout[f"{name}axis"]
-        scale = axis.get("type", "linear")
-        ax.set(**{f"{name}label": _label(axis["title"]["text"]), f"{name}scale": scale})
-        if "range" in axis:
-            ax.set(**{f"{name}lim": [10**end if scale == "log" else end for end in axis["range"]]})
     if has_title:
         heading = [layout["title"]["text"], layout["title"].get("subtitle", {}).get("text", "")]
-        ax.set_title(_label("<br>".join(heading)), loc="left", fontsize="x-small")
+        shown = ax.get_title("left").splitlines() if earlier else []
+        added = [prefix + text for text in _label("<br>".join(heading)).splitlines() if text not in shown]
+        ax.set_title("\n".join(shown + added), loc="left", fontsize="x-small")
     legend(ax)
     return ax
+
+
+def _unused_colors(ax: Axes, traces: list[dict[str, Any]]) -> dict[str, str]:
+    """Give each curve and its bound the next color of Matplotlib's cycle."""
+    used = len({str(line.get_color()) for line in ax.lines})
+    groups = dict.fromkeys(trace["legendgroup"] for trace in traces if "legendgroup" in trace)
+    return {group: f"C{used + index}" for index, group in enumerate(groups)}
+
+
+def _set_axis(ax: Axes, name: str, axis: dict[str, Any], prefix: str) -> None:
+    """Set the label, the scale and the limits. A figure with a `prefix` keeps the earlier figures in view."""
+    label, scale = _label(axis["title"]["text"]), axis.get("type", "linear")
+    ends = [10**end if scale == "log" else end for end in axis.get("range", [])]
+    if prefix:
+        old_label, old_scale, old_ends = (getattr(ax, f"get_{name}{part}")() for part in ("label", "scale", "lim"))
+        label = old_label if label == old_label else f"{old_label}\n{prefix}{label}"
+        scale = scale if scale == old_scale else "linear"
+        ends += old_ends
+    ax.set(**{f"{name}label": label, f"{name}scale": scale})
+    if ends:
+        ax.set(**{f"{name}lim": (min(ends), max(ends))})
 
 
 def _label(markup: str) -> str:
