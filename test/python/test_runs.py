@@ -73,6 +73,13 @@ def test_results_on_the_same_axes_stay_distinct_and_in_view():
     assert re.findall(r"variance ([\d.]+)", ax.get_title("left")) == ["100", "1", "0.01"]
 
 
+def test_an_unknown_option_is_named_next_to_the_python_options():
+    with pytest.raises(bl.DefinitionError, match='"prox".*lower_bound'):
+        bl.Problem.from_function(lambda w: (w @ w, 2 * w), [1], prox=lambda w, step: w)
+    with pytest.raises(bl.DefinitionError, match='"l1".*huber_threshold'):
+        bl.Problem.from_data([[1], [2]], [0, 1], loss="squared", l1=1)
+
+
 def test_reproduces_the_rate_of_a_new_theorem():
     mine = bl.theorem(
         assumes=["convex", "smooth(L)", "minimizer"],

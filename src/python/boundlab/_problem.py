@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import inspect
 import math
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal
@@ -10,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from ._analysis import Analysis
 from ._codec import Callback, Vector, to_array
 from ._engine import call
-from ._errors import InstanceError
+from ._errors import DefinitionError, InstanceError
 
 if TYPE_CHECKING:
     from numpy import float64
@@ -90,6 +91,7 @@ class Problem:
         >>> p.mu < p.L
         True
         """
+        _check_parts(Problem.from_assumptions, parts)
         return _build(assumptions=_texts(assumes), options=_given(d=d, **parts))
 
     @staticmethod
@@ -133,6 +135,7 @@ class Problem:
         """
         import numpy
 
+        _check_parts(Problem.from_data, parts)
         options = _given(loss=loss, ridge=ridge, standardize=standardize, intercept=intercept, title=title, **parts)
         options |= _given(huberThreshold=huber_threshold)
         if weights is not None:
@@ -197,6 +200,7 @@ class Problem:
                 raise InstanceError(f"loss: expected a number and a gradient, got {result!r}.")
             return [to_array(result[0]).item(), vector(result[1], "gradient")]
 
+        _check_parts(Problem.from_function, parts)
         options = _given(constants=constants, examples=examples, lowerBound=lower_bound, title=title, **parts)
         options |= {"start": vector(start, "start"), "assumes": _texts(assumes)}
         if minimizer is not None:
@@ -284,6 +288,17 @@ def reference(problem: Problem) -> dict[str, Any]:
     if not isinstance(problem, Problem):
         raise InstanceError(f"expected a Problem, such as bl.Problem.from_scenario(...), got {problem!r}.")
     return problem._reference
+
+
+def _check_parts(constructor: Callable[..., Problem], parts: Mapping[str, Any]) -> None:
+    """Reject an unknown keyword here, because the engine would list the options in their TypeScript spelling."""
+    parameters = inspect.signature(constructor).parameters
+    known = [name for name, parameter in parameters.items() if parameter.kind is parameter.KEYWORD_ONLY]
+    known += ["noise", "network", "compressor"]
+    for name in parts:
+        if name not in known:
+            options = ", ".join(known)
+            raise DefinitionError(f'{constructor.__name__}: unknown option "{name}". The options are: {options}.')
 
 
 def _build(**source: Any) -> Problem:
