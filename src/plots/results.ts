@@ -67,8 +67,11 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   const [xRange, yRange] = [paddedRange(xs, view.logX, 0.03), paddedRange(ys, view.logY, 0.06)];
 
   const title = wrapped([table.title], (width - 36) / 8.8);
+  const bandNote = methods.flat().some((row) => reachesZero(row, view))
+    ? ['Where an interval includes 0, only its upper half is shaded.']
+    : [];
   const subtitle = wrapped(
-    [...table.curves.flatMap((curve) => verdict(curve, methods.length)), ...table.setting],
+    [...table.curves.flatMap((curve) => verdict(curve, methods.length)), ...table.setting, ...bandNote],
     (width - 36) / 6.7,
   );
   const top = 26 + 21 * title.length + 16.5 * subtitle.length;
@@ -91,6 +94,10 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   );
   return { data, layout: { ...layout, title: { ...layout.title, text: title.join('<br>') } } };
 }
+
+/** On a log axis, the lower half of such an interval would cover everything below the curve. */
+const reachesZero = ({ low, high }: ResultRow, { logY }: View): boolean =>
+  logY && low !== null && low <= 0 && high! > 0;
 
 /** Writes kappa as κ, and x_0 or x_(k-1) with a subscript. */
 const typeset = (text: string): string =>
@@ -149,7 +156,8 @@ function curveTraces(
       hovertemplate: '',
       showlegend: false,
     } as const;
-    const [low, high] = [banded.map((row) => Math.max(row.low!, view.floor)), banded.map((row) => row.high)];
+    const low = banded.map((row) => Math.max(reachesZero(row, view) ? row.value! : row.low!, view.floor));
+    const high = banded.map((row) => row.high);
     traces.push({ ...edge, name: `${name}: low`, y: low });
     traces.push({ ...edge, name: `${name}: high`, y: high, fill: 'tonexty', fillcolor: translucent(color, 0.2) });
   }

@@ -226,6 +226,13 @@ describe('run', () => {
     expect(curve).toMatchObject({ status: 'within bound', note: expect.stringContaining('rounding errors') });
   });
 
+  it('shades only the upper half of an interval that includes 0 on a log axis', () => {
+    const { rows, figure } = run({ SGD: sgd }, { ...noisy, runs: 2, measure: '|∇f(x)|^2' });
+    const wide = rows.find(({ low }) => low! < 0)!;
+    expect(figure.data[0]).toMatchObject({ name: 'SGD: low', y: expect.arrayContaining([wide.value]) });
+    expect(figure.layout.title?.subtitle?.text).toContain('upper half');
+  });
+
   it('rejects a stochastic method on a problem without noise', () => {
     expect(() => run(sgd, { on: huber })).toThrow('the problem has no noise');
   });
