@@ -156,7 +156,7 @@ function curveTraces(
       hovertemplate: '',
       showlegend: false,
     } as const;
-    const low = banded.map((row) => Math.max(reachesZero(row, view) ? row.value! : row.low!, view.floor));
+    const low = banded.map((row) => (reachesZero(row, view) ? (drawable(row.value) ?? row.high) : row.low));
     const high = banded.map((row) => row.high);
     traces.push({ ...edge, name: `${name}: low`, y: low });
     traces.push({ ...edge, name: `${name}: high`, y: high, fill: 'tonexty', fillcolor: translucent(color, 0.2) });

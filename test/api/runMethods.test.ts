@@ -233,6 +233,16 @@ describe('run', () => {
     expect(figure.layout.title?.subtitle?.text).toContain('upper half');
   });
 
+  it('draws no band above a curve that falls below the axis', () => {
+    const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 1 });
+    const svrg = theorem('variance-reduction/svrg').at({ m: 200 });
+    const [low, high] = run(svrg, { on, steps: 30, runs: 3, measure: '|x - x*|^2' }).figure.data.map(
+      ({ y }) => y as number[],
+    );
+    expect(high.at(-1)).toBeLessThan(1e-20);
+    expect(low.filter((value, i) => value > high[i])).toEqual([]);
+  });
+
   it('rejects a stochastic method on a problem without noise', () => {
     expect(() => run(sgd, { on: huber })).toThrow('the problem has no noise');
   });
