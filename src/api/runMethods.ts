@@ -181,9 +181,10 @@ function compareWithBound(
   });
   if (above.length === 0) {
     const chance = statistic.kind === 'quantile' && formatNumber(1 - statistic.failureProbability);
+    // Many bounds are equalities at k = 0.
     const crossing = bounded
       .map((samples) => summarize(samples, statistic))
-      .find(({ measured, bound }) => measured > bound);
+      .find(({ x, measured, bound }) => x > 0 && measured > bound);
     const note = joinNotes(
       chance && `the bound is for each run, with probability ${chance}`,
       crossing && `above the bound only at the level of rounding errors, first at k = ${crossing.x}`,
