@@ -21,7 +21,7 @@ export function watchGradients(method: Method, onGradient: () => void): Method {
       };
     return method.init({ ...context, oracle }, values);
   };
-  return Object.create(method, { init: { value: init } });
+  return { ...method, init };
 }
 
 interface Iteration {
