@@ -101,4 +101,4 @@ export function writeText(folder: string, name: string, text: string): string {
 }
 
 /** Matches a standard error that holds exactly one error: its headline, then optionally the offending text and a hint. */
-export const ONE_ERROR = /^.*: error: .*\n( {4}.*\n){0,2}( {2}hint: .*\n)?$/;
+export const ONE_ERROR = /^.*: error: .*\n( {4}.*\n){0,2}( {2}hint: .*\n)?( {2}see: .*\n)?$/;

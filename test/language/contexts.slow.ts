@@ -33,7 +33,7 @@ const RIGHTLY_REFUSED: readonly Refusal[] = [
   {
     reason: 'an assumption does not declare its constants, so a could be a function, as in l(|∇f(x)|)',
     texts: ['a(b + 1)'],
-    messages: { assumption: 'A product needs a *' },
+    messages: { assumption: 'a product needs a *' },
   },
   {
     reason: 'x_1, x_2 and x_3 are iterates, so this is a matrix, which has several norms',

@@ -5,8 +5,7 @@ import { expect, it } from 'vitest';
 import { readingToJson } from '../../src/api/theoremJson.js';
 import { readingLines } from '../../src/format/reading.js';
 import { DEFAULTS, type DefaultId } from '../../src/theorem/defaults.js';
-import type { TheoremJson } from '../../src/theorem/json.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/theorem/json.js';
 
 const BASE = { method: 'x+ = x - ∇f(x)/L', assumes: ['smooth(L)'], claim: 'f(x) <= f(x_0)' };
 const PROJECTED = 'x+ = proj(x - ∇f(x)/L)';

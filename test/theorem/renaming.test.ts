@@ -2,8 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { TheoremJson } from '../../src/theorem/json.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/theorem/json.js';
 import { roundTripChanges } from '../support/roundTrip.js';
 
 const tex = String.raw;

@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { TheoremJson } from '../../src/theorem/json.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/theorem/json.js';
 import { everyNth } from '../support/nightly.js';
 import { roundTripChanges } from '../support/roundTrip.js';
 
@@ -21,13 +20,13 @@ describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
   const statements: Statement[] = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
   const accepted = statements.filter(({ verdict }) => verdict !== 'refused');
 
-  it.each(statements)('accepts $topic, or says why not', (statement) => {
+  it.each(statements)('accepts $topic, or says why not', ({ topic: _, falseVariant: __, verdict, ...statement }) => {
     const reading = () => theoremFromJson(statement).reading();
-    if (statement.verdict === 'refused') expect(reading).toThrow(BoundlabError);
+    if (verdict === 'refused') expect(reading).toThrow(BoundlabError);
     else expect(roundTripChanges(theoremFromJson(statement))).toEqual([]);
   });
 
-  it.each(everyNth(6, accepted))('finds that $topic $verdict', ({ verdict, falseVariant, ...spec }) => {
+  it.each(everyNth(6, accepted))('finds that $topic $verdict', ({ topic: _, verdict, falseVariant, ...spec }) => {
     expect(verdictOf(spec)).toBe(verdict);
     if (falseVariant) expect(verdictOf({ ...spec, claim: falseVariant })).toBe('violated');
   });

@@ -293,11 +293,11 @@ def reference(problem: Problem) -> dict[str, Any]:
 def _check_parts(constructor: Callable[..., Problem], parts: Mapping[str, Any]) -> None:
     """Reject an unknown keyword here, because the engine would list the options in their TypeScript spelling."""
     parameters = inspect.signature(constructor).parameters
-    known = [name for name, parameter in parameters.items() if parameter.kind is parameter.KEYWORD_ONLY]
-    known += ["noise", "network", "compressor"]
+    accepted = [name for name, parameter in parameters.items() if parameter.kind is parameter.KEYWORD_ONLY]
+    accepted += ["noise", "network", "compressor"]
     for name in parts:
-        if name not in known:
-            options = ", ".join(known)
+        if name not in accepted:
+            options = ", ".join(accepted)
             raise DefinitionError(f'{constructor.__name__}: unknown option "{name}". The options are: {options}.')
 
 
