@@ -1,5 +1,9 @@
 """Tests the parts that need PyTorch. `.ci/optimizers` runs them; `.ci/python` leaves them out."""
 
+import subprocess
+import sys
+from pathlib import Path
+
 import boundlab as bl
 import pytest
 import torch
@@ -95,3 +99,15 @@ def test_other_methods_and_losses_get_no_conclusion_that_does_not_apply():
     loader = torch.utils.data.DataLoader(torch.utils.data.TensorDataset(*data), batch_size=20, shuffle=True)
     report = diagnose(model, loader, torch.optim.Adam, torch.nn.MSELoss(reduction="sum"))
     assert (report.conditional_bound, report["bounded-variance"].value) == (None, None)
+
+
+def test_diagnose_accepts_a_step_without_a_closure():
+    report = diagnose(*network(torch.nn.Tanh()), lambda params: MySGD(params, lr=0.05))
+    assert report.loss == pytest.approx(diagnose(*network(torch.nn.Tanh())).loss, rel=1e-5)
+
+
+def test_optimizer_command_accepts_a_step_without_a_closure(monkeypatch):
+    Path("plain.py").write_text("import torch\nclass Descent(torch.optim.SGD):\n    def step(self): super().step()\n")
+    monkeypatch.setenv("BOUNDLAB_PYTHON", sys.executable)
+    main = Path(__file__).parents[2] / "dist/cli/main.js"
+    subprocess.run(["node", main, "optimizer", "plain.Descent(params, lr)"], check=True)

@@ -7,7 +7,7 @@ Each input line is a JSON request (see AdapterRequest in program.ts). The answer
 {"error": ...}, or {"unsupported": true}. An empty request asks for the versions of the libraries.
 """
 
-import copy, functools, importlib, importlib.util, json, math, re, sys
+import copy, functools, importlib, importlib.util, inspect, json, math, re, sys
 
 expression, answers, sys.stdout = sys.argv[1], sys.stdout, sys.stderr  # the optimizer's own output must not mix with the answers
 sys.path.insert(0, "")
@@ -62,7 +62,10 @@ class Torch:
             group.update(changed)
         for index, (part, g) in enumerate(zip(self.params, gradients)):
             part.grad = None if index == frozen else g
-        self.optimizer.step(lambda: 0.0)
+        if len(inspect.signature(type(self.optimizer).step).parameters) > 1:
+            self.optimizer.step(lambda: 0.0)
+        else:
+            self.optimizer.step()
         for g in gradients:  # the next backward pass may overwrite them, so the state must not alias them
             g.fill_(math.nan)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import inspect
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -94,7 +95,12 @@ class Training:
             return value
 
         with torch.enable_grad():
-            self.optimizer.step(closure)
+            # A scheduler wraps the step of the instance, so only the class has the true signature.
+            if len(inspect.signature(type(self.optimizer).step).parameters) > 1:
+                self.optimizer.step(closure)
+            else:
+                closure()
+                self.optimizer.step()
         following = self._current()
         # Momentum, weight decay, dropout or frozen layers make it another method than gradient descent on this function.
         if self.step_size is not None:
