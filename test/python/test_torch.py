@@ -111,3 +111,111 @@ def test_optimizer_command_accepts_a_step_without_a_closure(monkeypatch):
     monkeypatch.setenv("BOUNDLAB_PYTHON", sys.executable)
     main = Path(__file__).parents[2] / "dist/cli/main.js"
     subprocess.run(["node", main, "optimizer", "plain.Descent(params, lr)"], check=True)
+
+
+logistic = torch.nn.functional.binary_cross_entropy_with_logits
+
+
+def table(scale=1):
+    torch.manual_seed(0)
+    inputs = torch.randn(96, 4)
+    return scale * (inputs + 1), (inputs.sum(1, keepdim=True) + torch.randn(96, 1) > 0).float()
+
+
+def test_ridge_penalty_that_reads_the_model_is_convex():
+    data, model = table(), torch.nn.Linear(4, 1)
+
+    def loss(output, target):
+        return logistic(output, target) + 0.1 * sum((p**2).sum() for p in model.parameters())
+
+    report = diagnose(model, data, loss=loss, constants={"mu": 0.2})
+    assert (report["convex"].status, report["pl"].status) == ("not refuted", "declared")
+    assert report.conditional_bound.applies
+
+
+def test_batch_normalization_of_unscaled_features_has_its_known_smoothness():
+    inputs, targets = table(100)
+    model = torch.nn.Sequential(torch.nn.BatchNorm1d(4, affine=False), torch.nn.Linear(4, 1))
+    L = torch.linalg.eigvalsh(torch.corrcoef(inputs.double().T))[-1].item() / 4
+    report = diagnose(model, (inputs, targets), loss=logistic, constants={"L": L})
+    assert (report["convex"].status, report["smooth"].status) == ("not refuted", "declared")
+    assert report.loss[-1] == pytest.approx(logistic(model(inputs), targets).item(), rel=1e-5)
+
+
+def test_hidden_batch_normalization_reports_the_training_loss():
+    model, (inputs, targets) = network(torch.nn.BatchNorm1d(8))
+    report = diagnose(model, (inputs, targets))
+    assert report.loss[-1] == pytest.approx(((model(inputs) - targets) ** 2).mean().item(), rel=1e-5)
+    assert "statistics of all rows" in report.text
+
+
+@pytest.mark.parametrize(
+    "loss",
+    [
+        lambda output, target: logistic(output.squeeze(), target),
+        lambda output, target: torch.nn.BCELoss()(output[:, 0].sigmoid(), target.float()),
+    ],
+)
+def test_loss_may_squeeze_and_cast(loss):
+    inputs, targets = table()
+    report = diagnose(torch.nn.Linear(4, 1), (inputs, targets[:, 0]), loss=loss)
+    assert report["convex"].status == "not refuted" and report["bounded-variance"].value > 0
+
+
+@pytest.mark.parametrize("layer", [torch.nn.Dropout, torch.nn.ReLU])
+@pytest.mark.parametrize("generator", [lambda: None, torch.Generator])
+def test_training_is_the_same_without_diagnose(layer, generator):
+    def set_up():
+        model, data = network(torch.nn.Sequential(torch.nn.BatchNorm1d(8), layer()))
+        rows = torch.utils.data.TensorDataset(*data)
+        return model, torch.utils.data.DataLoader(rows, batch_size=30, shuffle=True, generator=generator())
+
+    model, loader = set_up()
+    diagnose(model, loader, torch.optim.Adam)
+    observed = (model.state_dict(), torch.get_rng_state())
+    model, loader = set_up()
+    optimizer = torch.optim.Adam(model.parameters())
+    for _ in range(25):
+        for inputs, targets in loader:
+            optimizer.zero_grad()
+            torch.nn.functional.mse_loss(model(inputs), targets).backward()
+            optimizer.step()
+    torch.testing.assert_close(observed, (model.state_dict(), torch.get_rng_state()), rtol=0, atol=0)
+
+
+def test_state_is_restored_after_an_exception():
+    model, data = network(torch.nn.Sequential(torch.nn.BatchNorm1d(8), torch.nn.Dropout()))
+    before = ({name: tensor.clone() for name, tensor in model.state_dict().items()}, torch.get_rng_state())
+    with pytest.raises(ZeroDivisionError):
+        diagnose(model, data, loss=lambda output, target: output.sum() if model.training else 1 / 0)
+    torch.testing.assert_close((model.state_dict(), torch.get_rng_state()), before, rtol=0, atol=0)
+    assert all(module.training for module in model.modules())
+
+
+def test_refuses_a_function_that_is_not_the_trained_one():
+    with pytest.raises(bl.InstanceError, match="different losses"):
+        diagnose(*network(torch.nn.Tanh()), loss=lambda output, target: output.mean() * torch.rand(()))
+    with pytest.raises(bl.InstanceError, match="differs from that of the training step"):
+        diagnose(*network(torch.nn.utils.spectral_norm(torch.nn.Linear(8, 8))))
+    model, data = network(torch.nn.Tanh())
+    model[0].weight.register_post_accumulate_grad_hook(lambda weight: setattr(weight, "grad", 2 * weight.grad))
+    with pytest.raises(bl.InstanceError, match="measured gradient differs"):
+        diagnose(model, data)
+
+
+def test_refuses_a_step_that_ignores_its_closure():
+    class Ignoring(torch.optim.SGD):
+        def step(self, closure=None):
+            super().step()
+
+    with pytest.raises(bl.InstanceError, match="must call its closure"):
+        diagnose(*network(torch.nn.Tanh()), Ignoring)
+
+
+def test_rounding_at_a_kink_is_no_reason_to_refuse():
+    torch.manual_seed(1)
+    inputs = torch.randn(768, 8)
+    model = torch.nn.Sequential(torch.nn.Linear(8, 64), torch.nn.BatchNorm1d(64), torch.nn.ReLU(), torch.nn.Linear(64, 2))
+    data = (100 * inputs + 300, (inputs.sum(1) > 0).long())
+    report = bl.diagnose(model, torch.nn.CrossEntropyLoss(), data, torch.optim.SGD(model.parameters(), 0.1))
+    assert len(report.loss) == 401

@@ -108,6 +108,11 @@ def diagnose(
     variance : bool, default True
         Measure the variance of one row's gradient at three checkpoints, which takes a backward pass for each row.
 
+    Raises
+    ------
+    InstanceError
+        If the measured loss or gradient differs from that of a training step.
+
     Examples
     --------
     >>> import numpy as np
@@ -138,7 +143,8 @@ def diagnose(
     witnesses = {
         one["assumption"]: [probes.vectors[i] for i in one.get("witness", [])] for one in response["data"]["findings"]
     }
-    return Diagnosis._decode(response["data"], text=response["text"], witnesses=witnesses)
+    text = "\n".join([response["text"], *run.notes])
+    return Diagnosis._decode(response["data"], text=text, witnesses=witnesses)
 
 
 def _follow(run: Descent | Training, probes: Probes, steps: int, planned: set[int], progress: ProgressBar) -> int:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import copy
 import inspect
+import random
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -13,11 +13,16 @@ from ._codec import to_array
 from ._errors import InstanceError
 from ._probes import Vector
 
+# The rounding error of a training step, in machine epsilons of its weights.
+_ROUNDING = 16
+_ADVICE = "The loss must depend only on the model's weights and the batch. Remove noise, changing state and autocast."
+
 
 class Descent:
     """Gradient descent on a function that returns its value and its gradient."""
 
     row_gradients = None
+    notes = ()
 
     def __init__(self, function: Callable[[Vector], Any], start: Any, step_size: float | None) -> None:
         if step_size is None or not step_size > 0 or start is None or to_array(start).ndim != 1:
@@ -39,28 +44,42 @@ class Descent:
 
 
 class Training:
-    """Trains a model with its optimizer, and evaluates a float64 copy on all rows, with dropout off and statistics frozen."""
+    """Trains a model with its optimizer, and evaluates its loss on all rows in float64."""
 
     epsilon = float(np.finfo(float).eps)
 
     def __init__(self, model: Any, loss: Any, data: Any, optimizer: Any) -> None:
         import torch
 
+        from ._live_model import LiveModel, flatten, restoring_random_state
+
         if not callable(loss) or data is None or optimizer is None:
             raise InstanceError("diagnose: a model needs a loss function, the data and an optimizer.")
         is_one_batch = isinstance(data, (tuple, list)) and len(data) == 2 and all(map(torch.is_tensor, data))
         self.model, self.loss, self.optimizer = model, loss, optimizer
         self.loader = [data] if is_one_batch else data
-        batches = [] if iter(self.loader) is self.loader else list(self.loader)
+        with restoring_random_state(self.loader):
+            batches = [] if iter(self.loader) is self.loader else list(self.loader)
         if not batches or not all(isinstance(batch, (tuple, list)) and len(batch) == 2 for batch in batches):
             raise InstanceError("diagnose: data must be (inputs, targets), or a list or DataLoader of such batches.")
-        columns = (torch.cat(column).cpu() for column in zip(*batches))
-        self.inputs, self.targets = (column.double() if column.is_floating_point() else column for column in columns)
+        self.inputs, self.targets = (torch.cat(column).cpu() for column in zip(*batches))
         self.batches = self._cycle()
-        self.copy = copy.deepcopy(model).cpu().double().eval()
-        self.copied_loss = copy.deepcopy(loss).cpu().double() if isinstance(loss, torch.nn.Module) else loss
-        self.weights = [weight for weight in self.copy.parameters() if weight.requires_grad]
-        self.start = self._current()
+        self.live = LiveModel(model, loss)
+        self.live.switch_off_randomness(self.inputs, self.targets)
+        self.start = flatten(self.live.weights)
+        self.training_epsilon = max(torch.finfo(weight.dtype).eps for weight in self.live.weights)
+        self.initial = self.evaluate(self.start)
+        self._expect_deterministic()
+        self.row_gradients = None if self.live.batch_norms else self._row_gradients
+        self.notes = []
+        if self.live.batch_norms:
+            self.notes.append(
+                "Batch normalization uses the statistics of all rows, so a row has no gradient of its own."
+            )
+        if self.live.is_random:
+            self.notes.append(
+                "Dropout and other random layers are off, so this loss differs from that of the training step."
+            )
         is_plain = type(optimizer) is torch.optim.SGD and len(batches) == 1
         rates = {float(group["lr"]) for group in optimizer.param_groups} if is_plain else set()
         self.step_size = rates.pop() if len(rates) == 1 else None
@@ -69,29 +88,71 @@ class Training:
         while True:
             yield from self.loader
 
-    def _current(self) -> Vector:
-        return np.concatenate([to_array(w.double()).ravel() for w in self.model.parameters() if w.requires_grad])
+    def evaluate(self, x: Vector) -> tuple[float, Vector]:
+        return self.live.evaluate(x, self.inputs, self.targets)
 
-    def evaluate(self, x: Vector, rows: slice = slice(None)) -> tuple[float, Vector]:
+    def _row_gradients(self, x: Vector) -> Iterator[Vector]:
+        # Two copies of a row have the same mean loss as one, and squeeze() keeps their batch dimension.
+        for row in range(len(self.inputs)):
+            yield self.live.evaluate(x, self.inputs[[row, row]], self.targets[[row, row]])[1]
+
+    def _expect_deterministic(self) -> None:
         import torch
 
-        torch.nn.utils.vector_to_parameters(torch.tensor(x), self.weights)
-        value = self.copied_loss(self.copy(self.inputs[rows]), self.targets[rows])
-        gradients = torch.autograd.grad(value, self.weights, allow_unused=True, materialize_grads=True)
-        return value.item(), np.concatenate([to_array(gradient).ravel() for gradient in gradients])
+        from ._live_model import restoring_random_state
 
-    def row_gradients(self, x: Vector) -> Iterator[Vector]:
-        return (self.evaluate(x, slice(row, row + 1))[1] for row in range(len(self.inputs)))
+        with restoring_random_state():
+            for draw in (random.random, np.random.random, lambda: torch.rand(1)):
+                draw()
+            value, _ = self.evaluate(self.start)
+        if abs(value - self.initial[0]) > self.epsilon**0.5 * abs(value):
+            raise InstanceError(f"diagnose: two evaluations at the same weights give different losses. {_ADVICE}")
+
+    def _expect_same_function(self, value: float, batch: Any) -> None:
+        """Compare the value and the gradient that the training step has just computed with the measured function."""
+        from ._live_model import flatten
+
+        weights = self.live.weights
+        x = flatten(weights)
+        gradient = flatten(weight.new_zeros(weight.shape) if weight.grad is None else weight.grad for weight in weights)
+        measured = self.live.evaluate(x, *batch)
+        unit = _ROUNDING * self.training_epsilon
+        for i, (name, trained) in enumerate((("loss", value), ("gradient", gradient))):
+            difference = np.linalg.norm(trained - measured[i])
+            scale = max(np.linalg.norm(measured[i]), np.linalg.norm(self.initial[i]))
+            allowance = self.training_epsilon**0.5 * scale + unit
+            if not allowance < difference < np.inf:
+                continue
+            # Near a kink or a minimizer, rounding has a larger effect. Perturbing the weights estimates it.
+            # The radius covers errors that accumulate over rows and layers, and can flip the sign at a ReLU.
+            radius = self.training_epsilon ** (2 / 3)
+            shifts = radius * x * np.random.default_rng(0).standard_normal((4, len(x)))
+            nearby = (self.live.evaluate(x + shift, *batch)[i] for shift in (*shifts, *-shifts))
+            if difference > allowance + 2 * max(np.linalg.norm(result - measured[i]) for result in nearby):
+                raise InstanceError(
+                    f"diagnose: the measured {name} differs from that of the training step by {difference:.3g}. {_ADVICE}"
+                )
 
     def advance(self, x: Vector, gradient: Vector) -> Vector:
         import torch
 
+        from ._live_model import flatten
+
         inputs, targets = next(self.batches)
 
+        calls = 0
+
         def closure() -> Any:
+            nonlocal calls
+            calls += 1
+            batch = (inputs.clone(), targets.clone())
+            # The optimizer may own only some of the weights.
+            self.model.zero_grad()
             self.optimizer.zero_grad()
             value = self.loss(self.model(inputs), targets)
             value.backward()
+            if not self.live.is_random:
+                self._expect_same_function(value.item(), batch)
             return value
 
         with torch.enable_grad():
@@ -101,7 +162,9 @@ class Training:
             else:
                 closure()
                 self.optimizer.step()
-        following = self._current()
+        if calls == 0:
+            raise InstanceError("diagnose: the optimizer's step must call its closure, or take no argument.")
+        following = flatten(self.live.weights)
         # Momentum, weight decay, dropout or frozen layers make it another method than gradient descent on this function.
         if self.step_size is not None:
             step = self.step_size * gradient
