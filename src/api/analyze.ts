@@ -5,7 +5,7 @@ import { formatNumber } from '../common/layout.js';
 import type { CertifiedModel } from '../diagnostics/data/constants.js';
 import { lanczos, MAX_GRAM_ORDER } from '../diagnostics/data/eigenvalues.js';
 import { MAX_ITERATIONS } from '../diagnostics/data/guarantees.js';
-import { norm } from '../diagnostics/data/matrix.js';
+import { gramDiagonal, norm } from '../diagnostics/data/matrix.js';
 import { compareMethods, type MethodComparison, type Quantity } from '../diagnostics/data/methods.js';
 import type { LossName } from '../diagnostics/data/model.js';
 import { hessianAt } from '../diagnostics/data/newton.js';
@@ -134,6 +134,7 @@ export function analyze(input: DataInput, options: AnalyzeOptions, control?: Con
     theorems: options.all ? theoremsThatApply(loaded) : undefined,
     notes: [
       ...model.notes,
+      ...(options.standardize ? [] : scaleNotes(certified)),
       ...limitations(certified),
       ...(without.length > 0
         ? [
@@ -157,6 +158,21 @@ function chooseTarget({ model, constants: { Delta }, minimizer }: CertifiedModel
     problem: `f* is not known accurately enough to observe a gap of ${formatNumber(target)}`,
     advice: `Use a target of at least ${formatNumber(least)}.`,
   });
+}
+
+/** Columns whose root mean squares differ by this factor give A'A a condition number of at least its square. */
+const WIDE_SCALES = 100;
+
+function scaleNotes({ model: { matrix, weights } }: CertifiedModel): string[] {
+  // Standardizing would make a sparse matrix dense.
+  if (matrix.sparse) return [];
+  const squares = gramDiagonal(matrix, weights)
+    .filter((square) => square > 0)
+    .sort();
+  const ratio = Math.sqrt(squares[squares.length - 1] / squares[0]);
+  return ratio >= WIDE_SCALES
+    ? [`The scales of the columns differ by a factor of ${formatNumber(ratio, 2)}. Consider --standardize.`]
+    : [];
 }
 
 function limitations({ model, constants, minimizer, leastL }: CertifiedModel): string[] {

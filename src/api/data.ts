@@ -30,7 +30,14 @@ export interface DataProblem extends DataOptions {
   readonly input: DataInput;
 }
 
-const CSV_FLAGS = { label: '--label', weights: '--weights', dropMissing: '--drop-missing' } as const;
+const CSV_FLAGS = {
+  label: '--label',
+  weights: '--weights',
+  dropMissing: '--drop-missing',
+  numbers: '--numbers',
+  categories: '--categories',
+  identifiers: '--identifiers',
+} as const;
 export const DATA_OPTIONS = ['loss', 'ridge', 'standardize', 'intercept', 'huberThreshold', ...Object.keys(CSV_FLAGS)];
 
 export interface LoadedData {
@@ -69,7 +76,7 @@ export function loadProblem(problem: DataProblem, base: Library, control?: Contr
   return loadData(input, options, base, control);
 }
 
-function readDataset(input: DataInput, options: CsvOptions, report: (message: string) => void): Dataset {
+function readDataset(input: DataInput, options: DataOptions, report: (message: string) => void): Dataset {
   if (typeof input !== 'object' || input === null)
     throw new InstanceError({
       where: 'data',

@@ -93,6 +93,9 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   label: text,
   weights: text,
   dropMissing: flag,
+  numbers: listOf(text, 'a list of columns'),
+  categories: listOf(text, 'a list of columns'),
+  identifiers: listOf(text, 'a list of columns'),
   target: positive,
   all: flag,
   // The user's schedule or optimizer

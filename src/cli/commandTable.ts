@@ -29,6 +29,9 @@ const LOSS_OPTIONS = [
   'label',
   'weights',
   'dropMissing',
+  'numbers',
+  'categories',
+  'identifiers',
 ] as const;
 
 /** The commands, in the order of --help. A command of a group has two words in its usage. */

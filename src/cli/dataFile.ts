@@ -35,6 +35,9 @@ export function dataOptions({
   label,
   weights,
   dropMissing,
+  numbers,
+  categories,
+  identifiers,
 }: DataOptions): DataOptions {
   // The parser sets `intercept` to true unless --no-intercept is given.
   return {
@@ -46,6 +49,9 @@ export function dataOptions({
     label,
     weights,
     dropMissing,
+    numbers,
+    categories,
+    identifiers,
   };
 }
 

@@ -45,6 +45,10 @@ function fraction(flag: string): (text: string) => number {
   return positive(flag, 1);
 }
 
+function columnList(text: string, previous: readonly string[] = []): string[] {
+  return [...previous, ...text.split(',').map((column) => column.trim())];
+}
+
 function level(text: string): Level {
   if (isLevel(text)) return text;
   throw invalidValue('--level', `one of ${LEVEL_NAMES.join(', ')}`, formatValue(text));
@@ -244,6 +248,12 @@ export const OPTIONS = {
   label: () =>
     new Option('--label <column>', 'Select the labels of a CSV file by name or position (default: the last column)'),
   weights: () => new Option('--weights <column>', 'Weight the rows of a CSV file by this column'),
+  numbers: () =>
+    option('--numbers <columns>', 'Read these CSV columns as numbers (names or positions, with commas)', columnList),
+  categories: () =>
+    option('--categories <columns>', 'One-hot encode these CSV columns (names or positions, with commas)', columnList),
+  identifiers: () =>
+    option('--identifiers <columns>', 'Leave out these CSV columns (names or positions, with commas)', columnList),
   dropMissing: () => new Option('--drop-missing', 'Skip the rows of a CSV file that have a missing value'),
   target: () =>
     option(

@@ -1,9 +1,10 @@
-/** Reads a table of numbers with a column of labels from CSV. */
+/** Reads a table with a column of labels from CSV. */
 
 import Papa from 'papaparse';
 import { formatValue, InstanceError } from '../../common/errors.js';
 import { suggestKnown } from '../../common/suggestions.js';
-import { type Dataset, expectWithinLimit, isUsable, NumberList, notANumber, parseNumber } from './dataset.js';
+import { COLUMN_KINDS, Column, type ColumnKind, encodeColumns } from './columns.js';
+import { type Dataset, expectWithinLimit, isUsable, notANumber, parseNumber } from './dataset.js';
 
 export interface CsvOptions {
   /** The column of labels: its name in the header, or its position counted from 1. Default: the last column. */
@@ -12,6 +13,12 @@ export interface CsvOptions {
   readonly weights?: string;
   /** Skips the rows that have a missing value, which are otherwise an error. */
   readonly dropMissing?: boolean;
+  /** Columns to read as numbers, by name or position. Default: each column is classified by its content. */
+  readonly numbers?: readonly string[];
+  /** Columns to one-hot encode, even if they contain numbers. */
+  readonly categories?: readonly string[];
+  /** Columns to leave out. */
+  readonly identifiers?: readonly string[];
 }
 
 const MISSING = new Set(['', '?', 'na', 'n/a', 'nan', 'null', 'none']);
@@ -24,14 +31,22 @@ const isNumber = (cell: string): boolean => !Number.isNaN(parseNumber(cell));
  * @param report - Is called now and then with the progress.
  * @throws {@link InstanceError} with the line number if a line is malformed or has a missing value.
  */
-export function parseCsv(text: string, name: string, options: CsvOptions, report: (message: string) => void): Dataset {
-  const values = new NumberList();
+export function parseCsv(
+  text: string,
+  name: string,
+  options: CsvOptions & { readonly intercept?: boolean },
+  report: (message: string) => void,
+): Dataset {
   const labels: (number | string)[] = [];
   const weights: number[] = [];
   const lines: number[] = [];
   const skipped: number[] = [];
   let layout: Layout | undefined;
-  const addRow = (cells: readonly string[], line: number, { names, label, weight, features }: Layout): void => {
+  const addRow = (
+    cells: readonly string[],
+    line: number,
+    { names, label, weight, features, declared }: Layout,
+  ): void => {
     const where = `${name}:${line}`;
     if (cells.length !== names.length)
       throw new InstanceError({
@@ -39,8 +54,7 @@ export function parseCsv(text: string, name: string, options: CsvOptions, report
         expected: `${names.length} fields, as in the first row`,
         received: `${cells.length}`,
       });
-    const numbers = cells.map(parseNumber);
-    const missing = numbers.findIndex((value, j) => Number.isNaN(value) && isMissing(cells[j]));
+    const missing = cells.findIndex((cell, j) => isMissing(cell) && declared.get(j) !== 'identifiers');
     if (missing >= 0 && options.dropMissing) return void skipped.push(line);
     if (missing >= 0)
       throw new InstanceError({
@@ -48,20 +62,16 @@ export function parseCsv(text: string, name: string, options: CsvOptions, report
         problem: `the value in column ${names[missing]} is missing`,
         advice: 'Fill in the missing values, or skip these rows with --drop-missing.',
       });
-    const invalid = numbers.findIndex((value, j) => !isUsable(value) && j !== label);
-    if (invalid >= 0)
-      throw notANumber(
-        where,
-        `in column ${names[invalid]}`,
-        cells[invalid],
-        'Encode categories as numbers. If this column has the labels, select it with --label.',
-      );
-    for (const j of features) values.push(numbers[j]);
-    labels.push(Number.isNaN(numbers[label]) ? cells[label].trim() : numbers[label]);
-    if (weight !== undefined) weights.push(numbers[weight]);
+    for (const column of features) column.add(cells[column.position], where);
+    labels.push(isNumber(cells[label]) ? parseNumber(cells[label]) : cells[label].trim());
+    if (weight !== undefined) {
+      const value = parseNumber(cells[weight]);
+      if (!isUsable(value)) throw notANumber(where, `in column ${names[weight]}`, cells[weight]);
+      weights.push(value);
+    }
     lines.push(line);
     expectWithinLimit(where, 'rows', lines.length);
-    expectWithinLimit(where, 'stored entries', values.length);
+    expectWithinLimit(where, 'stored entries', lines.length * features.length);
     if (lines.length % 50_000 === 0) report(`reading line ${line}`);
   };
   forEachRecord(text, name, (cells, line) => {
@@ -70,14 +80,16 @@ export function parseCsv(text: string, name: string, options: CsvOptions, report
     if (!(isFirst && layout.hasHeader)) addRow(cells, line, layout);
   });
   const { names = [], features = [], label = 0 } = layout ?? {};
+  const { matrix, columnName, notes } = encodeColumns(name, features, lines.length, options.intercept ?? true);
   return {
     name,
-    matrix: { rows: lines.length, columns: features.length, values: values.view() },
+    matrix,
     labels,
     weights: options.weights === undefined ? undefined : weights,
     locate: (row) => `${name}:${lines[row]}`,
-    columnName: (column) => names[features[column]],
+    columnName,
     notes: [
+      ...notes,
       ...(options.label === undefined
         ? [`The labels are the last column, ${names[label]}. Select another with --label.`]
         : []),
@@ -114,7 +126,9 @@ interface Layout {
   readonly names: readonly string[];
   readonly label: number;
   readonly weight?: number;
-  readonly features: readonly number[];
+  readonly features: readonly Column[];
+  /** The kinds that the options give, by position. */
+  readonly declared: ReadonlyMap<number, ColumnKind>;
 }
 
 function readLayout(first: readonly string[], name: string, options: CsvOptions): Layout {
@@ -141,5 +155,17 @@ function readLayout(first: readonly string[], name: string, options: CsvOptions)
       advice: 'Select the labels with --label.',
     });
   const names = first.map((_, j) => (header[j] ? formatValue(header[j]) : String(j + 1)));
-  return { hasHeader, names, label, weight, features: [...first.keys()].filter((j) => j !== label && j !== weight) };
+  const declared = new Map<number, ColumnKind>();
+  for (const kind of COLUMN_KINDS)
+    for (const column of options[kind] ?? []) {
+      const j = find(`--${kind}`, column);
+      const role = j === label ? 'labels' : j === weight ? 'weights' : (declared.get(j) ?? kind);
+      if (role !== kind)
+        throw new InstanceError({ where: `--${kind}`, problem: `column ${names[j]} is already read as ${role}` });
+      declared.set(j, kind);
+    }
+  const features = [...first.keys()]
+    .filter((j) => j !== label && j !== weight)
+    .map((j) => new Column(names[j], j, j === 0 && header[j] === '', declared.get(j)));
+  return { hasHeader, names, label, weight, features, declared };
 }

@@ -1,5 +1,6 @@
 /** Tests how CSV, LIBSVM and arrays become a model, and how invalid data is reported. */
 import { describe, expect, it } from 'vitest';
+import { analyze } from '../../../src/api/analyze.js';
 import { type DataInput, type DataOptions, loadData } from '../../../src/api/data.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 
@@ -33,6 +34,32 @@ describe('reading data', () => {
       expect([...model(text, { loss: 'logistic' }).matrix.values]).toEqual([-2, -1, 3, 1]);
   });
 
+  const TABLE = ',name,size,group,y\n7,u,5,b,1\n2,v,3,a,2\n4,w,5,b,4';
+
+  it.each<[Partial<DataOptions>, number[]]>([
+    [{}, [5, 1, 1]],
+    [{ intercept: false }, [5, 0, 1]],
+    [{ numbers: ['1'] }, [7, 5, 1, 1]],
+    [{ categories: ['name', 'size'] }, [0, 0, 1, 1, 1]],
+    [{ identifiers: ['group'] }, [5, 1]],
+  ])('encodes the columns with the options %j', (options, firstRow) => {
+    const { values, columns } = model(TABLE, options).matrix;
+    expect([...values.subarray(0, columns)]).toEqual(firstRow);
+  });
+
+  it('reports the kind of each column', () => {
+    expect(model(TABLE).notes.join(' ')).toMatch(
+      /numbers: "size".*"group" \(2 levels, baseline "a"\).*not used: 1, "name"/,
+    );
+    expect(model('year,y\n2001,1\n2002,5\n2003,2').notes.join(' ')).toContain('"year" counts the rows');
+  });
+
+  it('suggests standardizing only if the scales differ widely', () => {
+    const notes = (text: string) => analyze({ text }, { loss: 'squared', ridge: 1e4 }).notes.join(' ');
+    expect(notes('500,1\n-300,2')).toContain('--standardize');
+    expect(notes('5,1\n-3,2')).not.toContain('--standardize');
+  });
+
   it('keeps a sparse file sparse', () => {
     const { matrix } = model('1 7:2 90000:1\n-1\n1 3:1', { ridge: 1 });
     expect([matrix.columns, matrix.values.length]).toEqual([90_001, 6]);
@@ -61,6 +88,9 @@ describe('reading data', () => {
     ['1,1\n2,1', { loss: 'logistic' }, 'every label is 1'],
     ['a,w,y\n1,-1,2', { weights: 'w' }, 'd:2: expected a number >= 0 as the weight'],
     ['size,y\n1,2', { label: 'siz' }, 'Did you mean "size"'],
+    [TABLE, { numbers: ['group'] }, 'd:2: expected a number in column "group"'],
+    [TABLE, { identifiers: ['y'] }, 'column "y" is already read as labels'],
+    [TABLE, { numbers: ['3'], categories: ['size'] }, 'already read as numbers'],
     ['', {}, 'the data has no rows'],
     ['1\n2', {}, 'the data has no features'],
     ['0,1\n0,2', { intercept: false }, 'all features are 0'],

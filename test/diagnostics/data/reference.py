@@ -1,12 +1,13 @@
 """Writes the constants of the public data sets that the tests of `analyze` use, as computed by NumPy.
 
-Run `python reference.py` with NumPy and SciPy installed. THIRD_PARTY_NOTICES.md gives the sources of the data.
+Run `python reference.py` with NumPy, pandas and SciPy installed. THIRD_PARTY_NOTICES.md gives the sources of the data.
 """
 
 import json
 from pathlib import Path
 
 import numpy as np
+import pandas as pd
 import scipy
 from scipy.optimize import minimize
 from scipy.special import expit
@@ -21,17 +22,22 @@ CASES = [
     ("penguins.csv", {"loss": "huber", "standardize": True, "huberThreshold": 300}),
     ("wine.csv", {"loss": "logistic", "ridge": 0.001}),
     ("wine.csv", {"loss": "logistic", "ridge": 0.1, "standardize": True}),
+    ("categories.csv", {"loss": "squared"}),
+    ("categories.csv", {"loss": "logistic", "ridge": 0.1, "standardize": True}),
 ]
+
+# The table categories.csv is synthetic.
+IDENTIFIERS = {"categories.csv": ["Unnamed: 0", "name"]}
 
 
 def constants(path, loss, ridge=0.0, standardize=False, intercept=True, huberThreshold=1.0, weights=None):
-    header, *lines = (HERE / path).read_text().splitlines()
-    table = np.loadtxt(lines, delimiter=",")
-    A, y = table[:, :-1], table[:, -1]
+    table = pd.read_csv(HERE / path, float_precision="round_trip").drop(columns=IDENTIFIERS.get(path, []))
+    features = pd.get_dummies(table.iloc[:, :-1], drop_first=True)
+    A, y = np.ascontiguousarray(features, float), table.iloc[:, -1].to_numpy(float)
     n = len(y)
     w = np.ones(n)
     if weights:
-        column = header.split(",").index(weights)
+        column = features.columns.get_loc(weights)
         w, A = A[:, column] / A[:, column].mean(), np.delete(A, column, axis=1)
     if standardize:
         A = (A - A.mean(0)) / A.std(0)
