@@ -17,7 +17,7 @@ export function scheduleText(result: ScheduleResult): string {
       ...notes.map((note) => wrapped(note, COLUMNS, '  ')),
     ].join('\n'),
     [
-      `${factorText(factor)}, linear decay${result.partial ? ' (under the assumption above)' : ''}`,
+      `${factorText(factor)}, linear decay${result.partial ? ' (under the assumption above)' : ''}${result.roundedTo ? ' (as logged)' : ''}`,
       `  ${MODEL_LINE}`,
       `  The best peak learning rate is ${shortNumber(bestPeak, 3)} times the best peak for linear decay.`,
       `  Doubling or halving the peak multiplies the worst case by at most ${shortNumber(mistuningFactor, 3)}.`,
@@ -31,8 +31,9 @@ export function scheduleText(result: ScheduleResult): string {
   ].join('\n\n');
 }
 
-function improvementsText({ improvements, partial }: ScheduleResult): string {
+function improvementsText({ improvements, partial, roundedTo }: ScheduleResult): string {
   if (partial) return 'No changes are suggested, because the log covers only a part of the run.';
+  if (roundedTo) return 'No changes are suggested, because the logged rates seem to be rounded.';
   if (improvements.length === 0) return 'Rescaling any one tenth of the run improves the worst case by at most 0.1%.';
   const table = columns(
     ['steps', 'multiply learning rate by', 'resulting ratio to linear decay'],

@@ -9,6 +9,7 @@ import { isNamedRate } from './log/names.js';
 import { expectSchedule } from './log/plausibility.js';
 import { type LogReading, readingsOf } from './log/readings.js';
 import { UNNAMED } from './log/record.js';
+import { roundingUnit } from './log/rounding.js';
 import { locateInRun, type PartialRun } from './log/run.js';
 
 /** The options of {@link learningRatesFromLog} and {@link parseScheduleLog}. */
@@ -27,6 +28,8 @@ export interface LoggedSchedule {
   readonly column: string;
   /** If the log lacks the beginning or the end of its run: the part that `rates` covers. */
   readonly partial?: PartialRun;
+  /** If the logged rates seem to be rounded coarsely: their last decimal place, such as 1e-5. */
+  readonly roundedTo?: number;
   /** Sentences that explain what was read and assumed. */
   readonly notes: readonly string[];
 }
@@ -106,6 +109,7 @@ export function findSchedule(
     steps,
   );
   expectLength(run.steps, where);
+  const roundedTo = roundingUnit(points.map(({ rate }) => rate));
   return {
     rates: interpolateRates(
       run.at,
@@ -115,6 +119,7 @@ export function findSchedule(
     ),
     column: column.name,
     partial: run.partial,
+    roundedTo,
     notes: [
       `${points.length} rates ${column.name === UNNAMED ? 'without a name' : `called ${formatValue(column.name)}`}, ${count.name ? `indexed by ${formatValue(count.name)}` : 'evenly spaced'}.`,
       ...(column.others.length > 0
@@ -125,6 +130,11 @@ export function findSchedule(
         : ['These numbers are assumed to be learning rates.']),
       ...repeatNotes,
       ...run.notes,
+      ...(roundedTo
+        ? [
+            `The rates seem to be rounded to multiples of ${roundedTo}, so the true schedule may have a different worst case. Log more digits, or evaluate the scheduler itself.`,
+          ]
+        : []),
     ],
   };
 }

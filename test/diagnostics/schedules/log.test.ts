@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { schedule } from '../../../src/api/schedule.js';
 import { scheduleCost } from '../../../src/diagnostics/schedules/cost.js';
 import { type LogOptions, learningRatesFromLog, parseScheduleLog } from '../../../src/diagnostics/schedules/log.js';
 import { learningRates } from '../../../src/diagnostics/schedules/shapes.js';
@@ -14,13 +15,13 @@ describe('ratesOfLog', () => {
   it('reads lists, tables and records', () => {
     expect(read('[0.1, 0.2]')).toEqual([0.1, 0.2]);
     expect(read('0.1\n0.2\n')).toEqual([0.1, 0.2]);
-    expect(read('lr\n0.1\n0.2')).toEqual([0.1, 0.2]);
+    expect(read('lr\n0.1\n0.2', { column: 'lr' })).toEqual([0.1, 0.2]);
     expect(read('epoch;loss;learning_rate\n1;3;0.1\n2;2;0.2', { steps: 2 })).toEqual([0.1, 0.2]);
     expect(read('{"train/learning_rate": 0.1, "step": 1}\n{"train/learning_rate": 0.2, "step": 2}')).toEqual([
       0.1, 0.2,
     ]);
-    expect(read('[{"lr": 0.1}, {"loss": 1}, {"lr": 0.2}]')).toEqual([0.1, 0.2]);
-    expect(read('{"lr": [0.1, 0.2]}')).toEqual([0.1, 0.2]);
+    expect(read('[{"lr": 0.1}, {"loss": 1}, {"lr": 0.2}]', { column: 'lr' })).toEqual([0.1, 0.2]);
+    expect(read('{"lr": [0.1, 0.2]}', { column: 'lr' })).toEqual([0.1, 0.2]);
   });
 
   // Written by the Trainer of transformers 5.17: a linear model, 500 steps, 25 of them warmup, a line every 10 steps.
@@ -156,5 +157,26 @@ describe('ratesOfLog', () => {
     ['\0\0\u0001', /this is a binary file/],
   ])('locates the error in %j', (text, message) => {
     expect(() => read(text)).toThrow(message);
+  });
+});
+
+describe('misleading files', () => {
+  it.each<[string, (k: number) => string, number | undefined]>([
+    ['linear decay with five decimals', (k) => (5e-5 * (1 - k / 150)).toFixed(5), 1e-5],
+    ['a last rate that is printed as 0', (k) => (2e-4 / 10 ** Math.floor(k / 40)).toFixed(5), 1e-5],
+    ['an exact step decay', (k) => (2e-4 / 10 ** Math.floor(k / 40)).toFixed(6), undefined],
+    ['a constant rate', () => '0.001', undefined],
+  ])('tells whether the rates are rounded for %s', (_, rate, unit) => {
+    const log = ['step,lr', ...Array.from({ length: 100 }, (_, k) => `${k},${rate(k)}`)].join('\n');
+    const { roundedTo, improvements, notes } = schedule({ name: 'run.csv', log });
+    expect(roundedTo).toBe(unit);
+    expect(improvements.length === 0).toBe(unit !== undefined);
+    expect(notes?.join().includes('rounded')).toBe(unit !== undefined);
+  });
+
+  it('reads a few rates without steps only if their column is given', () => {
+    const text = '[head]\nlr = 0.3\n[neck]\nlr = 0.2\n[backbone]\nlr = 0.1\n';
+    expect(() => read(text)).toThrow('may be settings');
+    expect(read(text, { column: 'lr' })).toEqual([0.3, 0.2, 0.1]);
   });
 });

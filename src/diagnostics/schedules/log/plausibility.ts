@@ -9,6 +9,9 @@ import { namesIn, UNNAMED } from './record.js';
 /** The largest fraction of its values at which a schedule without a clear name may change direction. */
 const MAX_TURNS = 1 / 4;
 
+/** Fewer named rates without steps may be the settings for the parts of a model. */
+const MIN_RATES = 10;
+
 /**
  * Accepts a column that is named like a learning rate and is logged against a counter. Any other column needs further evidence.
  *
@@ -31,6 +34,8 @@ function objection({ name, entries, records, about }: LogColumn, hasCounter: boo
   // A log repeats a few names many times, and a configuration has many names.
   const otherNames = namesIn([about, ...records.map(({ fields }) => fields)]).length - 1;
   if (!hasCounter && otherNames >= entries.length) return 'they have no steps, and the file looks like a configuration';
+  if (!hasCounter && name !== UNNAMED && entries.length < MIN_RATES)
+    return 'they are few and have no steps, so they may be settings';
   const rates = entries.map(({ rate }) => rate);
   const directions = rates
     .slice(1)
