@@ -209,6 +209,11 @@ describe('run', () => {
     expect(figure.layout.title?.subtitle?.text).toContain('evaluates 5 gradients');
   });
 
+  it('counts a sample once if the rule uses it twice', () => {
+    const on = Problem.fromData(features, labels, { loss: 'logistic', noise: { batch: 4 } });
+    expect(run('adam/nonconvex-epsilon', { on, steps: 20, runs: 2 }).curves[0].note).toBeNull();
+  });
+
   it('says that SVRG draws its own samples', () => {
     const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 0.1 });
     const { rows, setting } = run(

@@ -34,6 +34,8 @@ export class Builder {
   readonly loops = new Loops(this.layout);
   /** The innermost block that draws new random numbers each time it runs. */
   samplingLevel = 0;
+  /** The subscripts of the samples that this block has drawn so far. */
+  sampleSubscripts: readonly string[] = [];
   private readonly blocks: Block[] = [];
   /** For each variable, the block that gave it its value, and how often it has been assigned. */
   private readonly levels = new Map<string, number>();
@@ -54,11 +56,14 @@ export class Builder {
   /** The same for a block that draws new random numbers each time it runs. */
   samplingBlock(compile: () => void): Code {
     const outer = this.samplingLevel;
+    const outerSubscripts = this.sampleSubscripts;
+    this.sampleSubscripts = [];
     const code = this.block(() => {
       this.samplingLevel = this.level;
       compile();
     });
     this.samplingLevel = outer;
+    this.sampleSubscripts = outerSubscripts;
     return code;
   }
 

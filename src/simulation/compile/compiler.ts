@@ -9,6 +9,7 @@ export function createCompiler(environment: Environment): Compiler {
   const compiler: Compiler = {
     builder: new Builder(),
     environment,
+    sharedDraws: new Set(),
     indices: new Map(),
     guardedQuotients: new WeakMap(),
     scalar: (expr) => compileScalar(compiler, expr),

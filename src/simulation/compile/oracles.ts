@@ -15,6 +15,7 @@ import type { WeightedFunction } from '../../problems/oracleDefinition.js';
 import { type Compiler, unsupported } from './context.js';
 import { type Code, type RunFrame, slotOf } from './frame.js';
 import { checkedPosition, compileInteger, compilePosition, compileStream, compileTime } from './integers.js';
+import { expectFirstDraw } from './sharedDraws.js';
 
 /** Writes the result of an oracle at `x` to `out`. */
 type OracleCall = (run: RunFrame, x: Vector, out: Vector) => void;
@@ -137,6 +138,7 @@ function sampleOf(c: Compiler, expr: ExprOf<'oracle'>, worker: Expr | undefined)
   const { builder } = c;
   const key = oracle('sample', [], { indices: worker ? [worker] : [], type: expr.type, span: expr.span });
   return builder.once(key, 'sample', (level) => {
+    if (worker) expectFirstDraw(c, expr, worker);
     const created: Sample = {
       points: 0,
       slot: builder.layout.samples++,

@@ -38,6 +38,7 @@ import {
   isRelation,
   isStoredAsInteger,
 } from './integers.js';
+import { drawBeforeCase } from './sharedDraws.js';
 
 export const one: Code<Scalar> = (run) => run.one;
 
@@ -102,6 +103,7 @@ function literal(c: Compiler, numeral: Expr): Code<Scalar> {
 
 /** Compiles a number that is computed only when its case is selected. */
 export function inCase(c: Compiler, expr: Expr): Code<Scalar> {
+  drawBeforeCase(c, expr);
   let value = one;
   const prepare = c.builder.block(() => {
     value = c.scalar(expr);
