@@ -104,6 +104,8 @@ function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
     reject('claims', 'the theorem has both `claim` and `claims`', 'Give the one claim a name among the others.');
   if (claim === undefined && Object.keys({ ...claims, ...falseClaims }).length === 0)
     reject('', 'the theorem has no claim', "Write claim: 'gap <= ...'.");
+  if (claims !== undefined && input.mutants !== undefined)
+    reject('mutants', 'it is not clear to which of the claims these belong', 'Move them into an entry of `claims`.');
   if (method && experiment) reject('', 'the theorem has both a method and an experiment', 'Remove one of them.');
 }
 

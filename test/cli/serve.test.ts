@@ -55,3 +55,8 @@ describe('serve', () => {
     expect(failure).toMatchObject({ id: 1, error: { code: -32000, message: 'NameError' } });
   });
 });
+
+it('rejects a claim next to `original`, instead of ignoring it', () => {
+  const theorem = { original: 'gd/pl-linear', method: 'gradientDescent', claim: 'gap <= 0' };
+  expect(exchange([request('statement', { theorem })])[0].error.message).toContain('only "method" can be given');
+});

@@ -132,6 +132,7 @@ it.each<[object, string]>([
   [{ experiment: { observe: 1 } }, 'only in a TypeScript file'],
   [{ claim: null, claims: { rate: { claim: 'gap <= 1', attainedAt: {} } } }, 'only in a TypeScript file'],
   [{ claim: null, claims: { rate: null } }, 'expected an object'],
+  [{ claim: null, claims: { rate: { claim: 'gap <= 1' } }, mutants: { 0: 'zero' } }, 'to which of the claims'],
   [{ method: { init: 1 } }, 'unknown field "init"'],
   [{ method: { name: 'constructor' } }, 'no built-in method'],
 ])('rejects the fields %j', (fields, message) => {

@@ -22,11 +22,14 @@ interface RemoteOptimizer {
  * @throws {@link DefinitionError} if the id is unknown or the theorem is invalid.
  */
 export function resolveClientTheorem(json: string | TheoremJson, definitions: UserDefinitions = {}): LoadedTheorem {
-  const { original, method } = Object(json);
+  const { original, method, ...others } = Object(json);
   const { name, settings, follow }: RemoteOptimizer = Object(method);
   const remote = typeof follow === 'function' ? externalMethod(name, settings, () => follow) : undefined;
   if (original === undefined)
     return resolveJson(remote ? { ...(json as TheoremJson), method: undefined } : json, definitions, remote);
+  const [extra] = Object.keys(others);
+  if (extra !== undefined)
+    throw new DefinitionError({ where: `theorem, ${extra}`, problem: 'only "method" can be given next to "original"' });
   const replacement = remote ?? specFromJson({ method }).method;
   if (!replacement) throw new DefinitionError({ where: 'theorem', problem: 'the field "method" is missing' });
   const { theorem } = resolveClientTheorem(original, definitions);
