@@ -10,6 +10,12 @@ export interface Stream {
   uniform(): number;
   /** Standard normal. */
   normal(): number;
+  /**
+   * Samples an index from 0 with the given positive probabilities, which are scalars of any arithmetic. Only the streams
+   * that enumerate sample paths have it.
+   * @internal
+   */
+  weighted?(probabilities: readonly object[]): number;
 }
 
 /**

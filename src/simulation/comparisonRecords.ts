@@ -12,6 +12,7 @@ import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { claimText } from './describe.js';
+import { pathWeight } from './enumerate.js';
 import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type Measurements } from './theorem.js';
@@ -160,6 +161,7 @@ function compareMeans(
   const same = rowScopes(scope, A);
   const scopes = paths.map(({ observed }) => (observed.scope === scope ? same : rowScopes(observed.scope, A)));
   const weights = paths.map(({ probability }) => pathWeight(A, probability));
+  const probabilities = weights.map(A.toNumber);
   const least = leastOf(claim);
   const termMeans = (least ? rows : []).map((_, index) =>
     paths.reduce(
@@ -192,16 +194,16 @@ function compareMeans(
     let mean = A.of(0);
     let floor = 0;
     for (let i = 0; i < paths.length; i++) {
-      const { probability, observed } = paths[i];
+      const { observed } = paths[i];
       mean = A.add(mean, A.mul(weights[i], test.left(onPath(i))));
-      floor += probability * test.floor(observed.roundingErrors[index] ?? {});
+      floor += probabilities[i] * test.floor(observed.roundingErrors[index] ?? {});
     }
     const candidates = least ? termMeans.slice(least.first, index - least.lag + 1) : [];
     if (candidates.length > 0) mean = candidates.reduce((a, b) => (A.compare(b, a) < 0 ? b : a));
     const rounding = (): number =>
-      paths.reduce((sum, { probability, observed }) => {
+      paths.reduce((sum, { observed }, i) => {
         const path = rowScope(observed.scope, observed.rows[index], A);
-        return sum + probability * test.rounding(path, observed.roundingErrors[index] ?? {});
+        return sum + probabilities[i] * test.rounding(path, observed.roundingErrors[index] ?? {});
       }, 0);
     collect(test.compare(mean, right, all, floor, rounding), index, rowIndices(measurements, A));
   });
@@ -217,11 +219,6 @@ export const randomPartError = (what: string, formula: Expr, advice: string): De
     problem: `${what} must be the same in every run, but "${formulaText(formula)}" is random`,
     advice,
   });
-
-/** Converts a probability 1/m to the arithmetic without the rounding error of float64. */
-export function pathWeight(A: Field, probability: number): Scalar {
-  return A.div(A.of(1), A.of(Math.round(1 / probability)));
-}
 
 /** Tests whether a formula uses a measured value, and so may differ between runs. */
 export function dependsOnRun(formula: Expr, measurements: Measurements): boolean {

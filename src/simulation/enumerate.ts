@@ -2,6 +2,21 @@
 
 import { UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import type { Stream, Streams } from '../numerics/random.js';
+import type { Field, Scalar } from '../numerics/spaces/space.js';
+
+/** The probability of a sample path is 1/`outcomes` for its uniform choices, times a factor for each weighted one. */
+export interface PathProbability {
+  readonly outcomes: number;
+  /** In the arithmetic of the run. */
+  readonly factors: readonly Scalar[];
+}
+
+/** The probability of a path without choices. */
+export const CERTAIN: PathProbability = { outcomes: 1, factors: [] };
+
+/** Computes the probability of a path in the arithmetic of its run, without the rounding error of float64. */
+export const pathWeight = (A: Field, { outcomes, factors }: PathProbability): Scalar =>
+  factors.reduce((weight, factor) => A.mul(weight, factor), A.div(A.of(1), A.of(outcomes)));
 
 /** The number of random paths from which the number of paths is estimated. */
 const PROBES = 64;
@@ -21,7 +36,7 @@ const FACTOR = 4;
 export function enumeratePaths(
   limit: number,
   run: (streams: Streams) => void,
-  visit: (probability: number) => void,
+  visit: (probability: PathProbability) => void,
   random?: Stream,
 ): void {
   const wheels: Wheel[] = [];
@@ -34,7 +49,7 @@ export function enumeratePaths(
     wheels.length = odometer.used;
     const count = product(wheels);
     first ??= count;
-    visit(1 / count);
+    visit({ outcomes: odometer.outcomes, factors: odometer.factors });
     while (wheels.length > 0 && wheels.at(-1)!.choice === wheels.at(-1)!.arity - 1) wheels.pop();
     if (wheels.length === 0) return;
     wheels.at(-1)!.choice++;
@@ -76,6 +91,8 @@ function expectFewer(limit: number, run: (streams: Streams) => void, random: Str
 /** Random streams that replay given choices, and then make new ones. Opening a stream again repeats its numbers. */
 class Odometer implements Streams {
   used = 0;
+  outcomes = 1;
+  readonly factors: Scalar[] = [];
   private choices = 1;
   private readonly named = new Map<string, number[]>();
 
@@ -92,26 +109,29 @@ class Odometer implements Streams {
     let positions = this.named.get(key);
     if (!positions) this.named.set(key, (positions = []));
     let read = 0;
-    const choose = (arity: number): number => {
+    const choose = (arity: number, probabilities?: readonly Scalar[]): number => {
       const at = read++;
-      if (at === positions.length) positions.push(this.next(arity));
+      if (at === positions.length) positions.push(this.next(arity, probabilities));
       return this.wheels[positions[at]].choice;
     };
     const unsupported = (what: string) => (): never => {
       throw withoutStackTrace(() => new UnsupportedError(`sample paths can't be enumerated: ${what} is drawn`));
     };
     return {
-      index: choose,
+      index: (arity) => choose(arity),
+      weighted: (probabilities) => choose(probabilities.length, probabilities as Scalar[]),
       sign: () => (choose(2) === 0 ? 1 : -1),
       uniform: unsupported('a uniform number'),
       normal: unsupported('a normal number'),
     };
   }
 
-  private next(arity: number): number {
+  private next(arity: number, probabilities?: readonly Scalar[]): number {
     const position = this.used++;
     if (position === this.wheels.length) this.wheels.push({ arity, choice: this.further(arity) });
     this.choices *= arity;
+    if (probabilities) this.factors.push(probabilities[this.wheels[position].choice]);
+    else this.outcomes *= arity;
     if (this.choices > this.most) throw tooMany(this.limit);
     return position;
   }

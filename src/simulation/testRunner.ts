@@ -12,7 +12,7 @@ import { type Streams, streamsByRun, watchedStreams } from '../numerics/random.j
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { Ensemble } from './ensemble.js';
-import { enumeratePaths } from './enumerate.js';
+import { CERTAIN, enumeratePaths, type PathProbability } from './enumerate.js';
 import {
   type Observed,
   type Precision,
@@ -32,7 +32,7 @@ export interface Entry {
 
 /** One sample path with its probability. Moments give a single path whose rows are already expectations. */
 export interface RunPath {
-  readonly probability: number;
+  readonly probability: PathProbability;
   readonly observed: Observed;
 }
 
@@ -160,7 +160,7 @@ export class TestRunner {
       const prepared = this.prepare(testCase, `${precision} moments`);
       return {
         technique: 'moments',
-        paths: [{ probability: 1, observed: prepared.run(this.streams(testCase, 0), at) }],
+        paths: [{ probability: CERTAIN, observed: prepared.run(this.streams(testCase, 0), at) }],
       };
     });
   }

@@ -6,7 +6,8 @@ import { isTrue } from '../language/ir/scalarOperations.js';
 import { IntervalTooWide } from '../numerics/intervals.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { rowScope } from '../simulation/compare.js';
-import { type ComparisonMode, type ComparisonRecord, pathWeight } from '../simulation/comparisonRecords.js';
+import type { ComparisonMode, ComparisonRecord } from '../simulation/comparisonRecords.js';
+import { CERTAIN, pathWeight } from '../simulation/enumerate.js';
 import type { Precision } from '../simulation/experiment.js';
 import type { RunPath, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
@@ -29,7 +30,7 @@ export function decideWithIntervals(
       const result =
         mode === 'expectation'
           ? runner.exact(testCase, averagedIn(claim), precision)
-          : { paths: [{ probability: 1, observed: runner.direct(testCase, record.run, precision) }] };
+          : { paths: [{ probability: CERTAIN, observed: runner.direct(testCase, record.run, precision) }] };
       if (result instanceof Error) return undefined;
       return holdsOn(claim, result.paths, record.index) ? 'holds' : 'violated';
     } catch (error) {

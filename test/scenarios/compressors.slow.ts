@@ -115,7 +115,7 @@ describe('random-k', () => {
     enumeratePaths(
       100_000,
       (streams) => results.push(compressed(built, x, streams.of('compressor'))),
-      (probability) => expectClose(probability, 1 / 30, { scale: 1 }),
+      (probability) => expect(probability).toEqual({ outcomes: 30, factors: [] }),
     );
     return results;
   };

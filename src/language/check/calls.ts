@@ -253,7 +253,12 @@ function combinatorialCall(node: NodeOf<'call'>, scope: Scope): Expr {
 }
 
 /** Other names of functions of a matrix. */
-const MATRIX_SYNONYMS: Readonly<Record<string, MatrixFunction>> = { Tr: 'tr', trace: 'tr', Diag: 'diag' };
+const MATRIX_SYNONYMS: Readonly<Record<string, MatrixFunction>> = {
+  Tr: 'tr',
+  trace: 'tr',
+  Diag: 'diag',
+  Polar: 'polar',
+};
 
 /** Returns the standard name of a function of a matrix, with its index: `lambdaMax` for `λ_max`, and `lambda_2` for `lambda2`. */
 function matrixFunctionOf(callee: NameNode): NameNode | undefined {

@@ -1,9 +1,9 @@
 /** Checks the entries of `where`: named expressions, families such as `x_{t+1}`, functions, and random variables. */
 
 import { COUNTER, literal, NOWHERE, reference, TIME, variable } from '../ir/build.js';
-import type { Axis, DefinedFunction, Distribution, Equation, Expr, Type, Variable } from '../ir/nodes.js';
+import type { Axis, DefinedFunction, Equation, Expr, Type, Variable } from '../ir/nodes.js';
 import { impliedSizes, usesOf } from '../ir/ranges.js';
-import { isLiteral, isSameType, isVariable, mentions, plus, substitute } from '../ir/traverse.js';
+import { isLiteral, isSameType, mentions, plus, substitute } from '../ir/traverse.js';
 import {
   allNodes,
   bareName,
@@ -14,8 +14,9 @@ import {
   type Node,
 } from '../syntax/ast.js';
 import { fail, type Span } from '../syntax/source.js';
+import { checkDistribution } from './distributions.js';
 import { abandon, TypeInference } from './inference.js';
-import { commonType, expectScalar, typeOfSizes, widen } from './operators.js';
+import { commonType, widen } from './operators.js';
 import { dependsOnIteration, isSize, spellings } from './references.js';
 import type { FunctionTemplate, Scope } from './scope.js';
 import { offsetOf } from './targets.js';
@@ -348,34 +349,4 @@ function axesOf(entries: readonly Entry[]): Axis[] {
     if (starts.length > 0) return { first: Math.min(...starts) };
     return offset > 0 || size ? { first: Math.max(offset, 1) } : {};
   });
-}
-
-const DISTRIBUTIONS: readonly Distribution[] = ['normal', 'uniform', 'exponential', 'signs', 'permutation'];
-
-/** @param defaultType - The type of a draw from a named distribution without sizes. */
-export function checkDistribution(node: DistributionNode, scope: Scope, defaultType?: Type): Expr {
-  const { span } = node;
-  const sizes = node.sizes.map((size) => scope.check(size));
-  const other = sizes.find((size) => !isSize(size));
-  if (other) fail(other.span, 'this is not a size', "A size is a positive integer, or a parameter such as n: '1..4'.");
-  const type = typeOfSizes(sizes, span);
-  if (node.kind === 'integers') {
-    const draw = (ends: readonly Expr[]): Expr => ({ op: 'draw', distribution: 'integers', args: ends, type, span });
-    const [first, last] = [node.first, node.last].map((end) => scope.check(end));
-    // {x_1, ..., x_T} is an iterate at a random iteration.
-    if (
-      first.op === 'variable' &&
-      isVariable(last, first.variable) &&
-      first.variable.role === 'state' &&
-      first.args.length === 1
-    )
-      return reference(first.variable, [draw([first.args[0], last.args[0]])], span);
-    return draw([first, last].map(expectScalar));
-  }
-  const distribution = DISTRIBUTIONS.find((name) => name === node.name);
-  if (!distribution)
-    fail(span, `"${node.name}" is not a distribution`, `Write 1..n or one of ${DISTRIBUTIONS.join(', ')}.`);
-  if (distribution === 'permutation' && sizes.length !== 1)
-    fail(span, 'a permutation needs one size', 'Write permutation^n.');
-  return { op: 'draw', distribution, args: [], type: sizes.length === 0 && defaultType ? defaultType : type, span };
 }

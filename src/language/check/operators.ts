@@ -161,7 +161,7 @@ const VECTOR_NORMS: Readonly<Record<string, Norm>> = {
   inf: 'max',
   '*': 'dual',
 };
-const MATRIX_NORMS: Readonly<Record<string, Norm>> = { F: 'frobenius', 2: 'spectral', '*': 'nuclear' };
+const MATRIX_NORMS: Readonly<Record<string, Norm>> = { F: 'frobenius', 2: 'spectral', op: 'spectral', '*': 'nuclear' };
 
 /**
  * Types `|a|`.

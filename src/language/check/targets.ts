@@ -1,6 +1,14 @@
 /** Reads the left sides of an update rule: which symbol counts the iterations, and which variables are kept between them. */
 
-import { allNodes, bareName, type NameNode, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
+import {
+  allNodes,
+  bareName,
+  distributionNodes,
+  type NameNode,
+  type Node,
+  type StatementNode,
+  ungrouped,
+} from '../syntax/ast.js';
 import { fail } from '../syntax/source.js';
 import { spellings } from './references.js';
 
@@ -41,9 +49,7 @@ export function operandNodes(statement: StatementNode): readonly Node[] {
     case 'range':
       return statement.last ? [statement.first, statement.last] : [statement.first];
     case 'draw':
-      return statement.distribution.kind === 'integers'
-        ? [statement.distribution.first, statement.distribution.last]
-        : [];
+      return distributionNodes(statement.distribution);
     case 'choose':
     case 'suppose':
       return statement.condition ? [statement.condition] : [];

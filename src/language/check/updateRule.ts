@@ -19,7 +19,7 @@ import {
 } from '../ir/traverse.js';
 import { allNodes, bareName, type Node, type RuleNode, type StatementNode } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
-import { checkDistribution } from './definitions.js';
+import { checkDistribution } from './distributions.js';
 import { ifDetermined, TypeInference } from './inference.js';
 import { markIntegers } from './integers.js';
 import { commonType, describeType, expectScalar, widen } from './operators.js';

@@ -3,8 +3,9 @@
  * reference has one index for each axis of its variable, every sum has both limits, and every node has a type.
  */
 
-import type { Reduction } from '../syntax/ast.js';
+import type { Arbitrary, Reduction } from '../syntax/ast.js';
 import type { Span } from '../syntax/source.js';
+import type { Distribution } from './distributions.js';
 import type { MatrixFunction, ScalarFunction } from './primitives.js';
 
 /** The shape of a value. Sizes are integer expressions. A condition is a scalar with the value 1 or 0. */
@@ -144,8 +145,6 @@ export type Relation = '<' | '<=' | '>' | '>=' | '=' | '!=';
 
 export type Norm = 'euclidean' | 'one' | 'max' | 'p' | 'dual' | 'frobenius' | 'spectral' | 'nuclear';
 
-export type Distribution = 'normal' | 'uniform' | 'exponential' | 'signs' | 'permutation' | 'integers';
-
 export type Expr = Term & { readonly type: Type; readonly span: Span };
 
 export type ExprOf<Op extends Term['op']> = Extract<Term, { op: Op }> & { readonly type: Type; readonly span: Span };
@@ -183,8 +182,8 @@ export type Term = {
   | { readonly op: 'oracle'; readonly query: Query; readonly of?: OracleFunction; readonly indexCount: number }
   /** The objective. */
   | { readonly op: 'minimize'; readonly variable: Variable; readonly gives: 'point' | 'value' }
-  /** The ends of a range of integers. The type gives the number of independent entries. */
-  | { readonly op: 'draw'; readonly distribution: Distribution }
+  /** The parameters of the distribution. The type gives the number of entries. */
+  | { readonly op: 'draw'; readonly distribution: Distribution; readonly arbitrary?: Arbitrary }
   /** `variance` is the variance of a variable of the method in the long run. */
   | {
       readonly op: 'statistic';

@@ -33,6 +33,7 @@ export const matrixFunctions = {
   rank: { means: 'rank of a matrix', takes: 'matrix', gives: 'scalar' },
   diag: { means: 'diagonal matrix of a vector, or diagonal of a matrix', takes: 'vector', gives: 'square' },
   pinv: { means: 'Moore-Penrose inverse', takes: 'matrix', gives: 'transposed', isIterative: true },
+  polar: { means: "orthogonal factor U*V' of a matrix U*S*V'", takes: 'matrix', gives: 'same', isIterative: true },
   expm: { means: 'matrix exponential', takes: 'square', gives: 'same' },
   rho: { means: 'spectral radius', takes: 'square', gives: 'scalar', isIterative: true },
   lambdaMax: { means: 'largest eigenvalue of a symmetric matrix', takes: 'square', gives: 'scalar', isIterative: true },

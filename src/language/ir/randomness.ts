@@ -5,7 +5,7 @@ import { constantIndex, contains, expressionsOf, isInitial, isQuery, targetsOf, 
 
 /** Tests for a draw, or for a query that an oracle may answer at random. */
 export const isDraw = (expr: Expr): boolean =>
-  expr.op === 'draw' || isQuery(expr, 'sample', 'compress', 'inexactGradient');
+  (expr.op === 'draw' && !expr.arbitrary) || isQuery(expr, 'sample', 'compress', 'inexactGradient');
 
 /** Tests whether the value of an expression depends on a draw, directly or through its variables. */
 export const isRandom = (expr: Expr): boolean => contains(expr, isRandomNode);

@@ -2,7 +2,8 @@
 
 import { DEFAULT_NOTATION } from '../check/prelude.js';
 import { COUNTER, HORIZON, literal, NOW, oracleIndices, reference } from '../ir/build.js';
-import type { Distribution, Expr, ExprOf, Norm, Notation, Reference, Statement, Variable } from '../ir/nodes.js';
+import type { Distribution } from '../ir/distributions.js';
+import type { Expr, ExprOf, Norm, Notation, Reference, Statement, Variable } from '../ir/nodes.js';
 import { ORACLE_NAMES } from '../ir/primitives.js';
 import { coversAll, impliedFirst, usesOf } from '../ir/ranges.js';
 import {
@@ -39,11 +40,14 @@ const NORM_LABELS: Readonly<Record<Exclude<Norm, 'p'>, string>> = {
   nuclear: '*',
 };
 
-const DISTRIBUTIONS: Readonly<Record<Exclude<Distribution, 'integers' | 'permutation'>, string>> = {
-  normal: '\\mathcal{N}(0, 1)',
-  uniform: '\\mathcal{U}(0, 1)',
-  exponential: '\\mathcal{E}(1)',
-  signs: '\\{\\pm 1\\}',
+/** The name of each distribution, and the parameters of its standard form. */
+const DISTRIBUTIONS: Readonly<Partial<Record<Distribution, readonly [name: string, standard?: string]>>> = {
+  normal: ['\\mathcal{N}', '0, 1'],
+  uniform: ['\\mathcal{U}', '0, 1'],
+  exponential: ['\\mathcal{E}', '1'],
+  signs: ['\\{\\pm 1\\}'],
+  space: ['\\mathbb{R}'],
+  feasible: ['\\mathcal{X}'],
 };
 
 const isComparison = (expr: Expr): boolean => isApply(expr, '<', '<=', '>', '>=', '=', '!=');
@@ -328,13 +332,18 @@ export class LatexPrinter {
     return isReciprocal ? layout.quotient(of, this.print(step.args[1]), true) : layout.product(this.print(step), of);
   }
 
-  private distribution({ distribution, args, type }: ExprOf<'draw'>): string {
+  private distribution({ distribution, args, type, arbitrary }: ExprOf<'draw'>): string {
     const sizes = sizesOf(type).map((size) => layout.within(this.print(size), PRECEDENCE.product));
+    const parameters = args.map((arg) => this.print(arg).text);
+    const [name, standard] = DISTRIBUTIONS[distribution] ?? [`\\mathrm{${distribution}}`];
+    const listed = parameters.join(', ') || standard;
     if (distribution === 'permutation') return `\\mathcal{S}_{${sizes[0]}}`;
-    const one =
-      distribution === 'integers'
-        ? `\\{${this.print(args[0]).text}, \\dots, ${this.print(args[1]).text}\\}`
-        : DISTRIBUTIONS[distribution];
-    return sizes.length > 0 ? `${one}^{${sizes.join(' \\times ')}}` : one;
+    if (distribution === 'interval')
+      return `${arbitrary?.isOpen?.[0] ? '(' : '['}${listed}${arbitrary?.isOpen?.[1] ? ')' : ']'}`;
+    const isSet = distribution === 'integers' || distribution === 'values';
+    const members = distribution === 'integers' ? parameters.join(', \\dots, ') : listed;
+    const one = isSet ? `\\{${members}\\}` : name + (listed ? `(${listed})` : '');
+    const hasPower = sizes.length > 0 && distribution !== 'subset' && distribution !== 'feasible';
+    return hasPower ? `${one}^{${sizes.join(' \\times ')}}` : one;
   }
 }

@@ -23,6 +23,7 @@ import {
   isInitial,
   isLiteral,
   isSame,
+  isScalar,
   isVariable,
   plus,
   shiftOf,
@@ -284,11 +285,32 @@ export class TextPrinter {
     return this.text(substitute(body, expr.index, reference({ ...expr.index, name: SLICE + this.text(size) })));
   }
 
-  private distribution({ distribution, args, type }: ExprOf<'draw'>): string {
-    const [first, last] = args.map(this.text);
-    const sizes = type === POINT ? [] : sizesOf(type).map(this.text);
-    if (sizes.length === 0) return distribution === 'integers' ? `${first}..${last}` : distribution;
-    return `${distribution === 'integers' ? `(${first}..${last})` : distribution}^(${sizes.join(' x ')})`;
+  /** Prints a distribution, or the set of an arbitrary value. */
+  private distribution({ distribution, args, type, arbitrary }: ExprOf<'draw'>): string {
+    const parameters = args.map(this.text);
+    const [first, last] = parameters;
+    const sizes = sizesOf(type).map(this.text);
+    const power = sizes.length > 0 ? `^(${sizes.join(' x ')})` : '';
+    switch (distribution) {
+      case 'integers':
+        if (arbitrary) return `{${first}, ..., ${last}}${power}`;
+        return power ? `(${first}..${last})${power}` : `${first}..${last}`;
+      case 'values':
+        return `{${parameters.join(', ')}}${power}`;
+      case 'interval':
+        return `${arbitrary?.isOpen?.[0] ? '(' : '['}${first}, ${last}${arbitrary?.isOpen?.[1] ? ')' : ']'}`;
+      case 'space':
+      case 'ball':
+        return `ℝ${power}`;
+      case 'feasible':
+        return 'X';
+      case 'subset':
+      case 'permutation':
+        return `${distribution}(${parameters.join(', ')})`;
+      default:
+        if (args.length === 0) return distribution + (type === POINT ? '' : power);
+        return `${distribution}(${parameters.join(', ')})${distribution === 'normal' && !isScalar(args[0]) ? '' : power}`;
+    }
   }
 
   /** Var[x] is about the long run, and so has no iteration. */

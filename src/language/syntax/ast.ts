@@ -121,10 +121,24 @@ export interface ClaimNode {
 }
 
 /** The right side of `~`: the integers `first..last` or a named distribution, with the sizes of `normal^(n x d)`. */
-export type DistributionNode = { readonly sizes: readonly Node[]; readonly span: Span } & (
+export type DistributionNode = {
+  readonly sizes: readonly Node[];
+  readonly arbitrary?: Arbitrary;
+  readonly span: Span;
+} & (
   | { readonly kind: 'integers'; readonly first: Node; readonly last: Node }
-  | { readonly kind: 'named'; readonly name: string }
+  | { readonly kind: 'named'; readonly name: string; readonly args: readonly Node[] }
 );
+
+/** Marks a value that is any member of a set, as `∈` does. It is chosen before all random draws. */
+export interface Arbitrary {
+  /** Whether the lower and the upper end of a range are excluded. */
+  readonly isOpen?: readonly [boolean, boolean];
+}
+
+/** Returns the formulas in a distribution. */
+export const distributionNodes = (node: DistributionNode): Node[] =>
+  node.kind === 'integers' ? [node.first, node.last] : [...node.args];
 
 /** One line of an update rule. */
 export type StatementNode = { readonly span: Span } & (

@@ -582,6 +582,8 @@ export class ExpressionParser {
     const { tokens } = this;
     if (!(tokens.isGlued() || tokens.isLatex) || !tokens.take('_')) return undefined;
     if (!tokens.take('{')) return this.single('the name of a norm');
+    const from = tokens.start;
+    if (tokens.take('o', 'p', '}')) return nameNode('op', tokens.spanFrom(from));
     return tokens.enclosed('}', () => (tokens.is('}', 1) ? this.single('the name of a norm') : this.sum()));
   }
 

@@ -129,6 +129,19 @@ export function rangeEnd(parser: ExpressionParser, first: Node): { last?: Node }
   return tokens.startsOperand() ? { last: parser.sum() } : {};
 }
 
+/** Parses a list of formulas, each of which may have a + before it, and its closing bracket. */
+export function parseArguments(parser: ExpressionParser, close: string): Node[] {
+  const { tokens } = parser;
+  return tokens.enclosed(close, () => {
+    const all: Node[] = [];
+    do {
+      tokens.take('+');
+      all.push(parser.sum());
+    } while (tokens.take(','));
+    return all;
+  });
+}
+
 /** Parses `^d` or `^(n x d)`. */
 export function parseSizes(parser: ExpressionParser): Node[] {
   const { tokens } = parser;

@@ -4,15 +4,18 @@ import {
   allNodes,
   bareName,
   type DefinitionNode,
-  type DistributionNode,
   isCondition,
+  type NameNode,
   type Node,
+  nameNode,
   type QuantifierNode,
   type RuleNode,
   type StatementNode,
 } from './ast.js';
+import { parseDistribution } from './distributions.js';
+import type { Token } from './lexer.js';
 import { ExpressionParser } from './parser.js';
-import { parseSet, parseSizes, rangeEnd } from './sets.js';
+import { parseSet, rangeEnd } from './sets.js';
 import { fail, type Source, wholeSpan } from './source.js';
 import { TokenStream } from './tokenStream.js';
 
@@ -46,7 +49,7 @@ export function parseDefinition(source: Source): DefinitionNode {
   const parser = new ExpressionParser(new TokenStream(source));
   const { tokens } = parser;
   const definition: DefinitionNode = tokens.take('~')
-    ? { kind: 'draw', distribution: distribution(parser), text }
+    ? { kind: 'draw', distribution: parseDistribution(parser), text }
     : { kind: 'formula', node: parser.formula(), text };
   const startsWithEquation = definition.kind === 'formula' && isCondition(definition.node);
   if (startsWithEquation && (tokens.is(',') || tokens.is(';')))
@@ -88,7 +91,7 @@ function item(parser: ExpressionParser): Item | undefined {
   const { tokens } = parser;
   const from = tokens.start;
   if (tokens.peek(1)?.is === 'word' && tokens.take('any')) return choice(parser, from);
-  if (!tokens.takeAll(['∀', 'for'])) return statement(parser, parser.statement(), from);
+  if (!tokens.takeAll(['∀', 'for'])) return statement(parser, listedFamily(parser) ?? parser.statement(), from);
   tokens.takeAll(['all', 'every', 'each', 'any']);
   const left = parser.statement();
   const symbols = allNodes(left).flatMap((node) => bareName(node) ?? []);
@@ -96,6 +99,38 @@ function item(parser: ExpressionParser): Item | undefined {
     return { kind: 'quantifier', symbols, domain: statement(parser, left, from) };
   while (tokens.take(',')) symbols.push(tokens.next().text);
   return { kind: 'quantifier', symbols };
+}
+
+/** Parses `z_1, ..., z_n` before `~` or `∈` as the family `z_{i<=n}`, with its set if there is one. */
+function listedFamily(parser: ExpressionParser): Node | undefined {
+  const { tokens } = parser;
+  const from = tokens.start;
+  if (!isListedFamily(tokens)) return undefined;
+  const members: Node[] = [];
+  do members.push(parser.atom());
+  while (tokens.take(',', '..', ',') || tokens.take(','));
+  const span = tokens.spanFrom(from);
+  const last = members.pop()!;
+  const isMember = (node: Node): node is NameNode =>
+    node.kind === 'name' && node.name === (members[0] as NameNode).name && node.subscripts.length === 1;
+  const isNumbered = (node: Node, i: number): boolean =>
+    isMember(node) && node.subscripts[0].kind === 'number' && Number(node.subscripts[0].digits) === i + 1;
+  if (!isMember(last) || !members.every(isNumbered))
+    return fail(span, 'it is not clear what the dots stand for', 'Count from 1, as in z_1, ..., z_n.');
+  const [size] = last.subscripts;
+  const index = nameNode(allNodes(size).some((node) => bareName(node) === 'i') ? 'j' : 'i', span);
+  const element = nameNode(last.name, span, [{ kind: 'binary', operator: '<=', left: index, right: size, span }]);
+  if (!tokens.take('in')) return element;
+  return { kind: 'member', element, set: parseSet(parser) ?? tokens.unexpected('a set'), span: tokens.spanFrom(from) };
+}
+
+function isListedFamily(tokens: TokenStream): boolean {
+  const texts: string[] = [];
+  const isPart = (token?: Token): token is Token =>
+    token !== undefined && token.text !== 'in' && (token.is !== 'sign' || '_ { } , ..'.split(' ').includes(token.text));
+  while (isPart(tokens.peek(texts.length))) texts.push(tokens.peek(texts.length)!.text);
+  const isDrawn = tokens.is('~', texts.length) || tokens.is('in', texts.length);
+  return isDrawn && texts[1] === '_' && texts.join(' ').includes(', .. ,');
 }
 
 /** Parses what follows the first formula of a line. Returns undefined if the line states nothing. */
@@ -114,7 +149,7 @@ function statement(parser: ExpressionParser, left: Node, from: number): Statemen
     };
   }
   if (tokens.take('~'))
-    return { kind: 'draw', target: left, distribution: distribution(parser), span: tokens.spanFrom(from) };
+    return { kind: 'draw', target: left, distribution: parseDistribution(parser), span: tokens.spanFrom(from) };
   if (left.kind !== 'binary' || left.operator !== '=' || !isTarget(left.left))
     return { kind: 'suppose', condition: left, span: left.span };
   const range = rangeEnd(parser, left.right);
@@ -152,40 +187,4 @@ function choice(parser: ExpressionParser, from: number): StatementNode {
   if (!tokens.peek() || tokens.is(';')) return { kind: 'choose', targets, span: tokens.spanFrom(from) };
   tokens.expect(':', 'and a condition, as in "any d: |d - ∇f(x)| <= eps"');
   return { kind: 'choose', targets, condition: parser.condition(), span: tokens.spanFrom(from) };
-}
-
-/** Names of the uniform distribution on a set. */
-const UNIFORM = ['uniform', 'Uniform', 'Unif', 'unif', 'U', 'Ucal'];
-
-function distribution(parser: ExpressionParser): DistributionNode {
-  const { tokens } = parser;
-  const from = tokens.start;
-  const isOnSet = ['(', '{', '['].some((open) => tokens.is(open, 1)) && UNIFORM.some((name) => tokens.take(name));
-  const endsName = !tokens.peek(1) || ['^', ',', ';'].some((next) => tokens.is(next, 1));
-  if (!isOnSet && tokens.peek()?.is === 'word' && endsName && !tokens.is('..', 2)) {
-    const { text } = tokens.next();
-    return { kind: 'named', name: text, sizes: parseSizes(parser), span: tokens.spanFrom(from) };
-  }
-  const isBracketed = ['(', '{', '['].some((open) => tokens.is(open));
-  const { first, last } = integers(parser);
-  // 1..n^d means a vector of d integers from 1..n, and not one integer up to n^d. Ranges of parameters are read in the
-  // same way.
-  if (!isBracketed && last.kind === 'power' && bareName(last.exponent))
-    return { kind: 'integers', first, last: last.base, sizes: [last.exponent], span: tokens.spanFrom(from) };
-  return { kind: 'integers', first, last, sizes: parseSizes(parser), span: tokens.spanFrom(from) };
-}
-
-/** Parses `1..n`, `{1, ..., n}` or `[n]`, possibly in parentheses. */
-function integers(parser: ExpressionParser): { first: Node; last: Node } {
-  const { tokens } = parser;
-  if (tokens.take('(')) return tokens.enclosed(')', () => integers(parser));
-  const from = tokens.start;
-  const hint = 'Write i ~ 1..n or u ~ normal. Distributions with parameters are not supported.';
-  const reject = (): never => fail(tokens.spanFrom(from), 'expected a range or the name of a distribution', hint);
-  if (tokens.is('{') || tokens.is('[')) {
-    const set = parseSet(parser);
-    return set?.kind === 'integers' && set.last ? { first: set.first, last: set.last } : reject();
-  }
-  const first = parser.sum();
-  return { first, last: rangeEnd(parser, first)?.last ?? reject() };
 }

@@ -81,8 +81,9 @@ export function sidesOf(
   enumeratePaths(
     MAX_PATHS,
     (streams) => (path = compared(run(plan, scope, streams))),
-    (probability) => {
+    ({ outcomes }) => {
       if (!path) return;
+      const probability = 1 / outcomes;
       if (probability === 1) total = path;
       else if (claim.quantifier.kind !== 'in-expectation')
         throw new UnsupportedError('the claim is about each of several sample paths');

@@ -11,7 +11,7 @@ import type { Expr, ExprOf } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
 import { isApply, isLiteral, isScalar } from '../../language/ir/traverse.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import { SAMPLERS } from '../dense/sampling.js';
+import { STANDARD_SAMPLERS } from '../dense/sampling.js';
 import { type Compiler, unsupported } from './context.js';
 import { compileDense, isOverCoordinates } from './coordinates.js';
 import { entrywiseCode } from './entries.js';
@@ -239,14 +239,13 @@ function writeParameter(c: Compiler, { variable }: ExprOf<'variable'>, out: Code
 
 /** Draws a vector with independent entries. */
 function writeDraw(c: Compiler, expr: ExprOf<'draw'>, out: Code<Vector>, level: number): void {
-  const { distribution } = expr;
-  if (distribution === 'permutation' || distribution === 'integers') unsupported(expr);
+  const sample = (expr.args.length === 0 && STANDARD_SAMPLERS[expr.distribution]) || unsupported(expr);
   const stream = compileStream(c, 'direction');
   c.builder.emit((run) => {
     const { read, write, field } = run.space.coordinates;
     write(
       out(run),
-      read(run.start).map(() => field.of(SAMPLERS[distribution](stream(run), 0, 0))),
+      read(run.start).map(() => field.of(sample(stream(run)))),
     );
   }, level);
 }

@@ -332,21 +332,16 @@ export class DenseCompiler {
 
   /** Each member has its own random stream, so its value does not depend on the order of evaluation. */
   private draw({ name }: Variable, expr: ExprOf<'draw'>, context: Context): Member {
-    const [ends, sizes] = [expr.args, sizesOf(expr.type)].map((all) => all.map((one) => this.integer(one, context)));
-    return (evaluation, indices) => {
-      const range = ends.map((end) => end(evaluation));
-      if (range[1] < range[0]) fail(expr.span, `the range ${range.join('..')} is empty`);
-      const random = evaluation.streams!.of(`${name} ${indices.join()}`);
-      return mapEntries(
-        sample(
-          expr.distribution,
-          range,
-          sizes.map((size) => size(evaluation)),
-          random,
-        ) as never,
-        this.A.of as never,
+    const args = expr.args.map((arg) => this.value(arg, context));
+    const sizes = sizesOf(expr.type).map((size) => this.integer(size, context));
+    return (evaluation, indices) =>
+      sample(
+        this.A,
+        expr,
+        args.map((arg) => arg(evaluation)),
+        sizes.map((size) => size(evaluation)),
+        evaluation.streams!.of(`${name} ${indices.join()}`),
       );
-    };
   }
 
   private argumentsOf({ callee, args }: ExprOf<'call' | 'derivative'>, context: Context): DenseCode<DenseValue[]> {

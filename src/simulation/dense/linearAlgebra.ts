@@ -14,7 +14,7 @@ import {
   spectralRadiusOf,
   symmetricEigenvalues,
 } from '../../numerics/spaces/matrixFunctions.js';
-import { singularDecomposition } from '../../numerics/spaces/singularValues.js';
+import { polarFactor, singularDecomposition } from '../../numerics/spaces/singularValues.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { type DenseValue, flatEntries } from './values.js';
 
@@ -45,6 +45,7 @@ const MATRIX_FUNCTIONS: Readonly<Record<MatrixFunction, (A: Field, of: never, sp
   diag: (A, of: readonly DenseValue[]) =>
     of.map((one, i) => (Array.isArray(one) ? one[i] : of.map((_, j) => (i === j ? one : A.of(0))))),
   pinv: pseudoInverseOf,
+  polar: polarFactor,
   expm: exponentialOf,
   rho: spectralRadiusOf,
   lambda: eigenvalues,

@@ -1,40 +1,146 @@
-/** Draws the random variables of a theorem about data. */
+/** Draws the random variables and the arbitrary values of indexed equations, in any arithmetic. */
 
-import type { Distribution } from '../../language/ir/nodes.js';
+import type { Distribution } from '../../language/ir/distributions.js';
+import type { ExprOf } from '../../language/ir/nodes.js';
+import { fail, type Span } from '../../language/syntax/source.js';
 import type { Stream } from '../../numerics/random.js';
-import { listOf } from './values.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { squaredNorm } from './linearAlgebra.js';
+import { type DenseValue, listOf, mapEntries, zipEntries } from './values.js';
 
-type Sample = number | Sample[];
-
-/** Samplers of one entry. The ends are those of a range of integers. */
-export const SAMPLERS: Readonly<
-  Record<Exclude<Distribution, 'permutation'>, (random: Stream, first: number, last: number) => number>
-> = {
+/** Samplers of the distributions without parameters. */
+export const STANDARD_SAMPLERS: Readonly<Partial<Record<Distribution, (random: Stream) => number>>> = {
   normal: (random) => random.normal(),
   uniform: (random) => random.uniform(),
   exponential: (random) => -Math.log(random.uniform()),
   signs: (random) => random.sign(),
-  integers: (random, first, last) => first + random.index(last - first + 1),
 };
 
-/** Draws an array of the given sizes, whose entries are independent unless it is a permutation. */
+/** Probabilities may miss their range and their total by this much, since they are computed in float64. */
+const PROBABILITY_ROUNDING = 1e-9;
+/** An open end of an interval is approached to this fraction of its length. */
+const INSIDE = 1e-3;
+/** A value on a half-line is between 0 and 10^DECADES from its end. */
+const DECADES = 2;
+
+/**
+ * Draws a number, a vector or a matrix.
+ *
+ * @param args - The values of the parameters.
+ * @param sizes - The sizes of the result.
+ * @throws {@link FormulaError} if a parameter is outside its range, or a set is empty.
+ */
 export function sample(
-  distribution: Distribution,
-  ends: readonly number[],
+  A: Field,
+  expr: ExprOf<'draw'>,
+  args: readonly DenseValue[],
   sizes: readonly number[],
   random: Stream,
-): Sample {
-  if (distribution === 'permutation') return shuffled(sizes[0], random);
-  const entry = (): Sample => SAMPLERS[distribution](random, ends[0], ends[1]);
-  return sizes.reduceRight((inner, size) => () => listOf(size, inner), entry)();
+): DenseValue {
+  const { distribution, span } = expr;
+  const [a, b] = args as readonly Scalar[];
+  const array = (entry: () => Scalar): DenseValue =>
+    sizes.reduceRight<() => DenseValue>((inner, size) => () => listOf(size, inner), entry)();
+  const standard = (name = distribution): DenseValue => array(() => A.of(STANDARD_SAMPLERS[name]!(random)));
+  const scaled = (value: DenseValue, factor: Scalar): DenseValue => zipEntries(value, factor, A.mul);
+  switch (distribution) {
+    case 'signs':
+      return standard();
+    case 'normal':
+      return args.length === 0 ? standard() : zipEntries(a, scaled(standard(), A.sqrt(b)), A.add);
+    case 'uniform':
+      return args.length === 0 ? standard() : zipEntries(a, scaled(standard(), A.sub(b, a)), A.add);
+    case 'exponential':
+      return args.length === 0 ? standard() : zipEntries(standard(), a, A.div);
+    case 'sphere': {
+      const direction = standard('normal');
+      return zipEntries(direction, A.sqrt(squaredNorm(A, direction)), A.div);
+    }
+    case 'bernoulli':
+      return array(() => A.of(weightedIndex(A, [A.sub(A.of(1), a), a], random, span)));
+    case 'categorical':
+      return array(() => A.of(1 + weightedIndex(A, args[0] as readonly Scalar[], random, span)));
+    case 'values':
+      return array(() => args[random.index(args.length)] as Scalar);
+    case 'integers':
+      return array(() => A.of(integerBetween(A.toNumber(a), A.toNumber(b), random, expr)));
+    case 'permutation':
+      return shuffled(sizes[0], random).map(A.of);
+    case 'subset':
+      return subset(A.toNumber(a), sizes[0], random, span).map(A.of);
+    case 'interval':
+      return array(() => numberBetween(A, a, b, random.uniform(), expr));
+    case 'space':
+    case 'feasible':
+      return array(() => A.of(random.normal()));
+    case 'ball':
+      return inBall(
+        A,
+        array(() => A.of(random.normal())),
+        a,
+      );
+  }
 }
 
-/** The Fisher-Yates shuffle of 1 to n. */
-function shuffled(n: number, random: Stream): number[] {
+/** Returns an index from 0, drawn with the given probabilities. */
+function weightedIndex(A: Field, probabilities: readonly Scalar[], random: Stream, span: Span): number {
+  const numbers = probabilities.map(A.toNumber);
+  const total = numbers.reduce((sum, p) => sum + p, 0);
+  if (!(Math.abs(total - 1) <= PROBABILITY_ROUNDING && Math.min(...numbers) >= -PROBABILITY_ROUNDING))
+    fail(
+      span,
+      `the probabilities ${numbers.map((p) => Number(p.toPrecision(6))).join(', ')} must be nonnegative and sum to 1`,
+      'State the range of each probability, as in p ∈ [0, 1].',
+    );
+  const possible = numbers.flatMap((p, i) => (p > 0 ? i : []));
+  if (possible.length === 1) return possible[0];
+  if (random.weighted) return possible[random.weighted(possible.map((i) => probabilities[i]))];
+  let rest = random.uniform();
+  return possible.find((i) => (rest -= numbers[i]) < 0) ?? possible.at(-1)!;
+}
+
+function integerBetween(low: number, high: number, random: Stream, { arbitrary, span }: ExprOf<'draw'>): number {
+  if (!arbitrary && !(Number.isInteger(low) && Number.isInteger(high)))
+    fail(span, `the ends of the range ${low}..${high} must be integers`);
+  const first = arbitrary?.isOpen?.[0] ? Math.floor(low) + 1 : Math.ceil(low);
+  const last = arbitrary?.isOpen?.[1] ? Math.ceil(high) - 1 : Math.floor(high);
+  if (!(first <= last)) fail(span, `the range ${first}..${last} is empty`);
+  return first + random.index(last === Infinity ? 10 ** DECADES : last - first + 1);
+}
+
+/** @param position - From 0 at the lower end to 1 at the upper end. */
+function numberBetween(A: Field, low: Scalar, high: Scalar, position: number, expr: ExprOf<'draw'>): Scalar {
+  const [isOpenBelow, isOpenAbove] = expr.arbitrary?.isOpen ?? [];
+  const [from, to] = [low, high].map(A.toNumber);
+  if (from > to || (from === to && (isOpenBelow || isOpenAbove)))
+    fail(expr.span, `there is no number between ${from} and ${to}`, 'Restrict the parameters in these limits.');
+  const u = Math.min(Math.max(position, isOpenBelow ? INSIDE : 0), isOpenAbove ? 1 - INSIDE : 1);
+  const distance = (part: number): Scalar => A.of(part * 10 ** (DECADES * (2 * Math.abs(part) - 1)));
+  if (from === -Infinity) return to === Infinity ? distance(2 * u - 1) : A.sub(high, distance(1 - u));
+  if (to === Infinity) return A.add(low, distance(u));
+  return A.add(A.mul(low, A.sub(A.of(1), A.of(u))), A.mul(high, A.of(u)));
+}
+
+/** Maps the unit ball to a ball with the given radius, and everything outside it to the boundary. */
+function inBall(A: Field, value: DenseValue, radius: Scalar): DenseValue {
+  const norm = A.sqrt(squaredNorm(A, value));
+  const factor = A.compare(norm, A.of(1)) > 0 ? A.div(radius, norm) : radius;
+  return mapEntries(value, (entry) => A.mul(entry, factor));
+}
+
+/** The Fisher-Yates shuffle of 1 to n. Only the last `count` entries are random. */
+function shuffled(n: number, random: Stream, count = n): number[] {
   const all = listOf(n, (i) => i);
-  for (let i = n - 1; i > 0; i--) {
+  for (let i = n - 1; i > 0 && i >= n - count; i--) {
     const j = random.index(i + 1);
     [all[i], all[j]] = [all[j], all[i]];
   }
   return all;
+}
+
+/** Returns `count` different integers from 1 to n, in increasing order. */
+function subset(n: number, count: number, random: Stream, span: Span): number[] {
+  if (count > n) fail(span, `there is no subset of ${count} among ${n} indices`, 'State that its size is at most n.');
+  const chosen = shuffled(n, random, count === n ? 0 : count).slice(n - count);
+  return chosen.sort((i, j) => i - j);
 }

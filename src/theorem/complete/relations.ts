@@ -157,7 +157,8 @@ export function sidesOf(relation: Relation): Node[] {
   const { left, span } = relation;
   if ('right' in relation) return [left, relation.right];
   if (relation.kind === 'member') return [{ kind: 'member', element: left, set: relation.set, span }];
-  if (relation.kind === 'other' || relation.distribution.kind === 'named') return [left];
+  if (relation.kind === 'other') return [left];
+  if (relation.distribution.kind === 'named') return [left, ...relation.distribution.args];
   const { first, last } = relation.distribution;
   return [{ kind: 'member', element: left, set: { kind: 'integers', first, last }, span }];
 }

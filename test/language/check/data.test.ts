@@ -66,7 +66,7 @@ describe('with n = 2, c = 3, u = (1, -2), v = (3, 4) and A = [[1, 2], [3, 4]], t
     ['|w|', 'w needs 2 subscripts', { w_ij: 'i*j' }],
     ['|w_1|_F', 'the size of w cannot be inferred', { w_0: '0', 'w_{t+1}': 'w_t*A' }],
     ['E[|z|]', 'this is not a size', { z: '~ normal^c' }],
-    ['E[z]', 'a permutation needs one size', { z: '~ permutation' }],
+    ['E[z]', 'permutation takes 1 parameter', { z: '~ permutation' }],
   ])('%s is rejected: %s', (formula, message, where) => expectRejection(() => valueOnData(formula, where), message));
 });
 

@@ -192,7 +192,7 @@ describe('an update rule', () => {
     [`x0 = 2*x0; ${GD}`, 'the problem provides the initial point'],
     [`${GD}; k = k + 1`, 'k counts the iterations'],
     ['2 times: x+ = x - ∇f(x)/4', 'a variable that was set before it'],
-    ['u ~ normal(0, 4); x+ = x + u', 'the name of a distribution'],
+    ['u ~ normal(0, 4); x+ = x + u', 'normal(0, 4)'],
     ['i = 0..2; x+ = x - mean_i ∇f_i(x)/L', 'starts at 1'],
     ['i = 1..2; j = 1..3; y_i = x; x+ = mean_j y_j', 'the subscript of y is'],
     ['y_i = x; y_i = sum_j W_ij*y_j; x+ = mean_i y_i', 'Assign the result to a new name'],
