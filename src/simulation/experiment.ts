@@ -10,8 +10,10 @@ import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutS
 import { lazyRecord } from '../common/lazy.js';
 import { extensibleCopy } from '../common/records.js';
 import { listed } from '../common/suggestions.js';
+import { sampledComponent } from '../language/ir/build.js';
 import { compile, evaluate, freeSymbols, keysOfMeasure, previousKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
+import { allStatements, contains, expressionsOf } from '../language/ir/traverse.js';
 import { sharedArena } from '../numerics/arena.js';
 import { precise } from '../numerics/arithmetic.js';
 import { intervals } from '../numerics/intervals.js';
@@ -23,6 +25,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { stochasticDecimals } from '../numerics/stochastic.js';
 import { AXES, type Axis, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
+import { eachComponent } from '../problems/functions/noiseFacts.js';
 import { checkHypotheses } from '../problems/generators.js';
 import type { Network, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
@@ -183,7 +186,9 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
       });
     if (located.beyond) scenario.instance.check(located.instance, located.scenario, {}, true);
     else checkHypotheses(scenario.instance, located.instance, located.scenario);
-    return scenario.build(located.instance, problem) as never;
+    // A noise that needs a finite sum samples its components, and is not added to their gradients.
+    const isOfEach = axis === 'noise' && !scenario.needs.includes('finite-sum') && maySampleComponents(theorem);
+    return scenario.build(located.instance, isOfEach ? eachComponent(problem!) : problem) as never;
   };
   if (theorem.instance) checkHypotheses(theorem.instance, instance.own, `theorem ${id}`);
   const { objective: located } = instance;
@@ -214,6 +219,14 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
     compressor: part('compressor', objective),
     own: instance.own,
   };
+}
+
+/** Tests whether the noise may be added to the gradients of components. A method that is not a rule does not tell. */
+function maySampleComponents({ method, assumptions }: Theorem): boolean {
+  if (!method?.checked) return assumptions.some((text) => requirement(text).fact === 'finite-sum');
+  return allStatements(method.checked.statements)
+    .flatMap(expressionsOf)
+    .some((expr) => contains(expr, (part) => sampledComponent(part) !== undefined));
 }
 
 /** A theorem that samples components does so even if a test case names no noise. Otherwise gradients are then exact. */

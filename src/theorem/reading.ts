@@ -109,7 +109,7 @@ function nameIn({ spec, method, definitions }: Run, { name, role }: Pick<Variabl
 function withoutNoise(rule: UpdateRule): UpdateRule {
   const of = { name: rule.notation.objective, symbol: 'f', role: 'objective' } as const;
   const exact = (part: Expr): Expr | undefined =>
-    isQuery(part, 'sample') && part.indexCount === 0 ? { ...part, query: 'gradient', of } : undefined;
+    isQuery(part, 'sample') && part.args.length === 1 ? { ...part, query: 'gradient', of } : undefined;
   return { ...rule, statements: rule.statements.map((line) => mapExpressions(line, (expr) => rewrite(expr, exact))) };
 }
 

@@ -203,7 +203,7 @@ describe('a method is rejected', () => {
     ['can only be averaged', randomRun(`${TABLE}; l ~ 1..n; x+ = x - t_l+/L`, SUM)],
     ['more than one entry', randomRun(`${TABLE}; l ~ 1..n; t_l+ = ∇f_l(x); x+ = x - mean_j t_j/L`, SUM)],
     ['which samples are shared', randomRun('j = 1..2; x+ = x - (g(x) + mean_j g_j(x))/L', NOISY)],
-    ['a random subscript', randomRun('i ~ 1..n; x+ = x - g_i(x)/L', [...SUM, 'unbiased'])],
+    ['a random subscript', randomRun('i ~ 1..n; x+ = x - ∇f(x; ξ_i)/L', [...SUM, 'unbiased'])],
     [
       'the workers share one random draw',
       randomRun(`${WORKERS}; x+ = mean_j C(y_j)`, [...SUM, 'unbiased-compressor(omega)']),

@@ -16,7 +16,7 @@ export default theorem({
     'For small step sizes, heterogeneity causes a consensus error of order $\\frac{\\eta\\zeta}{1 - \\rho}$, and ' +
     'noise only one of order $\\frac{\\eta\\sigma}{\\sqrt{1 - \\rho}}$',
   notes:
-    'All nodes start from the same point, x is their average, and g_i - ∇f is the noise of node i. Mixing ' +
+    'All nodes start from the same point, and x is their average. Mixing ' +
     'follows the gradient step, so both terms have a factor rho and vanish on the complete graph.',
   source: 'koloskova2020',
 
@@ -29,7 +29,7 @@ export default theorem({
     'doubly-stochastic',
     'mixing(rho)',
   ],
-  method: ['y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
+  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
   parameters: { a: '(0, 1]', eta: 'a*(1 - rho)/L' },
   testRanges: { T: '1..12' },
   when: 'rho < 1',

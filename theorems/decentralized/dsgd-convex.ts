@@ -26,7 +26,7 @@ export default theorem({
   notes:
     'This is the bound of the source for a fixed network, with explicit constants. Tuning the step size gives its ' +
     'rates, whose leading terms sigma D/sqrt(n T) and, up to a logarithm, sigma^2/(mu n T) do not depend on the ' +
-    'network. Heterogeneity is measured only at the minimizer. The noise of node i is g_i - ∇f.',
+    'network. Heterogeneity is measured only at the minimizer.',
   source: 'koloskova2020',
   tier: 'core',
   survey: { method: 'd-psgd', setting: 'convex', order: '1/√T' },
@@ -41,7 +41,7 @@ export default theorem({
     'doubly-stochastic',
     'mixing(rho)',
   ],
-  method: ['y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
+  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
   where: ['0 < eta <= p/(12*L)', 'p = 1 - rho^2', 'floor = eta*sigma2/n + 4*eta^2*L*(sigma2/p + 6*zeta2/p^2)'],
   testRanges: { T: '1..6' },
   when: 'rho < 1',

@@ -32,8 +32,7 @@ export default theorem({
   notes:
     'The analysis of MATCHA uses its random matchings only through the contraction 1 - p, which ' +
     'decentralized/gossip-matcha bounds. This file states the case in which all links are active together, ' +
-    'with probability 1/m. The bound has the form of the source, with our constants. The noise of node i is ' +
-    'g_i - ∇f.',
+    'with probability 1/m. The bound has the form of the source, with our constants.',
   source: ['wang2019matcha', 'koloskova2020, for rounds at random'],
   tier: 'core',
 
@@ -47,12 +46,7 @@ export default theorem({
     'doubly-stochastic',
     'mixing(rho)',
   ],
-  method: [
-    'c ~ 1..m',
-    'y_i = sum_j W_ij*x_j if c = 1 else x_i',
-    'x_i+ = y_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))',
-    'x+ = mean_i x_i+',
-  ],
+  method: ['c ~ 1..m', 'y_i = sum_j W_ij*x_j if c = 1 else x_i', 'x_i+ = y_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'],
   parameters: { m: '1..inf', a: '(0, 1)', eta: 'a*(1 - q)/L' },
   testRanges: { T: '1..8', m: '1..4' },
   when: 'rho < 1',

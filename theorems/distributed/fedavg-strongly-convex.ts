@@ -34,7 +34,7 @@ export default theorem({
     'bounded-variance(sigma2)',
   ],
   method: [
-    'y_i = x_i - 2/(mu*(gamma + k))*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))',
+    'y_i = x_i - 2/(mu*(gamma + k))*∇f_i(x_i; ξ_i)',
     'x+ = mean_i y_i',
     'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
   ],

@@ -21,7 +21,7 @@ export default theorem({
   notes:
     'This is the bound of Koloskova et al. for periodic averaging, with explicit constants. With a step size ' +
     'of order sqrt(n/T), up to T^(1/4)/n^(3/4) local steps keep the rate O(1/sqrt(n T)), as Yu et al. showed ' +
-    'for bounded gradients. The noise of worker i is g_i - ∇f.',
+    'for bounded gradients.',
   source: ['koloskova2020', 'yu2019'],
   tier: 'core',
   survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√T' },
@@ -34,11 +34,7 @@ export default theorem({
     'unbiased',
     'bounded-variance(sigma2)',
   ],
-  method: [
-    'y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))',
-    'x+ = mean_i y_i',
-    'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
-  ],
+  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/L', 'drift = ((eta*L*sqrt((H - 1)*sigma2) + sqrt(zeta2))*(1 + eta*L)^(H - 1) - sqrt(zeta2))^2'],
   testRanges: { T: '1..20', H: '1..8' },

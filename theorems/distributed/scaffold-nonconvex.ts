@@ -21,8 +21,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  // The noise is what a sample of the mean function has beside its gradient.
-  method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i) + g_i(y_i) - ∇f(y_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
+  method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i; ξ_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/(L*H)', 'q = 3/4*eta*L*(H - 1)', 'N = sqrt(sigma2)*(sqrt(eta*L/n) + eta*L*sqrt(H - 1))'],
   testRanges: { T: '1..8', H: '1..10' },

@@ -32,9 +32,10 @@ import {
   isSquare,
   widen,
 } from './operators.js';
-import { isBuiltInFunction } from './oracleFunctions.js';
+import { isBuiltInFunction, objectiveNamed } from './oracleFunctions.js';
 import { checkName, dependsOnIteration, isIteration, resolveName, spellings } from './references.js';
 import type { FunctionTemplate, Scope } from './scope.js';
+import { SAMPLE_ORACLE } from './shorthands.js';
 import { scriptsOf } from './targets.js';
 
 /** Oracles that map a vector to a vector. The random ones may have the subscript of a worker or a sample. */
@@ -122,6 +123,7 @@ export function checkCall(node: NodeOf<'call'>, scope: Scope): Expr[] {
 function builtInCall(node: NodeOf<'call'>, scope: Scope): Expr[] | undefined {
   const { callee } = node;
   const { name } = callee;
+  if (name === SAMPLE_ORACLE) return [sampleCall(node, scope)];
   const ofOptimum = scope.context.point && optimumCall(node, scope);
   if (ofOptimum) return [ofOptimum];
   if (isScalarFunction(name)) return [scalarCall(node, scope)];
@@ -377,6 +379,19 @@ function oracleCall(
     : checkSubscripts(callee, Number(builtin!.isRandom ?? false), scope);
   const query = !of ? builtin!.query : of.role === 'operator' ? 'operator' : 'value';
   return asResult(oracle(query, [point], { of, indices, type: query === 'value' ? SCALAR : point.type, span }), scope);
+}
+
+/** Checks `∇f(x; ξ_j)` or `∇f_i(x; ξ_j)`, in the form that {@link sampleNode} gives it. */
+function sampleCall({ callee, args: [point, component], span }: NodeOf<'call'>, scope: Scope): Expr {
+  const of = objectiveNamed(scope.context.objective!);
+  const x = asPoint(
+    ifDetermined(() => scope.check(point)),
+    scope,
+  );
+  const components = component ? functionIndices(nameNode(of.name, span, [component]), of, scope) : [];
+  if (callee.subscripts.length > 1) fail(span, 'a sample takes at most one subscript beside the iteration');
+  const indices = checkSubscripts(callee, 1, scope);
+  return asResult(oracle('sample', [x, ...components], { of, indices, type: x.type, span }), scope);
 }
 
 /** Removes the parentheses around products, other than those of a divisor. */

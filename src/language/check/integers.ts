@@ -28,7 +28,8 @@ export function isIntegerValued(expr: Expr): boolean {
 /** Returns the operands of a node that must be integers. */
 function countingOperands(expr: Expr): readonly Expr[] {
   if (expr.op === 'variable') return indicesOf(expr);
-  if (expr.op === 'oracle') return [...oracleIndices(expr), ...(expr.query === 'partial' ? [expr.args[1]] : [])];
+  if (expr.op === 'oracle')
+    return expr.query === 'partial' || expr.query === 'sample' ? expr.args.slice(1) : oracleIndices(expr);
   if (expr.op === 'reduce') return expr.args.slice(0, 2);
   if (expr.op === 'draw') return expr.args;
   if (isApply(expr, 'mod') && mentions(expr.args[0], COUNTER)) return [expr.args[1]];

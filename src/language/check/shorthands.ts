@@ -1,6 +1,6 @@
 /**
  * Writes out what papers leave implicit in an update rule: the range of the counter, the sample behind a stochastic
- * gradient, the definition of g_t, and the order of the lines. The result uses g(x) for every stochastic gradient.
+ * gradient, the definition of g_t, and the order of the lines. The result has one form for stochastic gradients.
  */
 
 import {
@@ -47,6 +47,8 @@ export interface ExplicitRule {
   readonly loop?: { readonly first: number; readonly last?: Node; readonly isOfStart?: true; readonly span: Span };
   /** How the stochastic gradients were written, if not as g(x): `∇f(x, ξ)`, `∇f_{i_t}(x)` or `∇f(x) + ε_t`. */
   readonly sampling?: 'argument' | 'component' | 'noise';
+  /** Whether they are stochastic gradients of components: `∇f_i(x; ξ)` or `∇f_i(x) + ε_{i,t}`. */
+  readonly isOfComponents?: boolean;
   /** The n of the line `i_t ~ 1..n`, if i_t selects the component of a stochastic gradient. */
   readonly drawnUpTo?: Node;
   /** The key of the term ε_t. See {@link sequenceKey}. */
@@ -69,8 +71,8 @@ export function explicitRule(original: readonly StatementNode[], setting: Shorth
   const body = original.filter((one) => !loopOf(one, setting.counter) && !isPreviousStart(one) && !isInSet(one));
   const samples = new Samples(withoutUnitVectors(withCallsDefined(withStartsChained(body, setting.iterate))), setting);
   const statements = withGradientDefined(samples.statements, setting);
-  const { sampling, drawnUpTo, noiseTerm } = samples;
-  return { statements, loop, sampling, drawnUpTo, noiseTerm };
+  const { sampling, isOfComponents, drawnUpTo, noiseTerm } = samples;
+  return { statements, loop, sampling, isOfComponents, drawnUpTo, noiseTerm };
 }
 
 /** Reads a line that tells where the iterations start: `t = 1, ..., T`, `t >= 1` or `x_1 = x_0`. */
@@ -181,18 +183,35 @@ export function sequenceKey(node: Node, counter: string): string | undefined {
   return isSequence && uses.every(Boolean) ? uses.map((use) => use!.head.name).join(' ') : undefined;
 }
 
-export const sampleNode = (point: Node, span: Span, subscripts: readonly Node[] = []): Node => ({
+/** The name of a stochastic gradient that states which function it estimates. No text has it. */
+export const SAMPLE_ORACLE = '∇f(;ξ)';
+
+/** Returns the stochastic gradient at a point, with the subscripts of its sample. It is that of f, or of a component. */
+export const sampleNode = (point: Node, span: Span, subscripts: readonly Node[] = [], component?: Node): Node => ({
   kind: 'call',
-  callee: nameNode('g', span, subscripts),
-  args: [point],
+  callee: nameNode(component || subscripts.length > 0 ? SAMPLE_ORACLE : 'g', span, subscripts),
+  args: component ? [point, component] : [point],
   isTight: true,
   span,
 });
+
+/** Tests for a gradient with a second argument or a subscript. The gradient of a component may have both. */
+function mayHaveSample(node: Node): node is NodeOf<'call' | 'derivative'> {
+  if (node.kind !== 'derivative' && node.kind !== 'call') return false;
+  const { callee, args } = node;
+  const hasOneMore = args.length + callee.subscripts.length === 2;
+  if (node.kind === 'call') return hasOneMore && GRADIENT_NAMES.includes(callee.name);
+  if (node.order !== 1) return false;
+  return node.subscript
+    ? hasOneMore && args.length === 2
+    : hasOneMore || (args.length === 2 && callee.subscripts.length === 1);
+}
 
 /** Rewrites the stochastic gradients of a rule. */
 class Samples {
   readonly statements: readonly StatementNode[];
   sampling?: ExplicitRule['sampling'];
+  isOfComponents = false;
   drawnUpTo?: Node;
   noiseTerm?: string;
   /** The first sample. All others must be the same, apart from the subscript of a worker. */
@@ -235,14 +254,17 @@ class Samples {
     const noisy = node.kind === 'binary' ? this.noisyGradient(node) : undefined;
     if (noisy) {
       [this.sampling, this.noiseTerm] = ['noise', noisy.key];
-      return sampleNode(noisy.point, node.span, this.workerOf(noisy.sample));
+      this.isOfComponents ||= noisy.component !== undefined;
+      return sampleNode(noisy.point, node.span, this.workerOf(noisy.sample), noisy.component);
     }
     const sample = this.sampleOf(node);
     if (!sample || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
     if (node.kind === 'derivative') this.expectObjective(node.callee);
     if (bareName(sample) === UNNAMED_SAMPLE) this.expectOnePoint(node);
     this.sampling = node.args.length === 2 ? 'argument' : 'component';
-    return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample));
+    const [component] = node.args.length === 2 ? node.callee.subscripts : [];
+    this.isOfComponents ||= component !== undefined;
+    return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample), component);
   };
 
   private expectOnePoint({ args: [point], span }: NodeOf<'call' | 'derivative'>): void {
@@ -262,14 +284,10 @@ class Samples {
       fail(span, `only the objective has stochastic gradients, and ${name} is another function`);
   }
 
-  /** Returns the ξ of `∇f(x, ξ)` and `g(x, ξ)`, or the i_t of `∇f_{i_t}(x)` if it selects nothing else. */
+  /** Returns the ξ of `∇f(x, ξ)`, `∇f_i(x, ξ)` and `g(x, ξ)`, or the i_t of `∇f_{i_t}(x)` if it selects nothing else. */
   private sampleOf(node: Node): Node | undefined {
-    const isGradient =
-      node.kind === 'derivative' ? node.order === 1 : node.kind === 'call' && GRADIENT_NAMES.includes(node.callee.name);
-    if (!isGradient || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
+    if (!mayHaveSample(node)) return undefined;
     const { callee, args } = node;
-    const isPartial = node.kind === 'derivative' && node.subscript && args.length === 1;
-    if (isPartial || args.length + callee.subscripts.length !== 2) return undefined;
     const sample = args[1] ?? callee.subscripts[0];
     const use = scriptsOf(sample);
     if (!use || this.setting.numbers.includes(use.head.name)) return undefined;
@@ -305,16 +323,20 @@ class Samples {
     );
   }
 
-  /** Reads `∇f(x) + ε_t`, where nothing defines ε. */
+  /** Reads `∇f(x) + ε_t` and `∇f_i(x) + ε_{i,t}`, where nothing defines ε. */
   private noisyGradient({ operator, left, right }: Extract<Node, { kind: 'binary' }>) {
     const key = this.setting.hasNoise && operator === '+' ? sequenceKey(right, this.setting.counter) : undefined;
     const gradient = ungrouped(left);
-    if (!key || gradient.kind !== 'derivative' || gradient.args.length + gradient.callee.subscripts.length !== 1)
-      return undefined;
+    if (!key || gradient.kind !== 'derivative' || gradient.args.length !== 1) return undefined;
+    const [component, extra] = gradient.callee.subscripts;
+    const isRound = component && offsetOf(component)?.symbol === this.setting.counter;
+    if (extra || isRound || this.sampleOf(gradient)) return undefined;
     const assigned = this.all.flatMap(targetNodes).map((target) => scriptsOf(target)?.head.name);
     const isDefined = key.split(' ').some((name) => assigned.includes(name) || this.setting.numbers.includes(name));
     const sample = right.kind === 'product' ? right.factors.at(-1)!.operand : right;
-    return isDefined || gradient.subscript || gradient.order > 1 ? undefined : { key, point: gradient.args[0], sample };
+    return isDefined || gradient.subscript || gradient.order > 1
+      ? undefined
+      : { key, point: gradient.args[0], sample, component };
   }
 
   /** Returns the m of `ξ_{m,t}`, and checks that the iteration has one sample. */

@@ -86,6 +86,10 @@ export function oracle(
 export const oracleIndices = ({ args, indexCount }: ExprOf<'oracle'>): readonly Expr[] =>
   args.slice(args.length - indexCount);
 
+/** Returns the i of a stochastic gradient `∇f_i(x; ξ)`. The subscripts of such a call are those of ξ. */
+export const sampledComponent = (expr: Expr): Expr | undefined =>
+  expr.op === 'oracle' && expr.query === 'sample' && expr.args.length - expr.indexCount > 1 ? expr.args[1] : undefined;
+
 export function conjunction(conditions: readonly (Expr | undefined)[]): Expr | undefined {
   return conditions.reduce((all, one) => (all && one ? apply('and', [all, one]) : (all ?? one)), undefined);
 }

@@ -114,7 +114,7 @@ export type Query =
   | 'project' // x
   | 'linearMinimizer' // direction
   | 'steepest' // direction
-  | 'sample' // x
+  | 'sample' // x, and the component if it is a stochastic gradient of one
   | 'inexactGradient' // x
   | 'compress' // vector
   | 'mixingWeight'
@@ -178,7 +178,7 @@ export type Term = {
   | { readonly op: 'call'; readonly callee: DefinedFunction }
   /** The same. It differentiates with respect to the argument with the given position. */
   | { readonly op: 'derivative'; readonly callee: DefinedFunction; readonly position: number; readonly order: 1 | 2 }
-  /** The arguments of the query, then `indexCount` subscripts: a component, a round, a worker or two nodes. */
+  /** The arguments of the query, then `indexCount` subscripts: a component, a round, a draw or two nodes. */
   | { readonly op: 'oracle'; readonly query: Query; readonly of?: OracleFunction; readonly indexCount: number }
   /** The objective. */
   | { readonly op: 'minimize'; readonly variable: Variable; readonly gives: 'point' | 'value' }

@@ -33,7 +33,7 @@ function axesOf(expr: Expr): readonly (Axis | undefined)[] {
       const axis = expr.of?.role === 'loss' ? { isTime: true, first: 0 } : isSample ? { first: 1 } : COMPONENTS;
       const firstIndex = expr.args.length - expr.indexCount;
       return expr.args.map((_, i) =>
-        i >= firstIndex ? axis : expr.query === 'partial' && i === 1 ? COMPONENTS : undefined,
+        i >= firstIndex ? axis : (expr.query === 'partial' || isSample) && i === 1 ? COMPONENTS : undefined,
       );
     }
     default:

@@ -164,7 +164,7 @@ function keyIn(expr: Expr, bound: readonly Variable[], label: (of: Variable) => 
       case 'derivative':
         return `derivative ${expr.order} ${expr.position} ${expr.callee.name}`;
       case 'oracle':
-        return `oracle ${expr.query} ${expr.of?.symbol ?? ''}`;
+        return `oracle ${expr.query} ${expr.query === 'sample' ? expr.indexCount : (expr.of?.symbol ?? '')}`;
       case 'minimize':
         return `minimize ${expr.gives}`;
       case 'draw':

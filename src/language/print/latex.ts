@@ -1,7 +1,7 @@
 /** Prints the IR as LaTeX, in the user's symbols. Unlike the text printer, it leaves out limits that a reader infers. */
 
 import { DEFAULT_NOTATION } from '../check/prelude.js';
-import { COUNTER, HORIZON, literal, NOW, oracleIndices, reference } from '../ir/build.js';
+import { COUNTER, HORIZON, literal, NOW, oracleIndices, reference, sampledComponent } from '../ir/build.js';
 import type { Distribution } from '../ir/distributions.js';
 import type { Expr, ExprOf, Norm, Notation, Reference, Statement, Variable } from '../ir/nodes.js';
 import { ORACLE_NAMES } from '../ir/primitives.js';
@@ -313,12 +313,17 @@ export class LatexPrinter {
         return layout.nabla(1, this.small(args[1]), value());
       case 'prox':
         return layout.builtInCall('prox', [this.scaled(args[1], atom(nameLatex(name, indices))), this.print(args[0])]);
+      case 'sample': {
+        if (!of) return value();
+        const component = sampledComponent(expr) ? [this.small(args[1])] : [];
+        const operands = [this.print(args[0]), atom(nameLatex('xi', indices))];
+        return layout.nabla(1, undefined, layout.call(name, operands, component));
+      }
       case 'value':
       case 'operator':
       case 'project':
       case 'linearMinimizer':
       case 'steepest':
-      case 'sample':
       case 'inexactGradient':
       case 'compress':
         return value();

@@ -1,7 +1,7 @@
 /** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
 
 import type { CheckedClaim } from '../check/claim.js';
-import { COUNTER, HORIZON, literal, NOW, oracleIndices, POINT, reference } from '../ir/build.js';
+import { COUNTER, HORIZON, literal, NOW, oracleIndices, POINT, reference, sampledComponent } from '../ir/build.js';
 import type {
   Expr,
   ExprOf,
@@ -400,6 +400,13 @@ export class TextPrinter {
         return `∇${subscript([second])} ${name}(${point})`;
       case 'prox':
         return `prox(${this.within(args[1], PRECEDENCE.product)}*${name}, ${point})`;
+      case 'sample': {
+        if (!of) return `${name}(${point})`;
+        // A sample with only a number as its subscript would be the same in all iterations.
+        const time = oracleIndices(expr).some(({ op }) => op === 'literal') ? [this.notation.counter] : [];
+        const component = subscript(sampledComponent(expr) ? [second] : []);
+        return `∇${this.notation.objective}${component}(${point}; ξ${subscript([...indices, ...time])})`;
+      }
       default:
         return `${name}(${point})`;
     }

@@ -13,6 +13,7 @@ import { matrices } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
 import { slowestMode } from '../../numerics/spectrum.js';
 import type { InstanceGenerator } from '../../problems/generators.js';
+import { sampledFrom } from '../../problems/oracles/draw.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import type { CaseSpec } from '../../simulation/caseSpec.js';
 import type { Method, Oracle } from '../../simulation/method.js';
@@ -336,13 +337,7 @@ function sampled(oracle: Oracle, space: Space, examples: readonly number[], posi
   const next = (stream: Stream): number => examples[position ? position() : stream.index(examples.length)];
   return Object.assign(Object.create(oracle) as Oracle, {
     sample: (x: Vector, out: Vector, stream: Stream) => oracle.component(next(stream), x, out),
-    draw(stream: Stream): ReturnType<Oracle['draw']> {
-      const example = next(stream);
-      return {
-        value: (x) => oracle.componentValue(example, x),
-        gradient: (x, out) => oracle.component(example, x, out),
-      };
-    },
+    newSample: () => sampledFrom({ value: oracle.componentValue, gradient: oracle.component }, next),
     gradient(x: Vector, out: Vector) {
       space.scale(out, space.scalar.of(0));
       for (const example of examples) {

@@ -8,7 +8,7 @@ type LinkWeights = (i: number, j: number) => Scalar;
 
 /**
  * Builds a method in which each node takes an SGD step on its own loss, and then averages with the weights of that round.
- * The noise of node i is g_i - ∇f, and the iterate is the mean of the nodes.
+ * The iterate is the mean of the nodes.
  */
 function stepThenMix(
   { space, oracle, start, streams }: MethodContext,
@@ -25,11 +25,7 @@ function stepThenMix(
   const step = (x: Vector, k: number): void => {
     const weight = chooseWeights(nodes);
     for (const [i, node] of nodes.entries()) {
-      oracle.sample(node, direction, ofNode[i]);
-      oracle.gradient(node, term);
-      space.subtractScaled(direction, of(1), term);
-      oracle.component(i, node, term);
-      space.addScaled(direction, of(1), term);
+      oracle.componentSample(i, node, direction, ofNode[i]);
       space.subtractScaled(node, stepSize(k), direction);
       space.copy(stepped[i], node);
     }

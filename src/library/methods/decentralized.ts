@@ -54,14 +54,14 @@ export const decentralizedGradientDescent = method({
 
 /**
  * Decentralized SGD (D-PSGD). Each node adds an independent sample of the gradient noise to its own gradient.
- * Update: `x_i+ = sum_j W_ij*x_j - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))`; `x+ = mean_i x_i+`.
+ * Update: `x_i+ = sum_j W_ij*x_j - eta*∇f_i(x_i; ξ_i)`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
  * @see Lian et al. (2017), arXiv:1705.09056.
  */
 export const decentralizedSgd = method({
   title: 'Decentralized SGD',
-  steps: ['x_i+ = sum_j W_ij*x_j - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', MEAN],
+  steps: ['x_i+ = sum_j W_ij*x_j - eta*∇f_i(x_i; ξ_i)', MEAN],
 });
 
 /**
@@ -138,7 +138,7 @@ export const chocoGossip = method({
 
 /**
  * CHOCO-SGD: a local stochastic gradient step, followed by one round of gossip with compressed messages.
- * Update: `y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))`; `z_i+ = z_i + C_i(y_i - z_i)`;
+ * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `z_i+ = z_i + C_i(y_i - z_i)`;
  * `x_i+ = y_i + gamma*sum_j W_ij*(z_j+ - z_i+)`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size), `gamma` (consensus step size).
  *
@@ -146,5 +146,5 @@ export const chocoGossip = method({
  */
 export const chocoSgd = method({
   title: 'SGD with compressed gossip (CHOCO-SGD)',
-  steps: ['y_i = x_i - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', ...compressed('y_i')],
+  steps: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', ...compressed('y_i')],
 });

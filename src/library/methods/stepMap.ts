@@ -67,9 +67,33 @@ export function stepMap(
       gradient(at, out, stream);
       if (callCount++ === perturbedCall) space.subtractScaled(out, A.of(-1), unitVector);
     };
+  const componentSample: Oracle['componentSample'] = (i, at, out, stream) =>
+    perturbed(() => oracle.componentSample(i, at, out, stream))(at, out, stream);
+  // A sample that several gradients share counts as one call, and perturbs all of them.
+  const newSample: Oracle['newSample'] = () => {
+    const sample = oracle.newSample();
+    let isPerturbed = false;
+    return {
+      value: sample.value,
+      draw(stream) {
+        sample.draw(stream);
+        isPerturbed = callCount++ === perturbedCall;
+      },
+      gradient(at, out) {
+        sample.gradient(at, out);
+        if (isPerturbed) space.addScaled(out, A.of(1), unitVector);
+      },
+      component(i, at, out) {
+        sample.component(i, at, out);
+        if (isPerturbed) space.addScaled(out, A.of(1), unitVector);
+      },
+    };
+  };
   const perturbedOracle: Oracle = Object.create(oracle, {
     gradient: { value: perturbed(oracle.gradient) },
     sample: { value: perturbed(oracle.sample) },
+    componentSample: { value: componentSample },
+    newSample: { value: newSample },
   });
   const started = method.init(
     { space, oracle: perturbedOracle, start: vectorFrom(start), streams },

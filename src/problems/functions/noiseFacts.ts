@@ -27,6 +27,18 @@ export function lipschitzOf({ facts }: Problem): number {
 }
 
 /**
+ * Removes the bounds that hold for f but perhaps not for its components. The constants that a noise computes from the result
+ * are valid for the stochastic gradient of every component.
+ */
+export function eachComponent(problem: Problem): Problem {
+  const { lipschitz: _everywhere, 'lipschitz@set': _onSet, smooth: _smooth, ...facts } = problem.facts;
+  const { largestPartial: _partial, ...constants } = problem.constants ?? {};
+  // The gap of a component bounds its gradient only if the minimum of that component is known.
+  const { 'smooth@each': _each, ...withoutSmoothness } = facts as Facts;
+  return { ...problem, constants, facts: problem.componentMinimum ? facts : withoutSmoothness };
+}
+
+/**
  * Returns the properties of unbiased additive noise with the variance `sigma2`. The second moment of the stochastic gradient is
  * at most `G^2 + sigma2`, where G is the Lipschitz constant of f and may be infinite.
  */

@@ -1,7 +1,7 @@
 /** The inequalities that a proof may use, by the names under which its multipliers refer to them. */
 
 import { quantifiedIn, START } from '../../language/check/condition.js';
-import { apply, COUNTER, literal, NOW } from '../../language/ir/build.js';
+import { apply, COUNTER, literal, NOW, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -163,9 +163,14 @@ export class Facts {
     return this.total(condition.needs[0], run, args, ({ calls }) =>
       calls
         .filter(({ expr }) => expr.query === call.query)
-        .map(({ point, answer }) => {
+        .map(({ expr, point, answer }) => {
           this.expectFeasible(condition, [point]);
-          return run.relation(holds, { vectors: new Map([[variable, point]]), target, answer });
+          // For the stochastic gradient of a component, f stands for that component. Its minimum is not modeled.
+          const isOfComponent = sampledComponent(expr) !== undefined;
+          if (isOfComponent && IR.contains(holds, (part) => IR.isQuery(part, 'minimum', 'minimizer')))
+            reject(`proofs do not model ${run.text(holds)} for a component`);
+          const vectors = new Map([[variable, point]]);
+          return run.relation(holds, { vectors, target: isOfComponent ? 'each' : '', answer });
         }),
     );
   }

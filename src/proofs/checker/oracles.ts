@@ -1,6 +1,6 @@
 /** Evaluates oracle calls, and the steps whose length depends on the run: Polyak's, a line search, normalization. */
 
-import { oracleIndices } from '../../language/ir/build.js';
+import { oracleIndices, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, ExprOf, UpdateRule } from '../../language/ir/nodes.js';
 import { isDraw } from '../../language/ir/randomness.js';
 import { lineSearchOf } from '../../language/ir/rewrites.js';
@@ -88,7 +88,7 @@ export class SymbolicRun extends Run {
     const argument = this.vector(expr.args[0] ?? this.unsupported(expr), env);
     const answer = this.answer(expr, argument, env);
     const isImplicit = IR.isQuery(expr, 'prox', 'project', 'linearMinimizer');
-    const index = isDraw(expr) && expr.indexCount > 0 ? this.indexOf(expr.args[1], env) : undefined;
+    const index = isDraw(expr) && expr.indexCount > 0 ? this.indexOf(expr.args.at(-1)!, env) : undefined;
     const stored = (vector: Vector): Vector =>
       [...freeIndices(vector), ...(index ? [index] : [])].reduce(
         (one, free) => this.space.reindex(one, free, STORED),
@@ -142,7 +142,7 @@ export class SymbolicRun extends Run {
     return expr.indexCount === 0
       ? undefined
       : expr.indexCount === 1
-        ? this.indexOf(expr.args[1], env)
+        ? this.indexOf(expr.args.at(-1)!, env)
         : this.unsupported(expr);
   }
 
@@ -172,7 +172,7 @@ export class SymbolicRun extends Run {
     const isMixed = calls.some((call) => call.expr.query === 'sample' && call.expr.indexCount !== expr.indexCount);
     if (isMixed || (loops.length > 0 && linesWithSample.length > 1))
       reject('it is not modeled which samples are shared');
-    const worker = this.workerOf(expr, env);
+    const [worker, component] = [this.workerOf(expr, env), this.componentOf(expr, env)];
     const isNoise = inExpectation && assumptions.has('unbiased');
     // A biased error may be chosen by an adversary who has seen the coin flips, and the draws that these have caused.
     const branch = this.branch && !isNoise ? ` ${this.branch}` : '';
@@ -182,7 +182,17 @@ export class SymbolicRun extends Run {
       return problem.gradient('each', point, draw);
     const variance = isNoise ? problem.sampleVariance(point) : undefined;
     const error = problem.error(draw.level, `noise${branch}`, point, worker, isNoise, variance);
-    return this.space.add(problem.gradient('f', point), error);
+    return this.space.add(problem.gradient(component ? 'each' : 'f', point, component), error);
+  }
+
+  /** Returns the i of `∇f_i(x; ξ_i)`. Only one independent sample for each component is modeled. */
+  private componentOf(expr: Call, env: Environment): Index | undefined {
+    const { assumptions } = this.statement;
+    const [component, [subscript]] = [sampledComponent(expr), oracleIndices(expr)];
+    if (!component) return undefined;
+    const hasOwnSample = subscript !== undefined && IR.isSame(subscript, component);
+    if (!hasOwnSample || !assumptions.has('finite-sum') || assumptions.has('uniform-sampling')) this.unsupported(expr);
+    return this.indexOf(component, env, this.count);
   }
 
   /** Evaluates a compressor or an inexact gradient. Two calls at one point must be known to be one draw. */
@@ -295,8 +305,8 @@ export class SymbolicRun extends Run {
 }
 
 /**
- * Equal calls are one draw if they are operands in the formulas of an iteration, as in `x+ = x - C(p); e+ = p - C(p)`.
- * A call that is assigned by itself, or that is in a loop or in a branch, is a new draw.
+ * Tests for equal calls that are operands in the formulas of an iteration, as in `x+ = x - C(p); e+ = p - C(p)`. Other calls
+ * at one point may have different texts, or be in different passes of a loop, and are then different draws.
  */
 function isOneDraw({ statements }: UpdateRule, first: Call, second: Call): boolean {
   const operandsOf = (expr: Expr): Expr[] =>

@@ -132,7 +132,7 @@ export class Evidence {
       return `(Unbiased.of_mean (${this.stated('mean_gradient')} ${point}).symm)`;
     const fact = isSample ? 'unbiased' : 'compressor_mean';
     if (!model.isDeclared(`assumed ${fact}`) || IR.isQuery(call, 'inexactGradient')) return undefined;
-    return `(${this.stated(fact)} ${!isSample && problem.hasWorkerCompressors ? `${worker} ` : ''}${point})`;
+    return `(${this.stated(fact)} ${problem.isOfWorker(isSample ? 'sample' : 'compress') ? `${worker} ` : ''}${point})`;
   }
 
   get isLeastSquares(): boolean {

@@ -7,7 +7,7 @@
  */
 
 import { quantifiedIn } from '../../language/check/condition.js';
-import { apply, COUNTER, NOW } from '../../language/ir/build.js';
+import { apply, COUNTER, NOW, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference } from '../../language/ir/nodes.js';
 import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -255,10 +255,11 @@ export class Facts {
       const call = { ...expr, args: expr.args.with(0, { ...expr.args[0] }) };
       const answer = run.value(call, bind(scope, call.args[0], point));
       const { own, worker } = run.drawsOf(expr, scope);
+      const about: Bindings = sampledComponent(expr) ? { target: 'each', component: worker } : { target: '' };
       const inner = IR.subexpressions(holds)
         .filter(isDraw)
-        .reduce((all, one) => bind(all, one, answer), bind({ target: '' }, variable, point));
-      const index = query === 'compress' && printer.problem.hasWorkerCompressors ? [worker!] : [];
+        .reduce((all, one) => bind(all, one, answer), bind(about, variable, point));
+      const index = printer.problem.isOfWorker(query) ? [worker!] : [];
       const premises = condition.isOnSet ? [run.feasible(point)] : [];
       const [mean, bound] = holds.args;
       if (mean.op !== 'statistic')

@@ -182,7 +182,7 @@ export class Model {
     if (!IR.isQuery(expr, 'sample', 'compress') || this.siteOf(expr)) return;
     // Compressors that need not be unbiased share a draw, so that they may depend on each other.
     const isIndependent = expr.query === 'sample' || this.statement.assumptions.has('unbiased-compressor');
-    const worker = isIndependent && expr.indexCount > 0 ? (expr.args[1] as Reference) : undefined;
+    const worker = isIndependent && expr.indexCount > 0 ? (expr.args.at(-1) as Reference) : undefined;
     const workers = worker && (sizes.get(worker.variable) ?? decline('a random oracle has an unknown subscript'));
     this.sites.push({ expr, isInLoop, workers });
   }

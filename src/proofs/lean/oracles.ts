@@ -7,7 +7,7 @@
  * regularizer or the feasible set, and 'A', 'B' and 'T' for operators. The center is the solution x*.
  */
 
-import { literal, oracleIndices } from '../../language/ir/build.js';
+import { literal, oracleIndices, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import { type Fraction, fraction, MINUS_ONE, negate, ONE } from '../checker/field.js';
@@ -383,17 +383,21 @@ export class Oracles extends Evaluator {
       ? terms.abbreviate(head, { text: this.printer.text(expr.args[0], scope), vector: point })
       : terms.apply(head, stored);
     const argument = answer.slice(head.length + 1);
-    const exact = expr.query === 'compress' ? { text: argument, vector: point } : this.gradient('f', point);
+    const isOfComponent = sampledComponent(expr) !== undefined;
+    const gradient = (): Value => (isOfComponent ? this.gradient('each', point, worker) : this.gradient('f', point));
+    const exact = expr.query === 'compress' ? { text: argument, vector: point } : gradient();
     const isTable = worker && exact.text !== argument && terms.free(stored);
     let mean = isTable ? terms.apply(problem.gradient('f'), stored) : exact.text;
-    if (isAbbreviated) {
+    if (isOfComponent) mean = terms.apply(applied(problem.gradient('each'), HOLE), stored);
+    else if (isAbbreviated) {
       mean = `${problem.gradient('f')} ${argument}`;
       this.link(mean, exact.text, problem.gradient('f'));
     }
     const entry = `(${answer} - ${mean})`;
     const unbiased = family && evidence.unbiased(expr, argument, HOLE);
     const variance = (own: Draw, i: string, error: Vector): MeanFact | undefined => {
-      const fact = expr.query === 'sample' && this.variance(point, filled(argument, i));
+      const fact =
+        expr.query === 'sample' && this.variance(point, filled(isOfComponent ? `${HOLE} ${argument}` : argument, i));
       if (!fact) return undefined;
       const form = space.subtract(fact.form, terms.square(error));
       return {

@@ -6,8 +6,8 @@
  * probability distribution (see `Boundlab/`). A fact is the name of an assumption, such as 'smooth'.
  */
 
-import { COUNT, HORIZON, reference } from '../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
+import { COUNT, HORIZON, reference, sampledComponent } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Query, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Model, Site } from './model.js';
 import type { Count, Scope } from './scope.js';
@@ -335,14 +335,17 @@ export class Problem {
     return { outcome: base ? (offset ? `${base} + ${offset}` : base) : `${offset}` };
   }
 
-  get hasWorkerCompressors(): boolean {
-    return this.model.sites.some(({ expr }) => IR.isQuery(expr, 'compress') && expr.indexCount > 0);
+  /** Tests whether each worker has its own random oracle: its compressor, or the stochastic gradient of its component. */
+  isOfWorker(query: Query): boolean {
+    return this.model.sites.some(
+      ({ expr }) => IR.isQuery(expr, query) && (query === 'compress' ? expr.indexCount > 0 : sampledComponent(expr)),
+    );
   }
 
   /** Prints a random oracle for one outcome of its draw. */
   randomOracle(call: Call, outcome: string, worker?: string): string {
     if (call.query === 'sample' && this.isUniformSampling) return applied(this.gradient('each'), outcome);
-    const hasWorker = call.query === 'compress' && this.hasWorkerCompressors;
+    const hasWorker = this.isOfWorker(call.query);
     const preferred = call.query === 'sample' ? 'g' : call.query === 'compress' ? 'Q' : 'd';
     const name = this.model.declare(`oracle ${call.query}`, preferred, (g) => {
       const type = this.model.statement.inExpectation ? this.distribution(call).type : 'Nat';

@@ -57,15 +57,21 @@ export const isVarying = (printer: Printer, use: ExprOf<'variable'>): boolean =>
   printer.isRandom(use.variable) &&
   !(use.variable === printer.model.statement.rule.iterate && IR.isLiteral(IR.timeOf(use)!, 0));
 
+/** Returns the function that f stands for in a condition, and whether the condition holds for each component or worker. */
+function subjectOf({ problem }: Printer, { target }: Condition, call: Expr | undefined) {
+  if (call?.op !== 'oracle' || !problem.isOfWorker(call.query)) return { target, hasIndex: target === 'each' };
+  return { target: call.query === 'sample' ? 'each' : target, hasIndex: true };
+}
+
 /** Prints a condition for all values of its free variables. */
 function conditionText(printer: Printer, condition: Condition): string {
   const { model, problem } = printer;
-  const { holds, when, target, isOnSet } = condition;
+  const { holds, when, isOnSet } = condition;
   const bound = (name: string): string => model.name(`bound ${name}`, name);
   const call = IR.subexpressions(holds).find(isDraw);
   const isMean = IR.contains(holds, ({ op }) => op === 'statistic');
   if (isMean && !model.statement.inExpectation) decline('the claim is not about expectations');
-  const hasIndex = target === 'each' || (call && IR.isQuery(call, 'compress') && problem.hasWorkerCompressors);
+  const { target, hasIndex } = subjectOf(printer, condition, call);
   const [names, premises] = [[...(hasIndex ? [bound('i')] : []), ...(call && !isMean ? ['ξ'] : [])], [] as string[]];
   let scope: Scope = { target, component: bound('i'), worker: bound('i'), outcome: call && 'ξ' };
   for (const { kind, variable } of quantifiedIn(condition)) {
@@ -93,7 +99,7 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
   const unbiased = (query: 'sample' | 'compress', mean: () => string): string | undefined => {
     const call = model.sites.find(({ expr }) => IR.isQuery(expr, query))?.expr as ExprOf<'oracle'> | undefined;
     const oracle = call && `(fun ξ => ${problem.randomOracle(call, 'ξ', i)} ${x})`;
-    const names = query === 'compress' && problem.hasWorkerCompressors ? [i, x] : [x];
+    const names = problem.isOfWorker(query) ? [i, x] : [x];
     return call && forAll(names, `Unbiased ${problem.chanceOf(call)} ${oracle} ${mean()}`);
   };
   switch (target === 'set' ? '' : property) {
@@ -130,7 +136,8 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
     case 'unbiased-compressor': {
       const isSample = property === 'unbiased';
       if (!inExpectation || (isSample && problem.isUniformSampling)) return [];
-      const text = isSample ? unbiased('sample', () => `(${g()} ${x})`) : unbiased('compress', () => x);
+      const exact = (): string => (problem.isOfWorker('sample') ? applied(problem.gradient('each'), i) : g());
+      const text = isSample ? unbiased('sample', () => `(${exact()} ${x})`) : unbiased('compress', () => x);
       return text ? [[isSample ? fact : 'compressor_mean', text]] : [];
     }
     default:

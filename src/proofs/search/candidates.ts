@@ -8,7 +8,7 @@
  */
 
 import { quantifiedIn } from '../../language/check/condition.js';
-import { apply, COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
+import { apply, COUNTER, literal, NOW, reference, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -147,7 +147,9 @@ export class Candidates {
     ): void => {
       const { query, of, indexCount } = expr;
       const isOfComponent =
-        query === 'sample' ? assumptions.has('uniform-sampling') : indexCount > 0 && of?.role === 'objective';
+        query === 'sample'
+          ? assumptions.has('uniform-sampling') || sampledComponent(expr) !== undefined
+          : indexCount > 0 && of?.role === 'objective';
       const own = of ? assumptions.nameOf(of.symbol) : query === 'project' || query === 'linearMinimizer' ? 'h' : 'f';
       if (query !== 'compress')
         this.add(

@@ -13,9 +13,12 @@ import { type Code, emptyLayout, type RunFrame, vectorAt } from './frame.js';
 import { Loops } from './loops.js';
 
 /** Code that runs together: an iteration, the body of a loop, or one case of a conditional. */
-interface Block {
+export interface Block {
   readonly code: Code[];
-  readonly isCase: boolean;
+  /** For a case: an object that it has in common with the other case of its conditional. */
+  readonly caseOf?: object;
+  /** For the body of a loop: its index. */
+  readonly index?: Variable;
   /** The subexpressions that are already computed, by key. */
   readonly computed: Map<string, unknown>;
 }
@@ -34,8 +37,6 @@ export class Builder {
   readonly loops = new Loops(this.layout);
   /** The innermost block that draws new random numbers each time it runs. */
   samplingLevel = 0;
-  /** The subscripts of the samples that this block has drawn so far. */
-  sampleSubscripts: readonly string[] = [];
   private readonly blocks: Block[] = [];
   /** For each variable, the block that gave it its value, and how often it has been assigned. */
   private readonly levels = new Map<string, number>();
@@ -46,9 +47,19 @@ export class Builder {
     return this.blocks.length - 1;
   }
 
+  /** The block at `samplingLevel`. */
+  get samplingScope(): Block {
+    return this.blocks[this.samplingLevel];
+  }
+
+  /** Returns the loops and cases inside `samplingScope` that contain the code of a level. */
+  blocksAround(level: number): readonly Block[] {
+    return this.blocks.slice(this.samplingLevel + 1, level + 1);
+  }
+
   /** Returns the code that `compile` emits. Nothing is hoisted out of a case. */
-  block(compile: () => void, isCase = false): Code {
-    this.blocks.push({ code: [], isCase, computed: new Map() });
+  block(compile: () => void, kind: Pick<Block, 'caseOf' | 'index'> = {}): Code {
+    this.blocks.push({ code: [], ...kind, computed: new Map() });
     compile();
     return this.loops.joined(this.blocks.pop()!.code);
   }
@@ -56,14 +67,11 @@ export class Builder {
   /** The same for a block that draws new random numbers each time it runs. */
   samplingBlock(compile: () => void): Code {
     const outer = this.samplingLevel;
-    const outerSubscripts = this.sampleSubscripts;
-    this.sampleSubscripts = [];
     const code = this.block(() => {
       this.samplingLevel = this.level;
       compile();
     });
     this.samplingLevel = outer;
-    this.sampleSubscripts = outerSubscripts;
     return code;
   }
 
@@ -123,17 +131,21 @@ export class Builder {
       this.level,
       Math.max(
         0,
-        this.blocks.findLastIndex(({ isCase }) => isCase),
+        this.blocks.findLastIndex(({ caseOf }) => caseOf),
         ...levels,
       ),
     );
   }
 
-  private keyOf(expr: Expr, kind: string): string {
-    const versions = subexpressions(expr).flatMap((part) =>
+  /** Returns how often each variable of an expression has been assigned. */
+  versionsOf(expr: Expr): number[] {
+    return subexpressions(expr).flatMap((part) =>
       part.op === 'variable' && part.variable.role !== 'index' ? (this.versions.get(versionKey(part)) ?? []) : [],
     );
-    return `${kind} ${keyOf(expr)} ${versions}`;
+  }
+
+  private keyOf(expr: Expr, kind: string): string {
+    return `${kind} ${keyOf(expr)} ${this.versionsOf(expr)}`;
   }
 
   private lookUp<T>(key: string): T | undefined {

@@ -9,7 +9,6 @@ export function createCompiler(environment: Environment): Compiler {
   const compiler: Compiler = {
     builder: new Builder(),
     environment,
-    sharedDraws: new Set(),
     indices: new Map(),
     guardedQuotients: new WeakMap(),
     scalar: (expr) => compileScalar(compiler, expr),

@@ -18,8 +18,6 @@ export interface Environment {
 /** Compiles the IR to operations of a `Space`, which work in float64, in high precision, on moments and on a Gram matrix. */
 export interface Compiler {
   readonly builder: Builder;
-  /** The keys of the random queries that are evaluated ahead of the case that contains them. */
-  sharedDraws: ReadonlySet<string>;
   readonly environment: Environment;
   /** The indices that have a value here. The code returns the index minus 1. */
   readonly indices: Map<Variable, Code<number>>;

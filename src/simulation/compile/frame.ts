@@ -11,7 +11,7 @@ import { scalarOperation } from '../../language/ir/scalarOperations.js';
 import type { Stream } from '../../numerics/random.js';
 import type { EntryLoops, KeptScalar, Scalar, Scalars, Space, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../problems/oracle.js';
-import type { Evaluated } from '../../problems/oracleDefinition.js';
+import type { Sample } from '../../problems/oracles/draw.js';
 import type { MethodContext, RunView } from '../methodContext.js';
 
 /** The memory of one run. It is allocated in advance, so that iterations allocate nothing. */
@@ -41,7 +41,8 @@ export interface RunFrame {
   /** The random streams, one for each name and worker. */
   readonly streams: Stream[][];
   readonly createStream: (name: string, index: number) => Stream;
-  readonly samples: Evaluated[];
+  /** The random draws that several calls share. */
+  readonly draws: DrawMemory[];
   /** The scalar functions that the space has no operation for. */
   readonly formulas: readonly ((...args: Scalar[]) => Scalar)[];
   readonly literals: readonly Scalar[];
@@ -58,10 +59,26 @@ export interface RunFrame {
   view: RunView | undefined;
 }
 
+/** A stored answer of an oracle, or a stored sample. It is current if it was drawn in this pass through its block. */
+export interface StoredDraw<T> {
+  readonly value: T;
+  pass: number;
+}
+
+/** The stored draws of one block (`sharedDraws.ts`). */
+interface DrawMemory {
+  pass: number;
+  readonly answers: Map<string, StoredDraw<Vector>>;
+  readonly samples: Map<number, StoredDraw<Sample>>;
+}
+
 type Parameter = (k: number) => Scalar;
 
 /** Compiled code. */
 export type Code<T = void> = (run: RunFrame) => T;
+
+/** Writes the result of an oracle at `x` to `out`. */
+export type OracleCall = (run: RunFrame, x: Vector, out: Vector) => void;
 
 export const startOf: Code<Vector> = (run) => run.start;
 
@@ -90,7 +107,7 @@ export interface FrameLayout {
   numbers: number;
   indices: number;
   states: number;
-  samples: number;
+  draws: number;
   /** How many vectors each table has. */
   readonly tables: Code<number>[];
   readonly streams: { readonly name: string; readonly isOne: boolean }[];
@@ -113,7 +130,7 @@ export const emptyLayout = (): FrameLayout => ({
     numbers: 0,
     indices: COUNT_SLOT + 1,
     states: 0,
-    samples: 0,
+    draws: 0,
     schedules: 0,
   },
   ...{ tables: [], streams: [], formulas: [], literals: [], parameters: [] },
@@ -199,7 +216,7 @@ export function frameOf(
     indices: filled(layout.indices, () => 0),
     streams: layout.streams.map(({ name, isOne }) => (isOne ? [streams.of(name)] : [])),
     createStream: (name, index) => streams.of(name, index),
-    samples: [],
+    draws: [],
     formulas,
     literals,
     schedules,

@@ -128,10 +128,13 @@ export function forEachIndex(
 ): Code {
   const outer = c.indices.get(index);
   let slot = 0;
-  const body = c.builder.block(() => {
-    slot = bindIndex(c, index);
-    compileBody();
-  });
+  const body = c.builder.block(
+    () => {
+      slot = bindIndex(c, index);
+      compileBody();
+    },
+    { index },
+  );
   if (outer) c.indices.set(index, outer);
   else {
     c.indices.delete(index);

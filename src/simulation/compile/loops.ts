@@ -28,7 +28,7 @@ interface LoopInputs {
 }
 /** The slots of a point and of the gradient there. */
 type GradientSlots = readonly [at: number, out: number];
-/** A stochastic gradient whose sample is drawn by `draw`. */
+/** A stochastic gradient, and the code `draw` that begins the draws of its iteration. */
 interface Sampling {
   readonly draw: Code;
   readonly stream: Code<Stream>;

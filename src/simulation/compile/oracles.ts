@@ -5,20 +5,16 @@
  * to which code is added (`builder.ts`).
  */
 
-import { apply, literal, oracle, oracleIndices } from '../../language/ir/build.js';
+import { apply, literal, oracleIndices, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';
 import { asProximalStep, type ObjectiveTerm, objectiveTerms } from '../../language/ir/rewrites.js';
 import { constantIndex, isApply, isQuery, isVariable } from '../../language/ir/traverse.js';
-import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { WeightedFunction } from '../../problems/oracleDefinition.js';
 import { type Compiler, unsupported } from './context.js';
-import { type Code, type RunFrame, slotOf } from './frame.js';
+import { type Code, type OracleCall, slotOf } from './frame.js';
 import { checkedPosition, compileInteger, compilePosition, compileStream, compileTime } from './integers.js';
-import { expectFirstDraw } from './sharedDraws.js';
-
-/** Writes the result of an oracle at `x` to `out`. */
-type OracleCall = (run: RunFrame, x: Vector, out: Vector) => void;
+import { drawsOf } from './sharedDraws.js';
 
 export function writeQuery(c: Compiler, expr: ExprOf<'oracle'>, out: Code<Vector>, level: number): void {
   const { builder } = c;
@@ -32,12 +28,12 @@ export function writeQuery(c: Compiler, expr: ExprOf<'oracle'>, out: Code<Vector
   const [from, to] = [slotOf(x), slotOf(out)];
   const areApart = from !== undefined && to !== undefined && from !== to;
   if (isFullGradient && areApart) builder.emit(builder.loops.gradient(from, to), level);
-  else if (query === 'sample' && !index && areApart) {
-    const sample = sampleOf(c, expr, index);
-    const call = stochasticGradient(sample);
+  else if (query === 'sample' && expr.args.length === 1 && areApart) {
+    const call = stochasticGradient(c, expr, level);
     const code: Code = (run) => call(run, x(run), out(run));
-    builder.emit(builder.loops.sampled(code, { point: x, out, stream: sample.stream, draw: sample.draw }), level);
-  } else emitCall(c, compileCall(c, expr), [x], out, level, query === 'prox' || query === 'project');
+    const sampling = { point: x, out, stream: compileStream(c, 'sample'), draw: drawsOf(c).begin };
+    builder.emit(builder.loops.sampled(code, sampling), level);
+  } else emitCall(c, compileCall(c, expr, level), [x], out, level, query === 'prox' || query === 'project');
 }
 
 /** @param isInPlace - Whether the oracle may overwrite its argument. */
@@ -61,7 +57,7 @@ function emitCall(
   }, level);
 }
 
-function compileCall(c: Compiler, expr: ExprOf<'oracle'>): OracleCall {
+function compileCall(c: Compiler, expr: ExprOf<'oracle'>, level: number): OracleCall {
   const [index] = oracleIndices(expr);
   switch (expr.query) {
     case 'gradient':
@@ -82,14 +78,14 @@ function compileCall(c: Compiler, expr: ExprOf<'oracle'>): OracleCall {
       return (run, x, out) => run.oracle.steepest(x, out);
     case 'compress': {
       const stream = compileStream(c, 'compressor', index);
-      return (run, x, out) => run.oracle.compress(x, out, stream(run));
+      return drawsOf(c).call(expr, level, stream, (run, x, out) => run.oracle.compress(x, out, stream(run)));
     }
     case 'inexactGradient': {
       const stream = compileStream(c, 'error', index);
-      return (run, x, out) => run.oracle.inexactGradient(x, out, stream(run));
+      return drawsOf(c).call(expr, level, stream, (run, x, out) => run.oracle.inexactGradient(x, out, stream(run)));
     }
     case 'sample':
-      return stochasticGradient(sampleOf(c, expr, index));
+      return stochasticGradient(c, expr, level);
     case 'value':
     case 'hessian':
     case 'mixingWeight':
@@ -123,39 +119,26 @@ function proximalStep(c: Compiler, { of, args }: ExprOf<'oracle'>, index: Expr |
     : (run, x, out) => run.oracle.proximalPoint(x, step(run), out);
 }
 
-/** The sample of an iteration, or of one worker in it. */
-interface Sample {
-  /** The number of points at which its gradient is evaluated. */
-  points: number;
-  readonly slot: number;
-  readonly stream: Code<Stream>;
-  /** Draws the sample in advance if there are several points. */
-  readonly draw: Code;
-}
-
-/** All stochastic gradients of an iteration with the same subscript use one sample. */
-function sampleOf(c: Compiler, expr: ExprOf<'oracle'>, worker: Expr | undefined): Sample {
-  const { builder } = c;
-  const key = oracle('sample', [], { indices: worker ? [worker] : [], type: expr.type, span: expr.span });
-  return builder.once(key, 'sample', (level) => {
-    if (worker) expectFirstDraw(c, expr, worker);
-    const created: Sample = {
-      points: 0,
-      slot: builder.layout.samples++,
-      stream: compileStream(c, worker ? 'worker' : 'sample', worker),
-      draw(run) {
-        if (created.points > 1) run.samples[created.slot] = run.oracle.draw(created.stream(run));
-      },
-    };
-    builder.emit(created.draw, level);
-    return created;
-  });
-}
-
-function stochasticGradient(sample: Sample): OracleCall {
-  sample.points++;
-  return (run, x, out) =>
-    sample.points === 1 ? run.oracle.sample(x, out, sample.stream(run)) : run.samples[sample.slot].gradient(x, out);
+/** Compiles a stochastic gradient. All of an iteration that have the same subscript use one sample. */
+function stochasticGradient(c: Compiler, expr: ExprOf<'oracle'>, level: number): OracleCall {
+  const [[worker], component] = [oracleIndices(expr), sampledComponent(expr)];
+  const stream = compileStream(c, worker ? 'worker' : 'sample', worker);
+  if (!component)
+    return drawsOf(c).call(
+      expr,
+      level,
+      stream,
+      (run, x, out) => run.oracle.sample(x, out, stream(run)),
+      (_run, sample, x, out) => sample.gradient(x, out),
+    );
+  const i = checkedPosition(c, component);
+  return drawsOf(c).call(
+    expr,
+    level,
+    stream,
+    (run, x, out) => run.oracle.componentSample(i(run), x, out, stream(run)),
+    (run, sample, x, out) => sample.component(i(run), x, out),
+  );
 }
 
 /** Compiles `∇²f(x)*v` or `∇²f(x)^-1*v`. Returns false for any other product. */

@@ -236,7 +236,7 @@ class CompiledQuantity {
       compileTerm();
       return;
     }
-    const term = builder.block(compileTerm, true);
+    const term = builder.block(compileTerm, { caseOf: {} });
     builder.emit((run) => run.k >= lag && term(run));
   }
 

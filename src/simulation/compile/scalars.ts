@@ -38,7 +38,6 @@ import {
   isRelation,
   isStoredAsInteger,
 } from './integers.js';
-import { drawBeforeCase } from './sharedDraws.js';
 
 export const one: Code<Scalar> = (run) => run.one;
 
@@ -58,7 +57,8 @@ export function compileScalar(c: Compiler, expr: Expr): Code<Scalar> {
       return norm(c, expr);
     case 'if':
       return c.builder.stored(expr, () => {
-        const [holds, yes, no] = [compileCondition(c, expr.args[0]), inCase(c, expr.args[1]), inCase(c, expr.args[2])];
+        const [holds, caseOf] = [compileCondition(c, expr.args[0]), {}];
+        const [yes, no] = expr.args.slice(1).map((value) => inCase(c, value, caseOf));
         return (run) => (holds(run) ? yes(run) : no(run));
       });
     case 'reduce':
@@ -102,12 +102,14 @@ function literal(c: Compiler, numeral: Expr): Code<Scalar> {
 }
 
 /** Compiles a number that is computed only when its case is selected. */
-export function inCase(c: Compiler, expr: Expr): Code<Scalar> {
-  drawBeforeCase(c, expr);
+export function inCase(c: Compiler, expr: Expr, caseOf: object = {}): Code<Scalar> {
   let value = one;
-  const prepare = c.builder.block(() => {
-    value = c.scalar(expr);
-  }, true);
+  const prepare = c.builder.block(
+    () => {
+      value = c.scalar(expr);
+    },
+    { caseOf },
+  );
   return (run) => {
     prepare(run);
     return value(run);

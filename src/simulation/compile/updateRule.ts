@@ -36,7 +36,6 @@ import { createCompiler } from './compiler.js';
 import { unsupported } from './context.js';
 import { type Code, type RunFrame, startOf } from './frame.js';
 import { bindIndex, compileInteger, compilePosition, compileStream, forEachIndex } from './integers.js';
-import { findSharedDraws } from './sharedDraws.js';
 import { linearCombination, termWeight } from './vectors.js';
 
 type Assignment = Extract<Statement, { kind: 'assign' }>;
@@ -86,8 +85,6 @@ export class CompiledRule {
       this.depths.set(use.variable, Math.max(this.depths.get(use.variable) ?? 0, -(offsetOf(use) ?? 0)));
     this.vectors.set(slotKey(rule.iterate, 0), { vector: this.builder.newVector() });
     this.begin = this.builder.block(() => this.initialize());
-    this.builder.sampleSubscripts = [];
-    this.c.sharedDraws = findSharedDraws(this.statements.flatMap(expressionsOf));
     this.step = this.builder.block(() => {
       this.run(rule.statements.filter((statement) => !isInitial(statement)));
       for (const code of this.epilogue) this.builder.emit(code);

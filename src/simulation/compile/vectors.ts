@@ -20,7 +20,6 @@ import { compileCondition, compileInteger, compileStream, componentCount, forEac
 import type { VectorEntry } from './loops.js';
 import { writeHessianProduct, writeMinimizer, writeQuery } from './oracles.js';
 import { compileFactor } from './scalars.js';
-import { drawBeforeCase } from './sharedDraws.js';
 import { summed, type Weighted } from './sums.js';
 
 export function compileVector(c: Compiler, expr: Expr): Code<Vector> {
@@ -187,15 +186,8 @@ export function termWeight(c: Compiler, { by, args }: ExprOf<'reduce'>): Code<Sc
 
 function writeConditional(c: Compiler, { args: [test, yes, no] }: Expr, out: Code<Vector>, level: number): void {
   const holds = compileCondition(c, test);
-  for (const value of [yes, no]) drawBeforeCase(c, value);
-  const { builder } = c;
-  const before = builder.sampleSubscripts;
-  const first = builder.block(() => c.write(yes, out), true);
-  // Only one case runs, so both may draw the same sample.
-  const afterFirst = builder.sampleSubscripts;
-  builder.sampleSubscripts = before;
-  const second = builder.block(() => c.write(no, out), true);
-  builder.sampleSubscripts = [...afterFirst, ...builder.sampleSubscripts];
+  const caseOf = {};
+  const [first, second] = [yes, no].map((value) => c.builder.block(() => c.write(value, out), { caseOf }));
   c.builder.emit((run) => (holds(run) ? first : second)(run), level);
 }
 

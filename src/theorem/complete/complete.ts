@@ -7,7 +7,7 @@
 import { ownValue } from '../../common/suggestions.js';
 import { isTranslationInvariant } from '../../language/check/positions.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
-import { oracleIndices } from '../../language/ir/build.js';
+import { oracleIndices, sampledComponent } from '../../language/ir/build.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
 import type { Recognition } from '../../language/ir/statement.js';
 import { userName } from '../../language/ir/symbols.js';
@@ -218,7 +218,13 @@ function declareOpenParameters(sorted: SortedTheorem, steps: ReadonlyMap<string,
 function expectIndicesDefined(sorted: SortedTheorem): void {
   const calls = sorted.rule ? partsOf(sorted.rule).filter((part) => part.op === 'oracle') : [];
   const indices = calls.flatMap((call) =>
-    call.query === 'partial' ? call.args[1] : call.of?.role === 'objective' ? oracleIndices(call) : [],
+    call.query === 'partial'
+      ? call.args[1]
+      : call.query === 'sample'
+        ? (sampledComponent(call) ?? [])
+        : call.of?.role === 'objective'
+          ? oracleIndices(call)
+          : [],
   );
   for (const index of indices) {
     if (index.op !== 'variable' || index.variable.role !== 'schedule') continue;

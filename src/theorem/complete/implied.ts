@@ -18,6 +18,7 @@ import { conditionAssumption, isCondition, requirement } from '../../problems/as
 import type { DefaultId } from '../defaults.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import { consequencesOf, mayBeNoise, type Property } from './assumptions.js';
+import { expectClearSamples } from './componentSamples.js';
 import { solutionKind } from './oracleRoles.js';
 import { printed } from './scalars.js';
 
@@ -96,6 +97,7 @@ export function withImplied(given: readonly (Property | string)[], usage: Usage)
     expectConvexRegularizer(given, usage);
   if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
     rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
+  if (usage.rule) expectClearSamples(partsOf(usage.rule), new Set([...consequencesOf(completed), ...usage.ofClaims]));
   const position = (one: Property): number => properties.indexOf(one);
   // The online case reorders the assumptions. Otherwise the conditions keep their positions.
   if (usage.isOnline) return [...completed, ...given.filter((one) => typeof one === 'string')];
@@ -133,9 +135,7 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
   const { sampling, drawnUpTo } = usage.explicit;
   if (drawnUpTo) expectAllComponents(drawnUpTo, all, usage);
   if (sampling && !all.some(mayBeNoise)) {
-    const hasComponents =
-      sampling === 'component' || facts.has('finite-sum') || all.some(({ target }) => target === 'each');
-    if (!hasComponents)
+    if (!mayDrawComponent(usage.explicit, all, facts))
       fail(
         usage.span,
         'the method uses stochastic gradients, but nothing is assumed about them',
@@ -159,6 +159,15 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
   if (needed && !isDefined) add(solutionOf(calls, all, usage), 'solution');
   return withGradientBoundOnSet(all, facts);
 }
+
+/** Tests whether the stochastic gradient can be the gradient of a random component. */
+const mayDrawComponent = (
+  { sampling, isOfComponents }: ExplicitRule,
+  all: readonly Property[],
+  facts: ReadonlySet<string>,
+): boolean =>
+  !isOfComponents &&
+  (sampling === 'component' || facts.has('finite-sum') || all.some(({ target }) => target === 'each'));
 
 /** No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set. */
 function withGradientBoundOnSet(all: readonly Property[], facts: ReadonlySet<string>): Property[] {

@@ -248,7 +248,7 @@ const isFormula = (source: Source): boolean =>
     !source.text.includes('@') &&
     tokenize(source).some(({ text }) => ['in', '=', '<=', '>='].includes(text)));
 
-/** Tests for a condition on the points x and y without an expectation, which the library reads itself. */
+/** Tests for a condition on the points x and y without an expectation or a sample, which the library reads itself. */
 function isStandardCondition(source: Source): boolean {
   const nodes = claimNodes(parseClaim(source)).flatMap((node) => allNodes(node));
   const hasDomain = tokenize(source).some(({ text }) => text === 'in');
@@ -258,6 +258,7 @@ function isStandardCondition(source: Source): boolean {
     !hasDomain &&
     !isLatex(source.text) &&
     !nodes.some(isExpectation) &&
+    !nodes.some((node) => node.kind === 'derivative' && node.args.length > 1) &&
     nodes.some((node) => ['x', 'y'].includes(bareName(node)!))
   );
 }

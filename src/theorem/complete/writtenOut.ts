@@ -4,7 +4,7 @@ import { DEFAULT_NOTATION, problemScope } from '../../language/check/prelude.js'
 import { isOptimalValue, splitIndexSuffix } from '../../language/check/references.js';
 import { explicitRule, GRADIENT_NAMES, sampleNode, sequenceKey } from '../../language/check/shorthands.js';
 import { flattened, offsetOf, scriptsOf } from '../../language/check/targets.js';
-import { apply, literal, POINT, reference, variable } from '../../language/ir/build.js';
+import { apply, literal, POINT, reference, sampledComponent, variable } from '../../language/ir/build.js';
 import { isScalarFunction } from '../../language/ir/functions.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { withoutRows } from '../../language/ir/rewrites.js';
@@ -26,6 +26,7 @@ import { isCondition } from '../../problems/assumption.js';
 import { inStandardForm } from '../libraryQuantities.js';
 import { namedAssumption } from '../namedAssumptions.js';
 import { consequencesOf, expectConstant, mayBeNoise, type Property, parseProperty } from './assumptions.js';
+import { partsOf } from './implied.js';
 import type { ParsedTheorem } from './parse.js';
 import { coversRun } from './quantifiers.js';
 import { headOf, isEquation, isExpectation, parseRelations, type Relation, sidesOf } from './relations.js';
@@ -45,6 +46,8 @@ interface AssumptionRoles {
   /** The term ε of `∇f(x) + ε_t`. */
   readonly noiseTerm?: string;
   readonly hasNoise: boolean;
+  /** Whether the stochastic gradients of the method are those of components. */
+  readonly samplesComponents: boolean;
   readonly isFunction: (name: string) => boolean;
   /** Tests for a function of the theorem other than the objective. */
   readonly isOtherFunction: (name: string) => boolean;
@@ -226,7 +229,11 @@ function describeFormula(
 function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, hasNoise: boolean): AssumptionRoles {
   const { lines, declared, variables } = parsed;
   const { counter, horizon, objective, regularizer } = parsed.roles;
-  const { noiseTerm, sampling } = explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
+  const { noiseTerm, sampling, isOfComponents } = explicitRule(lines.statements, {
+    counter,
+    numbers: declared,
+    hasNoise,
+  });
   const named = flattened(lines.statements).flatMap((one) =>
     one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
   );
@@ -241,6 +248,9 @@ function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, h
     indices: scripts.flatMap((one) => bareName(one) ?? []),
     noiseTerm,
     hasNoise: hasNoise || sampling !== undefined,
+    samplesComponents:
+      isOfComponents ||
+      (parsed.libraryMethod?.checked ? partsOf(parsed.libraryMethod.checked).some(sampledComponent) : false),
     isFunction,
     isOtherFunction: (name) =>
       name !== objective &&
@@ -490,11 +500,51 @@ function expectOneGradient(node: Node, { gradients, counter, indices }: Assumpti
     );
 }
 
+/**
+ * Tests whether a formula is about the stochastic gradient of a component. Assumptions on the noise are about the function
+ * that the method samples, so such a formula is read with f in place of f_i, and must not mention any other function.
+ */
+function isAboutComponentNoise(node: Node, roles: AssumptionRoles): boolean {
+  const nodes = allNodes(node);
+  const samples = nodes.filter((part) => part.kind === 'derivative').filter(({ args }) => args.length > 1);
+  if (!roles.samplesComponents) {
+    const ofComponent = samples.find(({ callee }) => callee.subscripts.length > 0);
+    if (ofComponent)
+      fail(
+        ofComponent.span,
+        'the method does not use the stochastic gradient of a component',
+        'Write ∇f_i(x; ξ_i) there.',
+      );
+    return false;
+  }
+  const isSample = (part: Node): boolean =>
+    roles.gradients.includes(headOf(part)!) ||
+    (roles.noiseTerm !== undefined && sequenceKey(part, roles.counter) === roles.noiseTerm);
+  if (samples.length === 0 && !nodes.some(isSample)) return false;
+  const functions = nodes.flatMap((part) =>
+    part.kind === 'derivative' ? part.callee : part.kind === 'name' && roles.isFunction(part.name) ? part : [],
+  );
+  const subscripts = [
+    ...functions.map(({ subscripts: [first] }) => first && bareName(first)),
+    ...nodes
+      .flatMap((part) => (isSample(part) ? (scriptsOf(part)?.scripts.flatMap(symbolsIn) ?? []) : []))
+      .filter((name) => name !== roles.counter),
+  ];
+  if (subscripts.some((one) => !one || one !== subscripts[0]) || nodes.some(({ kind }) => kind === 'reduce'))
+    fail(
+      node.span,
+      'an assumption on the stochastic gradient of a component can mention only that component',
+      'Write E[|∇f_i(x; ξ) - ∇f_i(x)|^2] <= sigma^2, for example.',
+    );
+  return true;
+}
+
 /** Checks the formula with the standard symbols: f for the objective, g(x) for its stochastic gradient, and x, y, z for points. */
 function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
   expectGeneralStatement(node, roles);
   expectOneGradient(node, roles);
-  const isRandom = allNodes(node).some(isMoment);
+  const isOfComponent = isAboutComponentNoise(node, roles);
+  const isRandom = allNodes(node).some(isMoment) && !roles.samplesComponents;
   const points = new Map<string, string>();
   const pointNamed = (name: string, at: Node): Node => {
     if (!points.has(name))
@@ -527,7 +577,7 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     const isSampled = part.kind === 'call' || part.args.length > 1 || (isRandom && part.callee.subscripts.length > 0);
     if (isGradient && isSampled) return sampleNode(point, part.span);
     // A condition on the loss f_t of any round t is written as one on f.
-    const subscripts = part.callee.subscripts.filter((one) => symbolOf(one) !== roles.counter);
+    const subscripts = part.callee.subscripts.filter((one) => !isOfComponent && symbolOf(one) !== roles.counter);
     return { ...part, callee: { ...part.callee, name: 'f', subscripts }, args: [point, ...part.args.slice(1)] };
   };
   const standardSymbol = (part: Node): Node | undefined => {
@@ -538,7 +588,7 @@ function checkWrittenOut(node: Node, roles: AssumptionRoles): Expr {
     const { name, mark } = use.head;
     if (name === 'E') return nameNode(name, span);
     if (roles.gradients.includes(name)) return sampleNode(nameNode(POINTS[0], span), span);
-    if (roles.isFunction(name)) return { ...use.head, name: 'f' };
+    if (roles.isFunction(name)) return { ...use.head, name: 'f', ...(isOfComponent && { subscripts: [] }) };
     const isQueried = queried.has(symbolOf(part)!);
     if (roles.variables.has(name) || isQueried)
       return mark === '*' ? { ...nameNode('x', span), mark } : pointNamed(isQueried ? symbolOf(part)! : name, part);

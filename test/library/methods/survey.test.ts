@@ -26,7 +26,7 @@ function communicate(method: Method, parameters: object, positions: number[], se
     weights,
     gradient,
     sample: gradient,
-    component: (_: number, x: number[], out: number[]) => gradient(x, out),
+    componentSample: (_: number, x: number[], out: number[]) => gradient(x, out),
     componentValue: (_: number, [x]: number[]) => x ** 2 / 2,
   };
   const context = { space: fieldSpace(1, floatField), oracle, start: [0], streams: seededStreams(seed) };

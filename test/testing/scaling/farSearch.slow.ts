@@ -27,7 +27,7 @@ describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('the pass for the flo
         'doubly-stochastic',
         'mixing(rho)',
       ],
-      method: ['x_i+ = x_i + 0*sum_j W_ij*x_j - eta*(∇f_i(x_i) + g_i(x_i) - ∇f(x_i))', 'x+ = mean_i x_i+'],
+      method: ['x_i+ = x_i + 0*sum_j W_ij*x_j - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'],
       parameters: { a: '(0, 0.5]', eta: 'a*(1 - rho)/L' },
       when: 'rho < 1',
       claim:
