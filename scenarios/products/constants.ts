@@ -48,7 +48,16 @@ function classFacts(coefficients: Coefficients, summands: readonly Summand[], ta
 }
 
 /** Bounds the norm of the gradient within `radii` of x*, or everywhere if the piece is Lipschitz. */
-function gradientBound({ sides, spectrum, term }: Coefficients, summand: Summand, radii?: readonly number[]): number {
+const gradientBound = (coefficients: Coefficients, summand: Summand, radii?: readonly number[]): number =>
+  normBound(partialBounds(coefficients, summand, radii));
+
+/** Bounds the partial derivatives of f, if the piece is Lipschitz. */
+export function largestPartial(coefficients: Coefficients): number {
+  const mean = { weight: average(coefficients.groups, ({ weight }) => weight), tilt: 0 };
+  return roundedUp(partialBounds(coefficients, mean).reduce((a, b) => Math.max(a, b)));
+}
+
+function partialBounds({ sides, spectrum, term }: Coefficients, summand: Summand, radii?: readonly number[]): number[] {
   const { slope } = piecewiseQuadratic(...sides);
   const steeperSlope = (u: number): number => Math.max(slope(u), -slope(-u));
   // The derivative is piecewise linear, so its maximum is at 0, at a knot, or at the end of the interval.
@@ -57,7 +66,7 @@ function gradientBound({ sides, spectrum, term }: Coefficients, summand: Summand
     (c, j) => Math.abs(summand.weight) * c * Math.max(peak, radii ? steeperSlope(radii[j]) : 0),
   );
   entries[0] += Math.abs(summand.tilt + term.slope);
-  return normBound(entries);
+  return entries;
 }
 
 function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
@@ -65,6 +74,10 @@ function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
   const facts = { ...classFacts(coefficients, groups, '@each') };
   facts['finite-sum'] = [countComponents(groups)];
   facts['variance-at-minimizer'] = [roundedUp(average(groups, ({ tilt }) => (tilt + term.slope) ** 2))];
+  if (term.radii)
+    facts['lipschitz-components-on-set'] = [
+      Math.max(...groups.map((group) => gradientBound(coefficients, group, term.radii))),
+    ];
   if (!isSmooth(sides)) return facts;
   const L = spectrum[0] * largestCurvature(sides);
   const meanSquare = average(groups, ({ weight }) => weight ** 2);

@@ -182,7 +182,12 @@ function noteRow(verdict: Verdict): LabeledRow {
     const text = isClaimProved(verdict, claim) ? undefined : insensitiveConstantsText(claim);
     return text ? `${claimPrefix(verdict, claim.index)}${text}` : [];
   });
-  return ['Note', ...notes];
+  const { estimatedHypothesis: estimated } = verdict;
+  return [
+    'Note',
+    ...notes,
+    ...(estimated ? [`the test problems satisfy ${estimated} at random points, without a certificate`] : []),
+  ];
 }
 
 function counterexampleSection({ claims, counterexample }: Verdict): string[] {

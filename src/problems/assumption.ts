@@ -15,6 +15,7 @@ import { isPure, showDimension } from '../language/ir/dimension.js';
 import { symbolic } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { symbolFor } from '../language/ir/symbols.js';
+import { contains, isQuery } from '../language/ir/traverse.js';
 import type { Stream } from '../numerics/random.js';
 import type { BoundDirection } from './conditions/constants.js';
 import { directionOf, impliedUnit } from './conditions/constants.js';
@@ -207,11 +208,13 @@ const conditions = new Map<string, Assumption>();
 /** Returns the assumption for a condition that a theorem states directly. */
 export function conditionAssumption(text: string): Assumption {
   let cached = conditions.get(text);
-  if (!cached)
-    conditions.set(
-      text,
-      (cached = fromConditions({ axis: 'objective', definition: 'At every x and y.', holds: text }, text)),
+  if (!cached) {
+    const isOfNoise = contains(conditionsOf(text, undefined, `assumption "${text}"`)[0].holds, (part) =>
+      isQuery(part, 'sample'),
     );
+    const axis = isOfNoise ? 'noise' : 'objective';
+    conditions.set(text, (cached = fromConditions({ axis, definition: 'At every x and y.', holds: text }, text)));
+  }
   return cached;
 }
 

@@ -23,7 +23,7 @@ import { snappingDecimals } from '../numerics/snapping.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { stochasticDecimals } from '../numerics/stochastic.js';
-import { AXES, type Axis, requirement } from '../problems/assumption.js';
+import { AXES, type Axis, isCondition, requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
 import { eachComponent } from '../problems/functions/noiseFacts.js';
 import { checkHypotheses } from '../problems/generators.js';
@@ -37,6 +37,7 @@ import { expectMemory } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
 import type { Claim, DeclaredCase, Measurements, ParameterRule, Theorem } from './theorem.js';
 import { methodParameters, type TrajectoryPlan, trajectory } from './trajectory.js';
+import { computeHypothesis, premisesOf } from './writtenHypotheses.js';
 
 export const preciseField = precise as unknown as Field;
 export { floatField };
@@ -154,14 +155,16 @@ export function scenarioLabel(instance: ComposedInstance): string {
  */
 export function buildSetup(underTest: TheoremUnderTest, instance: ComposedInstance): ProblemSetup {
   const cached = setups.get(instance);
-  if (cached?.library === underTest.library && cached.shape === underTest.theorem.instance) return cached.setup;
-  const setup = createSetup(underTest, instance);
-  setups.set(instance, { library: underTest.library, shape: underTest.theorem.instance, setup });
+  const { library, theorem } = underTest;
+  const inputs = [library, theorem.instance, theorem.method, theorem.assumptions];
+  if (cached?.inputs.every((one, i) => one === inputs[i])) return cached.setup;
+  const setup = withWrittenHypotheses(underTest, instance, createSetup(underTest, instance));
+  setups.set(instance, { inputs, setup });
   return setup;
 }
 
 /** The same instance is needed when it is generated, validated, run, and run again in high precision. */
-const setups = new WeakMap<ComposedInstance, { library: Library; shape: Theorem['instance']; setup: ProblemSetup }>();
+const setups = new WeakMap<ComposedInstance, { inputs: readonly unknown[]; setup: ProblemSetup }>();
 
 /** The same objective may be combined with one network after another. */
 const problems = new WeakMap<NamedInstance, { library: Library; problem: Problem }>();
@@ -221,6 +224,31 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
   };
 }
 
+/** Adds the constants of the written-out hypotheses that the problem satisfies. */
+function withWrittenHypotheses(
+  { library, theorem, id }: TheoremUnderTest,
+  instance: ComposedInstance,
+  setup: ProblemSetup,
+): ProblemSetup {
+  const all = theorem.problem ? [] : requirementsOf(library, theorem, `theorem ${id}`, 'all');
+  const directionsOf = (symbol: string) =>
+    all.flatMap(({ requirement, assumption }) => assumption.constants?.[requirement.symbols.indexOf(symbol)]?.is ?? []);
+  // A symbol of several assumptions gets its loosest value, which must then be valid for each of them.
+  const isLoosenable = (symbol: string): boolean =>
+    directionsOf(symbol).every((is, i, directions) => i === 0 || (is === directions[0] && is !== 'exact'));
+  const needs = all
+    .map(({ requirement }) => requirement)
+    .filter(({ fact, symbols }) => premisesOf(fact).length > 0 && symbols.every(isLoosenable));
+  if (needs.length === 0) return setup;
+  // The free constants stay the same while the search and the shrinking change the numbers of an instance.
+  const seed = `${scenarioLabel(instance)} ${setup.objective?.dim} ${setup.objective?.components?.length}`;
+  const written = needs.flatMap((need) => {
+    const constants = computeHypothesis(need, setup, factsOf(library, setup), seed);
+    return constants ? [[need.fact, constants] as const] : [];
+  });
+  return { ...setup, written: Object.fromEntries(written) };
+}
+
 /** Tests whether the noise may be added to the gradients of components. A method that is not a rule does not tell. */
 function maySampleComponents({ method, assumptions }: Theorem): boolean {
   if (!method?.checked) return assumptions.some((text) => requirement(text).fact === 'finite-sum');
@@ -238,7 +266,10 @@ function defaultNoise({ assumptions }: Theorem, objective?: Problem): ProblemSet
 export function factsOf(library: Library, setup: ProblemSetup): Facts {
   const cached = factsBySetup.get(setup);
   if (cached?.library === library) return cached.facts;
-  const facts = allFacts(library, Object.assign({}, ...AXES.map((axis) => setup[axis]?.facts ?? {})) as Facts);
+  const facts = allFacts(
+    library,
+    Object.assign({}, ...AXES.map((axis) => setup[axis]?.facts ?? {}), setup.written) as Facts,
+  );
   factsBySetup.set(setup, { library, facts });
   return facts;
 }
@@ -279,13 +310,17 @@ function computeConstants(
     if (values) constants[`@${requirement.fact}`] = A.of(1);
     requirement.symbols.forEach((symbol, i) => {
       const override = instance.overrides?.[symbol];
-      if (override === undefined && !values) return;
+      if (override === undefined && !values) {
+        if (isCondition(requirement.property)) constants[symbol] ??= A.of(Number.POSITIVE_INFINITY);
+        return;
+      }
       const is = assumption.constants?.[i]?.is;
       const slack = is === 'exact' ? 1 : (instance.slack?.[requirement.fact] ?? 1);
       const value = override ?? (is === 'lower' ? values[i] / slack : values[i] * slack);
       const old = constants[symbol];
-      // If two assumptions use the same symbol, the larger of two upper bounds is valid for both.
-      constants[symbol] = old !== undefined && is === 'upper' && A.compare(old, A.of(value)) > 0 ? old : A.of(value);
+      // If two assumptions use the same symbol, the looser of the two bounds is valid for both.
+      const order = old === undefined ? 0 : A.compare(old, A.of(value));
+      constants[symbol] = (is === 'upper' && order > 0) || (is === 'lower' && order < 0) ? old : A.of(value);
     });
   }
   for (const [symbol, value] of Object.entries(theorem.counts?.(setup.own) ?? {})) constants[symbol] = A.of(value);

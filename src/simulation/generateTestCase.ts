@@ -26,6 +26,7 @@ import {
   buildSetup,
   type ComposedInstance,
   constantsOf,
+  factsOf,
   floatField,
   SizeMismatch,
   scopeOf,
@@ -46,6 +47,7 @@ import {
 } from './registry.js';
 import { simplerTestCases } from './simplerTestCases.js';
 import type { ParameterRule, Theorem } from './theorem.js';
+import { estimatedHypothesis } from './writtenHypotheses.js';
 
 /** A combination of scenarios, one for each axis the theorem needs. */
 export interface ScenarioCombination {
@@ -353,7 +355,7 @@ export class TestCaseArbitrary extends fc.Arbitrary<TestCase> {
         return { instance, parameters: parametersAt(underTest, instance, value.positions, horizon, fixed.parameters) };
       } catch (error) {
         if (!(error instanceof OutsideRegion || error instanceof InstanceError)) throw error;
-        if (error instanceof OutsideRegion) outside++;
+        if (error instanceof OutsideRegion) outside += costOfRejection(underTest, instance);
         reused =
           error instanceof SizeMismatch && ++mismatches % NETWORKS !== 0 ? { objective: instance.objective } : {};
         rejection = error;
@@ -365,6 +367,14 @@ export class TestCaseArbitrary extends fc.Arbitrary<TestCase> {
       advice: CHECK_CONDITIONS,
     });
   }
+}
+
+/** An estimate takes as long as this many draws, and one that fails usually fails on the whole scenario. */
+const ATTEMPTS_PER_ESTIMATE = 50;
+
+function costOfRejection(underTest: TheoremUnderTest, instance: ComposedInstance): number {
+  const estimated = estimatedHypothesis(underTest.theorem);
+  return estimated && !buildSetup(underTest, instance).written?.[estimated] ? ATTEMPTS_PER_ESTIMATE : 1;
 }
 
 const PLAIN_OBJECTS = { noNullPrototype: true } as const;
@@ -535,18 +545,14 @@ export function* brokenConditions(
   setup: ProblemSetup,
   rules = underTest.theorem.parameters,
 ): Generator<BrokenHypothesis, undefined> {
-  const { theorem, id } = underTest;
+  const { theorem } = underTest;
   const scope = scopeOf(underTest, testCase, setup, floatField);
   const value = (formula: Expr): number => compile(formula, floatField)(scope) as unknown as number;
   for (const [name, rule] of Object.entries(rules)) {
     const broken = brokenRule(userName(name), rule, scope[name] as unknown as number, value);
     if (broken !== undefined) yield { hypothesis: userName(name), text: broken };
   }
-  // A scenario certifies an infinite constant where it has no bound: the assumption is false there.
-  for (const { requirement } of requirementsOf(underTest.library, theorem, `theorem ${id}`))
-    for (const symbol of requirement.symbols)
-      if (floatField.toNumber(scope[symbol]) === Number.POSITIVE_INFINITY)
-        yield { hypothesis: symbol, text: `${symbol} = Infinity` };
+  yield* brokenAssumptions(underTest, testCase, setup, scope);
   // A step size 1/L or h_k/L is undefined if L = 0. A schedule may be undefined at k = 0 alone, where it is not used.
   const all = extensibleCopy(scope);
   const atSteps = [0, 1].map((k) => Object.assign(extensibleCopy(scope), { k: floatField.of(k) }));
@@ -565,6 +571,24 @@ export function* brokenConditions(
       yield { hypothesis: divisor, text: `the method divides by ${formulaText(divisor)} = 0` };
   }
   yield* brokenFilters(theorem, scope as unknown as Record<string, number>);
+}
+
+function* brokenAssumptions(
+  { library, theorem, id }: TheoremUnderTest,
+  { instance }: TestCase,
+  setup: ProblemSetup,
+  scope: ReturnType<typeof scopeOf>,
+): Generator<BrokenHypothesis, undefined> {
+  for (const { requirement } of requirementsOf(library, theorem, `theorem ${id}`)) {
+    const { property, fact, symbols } = requirement;
+    const isGiven = symbols.length > 0 && symbols.every((symbol) => instance.overrides?.[symbol] !== undefined);
+    if (isCondition(property) && !isGiven && !(fact in factsOf(library, setup)))
+      yield { hypothesis: property, text: `the problem is not known to satisfy ${property}` };
+    // A scenario certifies an infinite constant where it has no bound: the assumption is false there.
+    for (const symbol of symbols)
+      if (floatField.toNumber(scope[symbol]) === Number.POSITIVE_INFINITY)
+        yield { hypothesis: symbol, text: `${symbol} = Infinity` };
+  }
 }
 
 /** Only a counterexample is tested against a hypothesis in the iterations after this one. */

@@ -12,6 +12,7 @@ import { hypothesisText } from '../language/print/statement.js';
 import type { TheoremUnderTest } from './experiment.js';
 import type { ParameterRule, Theorem } from './theorem.js';
 import { HYPOTHESIS_ROUNDING } from './tolerances.js';
+import { estimatedHypothesis } from './writtenHypotheses.js';
 
 /** The hypothesis on a parameter: its test range, unless the theorem states a wider one. */
 export const hypothesisOf = (rule: ParameterRule): ParameterRule => rule.hypothesis ?? rule;
@@ -95,10 +96,16 @@ export function conditionsBeyondRanges({ statement, parameters, where, proposals
   return [...conditions, ...where];
 }
 
-/** Explains why a test problem on which a claim fails is no counterexample, if the assumptions demand more than its class. */
-export function unmetAssumption({ statement }: Theorem): string | undefined {
+/** Describes an assumption that demands more than its class. */
+function unmetAssumption({ statement }: Theorem): string | undefined {
   const found = statement.recognitions?.find(({ isImpliedByClass }) => !isImpliedByClass);
   return found && `the problems of the class ${found.tested} need not satisfy ${found.text}; write it with <= or >=`;
+}
+
+/** Explains why a test problem on which a claim fails is no counterexample, if it may not satisfy the assumptions. */
+export function doubtfulAssumption(theorem: Theorem): string | undefined {
+  const estimated = estimatedHypothesis(theorem);
+  return unmetAssumption(theorem) ?? (estimated && `${estimated} was only tested at random points of that problem`);
 }
 
 /** Explains why passing tests show little, if they cover a smaller class than the assumptions allow. */

@@ -75,3 +75,11 @@ export const SCENARIO_ACCURACY = 1e-10;
 
 /** Two sides of a hypothesis that differ by this fraction may be equal, since a test case has float64 values. */
 export const HYPOTHESIS_ROUNDING = 8 * Number.EPSILON;
+
+// Constants of a written-out hypothesis
+
+/** A certified constant is loosened by this factor, which covers the rounding errors of its derivation. */
+export const CERTIFIED_MARGIN = 1 + 2 ** -40;
+
+/** An estimated constant is loosened by this factor, because random points miss the worst ones. */
+export const ESTIMATE_MARGIN = 1.25;

@@ -17,6 +17,7 @@ import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
+import { estimatedHypothesis } from '../simulation/writtenHypotheses.js';
 import { checkAsymptoticClaims } from './asymptoticClaims.js';
 import type { ClaimResult, Violation } from './claimResult.js';
 import { untestedConstantFunction } from './constantFunction.js';
@@ -246,6 +247,7 @@ function checkStages(
   const isUnexpected = violation !== undefined && ordinary[violation.claim].expected === 'holds';
   if (isUnexpected) auditTestCase(underTest, violation.record.entry.testCase);
   const found = violation && buildCounterexample(underTest, violation, circumstances);
+  const estimated = estimatedHypothesis(theorem);
   const testedRanges = listTestedRanges(theorem, searched);
   const drawnSymbols = theorem.proposals.families.map(({ name }) => name);
   const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
@@ -263,6 +265,7 @@ function checkStages(
     seconds: (now() - started) / 1000,
     stages: Object.fromEntries(STAGES.map((stage) => [stage, stages[stage]!])) as Record<Stage, StageOutcome>,
     stageReasons: why,
+    ...(estimated && { estimatedHypothesis: estimated }),
     ...(units.warning && { unitWarning: units.warning }),
     claims,
     ...(claims.some(({ vacuous }) => vacuous) && { vacuous: true }),

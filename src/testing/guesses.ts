@@ -4,7 +4,7 @@
  */
 
 import { BoundlabError } from '../common/errors.js';
-import { unmetAssumption } from '../simulation/hypotheses.js';
+import { doubtfulAssumption } from '../simulation/hypotheses.js';
 import type { OtherReading, Theorem } from '../simulation/theorem.js';
 import type { Verdict } from './verdict.js';
 
@@ -18,7 +18,7 @@ export function withoutGuesses(theorem: Theorem, check: (reading: Theorem) => Ve
       `the claim is violated with the estimate of ${theorem.estimatedConstants.join(' and ')}, which may be wrong. ` +
         'If you know the value, write it in the assumption and in the formulas, as in smooth(8)',
     );
-  const unmet = isUnexpected && unmetAssumption(theorem);
+  const unmet = isUnexpected && doubtfulAssumption(theorem);
   if (unmet) return undecided(verdict, `the claim fails on a test case, but ${unmet}`);
   const isSpared = ({ theorem: reading }: OtherReading): boolean => {
     try {

@@ -14,7 +14,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { rowScope } from '../simulation/compare.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { type Precision, prepare } from '../simulation/experiment.js';
-import { brokenIteration, describeHypothesis, unmetAssumption } from '../simulation/hypotheses.js';
+import { brokenIteration, describeHypothesis, doubtfulAssumption } from '../simulation/hypotheses.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import { HYPOTHESIS_ROUNDING } from '../simulation/tolerances.js';
 
@@ -34,7 +34,7 @@ export function testHypotheses(runner: TestRunner, record: ComparisonRecord, isE
   if (record.entry.origin === 'case') return undefined;
   const gate = new Gate(runner, record, isExtreme);
   const { theorem } = runner.underTest;
-  const unmet = unmetAssumption(theorem);
+  const unmet = doubtfulAssumption(theorem);
   if (unmet) return { outcome: 'unknown', reason: `the claim fails on a test case, but ${unmet}` };
   let objection: Objection | undefined;
   for (const hypothesis of theorem.statement.hypotheses) {

@@ -3,6 +3,7 @@
 import { UnitError } from '../language/check/units.js';
 import { dimension, scaleOf } from '../language/ir/dimension.js';
 import { seededStreams } from '../numerics/random.js';
+import { conditionAssumption } from '../problems/assumption.js';
 import type { Problem } from '../problems/problem.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Similarity } from '../problems/rescaling.js';
@@ -126,18 +127,19 @@ function scaledSetup(
   setup: ProblemSetup,
   symbols: Readonly<Record<string, string>>,
 ): ProblemSetup {
+  const definitionOf = (fact: string) =>
+    setup.written?.[fact] ? conditionAssumption(fact) : library.assumptions[fact.split('@')[0]];
   const facts = (old: Problem['facts']): Problem['facts'] =>
     Object.fromEntries(
       Object.entries(old).map(([fact, values]) => [
         fact,
-        values.map(
-          (value, i) => value * factor(library.assumptions[fact.split('@')[0]]?.constants?.[i]?.dimension ?? '1'),
-        ),
+        values.map((value, i) => value * factor(definitionOf(fact)?.constants?.[i]?.dimension ?? '1')),
       ]),
     );
   const { objective, noise } = setup;
   return {
     ...setup,
+    written: setup.written && facts(setup.written),
     objective: objective && {
       ...transformedProblem(objective, RESCALING),
       facts: facts(objective.facts),

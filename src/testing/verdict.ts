@@ -285,6 +285,8 @@ export interface Verdict {
   readonly stages: Readonly<Record<Stage, StageOutcome>>;
   /** Set if the units of a formula do not fit. This is a warning, and does not affect `verdict`. */
   readonly unitWarning?: string;
+  /** A written-out hypothesis that the test problems are not certified to satisfy. Its constants were estimated. */
+  readonly estimatedHypothesis?: string;
   readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
   readonly claims: readonly ClaimVerdict[];
   /** Set if some claim is vacuous in the tested range. This is a warning, and does not affect `verdict`. */

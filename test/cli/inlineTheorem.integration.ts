@@ -30,7 +30,7 @@ describe('a theorem stated on the command line', () => {
   });
 
   it('is inconclusive if no scenario is known to satisfy a condition', async () => {
-    const args = ['check', STEP, '--assume', '|∇f(x)|^2 <= M*(f(x) - f*)', '--claim', 'gap <= M*D^2', '--json'];
+    const args = ['check', STEP, '--assume', '|∇²f(x)|_F <= M', '--claim', 'gap <= M*D^2', '--json'];
     expect(await boundlab(args)).toMatchObject({
       status: 3,
       stdout: expect.stringContaining('No scenario is known to satisfy'),

@@ -82,6 +82,17 @@ export const expectedSmoothness = assumption({
   implies: [implication(['convex@each', 'smooth@each', 'minimizer'], 'expected-smoothness', (_convex, [L]) => [L])],
 });
 
+export const lipschitzComponentsOnSet = assumption({
+  axis: 'objective',
+  definition: 'Every component is G-Lipschitz on the feasible set.',
+  holds: ['|∇f_i(proj(x))| <= G', 'G > 0'],
+  constants: { G: 'upper' },
+  implies: [
+    implication(['lipschitz@each', 'constrained'], 'lipschitz-components-on-set', ([G]) => [G]),
+    implication(['lipschitz-components-on-set'], 'lipschitz@set', ([G]) => [G]),
+  ],
+});
+
 export const componentMinima = assumption({
   axis: 'objective',
   definition: 'Known component minima f_i*, which lie at most S below the values at x* on average.',

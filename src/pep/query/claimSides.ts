@@ -13,7 +13,7 @@ import { methodParameters, type Trajectory, type TrajectoryPlan } from '../../si
 import { Affine, gramField } from '../gram/affine.js';
 import type { ReadClaim } from './readClaim.js';
 import { startScalars } from './starts.js';
-import { STARTS, type Symbols } from './symbols.js';
+import { rejectDimension, STARTS, type Symbols } from './symbols.js';
 
 /** The largest number of sample paths over which an expectation is taken. */
 const MAX_PATHS = 256;
@@ -62,10 +62,14 @@ export function sidesOf(
   };
   const [left, right] = [claim.left, claim.right].map((side) => compile(side, A));
   const when = claim.when ? compile(claim.when, A) : undefined;
+  const usesDimension = [claim.left, claim.right, claim.when ?? []]
+    .flat()
+    .some((side) => freeSymbols(side).includes('d'));
   const compared = ({ initial, rows }: Trajectory): ClaimSides => {
     const last = rows.filter(({ k }) => k === symbols.T);
     if (last.length !== 1) throw new UnsupportedError('the claim is about each entry of a list, such as coordinates');
     const all = { ...scope, ...start, ...initial, ...last[0], k: A.of(symbols.T) } as Record<string, Scalar>;
+    if (usesDimension && !('d' in all)) rejectDimension();
     if (when && A.toNumber(when(all)) === 0)
       throw new UnsupportedError(
         `the claim does not apply here: "${formulaText(claim.when!, claim.notation)}" is false after ${symbols.T} ${symbols.T === 1 ? 'iteration' : 'iterations'}`,

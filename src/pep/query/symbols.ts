@@ -157,9 +157,13 @@ function defaultOf(
   return rule.isInteger ? Math.round(inside) : inside;
 }
 
+export function rejectDimension(): never {
+  throw new UnsupportedError('it uses the dimension d, but a PEP covers all dimensions');
+}
+
 function expectComputable(formula: Expr, symbols: Symbols): void {
   const missing = freeSymbols(formula).find((symbol) => !(symbol in symbols));
-  if (missing === 'd') throw new UnsupportedError('it uses the dimension d, but a PEP covers all dimensions');
+  if (missing === 'd') rejectDimension();
   if (missing !== undefined)
     throw new UnsupportedError(`it uses ${missing}, which is not a constant of the function class`);
 }

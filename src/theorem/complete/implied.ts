@@ -172,8 +172,14 @@ const mayDrawComponent = (
 /** No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set. */
 function withGradientBoundOnSet(all: readonly Property[], facts: ReadonlySet<string>): Property[] {
   const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
+  const moved = (one: Property): Partial<Property> | undefined =>
+    one.target === 'each'
+      ? { name: 'lipschitz-components-on-set', target: undefined }
+      : one.target
+        ? undefined
+        : { target: 'set' };
   return all.map((one) =>
-    isOnSet && one.name === 'lipschitz' && !one.target ? { ...one, target: 'set', default: 'bounded gradient' } : one,
+    isOnSet && one.name === 'lipschitz' && moved(one) ? { ...one, ...moved(one), default: 'bounded gradient' } : one,
   );
 }
 

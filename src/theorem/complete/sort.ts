@@ -5,7 +5,6 @@ import { proximalFactors } from '../../language/check/calls.js';
 import { explicitRule } from '../../language/check/shorthands.js';
 import { flattened, symbolsOfStatement, targetNodes } from '../../language/check/targets.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
-import { contains, isQuery } from '../../language/ir/traverse.js';
 import { allNodes, bareName, type StatementNode } from '../../language/syntax/ast.js';
 import { spanText } from '../../language/syntax/source.js';
 import { conditionAssumption } from '../../problems/assumption.js';
@@ -154,8 +153,7 @@ export function methodWith(
 }
 
 const mentionsSample = (assumption: Property | string): boolean =>
-  typeof assumption === 'string' &&
-  conditionAssumption(assumption).holds!.some(({ holds }) => contains(holds, (part) => isQuery(part, 'sample')));
+  typeof assumption === 'string' && conditionAssumption(assumption).axis === 'noise';
 
 /** @param hasNoise - Whether a formula is about the error of a gradient. */
 function problemOf(

@@ -106,7 +106,8 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     parsed.subject === 'data' ? [] : relations.filter((one) => 'right' in one).filter((one) => !isDefinition(one));
   if (conditions.length === 0)
     return { relations, formulas: [], assumptions: [], hasNoise: false, boundsNoise: false, boundsBias: false };
-  const boundsNoise = conditions.some((one) => sidesOf(one).some((side) => allNodes(side).some(isMoment)));
+  const withMeans = (side: Node): Node => withMeansOverComponents(side, parsed);
+  const boundsNoise = conditions.some((one) => sidesOf(one).some((side) => allNodes(withMeans(side)).some(isMoment)));
   const hasNoise = boundsNoise || conditions.some((one) => isAboutError(one, parsed));
   const roles = rolesOf(
     parsed,
@@ -128,7 +129,7 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
   let boundsBias = false;
   for (const relation of conditions) {
     const { span } = relation;
-    const [left, right] = [relation.left, relation.right].map(expanded);
+    const [left, right] = [relation.left, relation.right].map(withMeans).map(expanded);
     const node: Node = { kind: 'binary', operator: relation.kind === 'equation' ? '=' : '<=', left, right, span };
     const ofSet = setBoundOf(relation, parsed);
     const lowerBound = lowerBoundOf(relation, roles, declared);
@@ -172,6 +173,44 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
     boundsBias,
     boundsSet,
   };
+}
+
+/**
+ * Writes `∇f(x; i)` in a sum over i as `∇f_i(x)`, and `E_i[...]` as a mean over the components f_i. If the method has a
+ * stochastic gradient, an expectation at one point is about that gradient instead, and stays.
+ */
+function withMeansOverComponents(side: Node, { lines, declared, variables, roles }: ParsedTheorem): Node {
+  const isStochastic = (): boolean =>
+    explicitRule(lines.statements, { counter: roles.counter, numbers: declared, hasNoise: true }).sampling !==
+      undefined ||
+    lines.statements.length === 0 ||
+    lines.nodes.some((node) =>
+      GRADIENT_NAMES.includes(
+        node.kind === 'name' && !variables.has(node.name) ? node.name : node.kind === 'call' ? node.callee.name : '',
+      ),
+    );
+  return replaceNodes(side, (node): Node | undefined => {
+    if (node.kind === 'reduce')
+      return { ...node, body: replaceNodes(node.body, (part) => asComponent(part, node.binder.variable.name)) };
+    if (node.kind !== 'conditionalMean' || !node.over || node.given) return undefined;
+    const gradients = allNodes(node.operand).filter((part) => part.kind === 'derivative');
+    const ofIndex = gradients.filter(
+      ({ callee, args }) => args.length === 1 && bareName(callee.subscripts[0]) === node.over!.name,
+    );
+    const points = new Set(ofIndex.map(({ args }) => structureOf(args[0])));
+    if (points.size === 0 || node.over.name === roles.counter || (points.size === 1 && isStochastic()))
+      return undefined;
+    return { kind: 'reduce', operator: 'mean', binder: { variable: node.over }, body: node.operand, span: node.span };
+  });
+}
+
+/** Returns f_i(x) for f(x; i), and the same for its gradient. */
+function asComponent(node: Node, index: string): Node | undefined {
+  if (node.kind !== 'derivative' || node.args.length !== 2 || node.callee.subscripts.length > 0) return undefined;
+  const [point, second] = node.args;
+  return bareName(second) === index
+    ? { ...node, callee: { ...node.callee, subscripts: [second] }, args: [point] }
+    : undefined;
 }
 
 /** In a lemma, the hypothesis `∇f(x) = 0` may be about the x of the claim, or about all points. */

@@ -22,6 +22,7 @@ export const PHRASES: Readonly<Record<string, AssumptionPhrase>> = {
   'norm-smooth': ['f', 'be', '$#1$-smooth in the norm of the steps'],
   'coordinate-smooth': ['f', 'be', '$#1$-smooth along each of its $#2$ coordinates'],
   'mean-squared-smooth': ['f', 'have', 'components that are $#1$-smooth in mean square'],
+  'lipschitz-components-on-set': ['f', 'have', 'components that are $#1$-Lipschitz on the feasible set'],
   'expected-smoothness': ['f', 'have', 'components with expected smoothness $#1$'],
   'known-curvatures': ['f', 'have', '$L_i$-smooth components with mean constant $#1$'],
   'mean-strongly-convex': ['f', 'have', 'strongly convex components with mean constant $#1$'],

@@ -1,0 +1,68 @@
+/** A finite sum of strongly convex components with Lipschitz Hessians, for stochastic Newton methods. */
+
+import { roundedUp } from '../../src/numerics/gram.js';
+import { cubicSum } from '../../src/problems/functions/cubic.js';
+import { meanSquare } from '../../src/problems/functions/finiteSum.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { mean, sum } from '../../src/problems/functions/sum.js';
+import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+
+/**
+ * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i, x>`. The t_i are the cyclic differences of the integer
+ * `linearTerms`, so the minimizer 0 of the mean need not minimize any component.
+ */
+export const cubicComponents = scenario({
+  title: 'Quadratics plus cubics, with different minimizers',
+  formula: 'f_i(x) = sum_j (curvatures_ij*x_j^2/2 + M_i*|x_j|^3/6) + <linearTerms_i - linearTerms_{i+1}, x>',
+  satisfies:
+    'finite-sum strongly-convex@each strongly-convex hessian-lipschitz@each hessian-lipschitz twice-differentiable ' +
+    'minimizer variance-at-minimizer',
+  onlyFor: [
+    ['finite-sum', 'hessian-lipschitz@each'],
+    ['hessian-lipschitz', 'hessian-lipschitz@each'],
+  ],
+  instance: record(
+    {
+      curvatures: table('n', 'd', positive(0.1, 10)),
+      M: list('n', positive(0.1, 10)),
+      linearTerms: table('n', 'd', integer(-3, 3)),
+      start: list('d', real(-2, 2)),
+    },
+    { n: [1, 4], d: [1, 3] },
+  ),
+
+  build({ curvatures, M, linearTerms, start }) {
+    const n = M.length;
+    const tilts = linearTerms.map((row, i) => row.map((entry, j) => entry - linearTerms[(i + 1) % n][j]));
+    const pieces = M.map((cubic, i) => cubicSum(curvatures[i], cubic));
+    const mu = Math.min(...curvatures.flat());
+    return {
+      dim: start.length,
+      start,
+      minimizer: start.map(() => 0),
+      minimum: 0,
+      objective: mean(pieces),
+      components: pieces.map((piece, i) => sum([piece, linear(tilts[i])])),
+      newton(A, x, g, out) {
+        for (let j = 0; j < start.length; j++) {
+          const terms = M.map((cubic, i) => A.add(A.of(curvatures[i][j]), A.mul(A.of(cubic), A.abs(x[j]))));
+          out[j] = A.div(
+            A.mul(A.of(n), g[j]),
+            terms.reduce((total, term) => A.add(total, term)),
+          );
+        }
+      },
+      facts: {
+        'finite-sum': [n],
+        'strongly-convex@each': [mu],
+        'strongly-convex': [mu],
+        'hessian-lipschitz@each': [Math.max(...M)],
+        'hessian-lipschitz': [Math.max(...M)],
+        'twice-differentiable': [],
+        minimizer: [],
+        'variance-at-minimizer': [roundedUp(meanSquare(tilts))],
+      },
+    };
+  },
+});

@@ -1,0 +1,61 @@
+/** The inequalities that follow from the certified properties of a problem. Written-out hypotheses are derived from them. */
+
+export interface KnownBound {
+  /** The properties under which it holds, with the symbols of their constants. */
+  readonly needs: readonly string[];
+  /** A bound on one size. A symbol that `needs` lacks is a constant that some scenarios give, such as `largestPartial`. */
+  readonly holds: string;
+}
+
+const bound = (needs: string, holds: string): KnownBound => ({ needs: needs.split(/ (?![^(]*\))/), holds });
+
+/** The bounds on one function. They also hold for each component, if the components have the properties. */
+export const OF_FUNCTIONS: readonly KnownBound[] = [
+  bound('lipschitz(G)', '|∇f(x)| <= G'),
+  bound('smooth(L)', '|∇f(x) - ∇f(y)| <= L*|x - y|'),
+  bound('strongly-convex(mu)', '|x - y| <= |∇f(x) - ∇f(y)|/mu'),
+  bound('strongly-convex(mu)', '|x - y|^2 <= <∇f(x) - ∇f(y), x - y>/mu'),
+  bound('convex smooth(L)', '|∇f(x) - ∇f(y)|^2 <= L*<∇f(x) - ∇f(y), x - y>'),
+  bound('twice-differentiable smooth(L)', '|∇²f(x)|_2 <= L'),
+  bound('twice-differentiable strongly-convex(mu)', '|∇²f(x)^-1|_2 <= 1/mu'),
+  bound('hessian-lipschitz(M)', '|∇²f(x) - ∇²f(y)|_2 <= M*|x - y|'),
+];
+
+export const OF_OBJECTIVE: readonly KnownBound[] = [
+  bound('lipschitz', '|∇f(x)|_inf <= largestPartial'),
+  bound('smooth(L) minimizer', '|∇f(x)| <= L*|x - x*|'),
+  bound('smooth(L) bounded-below', '|∇f(x)|^2 <= 2*L*(f(x) - f*)'),
+  bound('smooth(L) minimizer', 'f(x) - f* <= L/2*|x - x*|^2'),
+  bound('lipschitz(G) minimizer', 'f(x) - f* <= G*|x - x*|'),
+  bound('convex minimizer', 'f(x) - f* <= <∇f(x), x - x*>'),
+  bound('pl(mu)', 'f(x) - f* <= |∇f(x)|^2/(2*mu)'),
+  bound('sharp(s) minimizer', '|x - x*| <= (f(x) - f*)/s'),
+  bound('strongly-convex(mu) minimizer', '|x - x*| <= |∇f(x)|/mu'),
+  bound('strongly-convex(mu) minimizer', '|x - x*|^2 <= 2/mu*(f(x) - f*)'),
+  bound('strongly-convex(mu) minimizer', '|x - x*|^2 <= <∇f(x), x - x*>/mu'),
+  bound('mean-squared-smooth(L)', 'mean_i |∇f_i(x) - ∇f_i(y)|^2 <= L^2*|x - y|^2'),
+  bound('dissimilarity(zeta2)', 'mean_i |∇f_i(x) - ∇f(x)|^2 <= zeta2'),
+  bound('dissimilarity(zeta2)', 'mean_i |∇f_i(x)|^2 <= |∇f(x)|^2 + zeta2'),
+  bound('finite-sum', 'mean_i |∇f_i(x) - ∇f(x)|^2 <= mean_i |∇f_i(x)|^2'),
+  bound('mean-squared-smooth(L) interpolation', 'mean_i |∇f_i(x)|^2 <= L^2*|x - x*|^2'),
+  bound('mean-squared-smooth(L) variance-at-minimizer(s)', 'mean_i |∇f_i(x)|^2 <= 2*L^2*|x - x*|^2 + 2*s'),
+  bound('expected-smoothness(L) variance-at-minimizer(s)', 'mean_i |∇f_i(x)|^2 <= 4*L*(f(x) - f*) + 2*s'),
+];
+
+/** These do not use a property of f, so they also hold for the stochastic gradient of a component. */
+export const OF_NOISE: readonly KnownBound[] = [
+  bound('surely-bounded-gradient(G)', '|g(x)| <= G'),
+  bound('surely-bounded-gradient', '|g(x)|_inf <= Ginf'),
+  bound('bounded-noise(B)', '|g(x) - ∇f(x)| <= B'),
+  bound('bounded-noise(B)', '|g(x)| <= |∇f(x)| + B'),
+  bound('bounded-second-moment(G)', 'E[|g(x)|^2] <= G^2'),
+  bound('bounded-second-moment(G)', 'E[|g(x)|] <= G'),
+  bound('bounded-variance(s)', 'E[|g(x) - ∇f(x)|^2] <= s'),
+  bound('bounded-variance(s)', 'E[|g(x) - ∇f(x)|] <= sqrt(s)'),
+];
+
+/**
+ * A function with a minimizer is convex if its Hessian is nowhere singular, since no eigenvalue can change its sign. So
+ * this bound is rightly tested on convex functions alone.
+ */
+export const CONVEX_WITH_MINIMIZER = '|∇²f(x)^-1|_2 <= c';
