@@ -59,3 +59,21 @@ export const unevenCosines = scenario({
     });
   },
 });
+
+/** {@link cosines}, certified only by the mean of the smoothness constants of the components. */
+export const meanSmoothCosines = scenario({
+  title: 'Cosines that are smooth on average',
+  formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
+  satisfies: 'finite-sum mean-smooth minimizer',
+  onlyFor: [['mean-smooth']],
+  instance,
+
+  build({ rows, ...shared }) {
+    const mean = rows.flat().reduce((sum, entry) => sum + entry * entry, 0) / rows.length;
+    return planted(waves(rows), shared, {
+      'finite-sum': [rows.length],
+      'mean-smooth': [roundedUp(mean * (1 + rows.flat().length * Number.EPSILON))],
+      minimizer: [],
+    });
+  },
+});

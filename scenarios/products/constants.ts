@@ -81,6 +81,7 @@ function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
   if (!isSmooth(sides)) return facts;
   const L = spectrum[0] * largestCurvature(sides);
   const meanSquare = average(groups, ({ weight }) => weight ** 2);
+  facts['mean-smooth'] = [roundedUp(L * average(groups, ({ weight }) => Math.abs(weight)))];
   facts['mean-squared-smooth'] = [roundedUp(L * Math.sqrt(meanSquare))];
   // A nonnegative L-smooth function q satisfies |∇q|^2 <= 2*L*q, even if it is not convex.
   if (term.facts.minimizer) facts['expected-smoothness'] = [roundedUp((L * meanSquare) / meanWeight)];

@@ -54,6 +54,7 @@ const ABOUT_COMPONENTS = [
   'finite-sum',
   'convex@each',
   'lipschitz@each',
+  'mean-smooth',
   'mean-squared-smooth',
   'expected-smoothness',
   'variance-at-minimizer',

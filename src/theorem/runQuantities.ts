@@ -8,7 +8,7 @@
 
 import { lazyRecord } from '../common/lazy.js';
 import type { UnitInference } from '../language/check/unitInference.js';
-import { COUNTER, literal, NOW, reference } from '../language/ir/build.js';
+import { apply, COUNTER, literal, NOW, reference } from '../language/ir/build.js';
 import { showDimension } from '../language/ir/dimension.js';
 import { leavesOf, mapLeaves, soleSymbol, storedTime } from '../language/ir/formula.js';
 import type { Expr, Notation, Reference, Variable } from '../language/ir/nodes.js';
@@ -22,6 +22,7 @@ import {
   contains,
   freeVariables,
   isApply,
+  isLiteral,
   isQuery,
   isScalar,
   isVariable,
@@ -96,8 +97,17 @@ export class RunQuantities {
     scalarFormula(this.withSchedules(expr), (part) => {
       const builtIn = this.libraryQuantity(part);
       if (builtIn && !leavesOf(builtIn).some(isOfRun)) return builtIn;
-      return this.startQuantity(part) ?? onlyScalars(part);
+      return this.startQuantity(part) ?? this.constantSum(part) ?? onlyScalars(part);
     });
+
+  /** Returns a sum whose terms are all equal, such as that of a constant step size, as a product. */
+  private constantSum(expr: Expr): Expr | undefined {
+    if (expr.op !== 'reduce' || expr.by !== 'sum' || !isScalar(expr)) return undefined;
+    const [first, last, term] = expr.args.map((arg) => this.withSchedules(arg));
+    if (mentions(term, expr.index)) return undefined;
+    const count = apply('max', [literal(0), plus(isLiteral(first, 0) ? last : apply('subtract', [last, first]), 1)]);
+    return this.constantFormula(apply('multiply', [count, term]));
+  }
 
   /** Writes D for |x_0 - x*| and Delta for the initial gap, and keeps everything else. */
   withConstants = (expr: Expr): Expr =>

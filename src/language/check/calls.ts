@@ -55,6 +55,13 @@ const LINEAR_MINIMIZERS = ['lmo', 'LMO'];
 
 const PROXIMAL_STEPS = ['prox', 'Prox'];
 
+/** Tests for `prox`, and for the resolvent `J_{αA}`, whose subscript ends in an operator. */
+function isProximalStep({ name, subscripts }: NameNode): boolean {
+  if (name !== 'J') return PROXIMAL_STEPS.includes(name);
+  const last = subscripts.flatMap((operand) => flatFactors({ operator: '', operand })).at(-1);
+  return last?.operator !== '/' && ['A', 'B'].includes(bareName(last?.operand) ?? '');
+}
+
 export const isOracleName = (name: string): boolean =>
   Object.hasOwn(VECTOR_ORACLES, name) || [...PROXIMAL_STEPS, 'Proj', 'Pi', 'LMO', 'dist'].includes(name);
 
@@ -128,7 +135,8 @@ function builtInCall(node: NodeOf<'call'>, scope: Scope): Expr[] | undefined {
   if (ofOptimum) return [ofOptimum];
   if (isScalarFunction(name)) return [scalarCall(node, scope)];
   if ((name === 'factorial' || name === 'binom') && !scope.value(name)) return [combinatorialCall(node, scope)];
-  if (PROXIMAL_STEPS.includes(name) && scope.context.point) return [proximalStep(node, scope)];
+  if (isProximalStep(callee) && scope.context.point && (name !== 'J' || !scope.value(name)))
+    return [proximalStep(node, scope)];
   const isLinearMinimizer = LINEAR_MINIMIZERS.includes(name) && (name !== 'lmo' || callee.subscripts.length > 0);
   const oracleName = isProjection(callee, scope) ? 'proj' : isLinearMinimizer ? 'lmo' : undefined;
   if (!oracleName) return undefined;
@@ -404,7 +412,7 @@ function flatFactors({ operator, operand }: Factor): Factor[] {
 
 /** Returns the factors of the step size and the function in a proximal step, and nothing for another call. */
 export const proximalFactors = ({ callee, args }: NodeOf<'call'>): Factor[] =>
-  PROXIMAL_STEPS.includes(callee.name)
+  isProximalStep(callee)
     ? (callee.subscripts.length > 0 ? callee.subscripts : args.slice(0, 1)).flatMap((operand) =>
         flatFactors({ operator: '', operand }),
       )

@@ -8,6 +8,7 @@ import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
 import {
   contains,
   isApply,
+  isEvent,
   isLiteral,
   isSame,
   isScalar,
@@ -194,6 +195,22 @@ function expectKnownBefore(expr: Expr, last: number): void {
     );
 }
 
+const isProbability = (node: Node): node is NodeOf<'bracket'> => node.kind === 'bracket' && node.callee.name === 'P';
+
+function expectEvent(expr: Expr): Expr {
+  if (!isScalar(expr) || !isEvent(expr))
+    fail(expr.span, 'a probability needs an event', 'Write a comparison of numbers, as in P[gap >= eps].');
+  return expr;
+}
+
+/** A probability within a formula is the expectation of its event, which has the value 1 or 0. */
+const withIndicators = (expr: Expr): Expr =>
+  rewrite(expr, (part) =>
+    part.op === 'statistic' && part.statistic === 'probability'
+      ? { ...part, statistic: 'expectation', args: part.args.map(expectEvent) }
+      : undefined,
+  );
+
 const REVERSED = { '<=': '>=', '>=': '<=', '=': '=' } as const;
 
 class ClaimChecker {
@@ -210,8 +227,11 @@ class ClaimChecker {
     if (operator === '->') return this.limit(node);
     if (operator === '<=>')
       return { sense: { kind: 'always' }, left: this.scalar(left), relation: operator, right: this.scalar(right) };
-    if (left.kind === 'bracket' && left.callee.name === 'P')
+    const [event, otherEvent] = [left, right].map((side) => allNodes(side).find(isProbability));
+    if (operator !== '=' && isProbability(left) && !otherEvent)
       return this.probability(soleArgument(left), operator, this.scalar(right));
+    if (operator !== '=' && isProbability(right) && !event)
+      return this.probability(soleArgument(right), REVERSED[operator], this.scalar(left));
     const worstCase = worstCaseOf(left);
     if (worstCase)
       return {
@@ -220,7 +240,7 @@ class ClaimChecker {
         relation: operator,
         right: this.scalar(right),
       };
-    const [a, b] = [left, right].map((side) => this.side(side));
+    const [a, b] = [left, right].map((side) => withIndicators(this.side(side)));
     if ([a, b].flatMap(expectationsIn).some(isConditional))
       return {
         // The claim implies the same for the means of both sides, and that is what is tested.
@@ -309,8 +329,8 @@ class ClaimChecker {
       : undefined;
   }
 
-  /** `P[gap > c] <= delta` is `P[gap <= c] >= 1 - delta`. */
-  private probability(eventNode: Node, operator: '<=' | '>=' | '=', bound: Expr): CheckedClaim {
+  /** `P[gap > c] <= delta` is `P[gap <= c] >= 1 - delta`. Any other event is compared with 1 or 0, as its indicator. */
+  private probability(eventNode: Node, operator: '<=' | '>=', bound: Expr): CheckedClaim {
     const isUniform = eventNode.kind === 'reduce' && eventNode.operator === 'all' && !eventNode.binder.upper;
     if (isUniform && eventNode.binder.lower)
       fail(
@@ -326,11 +346,11 @@ class ClaimChecker {
           ? { '>': '<=', '<': '>=' }
           : {};
     const relation = event.kind === 'binary' && relations[event.operator];
-    if (!relation)
+    if (!relation && isUniform)
       return fail(
         eventNode.span,
         'this form of a claim about a probability is not supported',
-        "Write 'P[gap <= ...] >= 1 - delta' or 'P[gap > ...] <= delta'.",
+        "Write 'P[for all k: gap <= ...] >= 1 - delta'.",
       );
     const failure = operator === '<=' ? bound : complement(bound);
     if (bound.op === 'literal' && !(Number(bound.digits) > 0 && Number(bound.digits) < 1))
@@ -340,7 +360,13 @@ class ClaimChecker {
       failure,
       over: isUniform ? eventNode.binder.variable.name : undefined,
     } as const;
-    return { sense, left: this.scalar(event.left), relation, right: this.scalar(event.right) };
+    if (relation) return { sense, left: this.scalar(event.left), relation, right: this.scalar(event.right) };
+    return {
+      sense,
+      left: expectEvent(this.side(event)),
+      relation: operator,
+      right: literal(Number(operator === '>=')),
+    };
   }
 }
 

@@ -13,7 +13,7 @@ import {
   subexpressions,
   substitute,
 } from '../ir/traverse.js';
-import type { Node } from '../syntax/ast.js';
+import { allNodes, type Node } from '../syntax/ast.js';
 import { parseExpression } from '../syntax/parser.js';
 import { fail, spanText } from '../syntax/source.js';
 import { expectDifferentiable } from './calls.js';
@@ -76,12 +76,25 @@ export function checkObjective(syntax: ObjectiveSyntax): CheckedFunction {
       'x is a number in this function, but the theorem declares a dimension d',
       'Write x_i in a sum, |x| or <c, x>, or leave out d.',
     );
-  try {
-    const checker = new ObjectiveChecker(syntax, SCALAR);
-    return checker.complete(expectScalar(checker.check(node)));
-  } catch (error) {
-    throw ofVector instanceof FormulaError ? ofVector : error;
-  }
+  let rejection = ofVector instanceof FormulaError ? ofVector : undefined;
+  // A matrix or a vector of numerals fixes the dimension.
+  const sizes = rejection ? listLengths(node, syntax) : [];
+  for (const type of [...sizes.map((size): Type => ({ kind: 'vector', size: literal(size) })), SCALAR])
+    try {
+      const checker = new ObjectiveChecker(syntax, type);
+      return checker.complete(expectScalar(checker.check(node)));
+    } catch (error) {
+      if (!(error instanceof FormulaError)) throw error;
+      rejection ??= error;
+    }
+  throw rejection;
+}
+
+/** Returns the lengths above 1 of the lists in a function and in the definitions. */
+function listLengths(value: Node, { definitions }: ObjectiveSyntax): number[] {
+  const formulas = definitions.flatMap(({ value }) => (value.kind === 'formula' ? value.node : []));
+  const lists = [value, ...formulas].flatMap((formula) => allNodes(formula)).filter((part) => part.kind === 'list');
+  return [...new Set(lists.map(({ items }) => items.length))].filter((length) => length > 1);
 }
 
 class ObjectiveChecker {
@@ -113,7 +126,8 @@ class ObjectiveChecker {
       part.op === 'entry' && isVariable(part.args[0], x) ? (constantIndex(part.args[1]) ?? []) : [],
     );
     const largestCoordinate = Math.max(0, ...coordinates);
-    const dimension = x.type === SCALAR ? 1 : (!syntax.hasDimension && largestCoordinate) || undefined;
+    const fixed = x.type.kind === 'vector' ? constantIndex(x.type.size) : 1;
+    const dimension = fixed ?? ((!syntax.hasDimension && largestCoordinate) || undefined);
     const point = variable('x', 'argument', { type: x.type === SCALAR ? ONE_DIMENSIONAL : POINT });
     const argument = x.type === SCALAR ? entry(reference(point), literal(1)) : reference(point);
     const value = substitute(body, x, argument);

@@ -115,6 +115,8 @@ export function multiply(a: Expr, b: Expr): Expr {
 export function divide(primitive: 'divide' | 'divideOrZero', a: Expr, b: Expr): Expr {
   const span = spanning(a.span, b.span);
   if (isScalar(b)) return apply(primitive, [a, b], a.type, span);
+  // Newton's step in one dimension is written f'(x)/f''(x).
+  if (isQuery(b, 'hessian') && isColumn(a)) return { ...multiply(power(b, literal(-1), b.span), a), span };
   if (b.type.kind !== 'vector') fail(b.span, 'cannot divide by a matrix', 'The inverse of A is A^-1.');
   return entrywise(primitive, [a, b], span);
 }

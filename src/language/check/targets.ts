@@ -167,7 +167,7 @@ function readTarget(
     fail(
       node.span,
       'on the left side, a superscript other than the iteration is not supported',
-      'Powers belong on the right side, and other indices are subscripts.',
+      'Powers belong on the right side, as in b_k = sqrt(...) for b_k^2 = ..., and other indices are subscripts.',
     );
   const { name, subscripts } = spellings({ ...head, subscripts: scripts.filter((_, i) => i !== position) })[0];
   const [index, extra] = subscripts;

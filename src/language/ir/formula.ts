@@ -229,7 +229,7 @@ export const notScalar = ({ span }: Expr): never =>
   fail(
     span,
     `"${spanText(span)}" cannot be used here`,
-    'This formula supports only arithmetic on numbers that are known before the run, without sums or vectors.',
+    'This formula supports only arithmetic on numbers that are known before the run, without vectors. A sum must have equal terms; compute any other in the method, as in S+ = S + eta_k.',
   );
 
 /** Tests whether a formula is affine in some values, so that its expectation is the formula of their expectations. */

@@ -7,7 +7,10 @@ import { availableAfter, earliestUses, isOfRun } from './time.js';
 import {
   conjuncts,
   constantIndex,
+  foldOffsets,
   isApply,
+  isLiteral,
+  isSame,
   isVariable,
   offsetFrom,
   plus,
@@ -65,7 +68,7 @@ export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean, lea
       first: Math.max(first, horizonOffset + leastHorizon),
       move: (expr) => substitute(expr, HORIZON, plus(NOW, -horizonOffset)),
     };
-  return { first, move: atCounter, atHorizon: apply('=', [NOW, reference(HORIZON)]) };
+  return { first, move: (expr) => atCounter(withMeanPoints(expr)), atHorizon: apply('=', [NOW, reference(HORIZON)]) };
 }
 
 /** A parameter of the method carries the counter also if it is constant. */
@@ -97,6 +100,19 @@ export function windowConditions(expr: Expr): Expr[] {
   const [start] = earliestUses(expr).filter(({ time }) => references(time).some(isParameter));
   return start ? [apply('>=', [start.time, literal(0)])] : [];
 }
+
+/** Writes a point `1/T*sum_{t<T} x_t` as a mean. Before the horizon, its weights would not add up to 1. */
+const withMeanPoints = (expr: Expr): Expr =>
+  rewrite(expr, (part) => {
+    if (part.type.kind !== 'vector') return undefined;
+    const [a, b] = part.args;
+    const isScaled = isApply(part, 'multiply') && isApply(a, 'divide', 'divideOrZero') && isLiteral(a.args[0], 1);
+    const [sum, count] = isScaled ? [b, a.args[1]] : isApply(part, 'divide', 'divideOrZero') ? [a, b] : [];
+    if (sum?.op !== 'reduce' || sum.by !== 'sum') return undefined;
+    const first = constantIndex(sum.args[0]);
+    const isMean = first !== undefined && isSame(plus(sum.args[1], 1 - first), foldOffsets(count!));
+    return isMean ? { ...sum, by: 'mean', span: part.span } : undefined;
+  });
 
 /** Replaces the horizon by the counter in iterations and in the limits of sums. */
 const atCounter = (expr: Expr): Expr =>

@@ -53,6 +53,11 @@ export function squaredNormOf(expr: Expr): Expr | undefined {
   return base.op === 'norm' && (base.norm === 'euclidean' || base.norm === 'frobenius') ? base.args[0] : undefined;
 }
 
+/** Tests for a comparison or a logical combination, whose value is 1 or 0. */
+export const isEvent = (expr: Expr): boolean =>
+  isApply(expr, '<', '<=', '>', '>=', '=', '!=', 'and', 'or', 'not', 'iff') ||
+  (expr.op === 'reduce' && expr.by === 'all');
+
 /** Returns a, b and c for `a and b and c`. */
 export const conjuncts = (expr: Expr): Expr[] => (isApply(expr, 'and') ? expr.args.flatMap(conjuncts) : [expr]);
 

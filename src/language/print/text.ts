@@ -1,6 +1,6 @@
 /** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
 
-import type { CheckedClaim } from '../check/claim.js';
+import type { CheckedClaim, Sense } from '../check/claim.js';
 import { COUNTER, HORIZON, literal, NOW, oracleIndices, POINT, reference, sampledComponent } from '../ir/build.js';
 import type {
   Expr,
@@ -20,6 +20,7 @@ import {
   hasTime,
   indicesOf,
   isApply,
+  isEvent,
   isInitial,
   isLiteral,
   isSame,
@@ -143,12 +144,28 @@ export class TextPrinter {
           if (sense.isLeast) return `${this.expression(withMeanInside(left))} ${relation} ${b}`;
           return `E[${a}] ${relation} ${sense.isOfBothSides ? `E[${b}]` : b}`;
         case 'probability':
-          return `P[${sense.over ? `for all ${sense.over}: ` : ''}${a} ${relation} ${b}] >= 1 - ${this.within(this.counted(sense.failure), PRECEDENCE.product)}`;
+          return this.probability(sense, left, relation, right);
         case 'worstCase':
           return `${sense.tuned ? `min[${sense.tuned}] ` : ''}sup[${a}] ${relation} ${b}`;
       }
     };
     return when ? `${statement()} when ${this.expression(when)}` : statement();
+  }
+
+  private probability(
+    { failure, over }: Extract<Sense, { kind: 'probability' }>,
+    left: Expr,
+    relation: string,
+    right: Expr,
+  ): string {
+    // An event that is compared with 0 or 1 is its own indicator.
+    const isIndicator = !over && isEvent(left) && isLiteral(right, relation === '<=' ? 0 : 1);
+    if (isIndicator && relation === '<=') return `P[${this.expression(left)}] <= ${this.expression(failure)}`;
+    const event =
+      isIndicator && relation === '>='
+        ? this.expression(left)
+        : `${this.expression(left)} ${relation} ${this.expression(right)}`;
+    return `P[${over ? `for all ${over}: ` : ''}${event}] >= 1 - ${this.within(this.counted(failure), PRECEDENCE.product)}`;
   }
 
   expression(expr: Expr): string {

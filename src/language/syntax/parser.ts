@@ -669,10 +669,8 @@ export class ExpressionParser {
         over: indexOf(callee),
         time: soleSubscript(callee),
       });
-    if (tokens.is("'") && tokens.is('(', 1) && tokens.isGlued(1) && (text === 'f' || this.isPointInParentheses(1))) {
-      tokens.take("'", '(');
-      return this.node(from, { kind: 'derivative', order: 1, callee, args: this.list(')') });
-    }
+    const order = this.primesOfDerivative(text);
+    if (order) return this.node(from, { kind: 'derivative', order, callee, args: this.list(')') });
     if (tokens.isClosing) return callee;
     if (isCommand && !REDUCTIONS.has(text) && tokens.take('['))
       return this.node(from, { kind: 'call', callee, args: this.list(']'), isTight: true });
@@ -681,6 +679,16 @@ export class ExpressionParser {
       return this.callWithArguments(callee, text, from, isCommand);
     const takesArgument = isCommand || (text === 'log' && callee.subscripts.length > 0);
     return takesArgument && (this.isJuxtaposed() || tokens.peek()?.is === 'number') ? this.bareCall(callee) : callee;
+  }
+
+  /** Takes the primes and the parenthesis of `f'(x)` or `f''(x)`, and returns the order of the derivative. */
+  private primesOfDerivative(name: string): 1 | 2 | undefined {
+    const { tokens } = this;
+    const order = tokens.is("'", 1) ? 2 : 1;
+    const isCall = tokens.is("'") && tokens.is('(', order) && tokens.isGlued(order);
+    if (!isCall || !(name === 'f' || this.isPointInParentheses(order))) return undefined;
+    tokens.take(...new Array<string>(order).fill("'"), '(');
+    return order;
   }
 
   private callWithArguments(callee: NodeOf<'name'>, text: string, from: number, isCommand: boolean): Node {

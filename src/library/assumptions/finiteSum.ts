@@ -4,7 +4,7 @@ import { plainKernels } from '../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
 import type { Problem } from '../../problems/problem.js';
-import { dot, rounding, sampledPoints } from './pairs.js';
+import { difference, dot, rounding, sampledPoints } from './pairs.js';
 
 /** Returns the gradient of each component at the minimizer. */
 export function gradientsAtMinimizer({ components = [], minimizer = [], dim }: Problem): Float64Array[] {
@@ -98,6 +98,30 @@ export const componentMinima = assumption({
   definition: 'Known component minima f_i*, which lie at most S below the values at x* on average.',
   holds: ['mean_i (f_i(x*) - f_i*) <= S', 'f_i(x) >= f_i*'],
   constants: { S: 'upper' },
+});
+
+export const meanSmooth = assumption({
+  axis: 'objective',
+  definition: 'Smooth components on average: f_i is L_i-smooth, and the mean of the L_i is at most L.',
+  latex: 'f_i \\text{ is } L_i\\text{-smooth},\\; \\tfrac1n \\sum_i L_i \\le L',
+  constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
+  implies: [
+    implication(['smooth@each'], 'mean-smooth', ([L]) => [L]),
+    implication(['mean-smooth'], 'smooth', ([L]) => [L]),
+  ],
+  audit({ objective: problem }, [L], stream) {
+    const largest = (problem?.components ?? []).map((component) => {
+      const [first, ...others] = sampledPoints(problem!, component, stream, 24);
+      const norm = (v: Float64Array): number => Math.sqrt(dot(v, v));
+      const slopes = others.map(({ x, g }) => {
+        const change = norm(difference(g, first.g)) - rounding(norm(g), norm(first.g));
+        return change > 0 ? change / norm(difference(x, first.x)) : 0;
+      });
+      return Math.max(...slopes);
+    });
+    const mean = largest.reduce((sum, slope) => sum + slope, 0) / largest.length;
+    return mean > L * (1 + 1e-9) ? `the mean of their largest curvatures is at least ${mean}` : undefined;
+  },
 });
 
 export const meanStronglyConvex = assumption({

@@ -32,6 +32,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   'lipschitz-gradient': 'smooth',
   'lipschitz-continuous-gradient': 'smooth',
   'lipschitz-smooth': 'smooth',
+  'maximally-monotone': 'monotone',
+  'maximal-monotone': 'monotone',
   // Tests cannot tell a differentiable function from one that is smooth with some constant.
   differentiable: 'smooth',
   'continuously-differentiable': 'smooth',

@@ -156,7 +156,7 @@ export class Conditions {
       fail(
         condition.span,
         `it is not clear whether this limits the entries of ${matrix} or its eigenvalues`,
-        `Write ${matrix}_{i,j} for the entries, or define a positive semidefinite matrix as B'*B.`,
+        `Write ${matrix}_{i,j} for the entries, or define a positive semidefinite matrix as B'*B. A claim A ⪯ C is lambdaMax(A - C) <= 0.`,
       );
     this.formulas.push({ node: this.quantifiers.overEntries(condition, relation) });
   }

@@ -65,13 +65,15 @@ function isExpectedLoss(node: Node): boolean {
   return loss?.kind === 'call' && loss.args.length === 2;
 }
 
-/** Returns the n of `1/n Σ_{i=1}^n f_i(x)`. */
+/** Returns the n of `1/n Σ_{i=1}^n f_i(x)` or `1/n Σ_{i=1}^n f(x; i)`. */
 function componentCount(value: Node, isFunction: boolean): Node | undefined {
   const factors = value.kind === 'product' ? value.factors : [{ operator: '' as const, operand: value }];
   const sum = factors.at(-1)!.operand;
   if (!isFunction || sum.kind !== 'reduce' || sum.operator !== 'sum' || !sum.binder.upper) return undefined;
   const component = sum.body.kind === 'call' ? sum.body.callee : sum.body;
-  if (component.kind !== 'name' || bareName(component.subscripts[0]) !== sum.binder.variable.name) return undefined;
+  if (component.kind !== 'name') return undefined;
+  const index = sum.body.kind === 'call' && bareName(component) ? sum.body.args[1] : component.subscripts[0];
+  if (bareName(index) !== sum.binder.variable.name) return undefined;
   const count = ungrouped(sum.binder.upper.value);
   const total = checkNumbers({
     kind: 'product',

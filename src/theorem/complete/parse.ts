@@ -21,6 +21,7 @@ import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import type { FieldName } from '../subject.js';
 import type { DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import { type Property, parseProperty } from './assumptions.js';
+import { withComponentConstants } from './componentConstants.js';
 import { objectiveStructure } from './functions.js';
 import { pointsOf, stationaryMethod } from './lemma.js';
 import { type Qualifiers, splitQualifiers } from './qualifiers.js';
@@ -98,11 +99,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     counter,
     at,
   );
-  const {
-    others: relations,
-    properties,
-    composite,
-  } = objectiveStructure(
+  const { others, properties, composite } = objectiveStructure(
     [
       ...writtenOut.flatMap(trees.parseHypothesis),
       ...trees.listed,
@@ -111,13 +108,14 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     ],
     trees.lines.nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.name : [])),
   );
-  const named = split
+  const written = split
     .filter(({ source }) => !writtenOut.includes(source))
     .map(({ source, qualifiers }) => ({
       assumption: isFormula(source) ? source.text : parseProperty(source, trees.parseConstant, counter),
       span: wholeSpan(source),
       qualifiers,
     }));
+  const { named, relations } = withComponentConstants(written, others);
   const assumptions = [...named.map(({ assumption }) => assumption), ...properties];
   const ofRecord = spec.method || spec.assumes ? recordNodes(record, spec.when, at) : [];
   const formulas = [...relations.flatMap(sidesOf), ...ofRecord];

@@ -24,6 +24,7 @@ export const PHRASES: Readonly<Record<string, AssumptionPhrase>> = {
   'mean-squared-smooth': ['f', 'have', 'components that are $#1$-smooth in mean square'],
   'lipschitz-components-on-set': ['f', 'have', 'components that are $#1$-Lipschitz on the feasible set'],
   'expected-smoothness': ['f', 'have', 'components with expected smoothness $#1$'],
+  'mean-smooth': ['f', 'have', 'smooth components with mean constant $#1$'],
   'known-curvatures': ['f', 'have', '$L_i$-smooth components with mean constant $#1$'],
   'mean-strongly-convex': ['f', 'have', 'strongly convex components with mean constant $#1$'],
   'component-minima': ['f', 'have', 'components that are on average $#1$ above their minima at $x^\\star$'],

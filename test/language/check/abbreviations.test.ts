@@ -73,7 +73,7 @@ describe('a claim as a paper writes it', () => {
   it.each([
     ['P[gap <= D] >= 1.5', 'not strictly between 0 and 1'],
     ['P[gap <= D] >= 1', 'not strictly between 0 and 1'],
-    ['P[gap <= D] <= 0.1', "Write 'P[gap <= ...] >= 1 - delta'"],
+    ['P[for all k: gap <= D] <= 0.1', "Write 'P[for all k: gap <= ...] >= 1 - delta'"],
   ])('%s is refused', (written, says) => {
     expect(() => claimOf(written)).toThrow(says);
   });
