@@ -37,7 +37,7 @@ import { expectMemory } from './memory.js';
 import { allFacts, type Library, libraryFor, nameOf, requirementsOf, scenarioNamed } from './registry.js';
 import type { Claim, DeclaredCase, Measurements, ParameterRule, Theorem } from './theorem.js';
 import { methodParameters, type TrajectoryPlan, trajectory } from './trajectory.js';
-import { computeHypothesis, premisesOf } from './writtenHypotheses.js';
+import { computeHypothesis, hasMonotoneConstants, premisesOf } from './writtenHypotheses.js';
 
 export const preciseField = precise as unknown as Field;
 export { floatField };
@@ -234,11 +234,15 @@ function withWrittenHypotheses(
   const directionsOf = (symbol: string) =>
     all.flatMap(({ requirement, assumption }) => assumption.constants?.[requirement.symbols.indexOf(symbol)]?.is ?? []);
   // A symbol of several assumptions gets its loosest value, which must then be valid for each of them.
-  const isLoosenable = (symbol: string): boolean =>
-    directionsOf(symbol).every((is, i, directions) => i === 0 || (is === directions[0] && is !== 'exact'));
+  const isLoosenable = (symbol: string, fact: string): boolean => {
+    const [first, ...others] = directionsOf(symbol);
+    return others.every((is) => is === first && is !== 'exact' && hasMonotoneConstants(fact));
+  };
   const needs = all
     .map(({ requirement }) => requirement)
-    .filter(({ fact, symbols }) => premisesOf(fact).length > 0 && symbols.every(isLoosenable));
+    .filter(
+      ({ fact, symbols }) => premisesOf(fact).length > 0 && symbols.every((symbol) => isLoosenable(symbol, fact)),
+    );
   if (needs.length === 0) return setup;
   // The free constants stay the same while the search and the shrinking change the numbers of an instance.
   const seed = `${scenarioLabel(instance)} ${setup.objective?.dim} ${setup.objective?.components?.length}`;
@@ -308,6 +312,7 @@ function computeConstants(
   for (const { requirement, assumption } of requirementsOf(library, theorem, `theorem ${id}`, 'all')) {
     const values = facts[requirement.fact];
     if (values) constants[`@${requirement.fact}`] = A.of(1);
+    const loosening = looseningOf(instance, requirement.fact);
     requirement.symbols.forEach((symbol, i) => {
       const override = instance.overrides?.[symbol];
       if (override === undefined && !values) {
@@ -315,7 +320,7 @@ function computeConstants(
         return;
       }
       const is = assumption.constants?.[i]?.is;
-      const slack = is === 'exact' ? 1 : (instance.slack?.[requirement.fact] ?? 1);
+      const slack = is === 'exact' ? 1 : loosening;
       const value = override ?? (is === 'lower' ? values[i] / slack : values[i] * slack);
       const old = constants[symbol];
       // If two assumptions use the same symbol, the looser of the two bounds is valid for both.
@@ -337,6 +342,9 @@ function computeConstants(
   if (constants.L && constants.mu) constants.kappa = A.div(constants.L, constants.mu);
   return constants;
 }
+
+const looseningOf = ({ slack }: ComposedInstance, fact: string): number =>
+  hasMonotoneConstants(fact) ? (slack?.[fact] ?? 1) : 1;
 
 /** Returns the key under which a scope records that an assumption holds. No formula can contain it. */
 export function assumedName(assumption: string): string {

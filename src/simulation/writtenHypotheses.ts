@@ -9,7 +9,8 @@ import { UnsupportedError } from '../common/errors.js';
 import { memoizeByText } from '../common/lazy.js';
 import { START } from '../language/check/condition.js';
 import { evaluate, freeSymbols } from '../language/ir/formula.js';
-import { contains, isApply, isQuery, isScalar, mentions } from '../language/ir/traverse.js';
+import type { Expr } from '../language/ir/nodes.js';
+import { contains, isApply, isQuery, isScalar, mentions, references } from '../language/ir/traverse.js';
 import { stream } from '../numerics/random.js';
 import { conditionAssumption, isCondition, type Requirement, requirement } from '../problems/assumption.js';
 import {
@@ -71,6 +72,18 @@ export const premisesOf = memoizeByText((fact): readonly (readonly string[])[] =
 
 /** Tests whether a fact is a written-out hypothesis under which a function with a minimizer is convex. */
 export const makesConvex = (fact: string): boolean => isWrittenOut(fact) && isConvexWithMinimizer(fact);
+
+/**
+ * Tests whether the constants of a fact can be loosened without limit. The a of `G/(1 - a)` cannot, since the coefficient
+ * changes its sign at 1.
+ */
+export const hasMonotoneConstants = memoizeByText((fact): boolean => {
+  const isOfConstants = (part: Expr): boolean =>
+    references(part).some(({ variable }) => variable.role === 'parameter') &&
+    !contains(part, (inner) => inner.op === 'oracle' || !isScalar(inner));
+  const mayChangeSign = (part: Expr): boolean => isApply(part, 'subtract', 'negate', 'log') && isOfConstants(part);
+  return !isWrittenOut(fact) || !contains(conditionAssumption(fact).holds![0].holds, mayChangeSign);
+});
 
 /** Returns a hypothesis of a theorem that its test problems are not certain to satisfy, if there is one. */
 export function estimatedHypothesis({ assumptions, claims, problem }: Theorem): string | undefined {

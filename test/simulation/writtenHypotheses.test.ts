@@ -191,3 +191,12 @@ it('lets an estimated constant support a claim, but never refute one', () => {
   expect(failed.counterexample).toBeUndefined();
   expect(failed.claims[0].reason).toContain('only tested at random points');
 });
+
+it.each(['G/(1 - a)', 'G*(1 - a)^2'])('does not loosen the constants of %s until the hypothesis fails', (bound) => {
+  const spec = {
+    method: 'x+ = x - ∇f(x)/L',
+    assumes: ['L-smooth', `|∇f(x)|_inf <= ${bound}`],
+    testRanges: { T: '1..2' },
+  };
+  expect(verdictOf({ ...spec, claim: `|x+ - x|_inf <= ${bound}/L` }, false).verdict).toBe('holds');
+});
