@@ -62,6 +62,7 @@ const EQUIVALENT: readonly string[] = [
   '|g(y)| <= G',
   '|∇f(x) - ∇f(y)| <= (L0 + L1*|∇f(y)|)*exp(L1*|x - y|)*|x - y|',
   '|∇f(y)| <= G',
+  '|∇f_i(proj(y))| <= G',
   '|∇l(y)| <= G',
   '|∇l(y)|_inf <= Ginf',
 ];
