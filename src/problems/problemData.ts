@@ -90,6 +90,8 @@ export interface Noise {
   readonly growth?: { readonly gap: number; readonly gradient: number; readonly constant: number };
   /** Sampling of one component of a finite sum, uniformly. */
   readonly sampling?: 'uniform';
+  /** Set if the error of that sample, ∇f_j(x) - ∇f(x), may also be the noise of a component's stochastic gradient. */
+  readonly isTransferable?: boolean;
   /** A stochastic gradient that is computed without the full gradient, such as that of a minibatch. In float64 only. */
   float64?(kernels: Kernels): (x: Float64Array, out: Float64Array, stream: Stream) => void;
   /** Overwrites a gradient with the answer of an inexact oracle, in any arithmetic. */

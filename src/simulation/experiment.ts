@@ -27,7 +27,7 @@ import { AXES, type Axis, isCondition, requirement } from '../problems/assumptio
 import type { Facts } from '../problems/facts.js';
 import { eachComponent } from '../problems/functions/noiseFacts.js';
 import { checkHypotheses } from '../problems/generators.js';
-import type { Network, Problem } from '../problems/problem.js';
+import type { Network, Noise, Problem } from '../problems/problem.js';
 import type { Objective } from '../problems/problemData.js';
 import { type ProblemSetup, UNIFORM_SAMPLING } from '../problems/problemSetup.js';
 import { BatchedRuns } from './batchedRuns.js';
@@ -172,6 +172,9 @@ const problems = new WeakMap<NamedInstance, { library: Library; problem: Problem
 /** The number of nodes of a network differs from the number of workers. */
 export class SizeMismatch extends InstanceError {}
 
+/** The assumptions that restrict only g(x) - ∇f(x). They still hold if that error is added to another gradient. */
+const ABOUT_ERROR_ALONE = ['unbiased', 'bounded-variance', 'additive-noise', 'bounded-noise'];
+
 function createSetup({ theorem, library, id }: TheoremUnderTest, instance: ComposedInstance): ProblemSetup {
   const part = (axis: Axis, problem?: Problem): never | undefined => {
     const located = instance[axis];
@@ -189,7 +192,7 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
       });
     if (located.beyond) scenario.instance.check(located.instance, located.scenario, {}, true);
     else checkHypotheses(scenario.instance, located.instance, located.scenario);
-    // A noise that needs a finite sum samples its components, and is not added to their gradients.
+    // A noise that needs a finite sum samples its components, and its constants are those of that sample.
     const isOfEach = axis === 'noise' && !scenario.needs.includes('finite-sum') && maySampleComponents(theorem);
     return scenario.build(located.instance, isOfEach ? eachComponent(problem!) : problem) as never;
   };
@@ -215,9 +218,15 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
           advice: 'Use one node for each component.',
         }),
     );
+  const noise: Noise | undefined = part('noise', objective) ?? defaultNoise(theorem, objective);
+  const isTransferable =
+    noise?.sampling &&
+    requirementsOf(library, theorem, `theorem ${id}`, 'all').every(
+      ({ assumption, requirement }) => assumption.axis !== 'noise' || ABOUT_ERROR_ALONE.includes(requirement.fact),
+    );
   return {
     objective,
-    noise: part('noise', objective) ?? defaultNoise(theorem, objective),
+    noise: isTransferable ? { ...noise, isTransferable } : noise,
     network,
     compressor: part('compressor', objective),
     own: instance.own,

@@ -1,17 +1,21 @@
 /** The stochastic gradient ∇f_i(x; ξ) of one component, such as the loss of a worker. */
 
 import type { Stream } from '../../numerics/random.js';
-import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
+import type { Scalar, Space, Vector } from '../../numerics/spaces/space.js';
+import { type Components, defineOracle, type Evaluated } from '../oracleDefinition.js';
 import { componentMinimum } from './componentMinimum.js';
+
+type ComponentSampler = (i: number, x: Vector, out: Vector, stream: Stream) => void;
 
 /**
  * out = the gradient of component i, counted from 0, plus the problem's noise. The noise is that of g(x) with f_i in place
- * of f. Noise that consists of sampling a component has no such form, so the oracle is then missing.
+ * of f. If g(x) is the gradient of a random component j, the noise is ∇f_j(x) - ∇f(x), provided that it is transferable.
  */
-export const componentSample = defineOracle<(i: number, x: Vector, out: Vector, stream: Stream) => void>({
+export const componentSample = defineOracle<ComponentSampler>({
   title: 'stochastic gradients of its components',
-  coordinates({ A, items, components, noise, part }) {
+  coordinates({ A, items, space, objective, components, noise, part }) {
+    if (noise?.sampling && noise.isTransferable && objective && components)
+      return withSamplingError(space, objective, components);
     if (!components || (noise && !noise.additive && !noise.dependent)) return undefined;
     const minimumOf = part(componentMinimum);
     // Without a known minimum, the noise leaves out the part that grows with the gap.
@@ -29,3 +33,14 @@ export const componentSample = defineOracle<(i: number, x: Vector, out: Vector, 
     };
   },
 });
+
+function withSamplingError(space: Space, f: Evaluated, components: Components): ComponentSampler {
+  const [one, term] = [space.scalar.of(1), space.zeros()];
+  return (i, x, out, stream) => {
+    components.gradient(stream.index(components.count), x, out);
+    f.gradient(x, term);
+    space.subtractScaled(out, one, term);
+    components.gradient(i, x, term);
+    space.addScaled(out, one, term);
+  };
+}
