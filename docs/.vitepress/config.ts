@@ -56,6 +56,7 @@ export default defineConfig({
         'how-to/check-in-the-browser': 'Check a theorem in the browser',
         'how-to/big-o-claims': 'Check an O(·) claim',
         'how-to/asymptotic-claims': 'State a claim about the limit',
+        'how-to/algorithms-of-papers': 'Workers, inner loops and data sets',
         'how-to/vectors-and-matrices': 'Test a matrix inequality',
         'how-to/custom-experiment': 'Test a custom experiment',
       }),

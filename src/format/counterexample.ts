@@ -84,7 +84,8 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
   const hasStart = initialPoint && !Object.hasOwn(points, notation?.iterate ?? 'x');
   return [
     ...componentRows,
-    ['data', ...fieldsOf(components.own)],
+    // The data of a system of indexed equations is only the source of its arbitrary values.
+    ['data', ...(notation?.count ? [] : fieldsOf(components.own))],
     ['start', ...(hasStart ? formatFields([[startText(notation), initialPoint]]) : [])],
     ['points', ...formatFields(Object.entries(points))],
     ['constants', ...values(constants)],

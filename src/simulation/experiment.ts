@@ -263,7 +263,8 @@ function withWrittenHypotheses(
 }
 
 /** Tests whether the noise may be added to the gradients of components. A method that is not a rule does not tell. */
-function maySampleComponents({ method, assumptions }: Theorem): boolean {
+function maySampleComponents({ method, system, assumptions }: Theorem): boolean {
+  if (system) return system.samplesComponents;
   if (!method?.checked) return assumptions.some((text) => requirement(text).fact === 'finite-sum');
   return allStatements(method.checked.statements)
     .flatMap(expressionsOf)
@@ -349,7 +350,7 @@ function computeConstants(
   }
   for (const [symbol, value] of Object.entries(instance.overrides ?? {})) constants[symbol] = A.of(value);
   if (constants.L && constants.mu) constants.kappa = A.div(constants.L, constants.mu);
-  return constants;
+  return Object.assign(constants, theorem.system?.constants(setup, A, constants));
 }
 
 const looseningOf = ({ slack }: ComposedInstance, fact: string): number =>

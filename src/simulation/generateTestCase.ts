@@ -477,6 +477,9 @@ function unlessRejected<T>(compute: () => T): T | undefined {
   }
 }
 
+/** Confirming a counterexample needs the eigenvalues of a Hessian in high precision, which is too slow for larger ones. */
+const LARGEST_HESSIAN = 6;
+
 /** Converts positions to values, in the order in which the ranges of the parameters depend on each other. */
 function parametersAt(
   underTest: TheoremUnderTest,
@@ -487,6 +490,8 @@ function parametersAt(
 ): Record<string, number> {
   const { theorem, id } = underTest;
   const setup = buildSetup(underTest, instance);
+  if (theorem.system?.hasHessians && setup.objective!.dim > LARGEST_HESSIAN)
+    throw withoutStackTrace(() => new OutsideRegion(`more than ${LARGEST_HESSIAN} coordinates`));
   const generated: Record<string, number> = {};
   if (theorem.steps || underTest.mentioned.has('T'))
     generated.T = fixed.T ?? integerAt(...horizon, (positions.T as number) ?? 0.5);

@@ -10,13 +10,12 @@ import { seededStreams } from '../numerics/random.js';
 import type { Facts } from '../problems/facts.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { factsOf, prepare, type TestCase, type TheoremUnderTest } from './experiment.js';
-import type { Method } from './method.js';
 import { requirementsOf } from './registry.js';
 
 /** Within this many iterations, a method calls every oracle that it needs. */
 const PROBE_STEPS = 2;
 
-const cache = new WeakMap<Method, Map<string, string | undefined>>();
+const cache = new WeakMap<object, Map<string, string | undefined>>();
 
 /**
  * Runs a few iterations on a combination of scenarios, and returns the message for a missing oracle, if any.
@@ -29,10 +28,11 @@ export function missingOracle(
   draw: (T: number) => TestCase,
 ): string | undefined {
   const { id, theorem, library } = underTest;
-  const { method, measures, horizon } = theorem;
-  if (!method) return undefined;
-  const results = cache.get(method) ?? new Map<string, string | undefined>();
-  cache.set(method, results);
+  const { method, system, measures, horizon } = theorem;
+  const caller = method ?? system;
+  if (!caller) return undefined;
+  const results = cache.get(caller) ?? new Map<string, string | undefined>();
+  cache.set(caller, results);
   const measureKey = measures.map(({ symbol }) => symbol).join();
   const probe = (where: string, transform?: (setup: ProblemSetup) => ProblemSetup): string | undefined => {
     const name = `${where}, ${measureKey}`;
@@ -46,7 +46,7 @@ export function missingOracle(
         // The check reports input errors itself, with the test case. They say nothing about other combinations.
         if (error instanceof MissingOracleError) results.set(name, error.reason);
         // An external program is not probed again for each combination, since each failure may take its full timeout.
-        else if (!transform || method.outside) results.set(name, undefined);
+        else if (!transform || method?.outside) results.set(name, undefined);
       }
     }
     return results.get(name);

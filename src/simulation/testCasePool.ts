@@ -20,7 +20,7 @@ import {
   TestCaseArbitrary,
 } from './generateTestCase.js';
 import type { Entry } from './testRunner.js';
-import type { DeclaredCase } from './theorem.js';
+import { type DeclaredCase, needsExactMeans } from './theorem.js';
 
 /**
  * Returns the theorem's own examples, and the same number of generated test cases for each combination of scenarios.
@@ -76,7 +76,7 @@ function sampleCombination(
   count: number,
   attempts: number,
 ): Entry[] {
-  const { claims, observe, horizon } = underTest.theorem;
+  const { claims, observe, system, horizon } = underTest.theorem;
   const sample = (origin: Entry['origin'], numRuns: number, range: readonly [number, number]): Entry[] =>
     fc
       .sample(new TestCaseArbitrary(underTest, [combination], { horizon: range, attempts }), {
@@ -86,8 +86,10 @@ function sampleCombination(
       })
       .map((testCase) => ({ testCase, scenario: combination.name, origin }));
   const [first, ...others] = sample('drawn', count, horizon);
-  const hasExpectation = !observe && claims.some(({ quantifier }) => quantifier.kind === 'in-expectation');
-  const short = hasExpectation ? sample('short', 1, [horizon[0], Math.max(horizon[0], SHORT)]) : [];
+  const hasExpectation = (!observe || system) && claims.some(({ quantifier }) => quantifier.kind === 'in-expectation');
+  const short = hasExpectation
+    ? sample('short', system && claims.some(needsExactMeans) ? count : 1, [horizon[0], Math.max(horizon[0], SHORT)])
+    : [];
   return [first, ...short, ...others];
 }
 

@@ -37,6 +37,11 @@ export type Quantifier<F = Expr> =
   | { readonly kind: 'every-run' }
   | {
       readonly kind: 'in-expectation';
+      /**
+       * Whether the quantity may be negative. Without a declared range, only its exact mean can then be compared.
+       * @internal
+       */
+      readonly isSigned?: true;
       readonly range?: readonly [F, F];
       readonly secondMoment?: F;
       readonly variance?: F;
@@ -86,6 +91,18 @@ export const averagedIn = ({
   quantifier,
 }: Pick<Claim, 'left' | 'right' | 'quantifier'>): readonly Expr[] =>
   quantifier.kind === 'in-expectation' && quantifier.isOfBothSides ? [left, right] : [left];
+
+/**
+ * Tests for two expectations, or for one of a quantity with either sign and no known range. Samples cannot decide such a
+ * claim, since the values that matter may be too rare to show.
+ */
+export function needsExactMeans(claim: Pick<Claim, 'left' | 'right' | 'quantifier'>): boolean {
+  const { quantifier: q } = claim;
+  return (
+    averagedIn(claim).length > 1 ||
+    (q.kind === 'in-expectation' && !!q.isSigned && !(q.range ?? q.secondMoment ?? q.variance))
+  );
+}
 
 /** Tests for a limit that does not say from which iteration and how closely it holds. No finite run contradicts it. */
 export const isQualitativeLimit = ({ quantifier, when, tolerance }: Claim): boolean =>
@@ -436,6 +453,22 @@ export interface Theorem {
    */
   readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
     readonly twoRunsOf?: ConfiguredMethod;
+  };
+  /**
+   * Set if `observe` evaluates a method that is a system of indexed equations.
+   * @internal
+   */
+  readonly system?: {
+    readonly hasObjective: boolean;
+    /** The number of operations in its equations. */
+    readonly size: number;
+    readonly hasHessians: boolean;
+    /** Whether it has stochastic gradients of single components. */
+    readonly samplesComponents: boolean;
+    /** Returns the same experiment, which also stores the first values of each arbitrary variable by their names. */
+    recording(choices: Record<string, number[]>): NonNullable<Theorem['observe']>;
+    /** Returns the quantities that depend only on the problem, such as an eigenvalue of the mixing matrix. */
+    constants(setup: ProblemSetup, A: Field, known: Readonly<Record<string, Scalar>>): Record<string, Scalar>;
   };
   /** 'any' if `observe` computes in the arithmetic it is given. */
   readonly precision: 'float64' | 'any';

@@ -29,7 +29,14 @@ export function arbitraryPoints(
   streams: Streams,
 ): Record<string, number[]> {
   const { theorem } = underTest;
-  const { method } = theorem;
+  const { method, system } = theorem;
+  if (system) {
+    const choices = {};
+    prepare({ ...underTest, theorem: { ...theorem, observe: system.recording(choices) } }, testCase, 'float64').run(
+      streams,
+    );
+    return choices;
+  }
   const names = arbitraryPointNames(theorem);
   if (!method || names.length === 0) return {};
   const points: number[][] = [];

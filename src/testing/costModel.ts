@@ -4,6 +4,7 @@
  */
 
 import { buildSetup, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
+import type { Theorem } from '../simulation/theorem.js';
 
 /** The product of iterations and coordinates that costs as much as preparing a test case. */
 const OPERATIONS_PER_SETUP = 4000;
@@ -21,9 +22,20 @@ export function runCost(underTest: TheoremUnderTest, testCase: TestCase): number
 }
 
 function iterationCost(underTest: TheoremUnderTest, { instance, parameters }: TestCase): number {
-  const problem = buildSetup(underTest, instance).objective;
+  const { objective: problem, network } = buildSetup(underTest, instance);
   const size = (problem?.dim ?? 10) * (problem?.components?.length ?? 1);
-  return ((parameters.T ?? 1) * (10 + size)) / OPERATIONS_PER_SETUP;
+  const factor = underTest.theorem.system
+    ? systemFactor(underTest.theorem, parameters, problem?.dim) * (network?.nodes ?? 1)
+    : 1;
+  return ((parameters.T ?? 1) * (10 + size) * factor) / OPERATIONS_PER_SETUP;
+}
+
+/** Indexed equations are evaluated node by node, and each integer parameter may be the length of a loop. */
+function systemFactor({ system, parameters: rules }: Theorem, values: TestCase['parameters'], dim = 1): number {
+  const counts = Object.entries(rules).flatMap(([name, rule]) =>
+    rule.kind === 'range' && rule.isInteger ? values[name] : [],
+  );
+  return system!.size * (system!.hasHessians ? dim * dim : 1) * Math.max(1, ...counts);
 }
 
 /** Returns the cost of many random runs of one test case. */

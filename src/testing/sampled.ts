@@ -25,7 +25,7 @@ import type { Ensemble } from '../simulation/ensemble.js';
 import { buildSetup, floatField, measuredSymbols, type TestCase } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim, everyRun } from '../simulation/theorem.js';
+import { type Claim, everyRun, needsExactMeans } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
 import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, type Violation } from './claimResult.js';
 import { failsPrecisely } from './confirm.js';
@@ -376,9 +376,7 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
         claim.when,
         'An expectation is taken over all runs. Move the condition inside E[...].',
       );
-    // Two expectations of unknown range cannot be compared by sampling: the noise may be too rare to show in the first
-    // runs.
-    if (averagedIn(claim).length > 1 && runner.isRandom(entry.testCase)) return [];
+    if (needsExactMeans(claim) && runner.isRandom(entry.testCase)) return [];
     if (dependsOnRun(claim.right, measurements) && differs(test.right))
       throw randomPartError(
         'a right side',

@@ -71,6 +71,8 @@ const MAX_FAMILIES = 120;
 const MIN_NICHES = 12;
 /** The largest fraction of the budget for one test case. Large data would otherwise use all of it. */
 const MAX_COST_FRACTION = 0.01;
+/** Nearly every run of a system of indexed equations exceeds that. It is not shortened to fewer iterations than this. */
+const SHORTEST_OF_SYSTEM = 4;
 /**
  * If the claim is for all horizons, the longest one is multiplied by this factor: `averaged` if the claim needs many
  * runs.
@@ -424,7 +426,8 @@ class Search {
     const cost = isAverage ? samplingCost(underTest, testCase, PILOT_SAMPLE) : runCost(underTest, testCase);
     const most = MAX_COST_FRACTION * this.options.work;
     if (T === undefined || cost <= most) return testCase;
-    return withHorizon(testCase, Math.max(this.fewest, Math.floor((T * most) / cost)));
+    const shortest = underTest.theorem.system ? Math.min(T, SHORTEST_OF_SYSTEM) : 0;
+    return withHorizon(testCase, Math.max(this.fewest, shortest, Math.floor((T * most) / cost)));
   }
 }
 

@@ -10,7 +10,13 @@ import { gradientNormSquared } from '../library/measures/gradients.js';
 import { requirement } from '../problems/assumption.js';
 import type { Measure } from '../simulation/measure.js';
 import { type BoundMethod, parameterFormula } from '../simulation/method.js';
-import { averagedIn, type CheckedFormulas, type ConstantFormulas, type Theorem } from '../simulation/theorem.js';
+import {
+  averagedIn,
+  type CheckedFormulas,
+  type Claim,
+  type ConstantFormulas,
+  type Theorem,
+} from '../simulation/theorem.js';
 import { longRunExperiment, longRunSymbols } from './asymptotics.js';
 import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
 import { type Default, isHypothesis } from './defaults.js';
@@ -30,27 +36,21 @@ export function assemble(
   { mutants, tight, ablations }: Evidence,
   defaults: readonly Default[],
 ): Theorem {
-  const { spec, run, runs, data, ownFunction, numbers } = context;
+  const { spec, run, runs, data, system, ownFunction, numbers } = context;
+  const notation = run?.notation ?? system?.spec.notation;
   const withoutConstants = asymptoticClaims
     .flatMap((one) => [one, ...one.mutants.map(({ claim }) => claim)])
     .map(({ claim }) => claim);
   const proposals = numbers.proposals(context);
   const conditions = data?.parameterConditions ?? numbers.filterFormulas(proposals);
-  const used = [...claims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap((one) =>
-    [
-      one.left,
-      one.right,
-      'when' in one ? one.when : undefined,
-      'scale' in one ? one.scale : undefined,
-      'quantifier' in one && one.quantifier?.kind === 'in-expectation' ? one.quantifier.least?.term : undefined,
-    ].flatMap((formula) => (formula ? variablesIn(formula) : [])),
-  );
+  const used = [...claims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap(variablesOf);
   const tuned = run && boundMethod(run, context.subject);
   const longRun = used.some((one) => isOfLongRun(context, one)) ? tuned : undefined;
   const iterated = longRun ? undefined : tuned;
   const observed = longRun ? longRunExperiment(longRun, used) : (spec.experiment ?? data?.experiment);
   const measures = measuresOf(context, used, iterated);
-  const nonNegative = new Set(measures.filter(({ signed }) => !signed).map(({ symbol }) => symbol));
+  const isNonNegative = (symbol: string): boolean =>
+    system?.isNonNegative(symbol) ?? measures.some((measure) => measure.symbol === symbol && !measure.signed);
   return {
     title: spec.title ?? spec.claim ?? 'without a title',
     summary: spec.summary,
@@ -62,7 +62,7 @@ export function assemble(
     assumptions: context.assumptions,
     ...(iterated ?? { with: {} }),
     ...(longRun && { iterated: longRun }),
-    ...(run && { notation: run.notation }),
+    ...(notation && { notation }),
     checked: checkedFormulas(context),
     reading: () => printReading(context, defaults),
     inferred: defaults.filter(isHypothesis).map(({ text }) => text),
@@ -75,6 +75,7 @@ export function assemble(
     instance: observed?.shape as Theorem['instance'],
     counts: data?.counts,
     precision: iterated ? 'any' : (observed?.precision ?? 'float64'),
+    ...system?.experiment,
     parameters: context.rules,
     ...(spec.testRanges && { testRanges: testRanges(context) }),
     ...horizonFields(context, iterated !== undefined),
@@ -91,7 +92,7 @@ export function assemble(
           context.rules,
           conditions,
         )),
-      ...unitsOf(context, used, conditions, measures, observed !== undefined, longRun !== undefined),
+      ...unitsOf(context, used, conditions, measures, (observed ?? system) !== undefined, longRun !== undefined),
     },
     symbolInfo: {
       ...(longRun && longRunSymbols(used)),
@@ -109,8 +110,9 @@ export function assemble(
     measures,
     claims: claims.map((claim) => ({
       ...claim,
-      ...(run && { notation: run.notation }),
-      nonNegative: nonNegative.has(soleSymbol(claim.left) ?? '') && averagedIn(claim).length === 1,
+      ...(notation && { notation }),
+      ...(system && withSign(claim, isNonNegative)),
+      nonNegative: isNonNegative(soleSymbol(claim.left) ?? '') && averagedIn(claim).length === 1,
     })),
     worstCaseClaims,
     asymptoticClaims,
@@ -119,6 +121,26 @@ export function assemble(
     ablations,
     demo: spec.demo,
   };
+}
+
+const variablesOf = ({
+  left,
+  right,
+  when,
+  scale,
+  quantifier,
+}: Partial<Pick<Claim, 'left' | 'right' | 'when' | 'scale' | 'quantifier'>>): Variable[] =>
+  [left, right, when, scale, quantifier?.kind === 'in-expectation' ? quantifier.least?.term : undefined].flatMap(
+    (formula) => (formula ? variablesIn(formula) : []),
+  );
+
+/** Marks an expectation of a quantity that may be negative. */
+function withSign(
+  { left, quantifier }: Pick<Claim, 'left' | 'quantifier'>,
+  isNonNegative: (symbol: string) => boolean,
+) {
+  const isSigned = quantifier.kind === 'in-expectation' && !isNonNegative(soleSymbol(left) ?? '');
+  return isSigned && { quantifier: { ...quantifier, isSigned: true as const } };
 }
 
 function horizonFields(
@@ -131,7 +153,7 @@ function horizonFields(
     ...(setting.hypotheses.T !== undefined && {
       horizonHypothesis: parseHorizons(setting.hypotheses.T, setting.at('parameters.T')),
     }),
-    steps: isIterated || (spec.parameters?.T ?? setting.hypotheses.T) !== undefined,
+    steps: isIterated || setting.system !== undefined || (spec.parameters?.T ?? setting.hypotheses.T) !== undefined,
     hasOpenHorizon: isIterated && spec.parameters?.T === undefined,
   };
 }
@@ -257,7 +279,8 @@ function unitsOf(
       Object.fromEntries(Object.entries(longRunSymbols(used)).map(([name, { unit = '1' }]) => [name, unit]))),
     ...Object.fromEntries(declared),
     // The user's own function maps numbers to a number.
-    ...(setting.ownFunction && pure(all)),
+    // The units of a system are not checked.
+    ...((setting.ownFunction || setting.system) && pure(all)),
   };
 }
 

@@ -30,9 +30,10 @@ export function canonicalName(key: string, where: string): string {
 
 /** Spells the keys of `parameters`, `testRanges`, `symbols` and `where` as formulas refer to them. */
 export function normalizedNames(spec: CompleteSpec, at: FieldName): CompleteSpec {
-  const isOfData = !spec.method && !spec.experiment;
+  const hasMethod = (spec.method ?? spec.system) !== undefined;
+  const isOfData = !hasMethod && !spec.experiment;
   const { horizon = 'T' } = spec.notation ?? {};
-  if (spec.method && horizon !== 'T' && spec.parameters?.T !== undefined && !spec.points)
+  if (hasMethod && horizon !== 'T' && spec.parameters?.T !== undefined && !spec.points)
     throw new DefinitionError({
       where: at('parameters.T'),
       problem: `T is reserved for the number of iterations, which is called ${horizon} here`,
@@ -41,7 +42,7 @@ export function normalizedNames(spec: CompleteSpec, at: FieldName): CompleteSpec
   const renamed = <T>(field: string, entries: Readonly<Record<string, T>> | undefined, isLenient = false) => {
     const nameOf = (key: string): string => {
       try {
-        return key === spec.notation?.horizon && spec.method ? 'T' : canonicalName(key, at(`${field}.${key}`));
+        return key === spec.notation?.horizon && hasMethod ? 'T' : canonicalName(key, at(`${field}.${key}`));
       } catch (error) {
         if (isLenient) return key;
         throw error;

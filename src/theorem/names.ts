@@ -4,9 +4,10 @@ import { ownValue } from '../common/suggestions.js';
 import { FUNCTION_FIELDS } from '../language/check/objective.js';
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import type { Expr, Notation } from '../language/ir/nodes.js';
-import { symbolFor } from '../language/ir/symbols.js';
+import { symbolFor, userName } from '../language/ir/symbols.js';
 import { type SymbolInfo, symbolInfoOf } from '../language/ir/symbolTable.js';
 import { requirement } from '../problems/assumption.js';
+import { ruleOf } from '../simulation/parameterRules.js';
 import { compositeFunctions } from './compositeFunctions.js';
 import { OwnFunction } from './customFunction.js';
 import { expectDeclarable } from './declarations.js';
@@ -15,7 +16,9 @@ import { constantUnitsOf, namedAssumption } from './namedAssumptions.js';
 import { declareRun } from './runs/declare.js';
 import { type RunFormulas, runFormulas } from './runs/formulas.js';
 import type { Run, RunSpec } from './runs/run.js';
-import { experimentSubject, type FieldName, type TheoremSubject } from './subject.js';
+import { experimentSubject, type FieldName, parsedDefinitions, type TheoremSubject } from './subject.js';
+import { type SystemSpec, symbolIn } from './system/check.js';
+import { IndexedSystem } from './system/subject.js';
 import { testedRules, withDefaultRanges } from './testRanges.js';
 import type { CompleteSpec, DefinitionNodes, Rules } from './theoremSpec.js';
 
@@ -27,6 +30,7 @@ export interface Names {
   readonly run?: Run;
   readonly runs?: RunFormulas;
   readonly data?: GivenData;
+  readonly system?: IndexedSystem;
   readonly ownFunction?: OwnFunction;
   readonly notation: Notation;
   readonly symbols: Readonly<Record<string, SymbolInfo>>;
@@ -54,7 +58,11 @@ export function withTestedRanges(
   given: Rules | undefined,
   at: FieldName,
 ): CompleteSpec {
-  const testRanges = withDefaultRanges(hypotheses, given, (spec.method ?? spec.experiment) !== undefined);
+  const testRanges = withDefaultRanges(
+    hypotheses,
+    given,
+    (spec.method ?? spec.system ?? spec.experiment) !== undefined,
+  );
   return { ...spec, parameters: testedRules(hypotheses, testRanges ?? {}, at), testRanges };
 }
 
@@ -81,6 +89,7 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
   );
   const stated = constantsIn(assumed);
   const symbolOf = (name: string): string => {
+    if (spec.system) return symbolIn(spec.system, name, stated);
     const isParameter = !ownFunction && Object.hasOwn(parameters, name);
     const isOfRun = method !== undefined && (isParameter || ownValue(definitions, name)?.kind === 'recurrence');
     return isOfRun || stated.includes(symbolFor(name)) ? symbolFor(name) : name;
@@ -92,14 +101,27 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
 
   const run = method && declareRun(runSpecOf(spec, assumed, names));
   const runs = run && runFormulas(run);
-  const data = method || experiment ? undefined : new GivenData({ parameters, where: definitions }, at);
-  const subject = runs ?? data ?? experimentSubject(definitions, Object.keys(parameters), stated, at);
+  const system = spec.system && declareSystem(spec.system, spec, stated, at);
+  const data = method || system || experiment ? undefined : new GivenData({ parameters, where: definitions }, at);
+  const subject = runs ?? system ?? data ?? experimentSubject(definitions, Object.keys(parameters), stated, at);
   const assumptions = [...new Set([...assumes, ...(run?.assumptions ?? [])])];
   const assumedConstants = [...new Set(constantsIn([...assumptions, ...assumed]))];
   expectDeclarable({ ...spec, where: definitions }, [...assumptions, ...assumed], hasOwnFunction, at);
   const constants = [...(data?.names ?? ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
-  const notation = run?.notation ?? DEFAULT_NOTATION;
-  return { ...names, subject, run, runs, data, notation, assumptions, assumedConstants, constants };
+  const notation = run?.notation ?? spec.system?.notation ?? DEFAULT_NOTATION;
+  return { ...names, subject, run, runs, data, system, notation, assumptions, assumedConstants, constants };
+}
+
+/** @param constants - The symbols of the constants of the assumptions. */
+function declareSystem(system: SystemSpec, spec: CompleteSpec, constants: readonly string[], at: FieldName) {
+  const { parameters = {}, where = {} } = spec;
+  const numbers = [...constants.map(userName), ...Object.keys(parameters).filter((name) => name !== 'T')];
+  const isInteger = (name: string): boolean => {
+    const rule = Object.hasOwn(parameters, name) ? ruleOf(parameters[name], at(`parameters.${name}`)) : undefined;
+    if (rule?.kind === 'choice') return rule.values.every(Number.isInteger);
+    return rule?.kind === 'range' ? rule.isInteger : Number.isInteger(Number(rule?.formula));
+  };
+  return new IndexedSystem(system, { numbers, constants, isInteger, definitions: parsedDefinitions(where, at) });
 }
 
 function runSpecOf(

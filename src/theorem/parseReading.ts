@@ -21,6 +21,8 @@ export type ReadingFields = Pick<
 export const ANY_HORIZON = '1..inf';
 
 const LOOP = /, for (\S+) = (0(?=, 1)|1(?=, 2)), [12], \.\.\.$/;
+/** A system of indexed equations ends with the range of its counter, as a line of its own. */
+const RANGE_OF_COUNTER = /; \S+ = -?\d+, -?\d+, \.\.\.$/;
 const POINTS = /^[\w']+(, [\w']+)*$/;
 const SEQUENCE = /^(\S+)_(\w) any (nonincreasing )?sequence in (.*)$/;
 const RANGE = /^([A-Za-z][\w']*\*?) (in|=) (.*)$/;
@@ -110,6 +112,7 @@ function unwrap(text: string): string[] {
 
 function takeMethod(lines: string[]): { method?: string; counter?: string; first?: 0 | 1 } {
   if (lines[0]?.endsWith(PHRASES.flow)) return { method: lines.shift()!.slice(0, -PHRASES.flow.length) };
+  if (RANGE_OF_COUNTER.test(lines[0] ?? '')) return { method: lines.shift() };
   const loop = LOOP.exec(lines[0] ?? '');
   if (!loop) return {};
   const method = lines.shift()!.slice(0, loop.index);

@@ -33,6 +33,7 @@ import { ANY_HORIZON } from './parseReading.js';
 import { checkParameter } from './runs/method.js';
 import type { Run } from './runs/run.js';
 import { definingLines } from './subject.js';
+import { systemTexts } from './system/reading.js';
 
 /** Returns the defaults that a theorem relies on. */
 export function appliedDefaults(context: CheckedTheorem): Default[] {
@@ -41,14 +42,14 @@ export function appliedDefaults(context: CheckedTheorem): Default[] {
   // The initial values of a method of the library are part of its definition.
   const rule = run && !run.flow && 'statements' in run.spec.method ? run.method.method.checked : undefined;
   for (const text of rule ? new TextPrinter(notation).defaultStarts(rule) : []) all.push({ id: 'initial value', text });
-  if (spec.isFirstGuessed) all.push({ id: 'first index', text: `${notation.counter} >= ${notation.first}` });
+  if (spec.isFirstGuessed && run) all.push({ id: 'first index', text: `${notation.counter} >= ${notation.first}` });
   if (hasOpenHorizon(context) && !spec.isHorizonLimited) all.push({ id: 'horizon', text: `${notation.horizon} >= 1` });
   return all;
 }
 
 /** Tests whether a claim uses the horizon, and no range or lower limit above 1 is given for it. */
-function hasOpenHorizon({ run, numbers, claims }: CheckedTheorem): boolean {
-  if (!run || numbers.declared.T !== undefined) return false;
+function hasOpenHorizon({ run, system, numbers, claims }: CheckedTheorem): boolean {
+  if (!(run || system) || numbers.declared.T !== undefined) return false;
   const formulas = claims.flatMap(({ checked: { left, right, when } }) => [left, right, when ?? []].flat());
   const isLowerLimit = ({ holds }: Hypothesis): boolean => {
     const limit = directLimit(holds, HORIZON.symbol);
@@ -58,7 +59,7 @@ function hasOpenHorizon({ run, numbers, claims }: CheckedTheorem): boolean {
 }
 
 export function printReading(context: CheckedTheorem, defaults: readonly Default[]): string[] {
-  const { run, spec, notation } = context;
+  const { run, system, spec, notation } = context;
   const changes = (name: string): boolean =>
     run !== undefined &&
     name !== 'k' &&
@@ -66,15 +67,18 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
     mentions(run.methodParameter(name), COUNTER);
   const printer = new TextPrinter(notation, changes, spec.points !== undefined, run && ((of) => nameIn(run, of)));
   const hidden = [...(spec.ofConstants ?? []), ...(run?.spec.freeSequences ?? [])];
+  const withNamesKept = (expr: Expr): Expr => (run ? withNames(run, expr) : system!.withMeans(expr));
   const claims = context.claims.map(({ tree, checked }) =>
-    run ? { ...checkClaim(tree, run.scope, (expr) => withNames(run, expr)), when: checked.when } : checked,
+    run || system ? { ...checkClaim(tree, context.subject.scope, withNamesKept), when: checked.when } : checked,
   );
+  const equations = system && systemTexts(system, printer, hidden);
+  const method = run ? methodText(run, printer) : equations?.method;
   const listed = (start: string, items: readonly string[], separator: string): string[] =>
     items.length > 0 ? [start + items.join(separator)] : [];
   const marked = (line: string, some: readonly Default[]): string =>
     some.length > 0 ? `${line}${PHRASES.defaults}${some.map(({ text }) => text).join(', ')}]` : line;
   return [
-    ...(run ? [marked(methodText(run, printer), defaults.filter(isOfMethod))] : []),
+    ...(method ? [marked(method, defaults.filter(isOfMethod))] : []),
     ...listed(PHRASES.hypotheses, hypothesisTexts(context, printer), ', ').map((line) =>
       marked(
         line,
@@ -85,7 +89,7 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
       PHRASES.definitions,
       [
         ...(run ? parameterTexts(run, printer, hidden, changes) : []),
-        ...definitionTexts(context, claims, printer, hidden),
+        ...(equations?.definitions ?? definitionTexts(context, claims, printer, hidden)),
       ],
       '; ',
     ),
@@ -143,7 +147,7 @@ function parameterTexts(
 
 function hypothesisTexts(context: CheckedTheorem, printer: TextPrinter): string[] {
   const { spec, numbers, rules, notation } = context;
-  const isAnyHorizon = context.run !== undefined && numbers.declared.T === ANY_HORIZON;
+  const isAnyHorizon = (context.run ?? context.system) !== undefined && numbers.declared.T === ANY_HORIZON;
   const ranges = Object.entries(numbers.declared)
     .filter(([name]) => !(name === 'T' && (spec.points || isAnyHorizon)))
     .map(

@@ -115,10 +115,11 @@ function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
  */
 function otherReadingsOf(
   input: TheoremSpec<Rules>,
-  { isFirstGuessed, tunedToHorizon = [] }: CompleteSpec,
+  { isFirstGuessed, system, tunedToHorizon = [] }: CompleteSpec,
   { notation = DEFAULT_NOTATION }: Theorem,
 ): OtherReading[] {
-  const { iterate, counter, horizon, first } = notation;
+  const { iterate, counter, horizon } = notation;
+  const first = system?.start ?? notation.first;
   const ofStart = {
     theorem: () => define({ ...input, notation: { ...input.notation, first: first === 1 ? 0 : 1 } }),
     difference: `if the initial point is ${iterate}_${first}, but not if it is ${iterate}_${1 - first}`,

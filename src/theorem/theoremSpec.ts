@@ -32,9 +32,10 @@ import type { ReasonedLine } from '../simulation/theorem.js';
 import type { OwnAssumption } from './customAssumption.js';
 import type { Default } from './defaults.js';
 import type { DemoSpec } from './demoSpec.js';
+import type { SystemSpec } from './system/check.js';
 
 /** The roles that a theorem can declare. The others are always inferred. */
-type DeclaredRole = Exclude<keyof Notation, 'map' | 'operator' | 'isSplit'>;
+type DeclaredRole = Exclude<keyof Notation, 'map' | 'operator' | 'isSplit' | 'count'>;
 
 /**
  * An assumption: 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'. The intersection with
@@ -340,6 +341,8 @@ export interface ParsedClaim {
 /** A parsed theorem in which everything that the author left implicit has been filled in. */
 export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where' | 'method'> {
   readonly method?: Method | ConfiguredMethod | RuleNode;
+  /** It is set in place of `method` if that is a system of indexed equations. */
+  readonly system?: SystemSpec;
   readonly where?: DefinitionNodes;
   readonly parsedClaims: readonly ParsedClaim[];
   /** Parses a further claim, such as a mutant, in the author's symbols. */

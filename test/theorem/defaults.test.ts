@@ -17,6 +17,13 @@ const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<TheoremJson>]>
   'feasible set': ['constrained', { method: PROJECTED }],
   'proximal term': ['composite', { method: 'x+ = prox(h/L, x - ∇f(x)/L)' }],
   sampling: ['finite-sum, uniform-sampling', { method: 'x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', claim: IN_MEAN }],
+  components: [
+    'finite-sum(n)',
+    {
+      method: 'y_{k,0} = x_k; y_{k,i} = y_{k,i-1} - ∇f_i(y_{k,i-1})/L, i = 1..n; x_{k+1} = y_{k,n}',
+      claim: 'f(x_k) <= f(x_0)',
+    },
+  ],
   unbiased: [
     'unbiased',
     { method: 'x+ = x - ∇f(x, ξ)/L', assumes: ['smooth(L)', 'bounded-variance(s)'], claim: IN_MEAN },

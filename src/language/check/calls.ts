@@ -18,7 +18,16 @@ import {
   sizesOf,
   timeOf,
 } from '../ir/traverse.js';
-import { bareName, type Factor, type NameNode, type Node, type NodeOf, nameNode, ungrouped } from '../syntax/ast.js';
+import {
+  bareName,
+  COORDINATE,
+  type Factor,
+  type NameNode,
+  type Node,
+  type NodeOf,
+  nameNode,
+  ungrouped,
+} from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
 import { ifDetermined } from './inference.js';
 import { isIntegerValued } from './integers.js';
@@ -64,6 +73,10 @@ function isProximalStep({ name, subscripts }: NameNode): boolean {
 
 export const isOracleName = (name: string): boolean =>
   Object.hasOwn(VECTOR_ORACLES, name) || [...PROXIMAL_STEPS, 'Proj', 'Pi', 'LMO', 'dist'].includes(name);
+
+/** Tests for a name that can only be a projection. */
+export const isProjectionName = (name: string): boolean =>
+  PROJECTIONS.includes(name) && !AMBIGUOUS_PROJECTIONS.includes(name);
 
 /** Tests for `Π_X`, `P_X` and `proj_X`, where nothing defines the set X. */
 export function isProjection({ name, subscripts }: NameNode, scope: Scope): boolean {
@@ -131,6 +144,7 @@ function builtInCall(node: NodeOf<'call'>, scope: Scope): Expr[] | undefined {
   const { callee } = node;
   const { name } = callee;
   if (name === SAMPLE_ORACLE) return [sampleCall(node, scope)];
+  if (name === COORDINATE) return [entry(scope.check(node.args[0]), scope.check(node.args[1]), node.span)];
   const ofOptimum = scope.context.point && optimumCall(node, scope);
   if (ofOptimum) return [ofOptimum];
   if (isScalarFunction(name)) return [scalarCall(node, scope)];
@@ -280,6 +294,8 @@ function matrixFunctionOf(callee: NameNode): NameNode | undefined {
   return undefined;
 }
 
+export const isMatrixFunctionName = (callee: NameNode): boolean => matrixFunctionOf(callee) !== undefined;
+
 function matrixCall(node: NodeOf<'call'>, args: readonly Expr[], scope: Scope): Expr {
   const { callee, span } = node;
   const name = callee.name as MatrixFunction;
@@ -384,10 +400,12 @@ function oracleCall(
   }
   const indices = of
     ? functionIndices(callee, of, scope)
-    : checkSubscripts(callee, Number(builtin!.isRandom ?? false), scope);
+    : checkSubscripts(callee, builtin!.isRandom ? mostSampleIndices(scope) : 0, scope);
   const query = !of ? builtin!.query : of.role === 'operator' ? 'operator' : 'value';
   return asResult(oracle(query, [point], { of, indices, type: query === 'value' ? SCALAR : point.type, span }), scope);
 }
+
+const mostSampleIndices = ({ context }: Scope): number => (context.isIndexed ? Infinity : 1);
 
 /** Checks `∇f(x; ξ_j)` or `∇f_i(x; ξ_j)`, in the form that {@link sampleNode} gives it. */
 function sampleCall({ callee, args: [point, component], span }: NodeOf<'call'>, scope: Scope): Expr {
@@ -397,8 +415,9 @@ function sampleCall({ callee, args: [point, component], span }: NodeOf<'call'>, 
     scope,
   );
   const components = component ? functionIndices(nameNode(of.name, span, [component]), of, scope) : [];
-  if (callee.subscripts.length > 1) fail(span, 'a sample takes at most one subscript beside the iteration');
-  const indices = checkSubscripts(callee, 1, scope);
+  if (callee.subscripts.length > mostSampleIndices(scope))
+    fail(span, 'a sample takes at most one subscript beside the iteration');
+  const indices = checkSubscripts(callee, Infinity, scope);
   return asResult(oracle('sample', [x, ...components], { of, indices, type: x.type, span }), scope);
 }
 
@@ -487,10 +506,12 @@ export function checkDerivative(node: NodeOf<'derivative'>, scope: Scope): Expr 
     scope,
   );
   const indices = functionIndices(callee, of, scope);
-  if ((order === 2 || subscript) && (of.role !== 'objective' || indices.length > 0 || (order === 2 && subscript)))
+  const isOfComponent = indices.length > 0 && !(order === 2 && scope.context.isIndexed);
+  if ((order === 2 || subscript) && (of.role !== 'objective' || isOfComponent || (order === 2 && subscript)))
     fail(span, 'only the objective has a Hessian and partial derivatives', 'Write ∇²f(x) or ∇_i f(x).');
   const [size] = sizesOf(point.type);
-  if (order === 2) return oracle('hessian', [point], { of, type: { kind: 'matrix', rows: size, columns: size }, span });
+  if (order === 2)
+    return oracle('hessian', [point], { of, indices, type: { kind: 'matrix', rows: size, columns: size }, span });
   if (!subscript) return asResult(oracle('gradient', [point], { of, indices, type: point.type, span }), scope);
   // ∇_x f(x) names the argument.
   if (bareName(subscript) === scriptsOf(node.args[0])?.head.name)

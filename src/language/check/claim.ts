@@ -29,6 +29,7 @@ import {
 import { fail, spanText } from '../syntax/source.js';
 import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
 import { addOrSubtract, expectScalar } from './operators.js';
+import { dependsOnIteration } from './references.js';
 import type { Scope } from './scope.js';
 import { offsetOf } from './targets.js';
 
@@ -451,7 +452,11 @@ function impliedCondition(left: Expr, right: Expr): Given | undefined {
 /** Returns the minimum of `min_j a_j` or `min_j a_j - f*`, if it is over iterations. */
 export function minimumIn(side: Expr): ExprOf<'reduce'> | undefined {
   const part = isApply(side, 'subtract') && !hasExpectation(side.args[1]) ? side.args[0] : side;
-  return part.op === 'reduce' && part.by === 'min' && part.index.sort === 'iteration' ? part : undefined;
+  return part.op === 'reduce' &&
+    part.by === 'min' &&
+    (part.index.sort === 'iteration' || dependsOnIteration(part.args[1]))
+    ? part
+    : undefined;
 }
 
 /**

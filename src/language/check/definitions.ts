@@ -127,6 +127,8 @@ export class Definitions {
     this.progress.set(defined, 'active');
     const entries = this.entries.get(defined)!;
     const equations: Equation[] = [];
+    // An equation may use the whole family, as the x_k of `x_{k+1, i<=d} = ...`.
+    if (this.scope.context.isIndexed) this.inference.attempt(() => this.declareSizes(defined, entries.at(-1)!));
     for (const entry of entries) {
       const equation = this.inference.attempt(() => this.checkEquation(entry));
       if (equation) equations.push(equation);
@@ -137,6 +139,13 @@ export class Definitions {
     const isComplete = equations.length === entries.length;
     const result = isComplete && this.inference.attempt(() => this.complete(defined, equations, entries.at(-1)!));
     this.progress.set(defined, result ? 'done' : 'failed');
+  }
+
+  private declareSizes(defined: Variable, { patterns }: Entry): void {
+    defined.axes = defined.axes.map((axis, i) => {
+      const pattern = patterns[i];
+      return typeof pattern !== 'number' && pattern.size ? { ...axis, size: this.sizeOf(pattern, [], i) } : axis;
+    });
   }
 
   private checkEquation({ patterns, value }: Entry): Equation {
@@ -312,7 +321,8 @@ function parseEntry(key: Node, value: DefinitionNode, families: ReadonlySet<stri
 }
 
 function patternOf(node: Node): Pattern {
-  if (node.kind === 'number' && Number.isInteger(Number(node.digits))) return Number(node.digits);
+  const index = offsetOf(node);
+  if (index && !index.symbol && Number.isInteger(index.offset)) return index.offset;
   const name = bareName(node.kind === 'binary' ? node.left : node);
   if (name && node.kind === 'name') return { name, offset: 0 };
   if (name && node.kind === 'binary' && node.operator === '<=') return { name, offset: 0, size: node.right };

@@ -161,7 +161,7 @@ function checkConditionalMean({ operand, over, span }: NodeOf<'conditionalMean'>
   const isIndex = over && !scope.value(over.name) && allNodes(operand).some((node) => bareName(node) === over.name);
   if (isIndex)
     return scope.check({ kind: 'reduce', operator: 'mean', binder: { variable: over }, body: operand, span });
-  if (!scope.context.time)
+  if (!scope.context.time && !scope.context.isIndexed)
     fail(span, 'a conditional expectation is supported only for the runs of a method', 'Write E[...].');
   const of = scope.check(operand);
   return { op: 'statistic', statistic: 'expectation', isConditional: true, args: [of], type: of.type, span };

@@ -138,7 +138,11 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
   const areVectors = isVector(left) && isVector(value);
   switch (operator) {
     case '/':
-      return divide(scope.context.isZeroSafe && dependsOnRun(value) ? 'divideOrZero' : 'divide', left, value);
+      return divide(
+        scope.context.isZeroSafe && dependsOnRun(value, scope.context.isIndexed) ? 'divideOrZero' : 'divide',
+        left,
+        value,
+      );
     case 'mod':
       return entrywise('mod', [left, value], span);
     case '⊙':
@@ -160,12 +164,13 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
   }
 }
 
-const dependsOnRun = (expr: Expr): boolean =>
+const dependsOnRun = (expr: Expr, isIndexed = false): boolean =>
   contains(
     expr,
     (part) =>
       part.op === 'oracle' ||
-      (part.op === 'variable' && (part.variable.role === 'state' || part.variable.role === 'local')),
+      (part.op === 'variable' && (part.variable.role === 'state' || part.variable.role === 'local')) ||
+      (isIndexed && part.op === 'variable' && part.variable.role === 'definition' && part.args.length > 0),
   );
 
 /** Checks the operand of an E. If nothing defines the i of an `f_i` in it, the expectation is the mean over the components. */
@@ -373,7 +378,8 @@ function checkBracket(node: NodeOf<'bracket'>, scope: Scope): Expr[] {
 
 /** Checks the weight `W_ij` with which node i averages the vector of node j. */
 export function mixingWeight(node: NodeOf<'name'>, scope: Scope): Expr | undefined {
-  if (node.name !== 'W' || node.subscripts.length !== 2 || node.mark || !scope.context.point) return undefined;
+  const { point, isIndexed } = scope.context;
+  if (node.name !== 'W' || node.subscripts.length !== 2 || node.mark || !point || isIndexed) return undefined;
   const indices = node.subscripts.map((subscript) => expectScalar(scope.check(subscript)));
   return oracle('mixingWeight', [], { indices, type: SCALAR, span: node.span });
 }

@@ -38,6 +38,12 @@ export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
   const { operator, binder, span } = node;
   const { name } = binder.variable;
   const { time, point } = scope.context;
+  if (binder.set?.kind === 'named' && binder.set.subscripts)
+    fail(
+      span,
+      `the set ${binder.set.name} is not defined`,
+      `Draw a batch in the method, as in ${binder.set.name}_t ~ subset(n, b) or ${binder.set.name}_t ~ {1, ..., n}^b.`,
+    );
   const other = secondIndexOf(node, scope);
   if (other) return scope.check({ ...node, binder: { variable: other }, body: node });
   if (binder.except) return scope.check(withoutException(node, binder.except));

@@ -47,6 +47,8 @@ export interface Context {
   readonly point?: Type;
   /** It is missing if there are no iterations. */
   readonly time?: Time;
+  /** Whether the formulas are about a system of indexed equations, in which the counter is an index like any other. */
+  readonly isIndexed?: boolean;
   /** The name of the objective. */
   readonly objective?: string;
   /** Whether a proximal step on the objective leaves out the nonsmooth term. */

@@ -219,6 +219,8 @@ export interface Notation {
   readonly operator?: string;
   /** Whether a proximal step on f leaves out h, because h has its own step. It is always inferred. */
   readonly isSplit?: boolean;
+  /** The name of the number of components or nodes. Only a system of indexed equations has it. It is always inferred. */
+  readonly count?: string;
   readonly horizon: string;
   /** The index of the initial point. The IR always counts from 0. */
   readonly first: 0 | 1;

@@ -1,7 +1,17 @@
 /** Decides which values depend on a random draw, and so may differ between two runs on the same problem. */
 
-import type { Equation, Expr, Statement, UpdateRule, Variable } from './nodes.js';
-import { constantIndex, contains, expressionsOf, isInitial, isQuery, targetsOf, timeOf } from './traverse.js';
+import { literal } from './build.js';
+import type { Equation, Expr, Reference, Statement, UpdateRule, Variable } from './nodes.js';
+import {
+  constantIndex,
+  contains,
+  expressionsOf,
+  isInitial,
+  isQuery,
+  substitute,
+  targetsOf,
+  timeOf,
+} from './traverse.js';
 
 /** Tests for a draw, or for a query that an oracle may answer at random. */
 export const isDraw = (expr: Expr): boolean =>
@@ -15,11 +25,11 @@ export const isRandom = (expr: Expr): boolean => contains(expr, isRandomNode);
  *
  * @param visited - The equations that have been examined, since a definition may be recursive.
  */
-export function isRandomNode(expr: Expr, visited = new Set<Equation>()): boolean {
+export function isRandomNode(expr: Expr, visited: Visited = new Set()): boolean {
   const isRandomValue = (value: Expr): boolean => contains(value, (part) => isRandomNode(part, visited));
   if (expr.op === 'call' || expr.op === 'derivative') return isRandomValue(expr.callee.body);
   if (expr.op !== 'variable') return isDraw(expr);
-  const { role, equations = [], randomFrom } = expr.variable;
+  const { role, randomFrom } = expr.variable;
   if (role === 'state' || role === 'local' || role === 'measure') {
     // Code has no equations to read. Its first value of a local variable is computed in the first iteration.
     const first = randomFrom ?? (role === 'local' ? 0 : 1);
@@ -27,12 +37,30 @@ export function isRandomNode(expr: Expr, visited = new Set<Equation>()): boolean
     const iteration = time && constantIndex(time);
     return iteration === undefined ? first < Infinity : iteration >= first;
   }
-  for (const equation of equationsFor(equations, expr.args)) {
-    if (visited.has(equation)) continue;
-    visited.add(equation);
-    if (isRandomValue(equation.value)) return true;
-  }
-  return false;
+  return valuesFor(expr, visited).some(isRandomValue);
+}
+
+/** The right sides that have been examined: for all indices, or by their key for some fixed ones. */
+export type Visited = Set<Equation | string>;
+
+/** Fixed indices are followed this often, since a recurrence without an initial value has no end. */
+const MOST_FIXED_USES = 64;
+
+/** Returns the right sides that may give a use of a definition its value, unless they have been visited. */
+export function valuesFor({ variable, args }: Reference, visited: Visited): Expr[] {
+  const indices = args.map(constantIndex);
+  const isFixed = indices.some((index) => index !== undefined) && visited.size < MOST_FIXED_USES;
+  return equationsFor(variable.equations ?? [], args).flatMap((equation) => {
+    const key = isFixed ? `${variable.id} ${variable.equations!.indexOf(equation)} ${indices}` : equation;
+    if (visited.has(equation) || visited.has(key)) return [];
+    visited.add(key);
+    return equation.pattern.reduce<Expr>((value, bound, axis) => {
+      const index = isFixed ? indices[axis] : undefined;
+      return typeof bound === 'number' || index === undefined
+        ? value
+        : substitute(value, bound.index, literal(index - bound.offset));
+    }, equation.value);
+  });
 }
 
 /** Returns the equations of a definition that may apply to some indices. */

@@ -20,8 +20,11 @@ const PRIME = '′';
 /** Tests whether a symbol has a fixed meaning in every theorem about a method on a class of functions. */
 export const isReserved = (symbol: string): boolean => RESERVED.has(symbol);
 
+/** Returns a symbol for a name whose plain spelling the engines use for something else. */
+export const primed = (name: string): string => name + PRIME;
+
 /** Returns the symbol of a constant, parameter or sequence that the user declares. */
-export const symbolFor = (name: string): string => (isReserved(name) ? name + PRIME : name);
+export const symbolFor = (name: string): string => (isReserved(name) ? primed(name) : name);
 
 /** Undoes `symbolFor`. */
 export const userName = (symbol: string): string => (symbol.endsWith(PRIME) ? symbol.slice(0, -1) : symbol);

@@ -6,7 +6,8 @@ import { symbolFor, userName } from '../ir/symbols.js';
 
 /** Returns the field `notation` of a result, which is left out if it is the default. */
 export const notationField = (notation: Notation | undefined): { readonly notation?: Notation } =>
-  notation && Object.entries(DEFAULT_NOTATION).some(([role, name]) => notation[role as keyof Notation] !== name)
+  notation &&
+  (notation.count || Object.entries(DEFAULT_NOTATION).some(([role, name]) => notation[role as keyof Notation] !== name))
     ? { notation }
     : {};
 

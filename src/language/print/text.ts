@@ -1,7 +1,17 @@
 /** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
 
 import type { CheckedClaim, Sense } from '../check/claim.js';
-import { COUNTER, HORIZON, literal, NOW, oracleIndices, POINT, reference, sampledComponent } from '../ir/build.js';
+import {
+  COUNT,
+  COUNTER,
+  HORIZON,
+  literal,
+  NOW,
+  oracleIndices,
+  POINT,
+  reference,
+  sampledComponent,
+} from '../ir/build.js';
 import type {
   Expr,
   ExprOf,
@@ -23,6 +33,7 @@ import {
   isEvent,
   isInitial,
   isLiteral,
+  isQuery,
   isSame,
   isScalar,
   isVariable,
@@ -287,6 +298,9 @@ export class TextPrinter {
     if (of.type.kind === 'vector' && isLiteral(of.type.size, 1)) return this.print(of);
     const indices = [this.text(index), ...later];
     if (of.op === 'entry') return this.entry(of, indices);
+    if (this.notation.count && isQuery(of, 'gradient', 'sample'))
+      return atom(`∇${subscript(indices)} ${this.text(of).slice(1)}`);
+    if (isQuery(of, 'mixingWeight')) return atom(this.text(of) + subscript(indices));
     if (isApply(of, 'sigma', 'lambda')) return atom(`${of.primitive}${subscript(indices)}(${this.text(of.args[0])})`);
     // A slice can only be a subscript.
     if (of.op === 'variable' && indices.some((text) => text.startsWith(SLICE)))
@@ -339,6 +353,7 @@ export class TextPrinter {
     const { variable } = use;
     if (variable === COUNTER) return this.notation.counter;
     if (variable === HORIZON) return this.notation.horizon;
+    if (variable === COUNT && this.notation.count) return this.notation.count;
     const isConstant = variable.role === 'schedule' && !this.isSchedule(variable.name);
     const time = omitsTime || isConstant || this.sampledIndices.includes(variable) ? undefined : timeOf(use);
     return (
@@ -420,7 +435,8 @@ export class TextPrinter {
       case 'sample': {
         if (!of) return `${name}(${point})`;
         // A sample with only a number as its subscript would be the same in all iterations.
-        const time = oracleIndices(expr).some(({ op }) => op === 'literal') ? [this.notation.counter] : [];
+        const lacksTime = !this.notation.count && oracleIndices(expr).some(({ op }) => op === 'literal');
+        const time = lacksTime ? [this.notation.counter] : [];
         const component = subscript(sampledComponent(expr) ? [second] : []);
         return `∇${this.notation.objective}${component}(${point}; ξ${subscript([...indices, ...time])})`;
       }

@@ -9,8 +9,8 @@ export type NodeOf<K extends Syntax['kind']> = Extract<Syntax, { kind: K }> & { 
 export type NameNode = NodeOf<'name'>;
 
 export type Syntax =
-  /** A numeral. The subscripts of `0_d` and `1_{n,d}` are sizes. */
-  | { readonly kind: 'number'; readonly digits: string; readonly subscripts: readonly Node[] }
+  /** A numeral. The subscripts of `0_d` and `1_{n,d}` are sizes. A bold one is a vector. */
+  | { readonly kind: 'number'; readonly digits: string; readonly subscripts: readonly Node[]; readonly isBold?: true }
   /** A name, with the mark of `x+`, `x-` or `x*`. */
   | { readonly kind: 'name'; readonly name: string; readonly subscripts: readonly Node[]; readonly mark?: Mark }
   /** `a(b)`, which is a product if `a` is not a function. It is tight if it is spelled like a call. */
@@ -40,6 +40,8 @@ export type Syntax =
       readonly right: Node;
       /** The n of `lim_{n -> ∞} a = b`, which is stored as `a -> b`. */
       readonly over?: string;
+      /** Set if an inequality is written with ⪯ or ⪰. */
+      readonly isSemidefinite?: true;
     }
   /** Factors stay in a flat list, because their types decide how they associate. */
   | { readonly kind: 'product'; readonly factors: readonly Factor[] }
@@ -69,6 +71,8 @@ export type SetNode =
       readonly name: string;
       readonly sizes: readonly Node[];
       readonly subscripts?: readonly Node[];
+      /** The arguments of `subset(n, b)`. */
+      readonly args?: readonly Node[];
       /** Set for `f: ℝ^d -> ℝ`. The element is then the function, and this is its domain. */
       readonly isDomain?: true;
     };
@@ -96,6 +100,8 @@ export interface Binder {
   readonly upper?: Limit;
   /** The set X of `argmin_{u ∈ X}`, unless it is the whole space. */
   readonly domain?: string;
+  /** The same set with its indices, which may be a batch such as S_t. */
+  readonly set?: SetNode;
   /** Set if the whole space is written as the set. */
   readonly isOverSpace?: true;
   /** The j of `sum_{i != j}`. */
@@ -221,7 +227,8 @@ export function childNodes(node: Node): readonly Node[] {
 
 function setNodes(set: SetNode): readonly Node[] {
   if (set.kind === 'interval') return [set.lower.value, set.upper.value];
-  return set.kind === 'named' ? set.sizes : set.last ? [set.first, set.last] : [set.first];
+  if (set.kind === 'named') return [...(set.args ?? []), ...set.sizes];
+  return set.last ? [set.first, set.last] : [set.first];
 }
 
 /** Replaces parts of a syntax tree or a statement, the outermost first. Where `rule` returns undefined, it descends. */
@@ -283,3 +290,9 @@ export function isCondition(original: Node): boolean {
 
 /** The second argument that the parser gives to `\tilde∇ f(x)`. No formula can contain this name. */
 export const UNNAMED_SAMPLE = "xi'";
+
+/** The condition of a case "with probability p" is a call of this function. */
+export const COIN = 'with probability';
+
+/** `∇_i f(x)` is a call of this function on ∇f(x) and i where it is a number. No formula can contain this name. */
+export const COORDINATE = "coordinate'";

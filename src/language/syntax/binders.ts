@@ -69,15 +69,10 @@ function chainOfTwo({ left: first, right: middle }: NodeOf<'binary'>, last: Node
 
 function membership({ element, set, span }: NodeOf<'member'>): Binder {
   const variable = indexOf(element);
-  if (set.kind === 'named' && set.subscripts)
-    fail(
-      span,
-      'an index cannot run over a set with a subscript, such as a mini-batch',
-      'For a mini-batch of b independent samples write 1/b*sum_{j=1}^{b} ∇f(x_t, ξ_{t,j}).',
-    );
-  expectWholeSet({ element, set, span });
-  if (set.kind === 'named')
-    return set.name === 'Reals' ? { variable, isOverSpace: true } : { variable, domain: set.name };
+  if (set.kind === 'named') {
+    if (!set.subscripts) expectWholeSet({ element, set, span });
+    return set.name === 'Reals' ? { variable, isOverSpace: true } : { variable, domain: set.name, set };
+  }
   if (set.kind === 'interval' || !set.last) return fail(span, 'this is not the range of an index', HINT);
   return { variable, lower: { value: set.first, isStrict: false }, upper: { value: set.last, isStrict: false } };
 }

@@ -17,6 +17,7 @@ const SPELLINGS: Readonly<Record<string, string>> = {
   '<=': 'le leq leqslant leqq preceq',
   '>=': 'ge geq geqslant geqq succeq',
   '!=': 'ne neq',
+  '∉': 'notin',
   '<': 'lt',
   '>': 'gt',
   '=': 'doteq triangleq coloneqq coloneq equiv gets leftarrow longleftarrow',

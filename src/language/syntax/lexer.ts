@@ -48,7 +48,7 @@ const LETTERS: Readonly<Record<string, string>> = {
   },
 };
 
-const PLAIN_SIGNS = "<=> <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ∂ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ⊙ ≲ ? ! '";
+const PLAIN_SIGNS = "<=> <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ∂ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ⊙ ≲ ∉ ? ! '";
 /** Each pair is another spelling of a sign, and the sign. */
 const OTHER_SIGNS =
   "|| ‖, ∥ ‖, =< <=, ** ^, := =, == =, ← =, ≔ =, ≤ <=, ⩽ <=, ≥ >=, ⩾ >=, ≠ !=, ∈ in, → ->, ⇔ <=>, ⇒ =>, ⟹ =>, … .., ... .., · *, × *, ⋅ *, − -, – -, ★ ⋆, ∗ ⋆, ᵀ '";
@@ -296,6 +296,7 @@ class Lexer {
     for (let i = first; font && i < this.tokens.length; i++) {
       const { is, text } = this.tokens[i];
       if (is === 'word') this.change(i, i === first || font !== 'script' ? inFont(text, font) : {});
+      if (is === 'number' && font === 'bold' && this.tokens.length === first + 1) this.change(i, { isBold: true });
     }
     if (head) this.change(first, { from, isGlued });
     if (this.tokens.length > 0) this.change(-1, { to: this.at });

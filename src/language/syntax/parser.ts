@@ -7,6 +7,7 @@ import {
   type Binder,
   bareName,
   type ClaimNode,
+  COIN,
   type Factor,
   isCondition,
   type Mark,
@@ -117,6 +118,7 @@ const DOTS = new Set(['·', '⋅', '\\cdot']);
 const CROSSES = new Set(['×', '\\times']);
 /** Spellings of "and" and "or" that also denote the minimum and the maximum. */
 const LATTICE = new Set(['\\wedge', '\\vee', '\\land', '\\lor']);
+const SEMIDEFINITE = new Set(['\\preceq', '\\succeq']);
 const OPERAND = 'a number, a symbol or a bracket';
 
 /** The methods from `formula` to `atom` parse operators of increasing precedence. */
@@ -235,7 +237,12 @@ export class ExpressionParser {
       if (token.is === 'sign') return this.sign();
       this.tokens.next();
       const subscripts = this.tokens.is('_') ? this.subscripts() : [];
-      return this.node(token.from, { kind: 'number', digits: token.text, subscripts });
+      return this.node(token.from, {
+        kind: 'number',
+        digits: token.text,
+        subscripts,
+        ...(token.isBold && { isBold: true as const }),
+      });
     });
   }
 
@@ -294,6 +301,10 @@ export class ExpressionParser {
   private comparison(): Node {
     const from = this.tokens.start;
     let left = this.conditional();
+    if (this.tokens.take('∉')) {
+      const set = parseSet(this) ?? this.tokens.unexpected('a set');
+      return this.node(from, { kind: 'not', operand: this.node(from, { kind: 'member', element: left, set }) });
+    }
     if (this.tokens.take('in')) {
       const set = parseSet(this);
       // A subgradient or a minimizer is one element of a set, so `g ∈ ∂f(x)` is `g = ∂f(x)`. So is `a ∈ O(b)`.
@@ -302,10 +313,12 @@ export class ExpressionParser {
     }
     let all: Node | undefined;
     while (COMPARISONS.has(this.tokens.peek()?.text ?? '')) {
-      const operator = this.tokens.next().text as BinaryOperator;
+      const sign = this.tokens.next();
+      const operator = sign.text as BinaryOperator;
+      const order = SEMIDEFINITE.has(spanText(this.tokens.spanOf(sign))) && { isSemidefinite: true as const };
       const right = this.conditional();
       rejectCongruence(right);
-      const link: Node = this.node(left.span.from, { kind: 'binary', operator, left, right });
+      const link: Node = this.node(left.span.from, { kind: 'binary', operator, left, right, ...order });
       all = all ? this.node(from, { kind: 'binary', operator: 'and', left: all, right: link }) : link;
       left = right;
     }
@@ -378,7 +391,7 @@ export class ExpressionParser {
     // Only a command can end a symbol before a numeral, as in `\tau 8 k`. Otherwise the numeral may be a subscript.
     if (token.is === 'number') {
       const followsNumeral = tokens.peek(-1)?.is === 'number' && !tokens.is('_', -2) && !tokens.is('^', -2);
-      return tokens.isLatex && !token.isGlued && !followsNumeral;
+      return token.isBold === true || (tokens.isLatex && !token.isGlued && !followsNumeral);
     }
     if (token.is === 'word') return tokens.startsOperand();
     if (token.text === '[' || token.text === '{') return tokens.isLatex && !tokens.isClosing;
@@ -600,7 +613,9 @@ export class ExpressionParser {
     }
     if (!['if', 'for', 'when'].some((word) => tokens.take(word)) && !hasComma)
       tokens.unexpected('"if" and the condition of this case');
-    const test = this.condition();
+    const test = tokens.take('with', 'probability')
+      ? this.builtinCall(tokens.start, COIN, this.sum())
+      : this.condition();
     tokens.take(',');
     if (tokens.take('\\end')) {
       // Where no case applies, the value is 0/0.
@@ -648,8 +663,16 @@ export class ExpressionParser {
       return this.reductionWithFactors(from, reduction as Reduction);
     if (tokens.is('^', 1) && (REDUCTIONS.has(text) || upright === 'function')) return this.withSuperscriptFirst();
     if (upright === 'function' && tokens.take('sqrt', '[')) return this.higherRoot(from);
+    if (tokens.is('~', 4) && tokens.is('}', 6) && tokens.take('E', '_', '{')) return this.meanOverDistribution(from);
     const callee = this.name();
     return callee.mark && !this.isCoordinate(0) ? callee : this.afterName(callee, text, from, upright === 'function');
+  }
+
+  /** Parses what follows the brace of `E_{z ~ D} f(w; z)`. */
+  private meanOverDistribution(from: number): Node {
+    const [variable, , domain] = this.tokens.enclosed('}', () => [1, 2, 3].map(() => this.tokens.next()));
+    const binder = { variable: nameNode(variable.text, this.tokens.spanOf(variable)), domain: domain.text };
+    return this.node(from, { kind: 'reduce', operator: 'mean', binder, body: this.power() });
   }
 
   /**

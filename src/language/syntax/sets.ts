@@ -12,6 +12,8 @@ interface ExpressionParser {
   single(role: string): Node;
 }
 
+const SETS_OF_LISTS = ['subset', 'permutation'];
+
 /** Returns undefined if what follows is an expression, as in `g ∈ ∂f(x)` and `x ∈ argmin_u f(u)`. */
 export function parseSet(parser: ExpressionParser): SetNode | undefined {
   const { tokens } = parser;
@@ -22,10 +24,12 @@ export function parseSet(parser: ExpressionParser): SetNode | undefined {
     parser.sum();
     return { kind: 'named', name: 'dom', sizes: [] };
   }
+  const ofLists = tokens.is('(', 1) && SETS_OF_LISTS.find((name) => tokens.take(name, '('));
+  if (ofLists) return { kind: 'named', name: ofLists, sizes: [], args: parseArguments(parser, ')') };
   const isName = tokens.peek()?.is === 'word' && tokens.peek()!.upright !== 'function' && !tokens.is('(', 1);
   if (!isName || ['argmin', 'argmax'].includes(tokens.peek()!.text)) return undefined;
   const token = tokens.next();
-  const name = token.text;
+  const name = token.text + (tokens.take("'") ? 'prime' : '');
   if (['Reals', 'Naturals', 'Integers'].includes(name)) return numberSet(parser, name, tokens.spanOf(token));
   if (tokens.is('_') || (tokens.is('^') && tokens.is('{', 1) && tokens.is(',', 3))) return functionClass(parser, name);
   return { kind: 'named', name, sizes: parseSizes(parser) };
@@ -149,8 +153,11 @@ export function parseSizes(parser: ExpressionParser): Node[] {
   const close = tokens.take('(') ? ')' : tokens.take('{') ? '}' : undefined;
   if (!close) return [parser.single('a size')];
   return tokens.enclosed(close, () => {
-    const all = [parser.single('a size')];
-    while (tokens.take('x') || tokens.take('*')) all.push(parser.single('a size'));
+    const all: Node[] = [];
+    do {
+      const operand = parser.single('a size');
+      all.push(tokens.take("'") ? { kind: 'prime', operand, span: tokens.spanFrom(operand.span.from) } : operand);
+    } while (tokens.take('x') || tokens.take('*'));
     return all;
   });
 }

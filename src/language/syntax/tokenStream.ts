@@ -27,7 +27,7 @@ const KEYWORDS = new Set([
 ]);
 
 /** Operators and punctuation that cannot start an operand. */
-const NOT_OPENING = new Set([...")]},;:=>~⟩⌋⌉*/^'⊙_≲!", '<=', '>=', '!=', '->', '<=>', '=>', '..', '\\end', '\\over']);
+const NOT_OPENING = new Set([...")]},;:=>~⟩⌋⌉*/^'⊙_≲!∉", '<=', '>=', '!=', '->', '<=>', '=>', '..', '\\end', '\\over']);
 
 /** Signs that continue a formula in the next row of an alignment. */
 const CONTINUING = new Set([...'+-*/=<>,;)]', '<=', '>=', '\\end']);

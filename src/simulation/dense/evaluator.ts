@@ -9,10 +9,12 @@ import type { DefinedFunction, Expr, ExprOf, Reference, Type, Variable } from '.
 import { isTrue, scalarOperation } from '../../language/ir/scalarOperations.js';
 import { freeVariables, isApply, isScalar, keyOf, sizesOf, squaredNormOf } from '../../language/ir/traverse.js';
 import { fail, type Span, spanText } from '../../language/syntax/source.js';
-import type { Streams } from '../../numerics/random.js';
+import type { Stream, Streams } from '../../numerics/random.js';
 import { differentiating } from '../../numerics/spaces/differentiating.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { type ArbitraryTable, arbitraryStream } from './arbitrary.js';
 import { linearOperation, normOperation, squaredNorm } from './linearAlgebra.js';
+import { type DenseProblem, replayable } from './oracles.js';
 import { reducer } from './reductions.js';
 import { sample } from './sampling.js';
 import { type DenseValue, flatEntries, listOf, mapEntries, zipAll, zipEntries } from './values.js';
@@ -26,12 +28,28 @@ export class Evaluation {
   readonly cache: DenseValue[] = [];
   /** The members of each definition by their indices. An undefined value is being computed. */
   readonly members: Map<number | string, DenseValue | undefined>[] = [];
+  /** The iteration that a claim is about. */
+  counter = 0;
+  /** Receives each arbitrary value. */
+  onChoice?: (name: string, indices: readonly number[], value: DenseValue) => void;
+  private readonly samples = new Map<string, () => Stream>();
 
-  /** @param input - Returns the value of a variable that the expression neither binds nor defines. */
+  /**
+   * @param input - Returns the value of a variable that the expression neither binds nor defines.
+   * @param table - The source of arbitrary values.
+   */
   constructor(
     readonly input: (of: Variable) => DenseValue,
     readonly streams?: Streams,
+    readonly problem?: DenseProblem,
+    readonly table?: ArbitraryTable,
   ) {}
+
+  /** Returns the random numbers of a sample. They are the same for each query with its name. */
+  sample = (name: string): Stream => {
+    if (!this.samples.has(name)) this.samples.set(name, replayable(this.streams!.of(name)));
+    return this.samples.get(name)!();
+  };
 }
 
 export type DenseCode<T = DenseValue> = (evaluation: Evaluation) => T;
@@ -86,7 +104,8 @@ export class DenseCompiler {
     const isCheap =
       expr.op === 'literal' ||
       (isScalar(expr) && (expr.op === 'entry' || (expr.op === 'apply' && expr.args.every(isScalar))));
-    if (isCheap || [...freeVariables(expr)].some((one) => context.slots.has(one))) return code;
+    if (isCheap || [...freeVariables(expr)].some((one) => context.slots.has(one) || one.role === 'counter'))
+      return code;
     const key = keyOf(expr);
     const slot = this.cacheSlots.get(key) ?? this.cacheSlots.size;
     this.cacheSlots.set(key, slot);
@@ -139,12 +158,27 @@ export class DenseCompiler {
       case 'derivative':
         return this.derivative(expr, context);
       case 'oracle':
+        return this.query(expr, context);
       case 'minimize':
       case 'draw':
       case 'statistic':
       case 'placeholder':
         return fail(expr.span, `"${spanText(expr.span)}" cannot be evaluated inside this formula`);
     }
+  }
+
+  private query(expr: ExprOf<'oracle'>, context: Context): DenseCode {
+    if (context.A !== this.A)
+      fail(expr.span, `cannot differentiate "${spanText(expr.span)}"`, 'Write the gradient out.');
+    if (expr.of?.role === 'loss' || expr.of?.role === 'other')
+      fail(expr.span, `the function ${expr.of.name} is not supported in a method with several indices`);
+    const args = expr.args.map((arg) => this.value(arg, context));
+    return (evaluation) =>
+      evaluation.problem!.answer(
+        expr,
+        args.map((arg) => arg(evaluation)),
+        evaluation.sample,
+      );
   }
 
   private integer(expr: Expr, context: Context): DenseCode<number> {
@@ -177,6 +211,7 @@ export class DenseCompiler {
     const slot = context.slots.get(variable);
     if (slot !== undefined)
       return variable.role === 'index' ? ({ indices }) => context.A.of(indices[slot]) : ({ args }) => args[slot];
+    if (variable.role === 'counter') return ({ counter }) => context.A.of(counter);
     const indices = expr.args.map((index) => this.integer(index, context));
     if (variable.equations) {
       const member = this.definition(variable);
@@ -196,6 +231,15 @@ export class DenseCompiler {
 
   private operation(apply: (a: never, b: never) => DenseValue, args: readonly Expr[], context: Context): DenseCode {
     const [a, b] = args.map((arg) => this.value(arg, context));
+    if (!b && args[0].type.kind === 'matrix' && context.A === this.A) {
+      // The same matrix may come again, as the Hessian of a quadratic does in each iteration.
+      const results = new WeakMap<object, DenseValue>();
+      return (evaluation) => {
+        const matrix = a(evaluation);
+        if (!results.has(matrix)) results.set(matrix, apply(matrix as never, undefined as never));
+        return results.get(matrix)!;
+      };
+    }
     return (evaluation) => apply(a(evaluation) as never, b?.(evaluation) as never);
   }
 
@@ -279,6 +323,7 @@ export class DenseCompiler {
     const table = this.definitions.size;
     const { first = 0 } = variable.axes[recursiveAxis(variable)] ?? {};
     const axis = recursiveAxis(variable);
+    const expectInRange = this.rangeCheck(variable, axis);
     let compute: Member;
     const member: Member = (evaluation, indices, span) => {
       const members = (evaluation.members[table] ??= new Map());
@@ -289,12 +334,7 @@ export class DenseCompiler {
       const stored = members.get(key);
       if (stored !== undefined) return stored;
       if (members.has(key)) fail(span, `${variable.name} is defined in terms of itself`);
-      if (indices[axis] < first)
-        fail(
-          span,
-          `${variable.name} has no value at the index ${indices[axis]}`,
-          `Give it an initial value, as in ${variable.name}_0.`,
-        );
+      expectInRange(evaluation, indices, span);
       if (indices[axis] > first + STRIDE) member(evaluation, indices.with(axis, indices[axis] - STRIDE), span);
       members.set(key, undefined);
       const value = compute(evaluation, indices, span);
@@ -304,6 +344,24 @@ export class DenseCompiler {
     this.definitions.set(variable, member);
     compute = this.equations(variable);
     return member;
+  }
+
+  /** Checks the index along which a definition steps, and those whose range was written. */
+  private rangeCheck({ name, axes }: Variable, stepping: number) {
+    const ranges = axes.flatMap(({ first = 0, size, isDeclared }, axis) =>
+      isDeclared || axis === stepping
+        ? { axis, first, last: isDeclared ? this.integer(size!, { A: this.A, slots: new Map() }) : undefined }
+        : [],
+    );
+    return (evaluation: Evaluation, indices: readonly number[], span: Span): void => {
+      for (const { axis, first, last } of ranges)
+        if (indices[axis] < first || (last && indices[axis] > last(evaluation)))
+          fail(
+            span,
+            `${name} has no value at the index ${indices[axis]}`,
+            last ? `Its range is ${first}..${last(evaluation)}.` : `Give it an initial value, as in ${name}_0.`,
+          );
+    };
   }
 
   private equations(variable: Variable): Member {
@@ -334,14 +392,20 @@ export class DenseCompiler {
   private draw({ name }: Variable, expr: ExprOf<'draw'>, context: Context): Member {
     const args = expr.args.map((arg) => this.value(arg, context));
     const sizes = sizesOf(expr.type).map((size) => this.integer(size, context));
-    return (evaluation, indices) =>
-      sample(
+    return (evaluation, indices) => {
+      const value = sample(
         this.A,
         expr,
         args.map((arg) => arg(evaluation)),
         sizes.map((size) => size(evaluation)),
-        evaluation.streams!.of(`${name} ${indices.join()}`),
+        expr.arbitrary
+          ? arbitraryStream(evaluation.table!, name, indices)
+          : evaluation.streams!.of(`${name} ${indices.join()}`),
       );
+      const result = expr.distribution === 'feasible' ? evaluation.problem!.project(value) : value;
+      if (expr.arbitrary) evaluation.onChoice?.(name, indices, result);
+      return result;
+    };
   }
 
   private argumentsOf({ callee, args }: ExprOf<'call' | 'derivative'>, context: Context): DenseCode<DenseValue[]> {
@@ -391,9 +455,12 @@ const constant =
   () =>
     value;
 
-/** Returns the axis along which a definition steps forward, as in `x_{t+1} = ...`, or -1. */
-const recursiveAxis = ({ equations }: Variable): number =>
-  equations!.at(-1)!.pattern.findIndex((one) => typeof one !== 'number' && one.offset > 0);
+/** Returns the axis along which a definition steps, as in `x_{t+1} = ...` or in `x_t = ...` next to x_0. Otherwise it is -1. */
+function recursiveAxis({ equations }: Variable): number {
+  const { pattern } = equations!.at(-1)!;
+  const ahead = pattern.findIndex((one) => typeof one !== 'number' && one.offset > 0);
+  return ahead >= 0 ? ahead : equations![0].pattern.findIndex((one) => typeof one === 'number');
+}
 
 /** Runs a computation while some slots hold other values. It may be entered again from within. */
 function withValues<T>(

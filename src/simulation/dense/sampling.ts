@@ -102,8 +102,7 @@ function weightedIndex(A: Field, probabilities: readonly Scalar[], random: Strea
 function integerBetween(low: number, high: number, random: Stream, { arbitrary, span }: ExprOf<'draw'>): number {
   if (!arbitrary && !(Number.isInteger(low) && Number.isInteger(high)))
     fail(span, `the ends of the range ${low}..${high} must be integers`);
-  const first = arbitrary?.isOpen?.[0] ? Math.floor(low) + 1 : Math.ceil(low);
-  const last = arbitrary?.isOpen?.[1] ? Math.ceil(high) - 1 : Math.floor(high);
+  const [first, last] = [Math.ceil(low), Math.floor(high)];
   if (!(first <= last)) fail(span, `the range ${first}..${last} is empty`);
   return first + random.index(last === Infinity ? 10 ** DECADES : last - first + 1);
 }

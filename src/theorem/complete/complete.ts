@@ -19,6 +19,8 @@ import { requirement } from '../../problems/assumption.js';
 import type { Default } from '../defaults.js';
 import { namedAssumption } from '../namedAssumptions.js';
 import type { FieldName } from '../subject.js';
+import { sortSystem } from '../system/sort.js';
+import { isSystem } from '../system/text.js';
 import type { AssumptionText, CompleteSpec, FreeSymbol, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import { consequencesOf, describeProperty, mayBeNoise, type Property } from './assumptions.js';
 import { baseOf } from './distinctSymbols.js';
@@ -66,8 +68,8 @@ export function complete(spec: TheoremSpec<Rules>, at: FieldName, isVarying = fa
       defaults: [],
     };
   }
-  const sorted = sortHypotheses(spec, at, isVarying);
-  const { parsed, constants, equations, conditions, assumptions, rule, problem } = sorted;
+  const sorted = isSystem(spec, at) ? sortSystem(spec, at) : sortHypotheses(spec, at, isVarying);
+  const { parsed, constants, equations, conditions, assumptions, rule, problem, system } = sorted;
   if (parsed.origin && !(rule && isTranslationInvariant(rule)))
     fail(parsed.origin, 'a fixed initial point is supported only if the method is invariant under translation');
   const steps = stepSizes(sorted);
@@ -93,7 +95,8 @@ export function complete(spec: TheoremSpec<Rules>, at: FieldName, isVarying = fa
     ...spec,
     ...hypothesisFields(sorted, subclasses),
     ...problem,
-    method: lines.statements.length > 0 ? lines : (spec.method as CompleteSpec['method']),
+    method: system ? undefined : lines.statements.length > 0 ? lines : (spec.method as CompleteSpec['method']),
+    system,
     parsedClaims: parsed.parsedClaims.flatMap((claim) => splitChain(claim, sorted)),
     parseClaim: parsed.parseClaim,
     recognitions: [
@@ -101,7 +104,11 @@ export function complete(spec: TheoremSpec<Rules>, at: FieldName, isVarying = fa
       ...subclasses,
       ...(assumptions.includes(TESTED_LOSSES) ? [ANY_LOSSES] : []),
     ],
-    defaults: [...defaults, ...equations.roots.map((name): Default => ({ id: 'sign', text: `${name} >= 0` }))],
+    defaults: [
+      ...defaults,
+      ...(sorted.defaults ?? []),
+      ...equations.roots.map((name): Default => ({ id: 'sign', text: `${name} >= 0` })),
+    ],
     stated: [...new Set(stated)],
     freeSymbols: [...conditions.symbols.values()],
     conditions: conditions.formulas,
@@ -181,7 +188,8 @@ function recognize(
 /** Returns the smoothness constant for each step size of the method, or '' if there is none. */
 function stepSizes(sorted: SortedTheorem): ReadonlyMap<string, string> {
   const { rule } = sorted;
-  if (!rule || (sorted.conditions.symbols.size === 0 && openParameters(sorted).length === 0)) return new Map();
+  if (!rule || sorted.system || (sorted.conditions.symbols.size === 0 && openParameters(sorted).length === 0))
+    return new Map();
   const smooth = sorted.assumptions.find((one): one is Property => typeof one !== 'string' && one.name === 'smooth');
   return stepSizesOf(rule, smooth?.constants[0] && printed(smooth.constants[0]));
 }

@@ -16,7 +16,7 @@ import { arbitraryStart } from './trees.js';
 import type { RecognizedFormula } from './writtenOut.js';
 
 /** The names of the feasible set that need no introduction. */
-const FEASIBLE_SETS = ['X', 'Xcal'];
+export const FEASIBLE_SETS = ['X', 'Xcal'];
 
 /** What a recognition adds to the name of its class in "Read as". */
 export type QualifiedRecognition = Omit<Recognition, 'tested'> & { readonly qualifier: string };

@@ -2,6 +2,7 @@
 
 import { inferNotation } from '../../language/check/notation.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import type { ExplicitRule } from '../../language/check/shorthands.js';
 import { flattened, offsetOf, readTargets, scriptsOf, targetNodes } from '../../language/check/targets.js';
 import { isScalarFunction } from '../../language/ir/functions.js';
 import type { Notation } from '../../language/ir/nodes.js';
@@ -37,12 +38,22 @@ import {
   sidesOf,
 } from './relations.js';
 import { checkNumbers, symbolOf, symbolsIn } from './scalars.js';
-import { claimNodes, type Lines, linesOf, parseDefinitions, parseTrees, sourcesOf } from './trees.js';
+import {
+  claimNodes,
+  type Lines,
+  linesOf,
+  parseDefinitions,
+  parseTrees,
+  sourcesOf,
+  type TheoremTrees,
+} from './trees.js';
 
 export interface ParsedTheorem {
   /** What the theorem is about. The user's own function and a flow have no assumptions to infer. */
   readonly subject: 'method' | 'own function' | 'flow' | 'data';
   readonly lines: Lines;
+  /** The stochastic gradients of a system of indexed equations, whose `lines` have no statements. */
+  readonly samples?: Pick<ExplicitRule, 'sampling' | 'isOfComponents' | 'noiseTerm'>;
   readonly libraryMethod?: Method;
   /** The points of a lemma without a method. */
   readonly points?: readonly string[];
@@ -83,17 +94,14 @@ export interface ParsedTheorem {
 
 /** @throws {@link FormulaError} for a syntax error, or a role that is ambiguous. */
 export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedTheorem {
-  const split = sourcesOf(spec.assumes ?? [], at('assumes')).map(splitQualifiers);
-  const assumed = split.flatMap(({ source, qualifiers }) => (qualifiers ? [] : source));
-  const trees = parseTrees(spec, assumed.filter(isFormula), at);
+  const assumed = sourcesOf(spec.assumes ?? [], at('assumes'));
+  const trees = parseTrees(spec, formulasAmong(assumed), at);
   const { definitions: record, isFlow } = trees;
   const { counter } = isFlow
     ? DEFAULT_NOTATION
     : readTargets(flattened(trees.lines.statements), spec.notation?.counter);
   const claims = trees.claims.flatMap(({ tree }) => claimNodes(tree));
-  const writtenOut = assumed.filter(
-    (source) => isFormula(source) && (trees.isAsInPaper || !isStandardCondition(source)),
-  );
+  const { named: written, writtenOut } = splitAssumptions(assumed, trees, counter);
   const { parameters, relations: ofParameters } = splitParameters(
     { ...spec, parameters: trees.parameters },
     counter,
@@ -108,13 +116,6 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     ],
     trees.lines.nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.name : [])),
   );
-  const written = split
-    .filter(({ source }) => !writtenOut.includes(source))
-    .map(({ source, qualifiers }) => ({
-      assumption: isFormula(source) ? source.text : parseProperty(source, trees.parseConstant, counter),
-      span: wholeSpan(source),
-      qualifiers,
-    }));
   const { named, relations } = withComponentConstants(written, others);
   const assumptions = [...named.map(({ assumption }) => assumption), ...properties];
   const ofRecord = spec.method || spec.assumes ? recordNodes(record, spec.when, at) : [];
@@ -129,7 +130,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     .filter((name) => !['', 'each', 'set', 'f'].includes(name));
   const bounded = boundedSymbols(relations);
 
-  const isLemma = !spec.method && !spec.experiment && split.length > 0;
+  const isLemma = !spec.method && !spec.experiment && assumed.length > 0;
   const points = isLemma ? pointsOf(claims, (name) => declared.includes(name) || bounded.includes(name)) : [];
   const lines = points.length > 0 ? linesOf(parseRule(sourcesOf(stationaryMethod(points), at('claim')))) : trees.lines;
   const libraryMethod = trees.lines.texts.length === 0 ? libraryMethodOf(spec) : undefined;
@@ -192,6 +193,27 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     parsedClaims: trees.claims,
     parseClaim: trees.parseClaim,
   };
+}
+
+const formulasAmong = (assumed: readonly Source[]): Source[] =>
+  assumed.filter((source) => !splitQualifiers(source).qualifiers && isFormula(source));
+
+/** Reads the assumptions that have a name or are in the standard symbols. The others are formulas in the author's symbols. */
+export function splitAssumptions(
+  assumed: readonly Source[],
+  { isAsInPaper, parseConstant }: Pick<TheoremTrees, 'isAsInPaper' | 'parseConstant'>,
+  counter?: string,
+): { named: ParsedTheorem['named']; writtenOut: Source[] } {
+  const writtenOut = formulasAmong(assumed).filter((source) => isAsInPaper || !isStandardCondition(source));
+  const named = assumed
+    .filter((source) => !writtenOut.includes(source))
+    .map(splitQualifiers)
+    .map(({ source, qualifiers }) => ({
+      assumption: isFormula(source) ? source.text : parseProperty(source, parseConstant, counter),
+      span: wholeSpan(source),
+      qualifiers,
+    }));
+  return { named, writtenOut };
 }
 
 const variablesOf = (method: Method | undefined): string[] =>

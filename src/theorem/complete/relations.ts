@@ -22,7 +22,13 @@ export type Relation = {
 } & (
   | { readonly kind: 'equation'; readonly left: Node; readonly right: Node }
   /** `left < right` or `left <= right`. */
-  | { readonly kind: 'inequality'; readonly left: Node; readonly right: Node; readonly isStrict: boolean }
+  | {
+      readonly kind: 'inequality';
+      readonly left: Node;
+      readonly right: Node;
+      readonly isStrict: boolean;
+      readonly isSemidefinite?: true;
+    }
   | { readonly kind: 'member'; readonly left: Node; readonly set: Exclude<SetNode, { kind: 'interval' }> }
   | { readonly kind: 'draw'; readonly left: Node; readonly distribution: DistributionNode }
   /** Any other condition, such as `a != b`. */
@@ -144,12 +150,14 @@ export function linksOf(node: Node): Relation[] {
     ];
   }
   if (node.kind !== 'binary') return [{ kind: 'other', left: node, span }];
-  const { operator, left, right } = node;
+  const { operator, left, right, isSemidefinite } = node;
   if (operator === 'and') return [left, right].flatMap(linksOf);
   if (operator === '=') return [{ kind: 'equation', left, right, span }];
   if (!['<', '<=', '>', '>='].includes(operator)) return [{ kind: 'other', left: node, span }];
   const [lesser, greater] = operator.startsWith('<') ? [left, right] : [right, left];
-  return [{ kind: 'inequality', left: lesser, right: greater, isStrict: !operator.endsWith('='), span }];
+  return [
+    { kind: 'inequality', left: lesser, right: greater, isStrict: !operator.endsWith('='), isSemidefinite, span },
+  ];
 }
 
 /** Returns the formulas of a relation. A range of integers is kept whole. */

@@ -9,7 +9,9 @@ import { allNodes, bareName, type StatementNode } from '../../language/syntax/as
 import { spanText } from '../../language/syntax/source.js';
 import { conditionAssumption } from '../../problems/assumption.js';
 import { methodOfRule } from '../../simulation/method.js';
+import type { Default } from '../defaults.js';
 import { type FieldName, familyNames, parsedDefinitions } from '../subject.js';
+import type { SystemSpec } from '../system/check.js';
 import { isPositive } from '../testRanges.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { Constants, mayBeNoise, type Property, withoutRepeats } from './assumptions.js';
@@ -36,6 +38,9 @@ export interface SortedTheorem {
   readonly conditions: Conditions;
   readonly lines: Lines;
   readonly rule?: UpdateRule;
+  /** These two are set if the method is a system of indexed equations. `rule` then only lists their right sides. */
+  readonly system?: SystemSpec;
+  readonly defaults?: readonly Default[];
   /** What g(x) and f_t mean. */
   readonly problem: { readonly hasNoise: boolean; readonly isOnline: boolean };
 }

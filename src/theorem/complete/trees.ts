@@ -86,25 +86,33 @@ export const parseDefinitions = (texts: Readonly<Record<string, string>>, at: Fi
     Object.entries(texts).map(([key, text]) => [key, parseDefinition({ text, where: at(`where.${key}`) })]),
   );
 
+/** Returns the claims with their names. The only claim of a theorem has none. */
+export const claimSpecsOf = (spec: TheoremSpec<Rules>): (readonly [string | undefined, ClaimSpec<Rules>])[] =>
+  spec.claim === undefined ? Object.entries(spec.claims ?? {}) : [[undefined, spec as ClaimSpec<Rules>]];
+
+export type FormulaSources = Readonly<Record<'method' | 'where' | 'claims', readonly Source[]>>;
+
+export const formulaSources = (spec: TheoremSpec<Rules>, at: FieldName): FormulaSources => ({
+  method: sourcesOf([spec.method].flat(), at('method')),
+  where: sourcesOf(Array.isArray(spec.where) ? spec.where : [], at('where')),
+  claims: claimSpecsOf(spec).map(([name, { claim }]) => ({
+    text: claim,
+    where: at(name === undefined ? 'claim' : `claims.${name}`),
+  })),
+});
+
+export const isAsInPaper = ({ method, where, claims }: FormulaSources): boolean =>
+  where.length > 0 || [...method, ...claims].some(({ text }) => isLatex(text));
+
 /**
  * @param assumed - The assumptions that are formulas.
  * @throws {@link FormulaError} for a syntax error, or a symbol whose meaning is not clear.
  */
 export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[], at: FieldName): TheoremTrees {
-  const claimSpecs =
-    spec.claim === undefined ? Object.entries(spec.claims ?? {}) : [[undefined, spec as ClaimSpec<Rules>] as const];
-  const sources = {
-    method: sourcesOf([spec.method].flat(), at('method')),
-    where: sourcesOf(Array.isArray(spec.where) ? spec.where : [], at('where')),
-    claims: claimSpecs.map(([name, { claim }]) => ({
-      text: claim,
-      where: at(name === undefined ? 'claim' : `claims.${name}`),
-    })),
-  };
-  const isAsInPaper =
-    sources.where.length > 0 || [...sources.method, ...sources.claims].some(({ text }) => isLatex(text));
+  const sources = formulaSources(spec, at);
   const gradient = stochasticGradientName(sources.method, [...assumed, ...sources.where]);
-  const distinct = isAsInPaper || gradient ? distinguishSymbols(sources, gradient) : (source: Source) => source;
+  const distinct =
+    isAsInPaper(sources) || gradient ? distinguishSymbols(sources, gradient) : (source: Source) => source;
 
   const rule = parseRule(sources.method.map(distinct));
   const entries = sources.where.map((source) => parseQuantified(distinct(source)));
@@ -115,7 +123,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   const hasOwnStart = parameters.x0 !== undefined;
 
   const start =
-    isAsInPaper && !hasOwnStart
+    isAsInPaper(sources) && !hasOwnStart
       ? initialPointOf(statements, withoutQuantifiers(entries.flat()), claimTrees.flatMap(claimNodes))
       : undefined;
   const fromStart = <T>(tree: T): T => start?.rewrite(tree) ?? tree;
@@ -142,7 +150,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
     parameters,
     listed: listed.flatMap(resolveEntry),
     definitions,
-    claims: claimSpecs.map(([name, claim], i) => ({
+    claims: claimSpecsOf(spec).map(([name, claim], i) => ({
       name,
       where: sources.claims[i].where,
       spec: claim,
@@ -151,7 +159,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
     comparators: names,
     origin: start?.origin,
     isFlow,
-    isAsInPaper,
+    isAsInPaper: isAsInPaper(sources),
     parseClaim: (source) => resolveClaim(parseClaim(distinct(source))),
     parseHypothesis: (source) => relationsOf(parseQuantified(distinct(source))),
     parseConstant: (source) => fromStart(parseExpression(distinct(source))),

@@ -179,8 +179,9 @@ export function extractAssumptions(parsed: ParsedTheorem, isFunction: (name: str
  * Writes `∇f(x; i)` in a sum over i as `∇f_i(x)`, and `E_i[...]` as a mean over the components f_i. If the method has a
  * stochastic gradient, an expectation at one point is about that gradient instead, and stays.
  */
-function withMeansOverComponents(side: Node, { lines, declared, variables, roles }: ParsedTheorem): Node {
-  const isStochastic = (): boolean =>
+function withMeansOverComponents(side: Node, { lines, declared, variables, roles, samples }: ParsedTheorem): Node {
+  const isStochastic = (): boolean => (samples ? samples.sampling !== undefined : hasStochasticGradient());
+  const hasStochasticGradient = (): boolean =>
     explicitRule(lines.statements, { counter: roles.counter, numbers: declared, hasNoise: true }).sampling !==
       undefined ||
     lines.statements.length === 0 ||
@@ -268,11 +269,8 @@ function describeFormula(
 function rolesOf(parsed: ParsedTheorem, isFunction: (name: string) => boolean, hasNoise: boolean): AssumptionRoles {
   const { lines, declared, variables } = parsed;
   const { counter, horizon, objective, regularizer } = parsed.roles;
-  const { noiseTerm, sampling, isOfComponents } = explicitRule(lines.statements, {
-    counter,
-    numbers: declared,
-    hasNoise,
-  });
+  const { noiseTerm, sampling, isOfComponents } =
+    parsed.samples ?? explicitRule(lines.statements, { counter, numbers: declared, hasNoise });
   const named = flattened(lines.statements).flatMap((one) =>
     one.kind === 'assign' && one.value.kind === 'derivative' ? (headOf(one.target) ?? []) : [],
   );

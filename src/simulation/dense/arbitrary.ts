@@ -1,0 +1,43 @@
+/** Takes the arbitrary values of indexed equations from a table in the test case, so that the search can change them. */
+
+import type { Stream } from '../../numerics/random.js';
+
+/** Each position is between 0, the lower end of a range, and 1. Indices are grouped in blocks that get the same value. */
+export const ARBITRARY_FIELDS = { count: '1..24', positions: '[0, 1]^count', block: '1..4' } as const;
+
+export interface ArbitraryTable {
+  readonly positions: readonly number[];
+  readonly block: number;
+}
+
+/** The steps in the table for each index, and between the entries of a vector. Primes avoid short common periods. */
+const STEPS = [1, 29, 31, 37];
+const ENTRY_STEP = 41;
+/** The largest coordinate of an arbitrary vector. */
+const RADIUS = 10;
+
+/** Returns the stream of one member of a variable. It is the same in all runs of a test case. */
+export function arbitraryStream(
+  { positions, block }: ArbitraryTable,
+  name: string,
+  indices: readonly number[],
+): Stream {
+  const blocks = indices
+    .toReversed()
+    .map((index, axis) => (axis === 0 ? Math.floor(index / block) : index) * STEPS[axis % STEPS.length]);
+  let at = blocks.reduce(
+    (sum, step) => sum + step,
+    [...name].reduce((sum, letter) => sum + letter.codePointAt(0)!, 0),
+  );
+  const uniform = (): number => {
+    const position = positions.at(at % positions.length)!;
+    at += ENTRY_STEP;
+    return position;
+  };
+  return {
+    uniform,
+    index: (n) => Math.min(n - 1, Math.floor(n * uniform())),
+    sign: () => (uniform() < 0.5 ? -1 : 1),
+    normal: () => RADIUS * (2 * uniform() - 1) ** 3,
+  };
+}

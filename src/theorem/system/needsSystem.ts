@@ -1,0 +1,205 @@
+/**
+ * Decides from the syntax alone whether a method is a system of indexed equations. Every other method is an update rule,
+ * which has one counter, at most one further index, and only numbers and vectors as values.
+ */
+
+import { ownValue } from '../../common/suggestions.js';
+import { isMatrixFunctionName } from '../../language/check/calls.js';
+import { GRADIENT_NAMES } from '../../language/check/shorthands.js';
+import { offsetOf, scriptsOf } from '../../language/check/targets.js';
+import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../language/syntax/ast.js';
+import { assumptions as library } from '../../library/assumptions/index.generated.js';
+import { headOf, isEquation, type Relation, sidesOf } from '../complete/relations.js';
+import type { Rules, TheoremSpec } from '../theoremSpec.js';
+import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
+
+/** The distributions of the vectors that an update rule can draw. */
+export const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
+
+/** Tests whether a theorem assumes something about a network, whose mixing matrix is then W. */
+export const assumesNetwork = ({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>): boolean =>
+  assumes.some((text) => ownValue(library, text.split('(')[0].trim().replaceAll(' ', '-'))?.axis === 'network');
+
+export function needsSystem(
+  spec: TheoremSpec<Rules>,
+  method: readonly Relation[],
+  where: readonly Relation[],
+): boolean {
+  const lines = method.filter(isEquation);
+  if (hasSeveralIndices(lines)) return true;
+  // The author's own function has its own data and derivatives.
+  const isOwnFunction = ({ kind, left }: Relation): boolean =>
+    kind === 'equation' &&
+    left.kind === 'call' &&
+    bareName(left.callee) === 'f' &&
+    !hasOracle(left, [...method, ...where]);
+  if (spec.parameters?.x0 !== undefined || where.some(isOwnFunction)) return false;
+  return (
+    hasOtherStarts(lines) ||
+    hasOtherDraws(method, where) ||
+    hasArbitraryFamily(method, where) ||
+    hasComputedIteration(lines) ||
+    hasOnlyFamilies(lines) ||
+    hasMatrices(method, where, assumesNetwork(spec))
+  );
+}
+
+/** Tests whether the definition of f is in terms of its components, as `f(x) = 1/n*sum_i f_i(x)` is. */
+const hasOracle = (left: Node, relations: readonly Relation[]): boolean =>
+  nodesIn(relations.filter((one) => one.left === left)).some(
+    (node) => node.kind === 'call' && node.callee.name === 'f' && node.callee.subscripts.length + node.args.length > 1,
+  );
+
+function hasSeveralIndices(lines: readonly Relation[]): boolean {
+  const stepped = steppedSymbols(lines);
+  const isStepped = (script: Node): boolean => stepped.includes(offsetOf(script)?.symbol ?? '');
+  const hasOtherIndex = (line: Relation): boolean => {
+    const { left } = line;
+    const { head, scripts = [] } = scriptsOf(left) ?? {};
+    const isAbove = left.kind === 'power' && offsetOf(left.exponent)?.symbol && head?.subscripts.some(isStepped);
+    const isCoordinate = (node: Node): boolean =>
+      node.kind === 'derivative' &&
+      scripts.some((script) => bareName(script) !== undefined && bareName(script) === bareName(node.subscript));
+    return scripts.length > 2 || Boolean(isAbove) || (scripts.some(isStepped) && nodesIn([line]).some(isCoordinate));
+  };
+  return stepped.length > 1 || lines.some(hasOtherIndex);
+}
+
+/** Returns the index of `x_0` or `x^0`. */
+function numberedAt(node: Node): number | undefined {
+  const [script, another] = scriptsOf(node)?.scripts.map(offsetOf) ?? [];
+  return script && !another && !script.symbol ? script.offset : undefined;
+}
+
+/** Tests for λ_0 beside y_1, and for a first step that has its own formula. */
+function hasOtherStarts(lines: readonly Relation[]): boolean {
+  const stepsAhead = (name?: string): boolean =>
+    lines.some(({ left }) => {
+      const [script, another] = scriptsOf(left)?.scripts.map(offsetOf) ?? [];
+      return headOf(left) === name && !another && script?.symbol !== undefined && script.offset === 1;
+    });
+  const starts = lines.filter(({ left }) => numberedAt(left) !== undefined && stepsAhead(headOf(left)));
+  const formulas = starts.filter((line) => line.kind === 'equation' && numberedAt(line.right) === undefined);
+  const isFirstStep = (line: Relation): boolean =>
+    nodesIn([line]).some((node) => stepsAhead(headOf(node)) && numberedAt(node) === numberedAt(line.left)! - 1);
+  return new Set(formulas.map(({ left }) => numberedAt(left))).size > 1 || formulas.some(isFirstStep);
+}
+
+function hasOtherDraws(method: readonly Relation[], where: readonly Relation[]): boolean {
+  const all = [...method, ...where];
+  const isOther = (relation: Relation): boolean => {
+    if (isListedFamily(relation.left)) return true;
+    if (relation.kind === 'member') return relation.set.kind === 'named' && relation.set.args !== undefined;
+    if (relation.kind !== 'draw') return false;
+    const { distribution } = relation;
+    if (distribution.kind === 'integers') return distribution.sizes.length > 0;
+    // An unknown name is the distribution of the sample ξ, unless a hypothesis gives it a value.
+    const isVector = all.some((other) => other.kind !== 'draw' && headOf(other.left) === distribution.name);
+    const hasSizes = distribution.sizes.length > 0 && !VECTOR_DRAWS.includes(distribution.name);
+    return distribution.args.length > 0 || isVector || hasSizes;
+  };
+  return all.some(isOther) || nodesIn(method).some((node) => node.kind === 'call' && node.callee.name === COIN);
+}
+
+/** Tests for `u_t ∈ X`, and for limits on a symbol with two indices. */
+function hasArbitraryFamily(method: readonly Relation[], where: readonly Relation[]): boolean {
+  const all = [...method, ...where];
+  const defined = all.filter(isEquation).map(({ left }) => headOf(left));
+  const ofNoise = nodesIn(method).flatMap((node) => {
+    if (node.kind === 'derivative') return node.args.slice(1);
+    return node.kind === 'binary' && ungrouped(node.left).kind === 'derivative' ? node.right : [];
+  });
+  const indexCount = (node: Node): number => {
+    const name = headOf(node) ?? '';
+    const isOpen = !defined.includes(name) && !GRADIENT_NAMES.includes(name) && !ofNoise.map(headOf).includes(name);
+    return isOpen && node.kind === 'name' ? node.subscripts.filter((one) => offsetOf(one)?.symbol).length : 0;
+  };
+  const stepped = steppedSymbols(method.filter(isEquation));
+  const hasCounter = (node: Node): boolean =>
+    scriptsOf(node)?.scripts.some((script) => stepped.includes(offsetOf(script)?.symbol ?? '')) ?? false;
+  const isOfPoints = (relation: Relation): boolean =>
+    relation.kind === 'member' &&
+    relation.set.kind === 'named' &&
+    (relation.set.sizes.length > 0 || ['X', 'Xcal'].includes(relation.set.name));
+  const isIndexedRange = (relation: Relation): boolean =>
+    relation.kind === 'member' && relation.set.kind === 'integers' && indexCount(relation.left) > 0;
+  return (
+    method.some(isIndexedRange) ||
+    all.some(
+      (relation) =>
+        !isEquation(relation) &&
+        [relation.left, ...('right' in relation ? [relation.right] : [])].some(
+          (side) => hasCounter(side) && indexCount(side) > (isOfPoints(relation) ? 0 : 1),
+        ),
+    )
+  );
+}
+
+/** Tests for a method that only updates the copies or the coordinates x_{i,k}. An update rule has one vector as its iterate. */
+function hasOnlyFamilies(lines: readonly Relation[]): boolean {
+  const isUpdate = (line: Relation): boolean =>
+    scriptsOf(line.left)?.head.mark === '+' || steppedSymbols([line]).length > 0;
+  const updates = lines.filter(isUpdate);
+  return updates.length > 0 && updates.every(({ left }) => scriptsOf(left)!.scripts.length > 1);
+}
+
+/** Tests for `x_{k - tau}`. An iteration that only a sum selects, as in `sum_j x_{k-j}`, fits an update rule. */
+function hasComputedIteration(lines: readonly Relation[]): boolean {
+  const [counter] = steppedSymbols(lines);
+  const nodes = nodesIn(lines);
+  const isSequence = (name: string): boolean =>
+    lines.every(({ left }) => headOf(left) !== name || scriptsOf(left)?.scripts.length === 1) &&
+    lines.some(({ left }) => headOf(left) === name && offsetOf(scriptsOf(left)!.scripts[0])?.symbol === counter);
+  const bound = nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+  const isComputed = (script: Node): boolean => {
+    const names = allNodes(script).map(bareName);
+    const isSelected = ungrouped(script).kind !== 'name' && names.some((name) => bound.includes(name!));
+    return !offsetOf(script) && names.includes(counter) && !(isSelected && ungrouped(script).kind === 'binary');
+  };
+  return nodes.some((node) => {
+    const use = scriptsOf(node);
+    if (use?.scripts.length !== 1 || !counter || !isSequence(use.head.name)) return false;
+    return isComputed(use.scripts[0]);
+  });
+}
+
+function hasMatrices(method: readonly Relation[], where: readonly Relation[], hasNetwork: boolean): boolean {
+  const ofMethod = nodesIn(method.filter(isEquation));
+  const nodes = [
+    ...ofMethod,
+    ...nodesIn(where.filter(({ kind, left }) => kind === 'equation' && left.kind === 'name')),
+  ];
+  const products = nodes.flatMap((node) => (node.kind === 'product' ? [childNodes(node)] : []));
+  const inside = (factor: Node): Node[] => {
+    const node = ungrouped(factor);
+    return node.kind === 'power' || node.kind === 'negate' ? inside(childNodes(node)[0]) : [node];
+  };
+  // An update rule can multiply a vector by the Hessian of the objective or by its inverse.
+  const beforeVectors = products.flatMap((factors) => factors.slice(0, -1).flatMap(inside));
+  const isHessian = (node: Node): boolean =>
+    node.kind === 'derivative' &&
+    node.order === 2 &&
+    (node.callee.subscripts.length + node.args.length > 1 || !beforeVectors.includes(node));
+  const isOuter = (factors: readonly Node[]): boolean =>
+    factors.at(-1)!.kind === 'prime' && ofMethod.includes(factors[0]);
+  const isDeclared = (relation: Relation): boolean =>
+    relation.kind === 'member' &&
+    relation.set.kind === 'named' &&
+    relation.set.sizes.length > 1 &&
+    !relation.set.isDomain;
+  const all = [...method, ...where];
+  const isDefined = (name: string): boolean => all.some((one) => headOf(one.left) === name && isEquation(one));
+  const isOfMatrix = (node: Node): boolean =>
+    node.kind === 'call' &&
+    node.isTight &&
+    isMatrixFunctionName(node.callee) &&
+    !all.flatMap(sidesOf).some((side) => bareName(side) === node.callee.name) &&
+    !isDefined(node.callee.name);
+  return (
+    nodes.some(isHessian) ||
+    products.some(isOuter) ||
+    ofMethod.some(isOfMatrix) ||
+    all.some(isDeclared) ||
+    (hasNetwork && !isDefined('W') && nodesIn(all).some((node) => bareName(node) === 'W'))
+  );
+}

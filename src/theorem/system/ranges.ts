@@ -1,0 +1,156 @@
+/** Attaches ranges such as `i = 1, ..., n` to the equations of a system. */
+
+import { offsetOf } from '../../language/check/targets.js';
+import { bareName, COORDINATE, type NameNode, type Node, nameNode, structureOf } from '../../language/syntax/ast.js';
+import { fail, spanText } from '../../language/syntax/source.js';
+import { comparison } from '../complete/relations.js';
+import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
+import { namesIn, pointsOfOracles } from './trees.js';
+
+/** The dimension, under a name that no definition can hide. */
+export const DIMENSION_NAME = "d'";
+
+interface Range {
+  readonly entry: Entry;
+  readonly symbol: string;
+  readonly first: Node;
+  readonly last?: Node;
+}
+
+export interface Loop {
+  /** The first value of the counter, if a range gives it. */
+  readonly first?: number;
+  /** The T of `t = 1, ..., T`. */
+  readonly horizon?: string;
+}
+
+const isSameText = (a: Entry, b: Entry): boolean => a.span.source.text === b.span.source.text;
+
+/** Tests whether a range follows an equation on its line. */
+const follows = ({ entry }: Range, line: Entry): boolean =>
+  isSameText(entry, line) &&
+  line.span.to <= entry.span.from &&
+  !/[;\n]/.test(line.span.source.text.slice(line.span.to, entry.span.from).replaceAll('\\;', ''));
+
+function rangeOf(entry: Entry, counter: string): Range | undefined {
+  if (
+    entry.kind === 'inequality' &&
+    bareName(entry.right) === counter &&
+    !entry.isStrict &&
+    fixedIndex(entry.left) !== undefined
+  )
+    return { entry, symbol: counter, first: entry.left };
+  const symbol = bareName(entry.left);
+  return symbol && entry.kind === 'member' && entry.set.kind === 'integers'
+    ? { entry, symbol, ...entry.set }
+    : undefined;
+}
+
+const indicesOf = (entry: Entry): readonly Node[] => targetOf(entry)?.subscripts ?? [];
+
+/**
+ * Removes the ranges of indices. An index that ends at n becomes `i <= n` on the left side of its equations.
+ *
+ * @throws {@link FormulaError} if a range leaves out values that no other equation gives.
+ */
+export function attachRanges(text: SystemText, counter: string): Loop {
+  const indexed = text.entries.flatMap((entry) => ('right' in entry ? [entry.left, entry.right] : [entry.left]));
+  const symbols = indexed.flatMap((side) => (side.kind === 'name' ? side.subscripts.map(indexSymbol) : []));
+  const hasEquation = (entry: Entry): boolean =>
+    text.entries.some((other) => isSameText(entry, other) && indicesOf(other).length > 0);
+  const bound = text.nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+  const isIndex = ({ entry, symbol }: Range): boolean =>
+    symbols.includes(symbol) || (entry.isOfMethod === true && bound.includes(symbol));
+  const ranges = text.entries
+    .flatMap((entry) => rangeOf(entry, counter) ?? [])
+    // On its own under `where`, `k >= 1` restricts the claims.
+    .filter(({ entry, symbol }) => symbol !== counter || entry.isOfMethod || hasEquation(entry))
+    .filter(isIndex);
+  text.remove(ranges.map(({ entry }) => entry));
+  const coordinates = coordinateSymbols(text);
+
+  const rangeFor = (line: Entry, symbol: string): Range | undefined => {
+    const all = ranges.filter((range) => range.symbol === symbol);
+    const [own] = all.filter((range) => follows(range, line));
+    const shared = all.filter(({ entry }) => entry.isOfMethod || !hasEquation(entry));
+    const other = shared.find(({ first, last }) => keyOf(first, last) !== keyOf(shared[0].first, shared[0].last));
+    if (!own && other && symbol !== counter)
+      fail(line.left.span, `it is not clear which range of ${symbol} applies`, 'Write it after the equation.');
+    return own ?? (symbol === counter ? undefined : shared[0]);
+  };
+  const loops = ranges.filter(({ symbol }) => symbol === counter);
+  const first = loops.length > 0 ? Math.min(...loops.map(firstOf)) : undefined;
+
+  const withEnd = (line: Entry, script: Node, axis: number): Node => {
+    const { symbol, offset = 0 } = offsetOf(script) ?? {};
+    const range = symbol ? rangeFor(line, symbol) : undefined;
+    if (range && text.isLine(line))
+      expectCovered(text, line, axis, symbol === counter ? first! + offset : 1, firstOf(range) + offset);
+    const last = range?.last ?? (coordinates.includes(symbol) ? nameNode(DIMENSION_NAME, script.span) : undefined);
+    const isSize = last && (bareName(last) !== undefined || fixedIndex(last) !== undefined);
+    const startsAtOne = !range || firstOf(range) >= 1;
+    return isSize && offset === 0 && symbol !== counter && startsAtOne
+      ? comparison('<=', script, last, script.span)
+      : script;
+  };
+  text.entries = text.entries.map((entry) => {
+    const { left } = entry;
+    if (left.kind !== 'name' || !(text.isLine(entry) || entry.kind === 'member')) return entry;
+    return {
+      ...entry,
+      left: { ...left, subscripts: left.subscripts.map((script, axis) => withEnd(entry, script, axis)) },
+    };
+  });
+  text.rewrite((node) => {
+    if (node.kind !== 'reduce' || node.binder.lower || node.binder.upper || node.binder.domain) return undefined;
+    const [range, another] = ranges.filter(
+      ({ symbol, entry }) => symbol === node.binder.variable.name && symbol !== counter && entry.isOfMethod,
+    );
+    if (!range?.last || another) return undefined;
+    const [lower, upper] = [range.first, range.last].map((value) => ({ value, isStrict: false }));
+    return { ...node, binder: { ...node.binder, lower, upper } };
+  });
+  return { first, horizon: loops.flatMap(horizonOf)[0] };
+}
+
+const keyOf = (...nodes: (Node | undefined)[]): string => nodes.map((node) => node && structureOf(node)).join();
+
+const firstOf = ({ first }: Range): number =>
+  fixedIndex(first) ?? fail(first.span, 'the range of an index must start at a numeral', 'Write i = 1, ..., n.');
+
+function horizonOf({ last }: Range): string[] {
+  if (!last) return [];
+  const name = offsetOf(last)?.symbol;
+  return name
+    ? [name]
+    : fail(last.span, 'the number of iterations must be a symbol', 'Write T, and state its value under `where`.');
+}
+
+/** Requires an equation for each index from `from` up to the start of a range. */
+function expectCovered(text: SystemText, line: Entry, axis: number, from: number, start: number): void {
+  const { name } = targetOf(line)!;
+  const given = text.entries.flatMap((entry) =>
+    targetOf(entry)?.name === name ? (fixedIndex(indicesOf(entry)[axis]) ?? []) : [],
+  );
+  for (let index = from; index < start; index++)
+    if (!given.includes(index))
+      fail(
+        line.left.span,
+        `no equation gives ${spanText(line.left.span)} for the index ${index}`,
+        'Add one, or widen the range.',
+      );
+}
+
+/** Returns the i of `∇_i f(x)`, and that of x_{k,i} if x_k is a point. */
+export function coordinateSymbols({ nodes, lines }: SystemText): (string | undefined)[] {
+  const points = namesIn(pointsOfOracles(nodes)).filter(({ mark }) => !mark);
+  const isWhole = ({ name, subscripts }: NameNode): boolean =>
+    points.some(
+      (point) =>
+        point.name === name && point.subscripts.length > 0 && point.subscripts.length === subscripts.length - 1,
+    );
+  return [
+    ...nodes.flatMap((node) => (node.kind === 'call' && node.callee.name === COORDINATE ? node.args[1] : [])),
+    ...lines.map((line) => targetOf(line)!).flatMap((target) => (isWhole(target) ? target.subscripts.slice(-1) : [])),
+  ].flatMap((script) => indexSymbol(script) ?? []);
+}

@@ -1,0 +1,151 @@
+/**
+ * Gives each stochastic gradient and each compression the indices that identify its random numbers. Equal indices mean the same
+ * sample. Where none are written, they are those of the argument.
+ */
+
+import { ownValue } from '../../common/suggestions.js';
+import { GRADIENT_NAMES, SAMPLE_ORACLE } from '../../language/check/shorthands.js';
+import { offsetOf } from '../../language/check/targets.js';
+import {
+  allNodes,
+  bareName,
+  COORDINATE,
+  type NameNode,
+  type Node,
+  type NodeOf,
+  nameNode,
+  structureOf,
+} from '../../language/syntax/ast.js';
+import { fail, spanText } from '../../language/syntax/source.js';
+import { type Entry, indexSymbol, type SystemText, targetOf } from './text.js';
+import { callNode, indexNode, mapChildren, namesIn, rewriteNodes } from './trees.js';
+
+/** The standard names of a compressor and of an inexact gradient. */
+export const RANDOM_ORACLES: Readonly<Record<string, string>> = { C: 'C', Ccal: 'C', d: 'd' };
+
+export interface SampleSetting {
+  readonly counter: string;
+  /** Tests for a symbol that has a value. Any other second argument of a gradient is a sample. */
+  readonly isDefined: (name: string) => boolean;
+  /** Whether the objective is a finite sum. Then g_i(x) might estimate the gradient of a component. */
+  readonly isSum: boolean;
+}
+
+/** The line of a call, and the indices of the sums around it. A claim has no line. */
+interface Place {
+  readonly entry?: Entry;
+  readonly bound: readonly string[];
+}
+
+type Call = NodeOf<'call' | 'derivative'>;
+
+export function identifySamples(text: SystemText, setting: SampleSetting): void {
+  const samples = new Samples(setting);
+  text.apply((node, entry) => (entry && !text.isLine(entry) ? node : samples.visit(node, { entry, bound: [] })));
+}
+
+class Samples {
+  /** The names of the samples, and the arguments of the compressors without indices. */
+  private readonly names: string[] = [];
+  private readonly compressed: string[] = [];
+
+  constructor(private readonly setting: SampleSetting) {}
+
+  visit(original: Node, place: Place): Node {
+    const bound = original.kind === 'reduce' ? [...place.bound, original.binder.variable.name] : place.bound;
+    const node = mapChildren(original, (child) => this.visit(child, { ...place, bound }));
+    if (node.kind === 'derivative') return this.gradient(node, place);
+    if (node.kind !== 'call' || this.setting.isDefined(node.callee.name)) return node;
+    return GRADIENT_NAMES.includes(node.callee.name) ? this.estimate(node, place) : this.randomOracle(node, place);
+  }
+
+  /** Reads `∇f(x; ξ)`, `∇f_i(x; ξ)` and `∇_i f(x; ξ)`. */
+  private gradient(node: NodeOf<'derivative'>, place: Place): Node {
+    const { callee, args, subscript, order, span } = node;
+    const sample = order === 1 && args.length === 2 ? this.sampleIn(node) : undefined;
+    const whole = sample && this.sampled(node, sample, place, callee.subscripts[0]);
+    // The x of ∇_x f(x) names the argument.
+    if (!subscript || bareName(subscript) === namesIn(allNodes(args[0]))[0]?.name) return whole ?? node;
+    // In the equation of coordinate i, ∇_i f is a number. Elsewhere it is a multiple of a unit vector.
+    const own = place.entry ? targetOf(place.entry)!.subscripts : [];
+    if (!own.some((script) => structureOf(script) === structureOf(subscript))) return node;
+    return callNode(COORDINATE, [whole ?? { ...node, subscript: undefined }, subscript], span);
+  }
+
+  /** Reads `g(x)`, `g_i(x)` and `g(x; ξ)`. */
+  private estimate(node: NodeOf<'call'>, place: Place): Node {
+    const { callee, args, span } = node;
+    const sample = this.sampleIn(node);
+    if (args.length > 1 && !sample) return node;
+    if (callee.subscripts.length > 0 && (this.setting.isSum || sample))
+      fail(
+        span,
+        `it is not clear which gradient ${spanText(span)} estimates`,
+        'Write ∇f_i(x; ξ_i) for component i, or ∇f(x; ξ_i) for the mean.',
+      );
+    return this.sampled(node, sample ?? callee, place);
+  }
+
+  private randomOracle(node: NodeOf<'call'>, place: Place): Node {
+    const { callee, args, isTight } = node;
+    const name = ownValue(RANDOM_ORACLES, callee.name);
+    // In `d (a + b)`, d is the dimension.
+    if (!name || args.length > 1 || (name === RANDOM_ORACLES.d && !isTight)) return node;
+    const indices = this.indicesOf(node, callee.subscripts, place);
+    const all =
+      indices.length > callee.subscripts.length ? separated(indices, this.compressed, shapeOf(args[0]), node) : indices;
+    return { ...node, callee: nameNode(name, callee.span, all), isTight: true };
+  }
+
+  private sampleIn({ args: [, second] }: Call): NameNode | undefined {
+    return second?.kind === 'name' && !this.setting.isDefined(second.name) ? second : undefined;
+  }
+
+  private sampled(node: Call, sample: NameNode, place: Place, component?: Node): Node {
+    const { args, span } = node;
+    const indices = separated(this.indicesOf(node, sample.subscripts, place), this.names, sample.name, node);
+    return {
+      kind: 'call',
+      callee: nameNode(SAMPLE_ORACLE, span, indices),
+      args: component ? [args[0], component] : [args[0]],
+      isTight: true,
+      span,
+    };
+  }
+
+  /** Completes the written indices of a sample, unless they have the counter. */
+  private indicesOf(node: Call, written: readonly Node[], { entry, bound }: Place): readonly Node[] {
+    const { counter } = this.setting;
+    if (written.some((script) => offsetOf(script)?.symbol === counter)) return written;
+    const own = entry ? targetOf(entry)!.subscripts.flatMap((script) => indexSymbol(script) ?? []) : [];
+    const inside = [node.args[0], ...node.callee.subscripts].flatMap((part) => allNodes(part)).map(bareName);
+    const others = inside.filter((name) => name !== counter && [...own, ...bound].includes(name!));
+    const added = [...new Set([...others, ...own.filter((name) => name === counter)])].filter(
+      (name) => !written.map(bareName).includes(name),
+    );
+    const isOfCoordinate = node.kind === 'derivative' && node.subscript !== undefined;
+    if (!entry || entry.left.kind === 'call' || (written.length + added.length < own.length && !isOfCoordinate))
+      fail(
+        node.span,
+        'it is not clear which random numbers this uses',
+        `Give it its indices, as in ∇f(x; ξ_{i,${counter}}) or C_{i,${counter}}(v).`,
+      );
+    return [...written, ...added.map((name) => nameNode(name!, node.span))];
+  }
+}
+
+/** Makes the samples of a second key independent of those of the first, by a further index that is negative. */
+function separated(indices: readonly Node[], keys: string[], key: string, { span }: Node): readonly Node[] {
+  if (!keys.includes(key)) keys.push(key);
+  return keys[0] === key ? indices : [indexNode(undefined, -keys.indexOf(key), span), ...indices];
+}
+
+/** Returns a text that two expressions share if they differ only in the letters of their indices. */
+function shapeOf(node: Node): string {
+  const anonymous = (script: Node): Node => (bareName(script) ? nameNode('', script.span) : script);
+  return structureOf(
+    rewriteNodes(node, (part) =>
+      part.kind === 'name' ? { ...part, subscripts: part.subscripts.map(anonymous) } : undefined,
+    ),
+  );
+}

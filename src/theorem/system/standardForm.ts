@@ -1,0 +1,401 @@
+/** Runs the passes that bring a system to its standard form, in which every variable is a definition with all its indices. */
+
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import { isOptimalValue } from '../../language/check/references.js';
+import { offsetOf } from '../../language/check/targets.js';
+import { reference, variable } from '../../language/ir/build.js';
+import type { Notation } from '../../language/ir/nodes.js';
+import { allNodes, bareName, type Node, nameNode } from '../../language/syntax/ast.js';
+import { fail, spanText } from '../../language/syntax/source.js';
+import type { Property } from '../complete/assumptions.js';
+import { FEASIBLE_SETS } from '../complete/domains.js';
+import { type ObjectiveStructure, objectiveStructure } from '../complete/functions.js';
+import { constantsOf } from '../complete/parse.js';
+import { headOf, parseRelations, type Relation } from '../complete/relations.js';
+import { symbolOf, symbolsIn } from '../complete/scalars.js';
+import type { Default } from '../defaults.js';
+import { type Arbitrary, arbitraryLine, dropConstantSequences, takeArbitrary } from './arbitrary.js';
+import type { SystemSpec } from './check.js';
+import { drawCoins, useEntriesOfLists } from './draws.js';
+import {
+  differentiatedNames,
+  drawExamples,
+  dropPopulationRisks,
+  dropSampleSpaces,
+  findFunctions,
+  limitsOfIndices,
+  withComponents,
+} from './functions.js';
+import {
+  addCounter,
+  findCounter,
+  indexSymbols,
+  joinLabels,
+  joinPrimes,
+  lowerSuperscripts,
+  putCounterFirst,
+  separateVariables,
+  subjectsOf,
+} from './indices.js';
+import { VECTOR_DRAWS } from './needsSystem.js';
+import { attachRanges, DIMENSION_NAME } from './ranges.js';
+import { identifySamples } from './samples.js';
+import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
+import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
+import { callNode, isProjectionCall, namesIn, nodesIn, unusedName } from './trees.js';
+
+export interface FormSetting {
+  readonly notation?: Partial<Notation>;
+  /** The assumptions that have names, and those that are formulas. */
+  readonly assumptions: readonly (Property | string)[];
+  readonly assumed: readonly Relation[];
+  readonly hasNetwork: boolean;
+}
+
+export interface StandardForm
+  extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions'> {
+  readonly isFirstGuessed: boolean;
+  readonly starts: Starts;
+  /** The assumptions that definitions of the objective state or imply. */
+  readonly properties: readonly Property[];
+  readonly defaults: readonly Default[];
+}
+
+/** @throws {@link FormulaError} if a formula has no meaning, or more than one. */
+export function toStandardForm(text: SystemText, setting: FormSetting): StandardForm {
+  const { notation: given = {} } = setting;
+  joinPrimes(text);
+  const roots = lowerSuperscripts(text);
+  expectWholeFamilies(text);
+  useEntriesOfLists(text);
+  dropConstantSequences(text);
+  joinLabels(text);
+  const counter = findCounter(text, given.counter);
+  drawCoins(text, counter);
+  addCounter(text, counter);
+  const { count, properties, objectives, regularizer } = readFunctions(text, counter, setting);
+  const indices = indexSymbols(text).add(counter);
+  const limited = text.entries
+    .flatMap((entry) => (text.isLine(entry) ? [] : subjectsOf(entry)))
+    .filter((side) => side.kind === 'name');
+  separateVariables(text, [
+    ...text.lines.flatMap(({ left }) => (left.kind === 'name' ? left : [])),
+    ...limited.filter(({ subscripts }) => subscripts.some((script) => indices.has(indexSymbol(script) ?? ''))),
+  ]);
+  putCounterFirst(text, counter);
+  const named = [...setting.assumptions, ...properties].filter((one) => typeof one !== 'string');
+  identifySamples(text, {
+    counter,
+    isDefined: (name) =>
+      text.numbers.has(name) ||
+      text.entries.some(
+        (entry) => subjectsOf(entry).map(headOf).includes(name) && (text.isLine(entry) || entry.left.kind !== 'call'),
+      ),
+    isSum:
+      named.some(({ name, target }) => name === 'finite-sum' || target === 'each') &&
+      !named.some(({ name }) => name === 'uniform-sampling'),
+  });
+  const loop = attachRanges(text, counter);
+  const size = nameNode(setting.hasNetwork ? count : DIMENSION_NAME, text.entries[0].span);
+  text.rewrite((node) =>
+    node.kind === 'number' && node.isBold && node.subscripts.length === 0 && Number(node.digits) === 1
+      ? { ...node, subscripts: [size] }
+      : undefined,
+  );
+
+  const arbitrary = takeArbitrary(text, indices);
+  const step = Math.max(0, ...sequencesOf(text, counter).flatMap(({ isState, offset }) => (isState ? offset : [])));
+  const written = given.first === undefined ? loop.first : given.first + 1 - step;
+  const { first, isGuessed } =
+    written === undefined
+      ? firstIteration(
+          text,
+          counter,
+          arbitrary.map(({ target }) => target),
+        )
+      : { first: written, isGuessed: false };
+  const initial = arbitrary.find((one) => objectives.length > 0 && isInitialPoint(one, text, counter));
+  const chosen = arbitrary.filter((one) => one !== initial).map((one) => arbitraryLine(one, counter, first));
+  text.entries = [...chosen.map(({ line }) => line), ...text.entries];
+  const starts = addStarts(text, counter, first);
+  text.entries = text.entries.map(withDimension);
+
+  const ofMethod = text.lines.flatMap((line) => (line.isOfMethod ? targetOf(line)!.name : []));
+  const needed = neededBy(ofMethod, text.lines);
+  const positions = [...positionsOf(text)];
+  const starred = namesIn(text.nodes).find(({ name, mark }) => mark === '*' && positions.includes(name))?.name;
+  const iterate = given.iterate ?? starred ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
+  const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
+  const startText = (line: Line): string =>
+    `${textOf(line.left)} = ${line.kind === 'equation' ? textOf(line.right) : ''}`;
+  return {
+    notation: {
+      iterate,
+      counter,
+      horizon,
+      count,
+      first: 0,
+      objective: objectives[0] ?? DEFAULT_NOTATION.objective,
+      ...(regularizer && { regularizer }),
+    },
+    first,
+    start: first + step - 1,
+    isFirstGuessed: isGuessed,
+    variables: [
+      ...new Set([
+        ...ofMethod,
+        ...sequencesOf(text, counter).flatMap(({ name, isState }) => (isState && needed.has(name) ? name : [])),
+      ]),
+    ],
+    objectives,
+    positions: [...new Set([...positions, iterate, DEFAULT_NOTATION.iterate])],
+    starts,
+    properties,
+    defaults: [
+      ...starts.defaults.map((line): Default => ({ id: 'initial value', text: startText(line) })),
+      ...(isGuessed ? [{ id: 'first index', text: `${counter} >= ${first}` } as const] : []),
+      ...[...chosen.flatMap(({ sign }) => sign ?? []), ...roots.map((name) => `${name} >= 0`)].map(
+        (sign): Default => ({ id: 'sign', text: sign }),
+      ),
+    ],
+  };
+}
+
+function textOf(node: Node): string {
+  const { name, subscripts } = namesIn([node])[0];
+  const indices = subscripts.map((script) => indexSymbol(script) ?? fixedIndex(script)).join(', ');
+  return subscripts.length === 0 ? name : indices.length === 1 ? `${name}_${indices}` : `${name}_{${indices}}`;
+}
+
+/** Tests for `x_0 ∈ X`, and for `x_0 ∈ ℝ^d` without constraints. That is what the initial point of a problem is anyway. */
+function isInitialPoint({ target, relations: [only, another] }: Arbitrary, text: SystemText, counter: string): boolean {
+  if (another || only.kind !== 'member' || only.set.kind !== 'named' || target.subscripts.length !== 1) return false;
+  const isSpace =
+    only.set.name === 'Reals' && only.set.sizes.map(bareName).join() === 'd' && !text.nodes.some(isProjectionCall);
+  const isState = sequencesOf(text, counter).some(({ name, isState }) => name === target.name && isState);
+  return (isSpace || FEASIBLE_SETS.includes(only.set.name)) && isState && positionsOf(text).has(target.name);
+}
+
+/** In a method, `u ~ normal` is a vector like the points, as it is in an update rule. */
+function withDimension(entry: Entry): Entry {
+  if (entry.kind !== 'draw' || entry.distribution.kind !== 'named' || !entry.isOfMethod) return entry;
+  const { distribution } = entry;
+  const isStandard =
+    !distribution.arbitrary &&
+    distribution.args.length + distribution.sizes.length === 0 &&
+    VECTOR_DRAWS.includes(distribution.name);
+  return isStandard
+    ? { ...entry, distribution: { ...distribution, sizes: [nameNode(DIMENSION_NAME, entry.span)] } }
+    : entry;
+}
+
+/** An update rule can set the one entry `y_{i_k}` of a table. An equation is about all of them. */
+function expectWholeFamilies({ lines }: SystemText): void {
+  const drawn = lines.flatMap((line) => (line.kind === 'draw' ? targetOf(line)! : []));
+  for (const line of lines) {
+    const { name, subscripts } = targetOf(line)!;
+    const index = subscripts.find((script) =>
+      drawn.some(
+        (target) =>
+          script.kind === 'name' &&
+          target.name === script.name &&
+          target.subscripts.length === script.subscripts.length,
+      ),
+    );
+    if (index)
+      fail(
+        index.span,
+        'in a method with several indices, an equation cannot set a single random entry',
+        `Write cases for all j, as in ${name}_{j,k+1} = ... if j = ${spanText(index.span)} else ${name}_{j,k}.`,
+      );
+  }
+}
+
+/** Finds the objective, the regularizer and the number of components or nodes. */
+function readFunctions(
+  text: SystemText,
+  counter: string,
+  { notation = {}, assumptions, assumed, hasNetwork }: FormSetting,
+) {
+  const countOf = (properties: readonly (Property | string)[]): string | undefined =>
+    properties.flatMap((one) => (typeof one !== 'string' && one.name === 'finite-sum' ? constantsOf(one) : []))[0];
+  dropSampleSpaces(text, counter);
+  const population = countOf(assumptions) ?? unusedName(['N', 'M'], text.nodes);
+  const hasPopulation = drawExamples(text, population);
+  const differentiated = differentiatedNames(text).filter(
+    (name) => !text.lines.some((line) => targetOf(line)!.name === name),
+  );
+  const isFunction = (name: string): boolean => differentiated.includes(name);
+  const indices = indexSymbols(text);
+  const isIndex = (name: string): boolean =>
+    indices.has(name) || text.entries.some((entry) => targetOf(entry)?.name === name);
+  text.apply((node) => withComponents(node, isFunction, isIndex));
+
+  const defined = text.lines.map((line) => targetOf(line)!.name);
+  const usesDefinition = (entry: Entry): boolean => {
+    const args = entry.left.kind === 'call' ? entry.left.args.map(bareName) : [];
+    return (
+      'right' in entry &&
+      namesIn(allNodes(entry.right)).some(({ name }) => defined.includes(name) && !args.includes(name))
+    );
+  };
+  const ofProblem = text.entries.filter((entry) => !entry.isOfMethod && !usesDefinition(entry));
+  const { others, properties, composite } = objectiveStructure(ofProblem, differentiatedNames(text));
+  const removed = ofProblem.filter((entry) => !others.includes(entry));
+  text.remove(removed);
+  const declared = [
+    ...removed.flatMap(({ kind, left }) =>
+      kind === 'equation' && headOf(left) !== composite?.name ? headOf(left)! : [],
+    ),
+    ...dropPopulationRisks(text, population, isFunction),
+  ];
+  if (composite) defineComposite(text, composite);
+  const { objective: objectives, regularizer } = findFunctions(text, declared, assumed, {
+    objective: composite?.objective,
+    regularizer: composite?.regularizer,
+    ...notation,
+  });
+  const alone = namesIn(text.nodes).find((node) => isOptimalValue(node) && objectives.includes(node.name));
+  if (regularizer && alone)
+    fail(
+      alone.span,
+      `it is not clear whether this minimum includes ${regularizer}`,
+      `Define F = ${objectives[0]} + ${regularizer} under \`where\`, and write F*.`,
+    );
+
+  const components = text.nodes.flatMap((node) => {
+    return 'callee' in node && objectives.includes(node.callee.name) ? node.callee.subscripts : [];
+  });
+  const round = components.find((index) => offsetOf(index)?.symbol === counter);
+  if (round)
+    fail(
+      round.span,
+      'a function for each iteration is not supported in a method with several indices',
+      'Draw a component, as in i_k ~ 1..n.',
+    );
+  const ofNodes = hasNetwork ? nodeCounts(text) : [];
+  const stated = countOf([...assumptions, ...properties]) ?? (hasPopulation ? population : undefined);
+  const [inferred, another] = new Set([...limitsOfIndices(text, components), ...ofNodes]);
+  if (!stated && another)
+    fail(
+      text.entries[0].span,
+      `it is not clear whether there are ${inferred} or ${another} components`,
+      'Assume finite-sum(n).',
+    );
+  const count = stated ?? inferred ?? (counter === 'n' || text.uses('n') ? unusedName(['m', 'N'], text.nodes) : 'n');
+  // That a count is a natural number goes without saying.
+  text.remove(
+    text.entries.filter(
+      (entry) =>
+        entry.kind === 'member' &&
+        bareName(entry.left) === count &&
+        entry.set.kind === 'named' &&
+        entry.set.name === 'Naturals',
+    ),
+  );
+  const isImplied = components.length > 0 && !countOf([...assumptions, ...properties]);
+  const implied: Property[] = isImplied
+    ? [{ name: 'finite-sum', constants: [reference(variable(count, 'parameter'))], default: 'components' }]
+    : [];
+  return { count, objectives, regularizer, properties: [...properties, ...implied] };
+}
+
+/** Returns the symbols for the number of nodes: the limits of the indices of W, and the rows of a matrix. */
+function nodeCounts(text: SystemText): string[] {
+  const indices = namesIn(text.nodes).flatMap(({ name, subscripts }) => (name === 'W' ? subscripts : []));
+  const rows = text.entries.flatMap((entry) =>
+    entry.kind === 'member' && entry.set.kind === 'named' && entry.set.sizes.length === 2
+      ? (bareName(entry.set.sizes[0]) ?? [])
+      : [],
+  );
+  const limits = limitsOfIndices(text, indices);
+  return limits.length > 0 ? limits : rows;
+}
+
+/** Defines the sum F of the objective and the regularizer, and writes F(x*) for F*. */
+function defineComposite(
+  text: SystemText,
+  { name, objective, regularizer }: NonNullable<ObjectiveStructure['composite']>,
+): void {
+  const { where } = text.entries[0].span.source;
+  text.entries = [
+    ...text.entries,
+    ...parseRelations({ text: `${name}(u) = ${objective}(u) + ${regularizer}(u)`, where }),
+  ];
+  text.rewrite((node) =>
+    node.kind === 'name' && node.name === name && isOptimalValue(node)
+      ? callNode(name, [{ ...nameNode('x', node.span), mark: '*' }], node.span)
+      : undefined,
+  );
+}
+
+/** Returns the symbol without a value that the claims use as the last iteration. */
+function findHorizon(text: SystemText, counter: string, count: string): string {
+  const sequences = sequencesOf(text, counter);
+  const nodes = [...text.claimNodes, ...nodesIn(text.entries.filter(({ isOfMethod }) => !isOfMethod))];
+  const times = namesIn(nodes).flatMap((use) =>
+    sequences.flatMap(({ name, axis }) => (name === use.name ? (use.subscripts[axis] ?? []) : [])),
+  );
+  const limitsOf = (name: string): string[] => {
+    const limits = [
+      ...nodes.flatMap((node) =>
+        node.kind === 'reduce' && node.binder.variable.name === name ? (node.binder.upper?.value ?? []) : [],
+      ),
+      ...nodesIn(text.entries).flatMap((node) =>
+        node.kind === 'member' && bareName(node.element) === name && node.set.kind === 'integers'
+          ? (node.set.last ?? [])
+          : [],
+      ),
+    ].flatMap((limit) => offsetOf(limit)?.symbol ?? []);
+    return limits.length > 0 ? limits : [name];
+  };
+  const defined = [
+    counter,
+    count,
+    ...text.lines.flatMap((line) => [targetOf(line)!.name, ...targetOf(line)!.subscripts.map(indexSymbol)]),
+  ];
+  const candidates = times
+    .flatMap((time) => offsetOf(time)?.symbol ?? [])
+    .flatMap(limitsOf)
+    .filter((name) => !defined.includes(name));
+  return candidates.includes(DEFAULT_NOTATION.horizon)
+    ? DEFAULT_NOTATION.horizon
+    : (candidates[0] ?? DEFAULT_NOTATION.horizon);
+}
+
+/** Returns the symbols that count something: sizes, the ends of ranges, and indices without a range. */
+export function countsIn(nodes: readonly Node[], lines: readonly Line[]): string[] {
+  const families = lines.flatMap(({ left }) => (left.kind === 'name' && left.subscripts.length > 0 ? left : []));
+  const bound = [
+    ...nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : [])),
+    ...lines.flatMap((line) => targetOf(line)!.subscripts.map(indexSymbol)),
+  ];
+  const counting = [
+    ...nodes.flatMap((node) =>
+      node.kind === 'reduce' ? (node.binder.upper?.value ?? []) : node.kind === 'number' ? node.subscripts : [],
+    ),
+    ...namesIn(nodes).flatMap(({ name, subscripts }) =>
+      families.some((family) => family.name === name) ? subscripts : [],
+    ),
+    ...lines.flatMap((line) => {
+      if (line.kind !== 'draw') return [];
+      const { distribution: draw } = line;
+      return [
+        ...draw.sizes,
+        ...(draw.kind === 'integers'
+          ? draw.arbitrary
+            ? []
+            : [draw.last]
+          : ['subset', 'permutation'].includes(draw.name)
+            ? draw.args
+            : []),
+      ];
+    }),
+  ];
+  const isPlain = (node: Node): boolean =>
+    allNodes(node).every((part) => ['binary', 'number', 'group'].includes(part.kind) || symbolOf(part));
+  return counting
+    .filter(isPlain)
+    .flatMap((node) => (node.kind === 'name' && node.subscripts.length > 0 ? [] : symbolsIn(node)))
+    .filter((name) => !bound.includes(name) && name !== DIMENSION_NAME);
+}
