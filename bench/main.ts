@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpus } from 'node:os';
 import { analyzeBench } from './analyze.js';
+import { falseClaimsBench } from './falseClaims.js';
 import { handbookBench } from './handbook.js';
 import { methodsBench } from './methods.js';
 import { pageBench } from './page.js';
@@ -37,6 +38,7 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
   handbook: handbookBench,
   check: checkBench,
   'user-theorems': userCheckBench,
+  'false-claims': falseClaimsBench,
   page: pageBench,
   analyze: analyzeBench,
   summary: writeSummaryPage,
