@@ -1,10 +1,11 @@
 /** Lists why the first claim of each handbook theorem has no proof, without searching: `npm run bench -- missing-proofs`. */
 
 import { library } from '../src/api/handbook.js';
+import { WORK_PER_SECOND } from '../src/common/work.js';
 import { proveClaim } from '../src/proofs/prove.js';
 
 /** This budget suffices to pose the first template, and so to meet everything that the checker does not model. */
-const OPTIONS = { seconds: 60, maxCost: 0.09, partial: false, simplify: false };
+const OPTIONS = { work: 0.09 * WORK_PER_SECOND, partial: false, simplify: false };
 
 const idsByReason = new Map<string, string[]>();
 for (const [id, theorem] of Object.entries(library.theorems)) {

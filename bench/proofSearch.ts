@@ -1,5 +1,6 @@
 /** Times the proof search on new theorems, and runs it on their false variants: `npm run bench -- proof-search [NAME...]`. */
 
+import { WORK_PER_SECOND } from '../src/common/work.js';
 import { proveClaim } from '../src/proofs/prove.js';
 import { theorem } from '../src/theorem/theorem.js';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.js';
@@ -9,7 +10,10 @@ const times: number[] = [];
 for (const [name, spec] of Object.entries({ ...TRUE_THEOREMS, ...FALSE_VARIANTS })) {
   if (names.length > 0 && !names.includes(name)) continue;
   const [defined, isTrue, before] = [theorem(spec), name in TRUE_THEOREMS, process.cpuUsage()];
-  const { status, why = '' } = proveClaim(defined, defined.claims[0], { seconds: isTrue ? 60 : 10, partial: false });
+  const { status, why = '' } = proveClaim(defined, defined.claims[0], {
+    work: (isTrue ? 60 : 10) * WORK_PER_SECOND,
+    partial: false,
+  });
   const seconds = process.cpuUsage(before).user / 1e6;
   console.log(`${name.padEnd(30)} ${status.padEnd(10)} ${seconds.toFixed(1).padStart(5)} s  ${why}`);
   if (status === 'proved' && isTrue) times.push(seconds);

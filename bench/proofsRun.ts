@@ -29,8 +29,7 @@ const [what, asked] = process.argv.slice(2);
 const chosen = proved.filter(({ name }) => name === asked);
 const all = asked
   ? chosen.flatMap(({ name, theorem, claim }) => {
-      if (what === 'search')
-        return measured(name, () => proveClaim(theorem, { ...claim, proof: undefined }, { seconds: 60 }));
+      if (what === 'search') return measured(name, () => proveClaim(theorem, { ...claim, proof: undefined }, {}));
       const times = Array.from({ length: WARMING + 1 }, () => measured(name, () => checkClaim(theorem, claim)));
       return [times[0], times[WARMING]];
     })

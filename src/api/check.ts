@@ -18,7 +18,7 @@ export interface CheckOptions extends UserDefinitions {
   readonly seed?: number;
   /** The effort: 'default', 'full' (adds certificates) or 'deep'. */
   readonly level?: Level;
-  /** Skips the long counterexample search that theorems outside the handbook get. Default false. */
+  /** Uses a fifth of the budget, and skips the long search that theorems outside the handbook get. Default false. */
   readonly quick?: boolean;
   /** Seconds of further adversarial search, if the other stages find no counterexample. Default: none. */
   readonly budget?: number;
@@ -58,9 +58,9 @@ export function check(theorem: TheoremInput, options: CheckOptions = {}, control
   const { seed, level, quick, budget, runs, alpha, before, now, maxConstant } = options;
   const run = (reading: Theorem): Verdict =>
     runStages(loaded.id, reading, loaded.library, {
-      ...{ seed, level, runs, before, now, maxConstant, ...engines },
+      ...{ seed, level, quick, runs, before, now, maxConstant, ...engines },
       falseAlarm: alpha,
-      isNew: loaded.isUserTheorem && !quick,
+      isNew: loaded.isUserTheorem,
       displayName: loaded.displayName,
       onStage: reporter(control),
       onStageEnd: (stage, outcome) => control?.onProgress?.({ message: stageResult(stage, outcome), isResult: true }),

@@ -20,7 +20,7 @@ const SCHEMA = 'boundlab/prove@3';
 export interface ProveOptions extends UserDefinitions {
   /** The index of the claim, from 0. Default 0. */
   readonly claimIndex?: number;
-  /** The time limit of the search, in seconds. Default 60. */
+  /** The time limit of the search, in seconds. Default: a fixed amount of work, which takes about a minute. */
   readonly timeLimit?: number;
   /** Also returns the argument as LaTeX, in `files.latex`. */
   readonly latex?: boolean;
@@ -82,7 +82,7 @@ const OPTION_NAMES = ['claimIndex', 'timeLimit', 'latex', 'lean', 'standalone', 
 export function prove(theorem: TheoremInput, options: ProveOptions = {}, control?: Control): ProveResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
-  const { claimIndex: index = 0, timeLimit = 60 } = options;
+  const { claimIndex: index = 0, timeLimit } = options;
   const claim = claimNumber(underTest, index);
   const progress = reporter(control);
   const started = Date.now();

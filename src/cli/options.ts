@@ -155,7 +155,7 @@ export const OPTIONS = {
   // check
   level: () =>
     option('--level <level>', 'Set the effort: default, full (adds certificates) or deep', level).default('default'),
-  quick: () => new Option('--quick', 'Skip the long counterexample search that theorems outside the handbook get'),
+  quick: () => new Option('--quick', 'Use a fifth of the budget, and skip the long search for a counterexample'),
   maxConstant: () =>
     option(
       '--max-constant <C>',
@@ -314,7 +314,7 @@ export const OPTIONS = {
   proofTimeLimit: () =>
     option(
       '--time-limit <seconds>',
-      'Stop the search for a proof after this time (default: 60)',
+      'Search for a proof for this time (default: a fixed amount of work, about a minute)',
       integer('--time-limit', 1),
     ),
 

@@ -40,7 +40,8 @@ function sampledStatistic(measured: string): { statistic?: string; value: string
 }
 
 function confirmation({ measured, digits, arithmetic }: Counterexample): string {
-  if (sampledStatistic(measured).statistic) return 'statistical test, confirmed with new random seeds';
+  if (sampledStatistic(measured).statistic)
+    return `statistical test, confirmed with new seeds${arithmetic ? ` and ${digits} digits` : ', in float64 only'}`;
   return arithmetic ? `confirmed with ${digits} digits and ${arithmetic} arithmetic` : 'computed in float64 only';
 }
 

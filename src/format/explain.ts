@@ -117,10 +117,20 @@ function evidenceSections(verdict: Verdict): string[][] {
   const hasEvidence = wasTested(verdict) && !isViolated(verdict) && assertedClaims(verdict).length > 0;
   const evidence = hasEvidence ? [...evidenceRows(verdict), noteRow(verdict)] : [];
   return [
-    formatRows([reasons, ...evidence, ['Units', ...(verdict.unitWarning ? [verdict.unitWarning] : [])]], 2),
+    formatRows(
+      [reasons, ...evidence, budgetRow(verdict), ['Units', ...(verdict.unitWarning ? [verdict.unitWarning] : [])]],
+      2,
+    ),
     ...verdict.claims.map((claim) => orderSection(verdict, claim)),
     counterexampleSection(verdict),
   ];
+}
+
+/** Beside a counterexample, only an unfinished shrinking matters. */
+function budgetRow(verdict: Verdict): LabeledRow {
+  const parts = verdict.cutShort?.filter((part) => part === 'shrinking' || !isViolated(verdict)) ?? [];
+  if (parts.length === 0) return ['Budget'];
+  return ['Budget', `cut short: ${parts.join(', ')}; there is more at a higher --level, or without --quick`];
 }
 
 function orderSection({ claims }: Verdict, { index, order }: ClaimVerdict): string[] {

@@ -6,6 +6,7 @@
  * constants, such as L and D, normalized to 1. These are called its units.
  */
 
+import { WORK_PER_SECOND } from '../common/work.js';
 import { conjunction, literal, NOW } from '../language/ir/build.js';
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr, Reference } from '../language/ir/nodes.js';
@@ -67,8 +68,8 @@ export function spaceOf({ underTest, claim }: Question, { where = {} }: Answer):
   return all.with({ given, narrow, isWide: true });
 }
 
-/** The time limit of the proof search. */
-const PROOF_SECONDS = 15;
+/** The budget of the proof search. */
+const PROOF_WORK = 15 * WORK_PER_SECOND;
 
 /** Searches for a proof of a fitted formula for every k. The proofs in the theorem's file are tried first. */
 export function proved(question: Question, found: Answer, report?: (line: string) => void): Answer {
@@ -81,7 +82,7 @@ export function proved(question: Question, found: Answer, report?: (line: string
     const result = proof && checkClaim(theorem, { ...claim, proof });
     if (result?.status === 'proved') return { ...found, status: 'proved', proof, region: result.region };
   }
-  const { status, proof, region, why } = proveClaim(theorem, claim, { seconds: PROOF_SECONDS, report, partial: false });
+  const { status, proof, region, why } = proveClaim(theorem, claim, { work: PROOF_WORK, report, partial: false });
   return status === 'proved' ? { ...found, status, proof, region } : { ...found, unproved: why };
 }
 

@@ -1,5 +1,6 @@
 /** A bump allocator for float64 vectors in WebAssembly memory, with SIMD kernels that work on them. */
 
+import { countWork } from '../common/work.js';
 import { type Kernels, plainKernels } from './kernels.js';
 import { assemble, type Program } from './loops.js';
 import { simd } from './simd.generated.js';
@@ -117,11 +118,13 @@ export class Arena implements Kernels {
   }
 
   dot(x: View, y: View, from = 0): number {
+    countWork(kernelWork(x.length));
     if (!x.address || !y.address) return plainKernels.dot(x, y, from);
     return this.at.dot(x.address, y.address + 8 * from, x.length);
   }
 
   addScaled(x: View, a: number, y: View, from = 0): void {
+    countWork(kernelWork(x.length));
     if (x.address && y.address) this.at.addScaled(x.address, y.address + 8 * from, a, x.length);
     else plainKernels.addScaled(x, a, y, from);
   }
@@ -142,12 +145,15 @@ export class Arena implements Kernels {
   }
 
   products(matrix: View, x: View, out: View): void {
+    // Callers apply a function to each product.
+    countWork(kernelWork(matrix.length) + 8 * out.length);
     if (matrix.address && x.address && out.address)
       this.at.products(x.address, matrix.address, out.address, out.length, x.length);
     else plainKernels.products(matrix, x, out);
   }
 
   addCombination(x: View, matrix: View, c: View): void {
+    countWork(kernelWork(matrix.length));
     if (x.address && matrix.address && c.address)
       this.at.addCombination(x.address, matrix.address, c.address, c.length, x.length);
     else plainKernels.addCombination(x, matrix, c);
@@ -210,6 +216,9 @@ export class Arena implements Kernels {
     };
   }
 }
+
+/** Returns the work of one call of a kernel on so many numbers. */
+export const kernelWork = (length: number): number => 10 + (length >> 3);
 
 /** Implements the kernels in JavaScript, for machines without SIMD. */
 function fallbackKernels(memory: Float64Array): AddressKernels {

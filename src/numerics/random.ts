@@ -1,5 +1,7 @@
 /** Reproducible random numbers, in streams that are identified by a seed and a name. */
 
+import { countWork } from '../common/work.js';
+
 /** A source of random numbers. Two streams with the same seed and name give the same numbers. */
 export interface Stream {
   /** Samples uniformly from {0, ..., n-1}, with a bias below n / 2^32. */
@@ -67,6 +69,7 @@ class GeneratedStream implements Stream {
    * @param path - The hash of the stream's seed and name.
    */
   constructor(path: number) {
+    countWork(60);
     this.s01 = finish(absorb(path, [0]));
     this.s00 = finish(absorb(path, [1]));
     this.s11 = finish(absorb(path, [2]));
@@ -75,6 +78,7 @@ class GeneratedStream implements Stream {
 
   /** Returns 32 random bits as a signed integer. */
   private next(): number {
+    countWork(3);
     const { s00, s01, s10, s11 } = this;
     const a0 = s10 ^ s00;
     const a1 = s11 ^ s01;

@@ -35,12 +35,12 @@ export function checkClaim(
 }
 
 /**
- * Proves a claim: checks its proof if it has one, and otherwise searches for one within a time limit.
+ * Proves a claim: checks its proof if it has one, and otherwise searches for one within a budget.
  *
  * Never throws because a theorem is not supported. A proof in the theorem that is rejected is not replaced by a search.
  *
  * @example
- * proveClaim(theorem, theorem.claims[0], { seconds: 2, simplify: false, partial: false }).status; // 'proved'
+ * proveClaim(theorem, theorem.claims[0], { simplify: false, partial: false }).status; // 'proved'
  */
 export function proveClaim(theorem: Theorem, claim: Claim, options: SearchOptions): ProofOutcome {
   return outcomeOf(theorem, claim, (statement) => {

@@ -7,6 +7,7 @@
 
 import { DefinitionError } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
+import { countWork } from '../common/work.js';
 import { compile, freeSymbols, previousKeys } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
@@ -86,6 +87,9 @@ export interface ComparerOptions {
   readonly measured?: ReadonlySet<string>;
 }
 
+/** The overhead of reading one row, and of comparing it. */
+const ROW_WORK = 40;
+
 /** Compiles a claim. An infinite bound holds. A bound that is NaN for admissible constants and parameters is an input error. */
 export function comparer(claim: Claim, A: Field, where: string, options: ComparerOptions = {}): Comparer {
   const { outside = false, measured = new Set() } = options;
@@ -100,6 +104,7 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
   const context: Context = { claim, A, where, scale, outside, measured };
   return {
     applies(scope) {
+      countWork(ROW_WORK);
       for (const name of needed) if (!(name in scope)) return false;
       return !when || A.toNumber(when(scope)) !== 0;
     },
@@ -302,6 +307,7 @@ export function rowScope(
   measurements: Measurements,
   A: Field,
 ): Record<string, Scalar> {
+  countWork(2 * ROW_WORK);
   return overwrite(extensibleCopy(scope), measurements, A);
 }
 
@@ -313,6 +319,7 @@ export function rowScopes(
   let all: Record<string, Scalar> | undefined;
   let last: Measurements = {};
   return (measurements) => {
+    countWork(ROW_WORK);
     for (const symbol in last) if (!(symbol in measurements)) all = undefined;
     last = measurements;
     all = overwrite(all ?? extensibleCopy(scope), measurements, A);

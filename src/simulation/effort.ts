@@ -1,11 +1,14 @@
 /** The budgets of a check at each level. */
 
+import { WORK_PER_SECOND } from '../common/work.js';
 import { ALPHA_CHECK, MAX_CHECKS } from './samplingSchedule.js';
 
 /**
  * The budgets of a check. They are counts and not seconds, so that verdicts do not depend on the speed of the machine.
  */
 export interface Effort {
+  /** The total work, of which each part of a check gets a share. The other fields are the plan, which this may cut short. */
+  readonly work: number;
   /** The number of random test cases of a theorem. Each combination of scenarios gets at least `testCasesEach`. */
   readonly testCases: number;
   readonly testCasesEach: number;
@@ -17,7 +20,7 @@ export interface Effort {
   readonly precise: number;
   /** The maximum number of float64 violations that are recomputed in high precision before the check gives up. */
   readonly suspects: number;
-  /** The budget of the adversarial search, in runs of ordinary length. */
+  /** The planned work of the adversarial search, in typical test cases (`WORK_PER_TEST_CASE`). */
   readonly search: number;
   /** The factor on that budget if there is no exact worst case, so that the search is the only evidence. */
   readonly alone: number;
@@ -55,6 +58,8 @@ export interface EffortOptions {
   readonly falseAlarm?: number;
   /** Whether the theorem is not from the handbook. A longer search then looks for a counterexample. */
   readonly isNew?: boolean;
+  /** Whether to use a fifth of the total work, and to search no longer than for a theorem of the handbook. */
+  readonly quick?: boolean;
 }
 
 /**
@@ -63,11 +68,15 @@ export interface EffortOptions {
  */
 const MIN_SEARCH_IF_NEW = 4000;
 const SEARCH_FACTOR_WITHOUT_PEP = 3;
+const QUICK_FRACTION = 0.2;
 
-export function effortOf({ level = 'default', runs, falseAlarm, isNew = false }: EffortOptions): Effort {
+export function effortOf(options: EffortOptions): Effort {
+  const { level = 'default', runs, falseAlarm, quick = false } = options;
+  const isNew = options.isNew === true && !quick;
   const effort = LEVELS[level];
   return {
     ...effort,
+    work: (quick ? QUICK_FRACTION : 1) * effort.work,
     search: isNew ? Math.max(MIN_SEARCH_IF_NEW, effort.search) : effort.search,
     alone: isNew ? SEARCH_FACTOR_WITHOUT_PEP : 1,
     crossCheck: effort.search,
@@ -83,6 +92,7 @@ export function effortOf({ level = 'default', runs, falseAlarm, isNew = false }:
 
 export const LEVELS = {
   default: {
+    work: 100 * WORK_PER_SECOND,
     testCases: 40,
     testCasesEach: 1,
     settings: 40,
@@ -101,6 +111,7 @@ export const LEVELS = {
     alpha: ALPHA_CHECK,
   },
   full: {
+    work: 500 * WORK_PER_SECOND,
     testCases: 400,
     testCasesEach: 10,
     settings: 200,
@@ -119,6 +130,7 @@ export const LEVELS = {
     alpha: ALPHA_CHECK,
   },
   deep: {
+    work: 5000 * WORK_PER_SECOND,
     testCases: 2000,
     testCasesEach: 40,
     settings: Number.POSITIVE_INFINITY,

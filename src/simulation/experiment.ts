@@ -10,6 +10,7 @@ import { DefinitionError, formatValue, InstanceError, UnsupportedError, withoutS
 import { lazyRecord } from '../common/lazy.js';
 import { extensibleCopy } from '../common/records.js';
 import { listed } from '../common/suggestions.js';
+import { countWork, withoutCounting } from '../common/work.js';
 import { sampledComponent } from '../language/ir/build.js';
 import { compile, evaluate, freeSymbols, keysOfMeasure, previousKey } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -149,6 +150,12 @@ export function scenarioLabel(instance: ComposedInstance): string {
 }
 
 /**
+ * The work that is counted for building a problem and for each of its numbers, for preparing its runs, and for starting
+ * a custom experiment. Scenarios may cache their data, so they cannot count themselves.
+ */
+const WORK = { setup: 12_000, entry: 40, preparation: 10_000, experiment: 1000 };
+
+/**
  * Builds the components of an instance.
  *
  * @throws InstanceError with the path of the first invalid entry.
@@ -158,7 +165,11 @@ export function buildSetup(underTest: TheoremUnderTest, instance: ComposedInstan
   const { library, theorem } = underTest;
   const inputs = [library, theorem.instance, theorem.method, theorem.assumptions];
   if (cached?.inputs.every((one, i) => one === inputs[i])) return cached.setup;
-  const setup = withWrittenHypotheses(underTest, instance, createSetup(underTest, instance));
+  countWork(WORK.setup);
+  const created = withoutCounting(() => createSetup(underTest, instance));
+  const { objective, network } = created;
+  countWork(WORK.entry * ((objective?.dim ?? 0) * (objective?.components?.length ?? 1) + (network?.nodes ?? 0) ** 2));
+  const setup = withWrittenHypotheses(underTest, instance, created);
   setups.set(instance, { inputs, setup });
   return setup;
 }
@@ -280,10 +291,8 @@ function defaultNoise({ assumptions }: Theorem, objective?: Problem): ProblemSet
 export function factsOf(library: Library, setup: ProblemSetup): Facts {
   const cached = factsBySetup.get(setup);
   if (cached?.library === library) return cached.facts;
-  const facts = allFacts(
-    library,
-    Object.assign({}, ...AXES.map((axis) => setup[axis]?.facts ?? {}), setup.written) as Facts,
-  );
+  const declared: Facts = Object.assign({}, ...AXES.map((axis) => setup[axis]?.facts ?? {}), setup.written);
+  const facts = withoutCounting(() => allFacts(library, declared));
   factsBySetup.set(setup, { library, facts });
   return facts;
 }
@@ -301,7 +310,7 @@ export function constantsOf(
 ): Record<string, Scalar> {
   const inputs = [underTest, instance, setup, A];
   if (!latest || inputs.some((one, i) => one !== latest!.inputs[i]))
-    latest = { inputs, constants: computeConstants(underTest, instance, setup, A) };
+    latest = { inputs, constants: withoutCounting(() => computeConstants(underTest, instance, setup, A)) };
   return extensibleCopy(latest.constants);
 }
 
@@ -456,6 +465,7 @@ export function prepare(
 ): Prepared {
   const { theorem } = underTest;
   expectSteps(underTest, testCase.parameters.T);
+  countWork(WORK.preparation);
   const setup = transform(buildSetup(underTest, testCase.instance));
   const A = FIELDS[mode.replace(' moments', '') as Precision];
   const scope = scopeOf(underTest, testCase, setup, A);
@@ -469,6 +479,7 @@ export function prepare(
       A,
       scope,
       run(streams) {
+        countWork(WORK.experiment);
         // Refresh the data outside the run, so that it stays in the arena for the next one.
         ready?.();
         return observeCustom(underTest, setup, { scope, A, mode, machine }, streams);
@@ -531,11 +542,11 @@ function expectSteps({ theorem, id }: TheoremUnderTest, steps: number | undefine
 /** Returns an interpretation for many runs. In float64, its data stays in the arena as long as there is space. */
 function cachedInterpretation(setup: ProblemSetup, mode: Mode, A: Field): () => Interpretation {
   if (mode === 'float64') {
-    const get = sharedArena().keep(() => interpret(setup, mode, A));
+    const get = sharedArena().keep(() => withoutCounting(() => interpret(setup, mode, A)));
     get();
     return get;
   }
-  const interpretation = interpret(setup, mode, A);
+  const interpretation = withoutCounting(() => interpret(setup, mode, A));
   return () => interpretation;
 }
 

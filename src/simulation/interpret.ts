@@ -7,6 +7,7 @@
  */
 
 import { UnsupportedError, withoutStackTrace } from '../common/errors.js';
+import { countWork } from '../common/work.js';
 import type { Arena } from '../numerics/arena.js';
 import { fieldSpace } from '../numerics/spaces/field.js';
 import { floatField, floatSpace, floatsOf, floatVectorFrom, withCommonLayout } from '../numerics/spaces/float64.js';
@@ -123,9 +124,17 @@ export function interpretFloat(setup: ProblemSetup, arena: Arena): Interpretatio
   const space = floatSpace(dimOf(setup).dim, arena);
   const evaluate = (objective: Objective): Evaluated => {
     const f = objective.float64(arena);
+    // An objective that does more than one pass over the coordinates counts the rest through its arithmetic or kernels.
+    const work = 20 + 4 * objective.dim;
     return {
-      value: (x) => f.value(floatsOf(x)) as unknown as Scalar,
-      gradient: (x, out) => f.gradient(floatsOf(x), floatsOf(out)),
+      value(x) {
+        countWork(work);
+        return f.value(floatsOf(x)) as unknown as Scalar;
+      },
+      gradient(x, out) {
+        countWork(work);
+        f.gradient(floatsOf(x), floatsOf(out));
+      },
     };
   };
   const backEndProblem = concreteProblem(setup, {

@@ -460,8 +460,6 @@ export interface Theorem {
    */
   readonly system?: {
     readonly hasObjective: boolean;
-    /** The number of operations in its equations. */
-    readonly size: number;
     readonly hasHessians: boolean;
     /** Whether it has stochastic gradients of single components. */
     readonly samplesComponents: boolean;

@@ -2,6 +2,7 @@
 
 import { DefinitionError, formatValue } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
+import { countWork } from '../common/work.js';
 import { compile, freeSymbols, initialKey, previousKey } from '../language/ir/formula.js';
 import type { Streams } from '../numerics/random.js';
 import type { Field, Scalar, Vector } from '../numerics/spaces/space.js';
@@ -81,6 +82,9 @@ export function methodParameters(
 
 type Visit = NonNullable<Observer['each']>;
 
+/** The overhead of starting a run, of an iteration, and of reading a measure. Their arithmetic counts itself. */
+const WORK = { start: 1500, iteration: 25, measure: 80 };
+
 /** Fewer iterations are faster one by one. */
 const MIN_SKIP = 4;
 
@@ -92,6 +96,7 @@ function advance({ step, skip }: Started, each: readonly Visit[], x: Vector, k: 
     k = stop - 1;
   }
   for (;;) {
+    countWork(WORK.iteration);
     step(x, k);
     if (++k === stop) return k;
     for (let i = 0; i < each.length; i++) each[i](x, k);
@@ -107,6 +112,7 @@ export function trajectory(
   streams: Streams,
 ): Trajectory {
   const { space, oracle, A, vectorFrom, reveal } = interpretation;
+  countWork(WORK.start);
   const x = vectorFrom(problem.start);
   const start = vectorFrom(problem.start);
   const context: MethodContext = { space, oracle, start, streams };
@@ -156,6 +162,7 @@ export function trajectory(
 
   /** Reads the measures, and returns whether the plan's stopping condition holds. */
   function observe(k: number, isEvaluated: boolean): boolean {
+    countWork(WORK.measure * observers.length);
     const values = observers.map(({ read }) => revealed(read(x, k)));
     let isStopped = false;
     if (k === 0) initial = numbersIn(first, values);

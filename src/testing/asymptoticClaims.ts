@@ -2,8 +2,9 @@
  * The verdicts on a theorem's claims with an unspecified constant, such as `gap = O(1/k)`, and on their mutants
  * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
  */
+import { withBudget, workLeft } from '../common/work.js';
 import type { TestRunner } from '../simulation/testRunner.js';
-import { firstAsymptoticIndex } from '../simulation/theorem.js';
+import { type AsymptoticClaim, firstAsymptoticIndex } from '../simulation/theorem.js';
 import { buildCounterexample, type ReplaySettings } from './counterexample.js';
 import { type AsymptoticOptions, testAsymptoticClaim } from './scaling/asymptoticStage.js';
 import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from './verdict.js';
@@ -31,8 +32,12 @@ export function checkAsymptoticClaims(
 ): AsymptoticVerdicts {
   const { theorem } = runner.underTest;
   let counterexample: Counterexample | undefined;
+  // The claims and their mutants share the budget equally, since each plans to use its part.
+  let remaining = theorem.asymptoticClaims.reduce((count, { mutants }) => count + 1 + mutants.length, 0);
+  const test = (claim: AsymptoticClaim, given: AsymptoticOptions) =>
+    withBudget(workLeft() / remaining--, () => testAsymptoticClaim(runner, claim, given)).value;
   const claims = theorem.asymptoticClaims.map((claim, i): ClaimVerdict => {
-    const { order, reason, violation: refutation } = testAsymptoticClaim(runner, claim, options);
+    const { order, reason, violation: refutation } = test(claim, options);
     const index = firstAsymptoticIndex(theorem) + i;
     if (refutation && !counterexample) {
       const { underTest, violation, constant } = refutation;
@@ -56,7 +61,7 @@ export function checkAsymptoticClaims(
   });
   const mutants = theorem.asymptoticClaims.flatMap((claim) =>
     claim.mutants.map(({ claim: mutant, reason }): MutantResult => {
-      const { order, reason: whyUndecided } = testAsymptoticClaim(runner, mutant, { onProgress: options.onProgress });
+      const { order, reason: whyUndecided } = test(mutant, { onProgress: options.onProgress });
       const isKilled = order.status === 'grows' || order.status === 'violated';
       const detail = isKilled ? undefined : (whyUndecided ?? 'its constant levels off');
       return { claim: mutant.text, reason, status: isKilled ? 'killed' : 'survived', ratio: null, detail };

@@ -2,18 +2,18 @@
  * Tests the best test cases that the adversarial search finds for a claim about an expectation or a probability.
  *
  * The search estimates the ratio mean/bound from a few runs, so its best test cases may only be lucky. They are kept
- * here as candidates, estimated again, and finally tested on independent runs. Work is counted in the units of
- * `costModel.ts`.
+ * here as candidates, estimated again, and finally tested on independent runs. Budgets are in typical test
+ * cases (`WORK_PER_TEST_CASE`).
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import { isOutOfWork } from '../common/work.js';
 import { hash } from '../numerics/random.js';
 import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import type { ClaimResult, Violation } from './claimResult.js';
-import { samplingCost } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
 import { estimateRatios, testBySampling } from './sampled.js';
 
@@ -37,6 +37,8 @@ interface Candidate {
   readonly testCase: TestCase;
   readonly late: boolean;
   readonly ratio: number;
+  /** The counted work of one run. */
+  readonly workPerRun: number;
 }
 
 /**
@@ -66,9 +68,8 @@ export class CandidateFilter {
     candidates.delete(lowest);
   }
 
-  /** Tests the best candidates since the last call. `spent` is the work of the new estimates, at most `work`. */
-  testCandidates(work: number): { readonly violation?: Violation; readonly open?: string; readonly spent: number } {
-    let spent = 0;
+  /** Tests the best candidates since the last call. The new estimates take about `work`. */
+  testCandidates(work: number): { readonly violation?: Violation; readonly open?: string } {
     const finalists = [this.candidates.early, this.candidates.late].flatMap((candidates) => {
       let remaining = [...candidates.values()];
       candidates.clear();
@@ -77,24 +78,20 @@ export class CandidateFilter {
         remaining = highest(remaining)
           .slice(0, survivors)
           .map((candidate) => {
-            const runs = Math.min(
-              maxRuns,
-              Math.floor(each / samplingCost(this.runner.underTest, candidate.testCase, 1)),
-            );
-            spent += samplingCost(this.runner.underTest, candidate.testCase, runs);
+            const runs = Math.min(maxRuns, Math.floor(each / candidate.workPerRun));
             return runs > PILOT_SAMPLE ? { ...candidate, ratio: this.reestimate(candidate, runs) } : candidate;
           });
       }
       return highest(remaining).slice(0, 1);
     });
     let open: string | undefined;
-    for (const { testCase, ratio } of highest(finalists)) {
-      if (this.tests >= MAX_TESTS || !(ratio > MIN_RATIO)) break;
-      const found = attempt(() => this.test(testCase));
-      if (found?.violation) return { violation: found.violation, spent };
+    for (const candidate of highest(finalists)) {
+      if (this.tests >= MAX_TESTS || !(candidate.ratio > MIN_RATIO) || isOutOfWork()) break;
+      const found = attempt(() => this.test(candidate));
+      if (found?.violation) return { violation: found.violation };
       if (found?.isOff) open ??= found.reason;
     }
-    return { open, spent };
+    return { open };
   }
 
   private reestimate({ testCase, late }: Candidate, runs: number): number {
@@ -105,7 +102,7 @@ export class CandidateFilter {
     return Math.max(-1, ...estimates.flatMap(({ ratio, at }) => ((at.k ?? 0) > this.middle === late ? [ratio] : [])));
   }
 
-  private test(testCase: TestCase): ClaimResult | undefined {
+  private test({ testCase, workPerRun }: Candidate): ClaimResult | undefined {
     const { underTest, seed, effort } = this.runner;
     const { index, claim } = this.target;
     // An exact expectation needs no statistical test.
@@ -115,7 +112,7 @@ export class CandidateFilter {
     )
       return undefined;
     auditTestCase(underTest, testCase);
-    const affordable = Math.round(TEST_WORK / samplingCost(underTest, testCase, 1));
+    const affordable = Math.round(TEST_WORK / workPerRun);
     const runs = Math.max(MIN_RUNS, Math.min(effort.reserve, affordable));
     const independent = new TestRunner(underTest, hash(seed, 'sifted', index, this.tests++), {
       ...effort,

@@ -2,9 +2,10 @@
  * Runs all stages of a check on one theorem, and assembles the verdict.
  *
  * The stages are validation, units, random tests, worst case, certificate, proof, adversarial search and mutation
- * tests. The pool is the theorem's list of random test cases.
+ * tests. The pool is the theorem's list of random test cases. `budget.ts` divides the work among the stages.
  */
 
+import { mapWithinBudget } from '../common/work.js';
 import { notationField } from '../language/print/notation.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
@@ -19,6 +20,7 @@ import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import { estimatedHypothesis } from '../simulation/writtenHypotheses.js';
 import { checkAsymptoticClaims } from './asymptoticClaims.js';
+import { Budget } from './budget.js';
 import type { ClaimResult, Violation } from './claimResult.js';
 import { untestedConstantFunction } from './constantFunction.js';
 import { buildCounterexample } from './counterexample.js';
@@ -163,6 +165,7 @@ function checkStages(
   const { id, theorem } = underTest;
   const { seed = 1, level = 'default', runs, displayName = id, now = () => 0, onStage, maxConstant } = options;
   const effort = effortOf(options);
+  const budget = new Budget(effort);
   const stages: Partial<Record<Stage, StageOutcome>> = { validation: 'holds' };
   const why: Partial<Record<Stage, string>> = {};
   const finish = (stage: Stage, result: { readonly outcome: StageOutcome; readonly why?: string }): void => {
@@ -176,10 +179,12 @@ function checkStages(
 
   onStage?.('random tests');
   const runner = new TestRunner(underTest, seed, effort);
-  const results = theorem.claims.map((claim) => {
-    const result = retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
-    return claim.expected === 'violated' ? refutedByClimbing(runner, claim, result) : result;
-  });
+  const results = budget.run('random tests', () =>
+    mapWithinBudget(theorem.claims, (claim) => {
+      const result = retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
+      return claim.expected === 'violated' ? refutedByClimbing(runner, claim, result) : result;
+    }),
+  );
   const outcomes = results.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
   const coverageWarning =
     untestedAssumption(theorem) ?? untestedGenerality(underTest) ?? untestedConstantFunction(underTest);
@@ -210,9 +215,14 @@ function checkStages(
     hasWorstCase: exact.outcome !== 'not-applicable',
     suspicions: exact.suspicions,
   };
-  const searched = searchStage(runner, pool, earlier, (count) => onStage?.(`adversarial search: ${count} test cases`));
+  const searched = searchStage(runner, pool, earlier, {
+    budget,
+    onProgress: (count) => onStage?.(`adversarial search: ${count} test cases`),
+  });
   const circumstances = { seed, level, runs, displayName };
-  const asymptotic = checkAsymptoticClaims(runner, circumstances, { maxConstant, onProgress: onStage });
+  const asymptotic = budget.run('O(...) claims', () =>
+    checkAsymptoticClaims(runner, circumstances, { maxConstant, onProgress: onStage }),
+  );
   const searchOutcomes = [searched.outcome, ...asymptotic.claims.map(({ verdict }) => verdict)].filter(
     (outcome) => outcome !== 'not-applicable',
   );
@@ -228,22 +238,22 @@ function checkStages(
   // A mutant most likely fails where the search came closest to the bound, so those test cases come first.
   const testCases = [...[...searched.highest.values()].map(({ entry }) => entry), ...pool];
   const worstCase = (other: TestRunner): WorstCaseStage => worstCaseStage(other, level, options.exact);
-  const mutants = [
-    ...theorem.mutants.map((mutant) => testMutant(underTest, mutant, testCases, runner, worstCase)),
-    ...extreme.mutants,
-    ...asymptotic.mutants,
-  ];
-  const ablations = theorem.ablations.map((ablation) => testAblation(underTest, ablation, runner));
+  const { explicitMutants, ablations } = budget.run('mutation tests', () => ({
+    explicitMutants: mapWithinBudget(theorem.mutants, (mutant) =>
+      testMutant(underTest, mutant, testCases, runner, worstCase),
+    ),
+    ablations: mapWithinBudget(theorem.ablations, (ablation) => testAblation(underTest, ablation, runner)),
+  }));
+  const mutants = [...explicitMutants, ...extreme.mutants, ...asymptotic.mutants];
   finish('mutation', { outcome: mutationStage(mutants, ablations, why) });
 
   const evidence = { runner, pool, results, exact, searched };
-  const ordinary = theorem.claims.map((_, index) => claimVerdict(evidence, index));
-  const claims = [...ordinary, ...extreme.claims, ...asymptotic.claims];
-  const violation = firstViolation(
-    underTest,
-    runner,
-    ordinary.map((_, index) => refutationOf(evidence, index)),
+  const ordinary = budget.run('warnings', () =>
+    mapWithinBudget(theorem.claims, (_, index) => claimVerdict(evidence, index)),
   );
+  const claims = [...ordinary, ...extreme.claims, ...asymptotic.claims];
+  const refutations = ordinary.map((_, index) => refutationOf(evidence, index));
+  const violation = budget.run('shrinking', () => firstViolation(underTest, runner, refutations));
   const isUnexpected = violation !== undefined && ordinary[violation.claim].expected === 'holds';
   if (isUnexpected) auditTestCase(underTest, violation.record.entry.testCase);
   const found = violation && buildCounterexample(underTest, violation, circumstances);
@@ -266,6 +276,7 @@ function checkStages(
     stages: Object.fromEntries(STAGES.map((stage) => [stage, stages[stage]!])) as Record<Stage, StageOutcome>,
     stageReasons: why,
     ...(estimated && { estimatedHypothesis: estimated }),
+    ...(budget.cutShort.length > 0 && { cutShort: budget.cutShort }),
     ...(units.warning && { unitWarning: units.warning }),
     claims,
     ...(claims.some(({ vacuous }) => vacuous) && { vacuous: true }),

@@ -50,6 +50,9 @@ export interface Violation {
   readonly arithmetic?: Counterexample['arithmetic'];
 }
 
+/** The reason for `inconclusive` if a test cannot finish within its budget. */
+export const OUT_OF_WORK = 'the budget of work is spent; a higher --level has more';
+
 /** The result for a claim that applies to none of the test cases. */
 export const UNMET = {
   verdict: 'inconclusive',

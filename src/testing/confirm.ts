@@ -7,6 +7,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import { abortingAfter, noteCutShort } from '../common/work.js';
 import { conjunction } from '../language/ir/build.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -32,6 +33,7 @@ import {
   ROUNDING_DECAY,
   STRICT_TOLERANCE,
 } from '../simulation/tolerances.js';
+import { confirmationLimit } from './budget.js';
 import { FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { testHypotheses } from './hypothesisGate.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
@@ -76,8 +78,26 @@ export function decide(
   records: readonly ComparisonRecord[],
   mode: ComparisonMode,
 ): Decision {
-  const decision = decideExcess(runner, claim, records, mode);
+  const isClear = records.some(({ comparison }) => comparison.ratio > 1 + FLOAT_MARGIN);
+  const finished = abortingAfter(confirmationLimit(runner.effort, isClear), () =>
+    decideExcess(runner, claim, records, mode),
+  );
+  const decision = finished?.value ?? decideTooLarge(runner, claim, records, mode);
   return (decision.outcome !== 'holds' && testHypotheses(runner, records[0])) || decision;
+}
+
+const TOO_LARGE = 'repeating the run in high precision needs more work than the budget has; a higher --level has more';
+
+/** Float64 can still show that an excess is rounding. It does not refute a claim that more work could decide. */
+function decideTooLarge(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
+  noteCutShort();
+  const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(TOO_LARGE));
+  return decision.outcome === 'violated' ? { outcome: 'unknown', reason: TOO_LARGE } : decision;
 }
 
 /**
@@ -181,19 +201,35 @@ function extendHistory(
 }
 
 /**
- * Whether any of the given comparisons of a random run fails in three high-precision arithmetics. The excess need not be the same: it is
- * a sample, and rounding may break a tie at a nonsmooth point in either direction.
+ * Repeats some comparisons of a random run in three high-precision arithmetics. The excess need not be the same: it is a
+ * sample, and rounding may break a tie at a nonsmooth point in either direction. If high precision is not available or
+ * too expensive, float64 decides.
+ *
+ * @returns Whether any comparison fails, and whether high precision has decided that.
  */
-export function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
+export function repeatRandomRun(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+): { readonly fails: boolean; readonly isPrecise: boolean } {
+  const finished = abortingAfter(confirmationLimit(runner.effort, false), () =>
+    catchUnsupported(() => failsPrecisely(runner, claim, records)),
+  );
+  const result = finished?.value ?? new UnsupportedError(TOO_LARGE);
+  if (typeof result === 'boolean') return { fails: result, isPrecise: true };
+  return {
+    fails: decideInFloat64(runner, claim, records, 'every-run', result).outcome === 'violated',
+    isPrecise: false,
+  };
+}
+
+function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
   const [{ entry, run }] = records;
-  const mode = 'every-run';
   const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
   let failing = records;
   for (const { precision, snaps } of ARITHMETICS.slice(0, REQUIRED_AGREEMENTS)) {
-    const options = { run, mode, precision, only: failing } as const;
-    const repeated = catchUnsupported(() => comparisonRecords(runner, snaps ? claim : unconditional, entry, options));
-    if (repeated instanceof UnsupportedError)
-      return decideInFloat64(runner, claim, records, mode, repeated).outcome === 'violated';
+    const options = { run, mode: 'every-run', precision, only: failing } as const;
+    const repeated = comparisonRecords(runner, snaps ? claim : unconditional, entry, options);
     failing = repeated.filter(({ comparison }) => comparison.outcome === 'violated');
     if (failing.length === 0) return false;
   }

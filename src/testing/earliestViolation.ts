@@ -3,6 +3,7 @@
  * measured/bound.
  */
 
+import { isOutOfWork } from '../common/work.js';
 import { stream } from '../numerics/random.js';
 import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { TestCase } from '../simulation/experiment.js';
@@ -50,7 +51,7 @@ export function earliestViolation(
     let best = highestOf(testCase);
     let radius = 0.3;
     for (let n = 0; n < budget / (fewer.length + 1) || isClear(best); n++) {
-      if (n >= budget || (best && best.comparison.ratio >= VISIBLE)) break;
+      if (n >= budget || (best && best.comparison.ratio >= VISIBLE) || isOutOfWork()) break;
       const nearby = attempt(() => perturbTestCase(runner.underTest, testCase, random, radius));
       const next = nearby && { ...nearby, parameters: { ...nearby.parameters, T: steps } };
       const record = next && highestOf(next);
@@ -61,6 +62,7 @@ export function earliestViolation(
     return best;
   };
   for (const steps of [...fewer, last]) {
+    if (isOutOfWork()) break;
     const best = climbAt(steps);
     const decided = isClear(best) ? attempt(() => decide(runner, claim, [best!], mode)) : undefined;
     if (decided?.outcome === 'violated') return decided.violation;

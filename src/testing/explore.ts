@@ -10,6 +10,7 @@ import { caseEntries } from '../simulation/testCasePool.js';
 import { TestRunner } from '../simulation/testRunner.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
+import { Budget } from './budget.js';
 import { buildCounterexample } from './counterexample.js';
 import { describeCase } from './describeTestCase.js';
 import { search, targets, whyNoSearch } from './search.js';
@@ -75,7 +76,9 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
   for (const { index, claim } of goals) {
     const violation = refuted.get(index);
     if (!violation) continue;
-    const small = shrink(runner, claim, violation, runner.effort.shrink);
+    const small = new Budget(runner.effort).run('shrinking', () =>
+      shrink(runner, claim, violation, runner.effort.shrink),
+    );
     auditTestCase(underTest, small.record.entry.testCase);
     const counterexample = buildCounterexample(underTest, { ...small, claim: index }, { seed, level, displayName });
     return { ...header, verdict: 'violated', ...described(recordOf(index, small.record)), counterexample };

@@ -1,6 +1,7 @@
 /** Finds the numbers in a bound that the tests do not constrain. */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { isOutOfWork } from '../common/work.js';
 import { reference } from '../language/ir/build.js';
 import { compile, freeSymbols, operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -35,7 +36,7 @@ export function findInsensitiveConstants(
     const other = { ...claim, right };
     try {
       if (claim.is === '<=' && worst.some((record) => exceeds(record, other.right))) return true;
-      return entries.some((entry) => largestViolation(runner, other, entry, mode) !== undefined);
+      return entries.some((entry) => isOutOfWork() || largestViolation(runner, other, entry, mode) !== undefined);
     } catch (error) {
       // A negative bound is invalid, and a sampled claim gives no information here. Neither counts as insensitive.
       if (error instanceof BoundlabError || error instanceof UnsupportedError) return true;

@@ -6,6 +6,7 @@
  */
 
 import { FormulaError, UnsupportedError } from '../common/errors.js';
+import { withoutCounting } from '../common/work.js';
 import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
 import { mutantText } from '../simulation/describe.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
@@ -62,7 +63,11 @@ function onWorstCaseFunction(
   { seed, effort }: TestRunner,
   exact: (runner: TestRunner) => WorstCaseStage,
 ): Partial<MutantTest> {
-  const violation = exact(new TestRunner(changeTheorem(underTest, mutant), seed, effort)).refuted.get(0)?.violation;
+  // As in the stage of worst cases, the solver is limited by the size of its programs and not by the budget.
+  const { refuted: byWorstCase } = withoutCounting(() =>
+    exact(new TestRunner(changeTheorem(underTest, mutant), seed, effort)),
+  );
+  const violation = byWorstCase.get(0)?.violation;
   if (!violation) return {};
   const { comparison, entry } = violation.record;
   const refuted = { verdict: 'violated', ratio: finite(comparison.ratio), scenario: entry.scenario } as const;

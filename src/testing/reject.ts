@@ -4,6 +4,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import { isOutOfWork } from '../common/work.js';
 import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import { catchUnsupported, type Entry, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
@@ -26,6 +27,7 @@ export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readon
   };
   if (mode)
     for (const entry of entries) {
+      if (!FIXED_ORIGINS.has(entry.origin) && isOutOfWork()) break;
       const record = catchUnsupported(() => largestViolation(runner, claim, entry, mode));
       if (record === undefined || record instanceof UnsupportedError) continue;
       const { leftText: measured, rightText: bound } = record.comparison;

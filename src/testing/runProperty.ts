@@ -1,5 +1,7 @@
 /** Runs a predicate on test cases as a fast-check property. */
+
 import * as fc from 'fast-check';
+import { isOutOfWork } from '../common/work.js';
 import type { TestCase, TheoremUnderTest } from '../simulation/experiment.js';
 import { TestCaseArbitrary } from '../simulation/generateTestCase.js';
 
@@ -8,7 +10,7 @@ import { TestCaseArbitrary } from '../simulation/generateTestCase.js';
  *
  * The test cases are generated beforehand, because the stages of a check share them and their runs.
  *
- * @param shrinks - The largest number of simpler test cases that are tried.
+ * @param shrinks - The largest number of simpler test cases that are tried, if the budget of work allows.
  * @throws any exception of the predicate, which fast-check would count as a counterexample.
  */
 export function runProperty(
@@ -23,7 +25,7 @@ export function runProperty(
   let remaining = shrinks;
   const predicate = (testCase: TestCase): boolean => {
     try {
-      if (!hasFailed || remaining-- > 0) {
+      if (!hasFailed || (remaining-- > 0 && !isOutOfWork())) {
         const result = holds(testCase);
         hasFailed ||= !result;
         return result;

@@ -4,10 +4,11 @@
  * A cell collects the values of one comparison, usually at one iteration of one test case, over many runs. A claim is
  * violated if the e-value against it is large (`statistics/betting.ts`). It holds if every confidence limit is within
  * the resolution `rho` of its bound, relative to that bound. The number of runs is limited by three increasing budgets
- * of the effort level: `cap`, `reserve` and `utmost`.
+ * of the effort level: `cap`, `reserve` and `utmost`, and by the budget of work.
  */
 
 import { DefinitionError } from '../common/errors.js';
+import { abortingAfter, noteCutShort, workLeft } from '../common/work.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { normalCdf } from '../numerics/normal.js';
@@ -27,8 +28,15 @@ import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/sa
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, everyRun, needsExactMeans } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
-import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, type Violation } from './claimResult.js';
-import { failsPrecisely } from './confirm.js';
+import {
+  type ClaimResult,
+  FLOAT_DIGITS,
+  OUT_OF_WORK,
+  type ScenarioTally,
+  tallyFor,
+  type Violation,
+} from './claimResult.js';
+import { PRECISE_DIGITS, repeatRandomRun } from './confirm.js';
 import { testHypotheses } from './hypothesisGate.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
@@ -108,6 +116,7 @@ export function testBySampling(
       : testProbability(estimates as Tally[], { rho, alpha });
   const rho = fine ? FINER * demanded : demanded;
   let outcome = sampleUntilDecided(runner, cells, rho, runTest);
+  if (!outcome) return { verdict: 'inconclusive', reason: OUT_OF_WORK, testMethods, flags: [], tallies: new Map() };
   if (fine && outcome.verdict === 'inconclusive') outcome = runTest(demanded);
   const whyUndecided = outcome.verdict === 'violated' ? undefined : describeExcess(estimates);
   if (whyUndecided) outcome = { ...outcome, verdict: 'inconclusive', reason: whyUndecided };
@@ -134,13 +143,16 @@ export function testBySampling(
   return { ...result, verdict, reason: `${reason}${suffix}`, unmet: outcome.still };
 }
 
-/** Doubles the number of runs until the test decides at the resolution `rho`, or the budget of runs is spent. */
+/**
+ * Doubles the number of runs until the test decides at the resolution `rho`, or the budget of runs or of work is spent.
+ * Returns undefined if the work does not suffice for the first sample.
+ */
 function sampleUntilDecided(
   runner: TestRunner,
   cells: readonly Cell[],
   rho: number,
   runTest: (rho: number) => TestOutcome,
-): TestOutcome {
+): TestOutcome | undefined {
   const { cap, reserve, utmost } = runner.effort;
   const estimates = cells.map((cell) => cell.estimate);
   // A sample mean above its bound may be a random fluctuation, which more runs will show.
@@ -156,12 +168,20 @@ function sampleUntilDecided(
       return (reason !== undefined && !(still && runs > reserve)) || isSuspicious(one);
     };
     const open = outcome ? cells.filter(isOpen) : cells;
+    // The runs of an unfinished doubling are not used, so the test still decides only at its fixed sample sizes.
+    const isSampled = abortingAfter(workLeft(), () => {
+      for (const { entry } of open) runner.ensemble(entry.testCase).ensure(runs);
+    });
+    if (!isSampled) {
+      noteCutShort();
+      break;
+    }
     for (const cell of open) sampleUpTo(runs, runner, cell);
     outcome = runTest(rho);
     if (outcome.verdict === 'violated') break;
     if (outcome.verdict === 'holds' && !estimates.some(isSuspicious)) break;
   }
-  return outcome!;
+  return outcome;
 }
 
 /** Returns the number of standard errors by which a mean or a frequency violates its bound. */
@@ -223,12 +243,15 @@ function confirmViolation(
     };
   if (isRoundingError(runner, claim, cell)) return { verdict: 'holds' };
   // As for mutants, float64 is enough for a claim that is expected to fail.
-  if (claim.expected === 'holds' && !isConfirmedPrecisely(runner, claim, cell))
+  const { isConfirmed, isPrecise } =
+    claim.expected === 'holds' ? repeatAdverseRuns(runner, claim, cell) : { isConfirmed: true, isPrecise: false };
+  if (!isConfirmed)
     return {
       verdict: 'inconclusive',
       reason: 'the runs that exceed the bound in float64 satisfy it in higher precision',
     };
-  const violation = violatingCell(repeated);
+  const precision = isPrecise && ({ digits: PRECISE_DIGITS, arithmetic: 'stochastic' } as const);
+  const violation = { ...violatingCell(repeated), ...precision };
   if (testHypotheses(runner, violation.record))
     return { verdict: 'inconclusive', reason: 'the bound is exceeded on a test case that may violate a hypothesis' };
   return { verdict: 'violated', violation };
@@ -254,8 +277,12 @@ function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, ru
 /** The number of runs against the claim that are repeated with more digits. The majority decides. */
 const REPEATED = 3;
 
-/** Whether single runs that count against the claim do so with more digits too. */
-function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, at, adverse }: Cell): boolean {
+/** Tests whether single runs that count against the claim do so with more digits too, and whether those were available. */
+function repeatAdverseRuns(
+  runner: TestRunner,
+  claim: Claim,
+  { entry, index, at, adverse }: Cell,
+): { readonly isConfirmed: boolean; readonly isPrecise: boolean } {
   const isMean = claim.quantifier.kind === 'in-expectation';
   const single: Claim = {
     ...claim,
@@ -267,16 +294,19 @@ function isConfirmedPrecisely(runner: TestRunner, claim: Claim, { entry, index, 
   const isSameRow = (record: ComparisonRecord): boolean =>
     at.k === undefined ? record.index === index : JSON.stringify(record.at) === JSON.stringify(at);
   let balance = 0;
+  let isPrecise = adverse.length > 0;
   for (const run of adverse) {
     const records = comparisonRecords(runner, single, entry, { run, mode: 'every-run' }).filter(
       (record) => record.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(record)),
     );
-    balance += records.length > 0 && failsPrecisely(runner, single, records) ? 1 : -1;
+    const repeated = records.length > 0 ? repeatRandomRun(runner, single, records) : undefined;
+    balance += repeated?.fails ? 1 : -1;
+    if (repeated?.isPrecise === false) isPrecise = false;
     if (Math.abs(balance) > REPEATED / 2) break;
   }
   // If no single run counts against the claim, the evidence is against a declared variance or second moment, and
   // stands.
-  return balance >= 0;
+  return { isConfirmed: balance >= 0, isPrecise };
 }
 
 const isSimultaneous = ({ quantifier }: Claim): boolean =>

@@ -3,10 +3,11 @@
  *
  * A scenario generates instances of one part of a problem, such as the objective or the noise. Each combination of
  * scenarios is a niche with its own local searches, called climbers, and successive halving gives the budget to the
- * best climbers. Supplementary scenarios are expensive ones that are used only for certain assumptions. Work is counted
- * in the units of `costModel.ts`.
+ * best climbers. Supplementary scenarios are expensive ones that are used only for certain assumptions. Budgets are in
+ * typical test cases (`WORK_PER_TEST_CASE`).
  */
 
+import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../common/work.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
 import { withLargestSizes } from '../problems/edgeCases.js';
@@ -23,16 +24,14 @@ import { scenarioNamed } from '../simulation/registry.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, isQualitativeLimit, type Theorem } from '../simulation/theorem.js';
 import { type AscentObjective, ascend } from './ascent.js';
-import { PILOT_SAMPLE } from './candidateFilter.js';
-import { runCost, samplingCost } from './costModel.js';
 import { attempt, degenerateTestCase, perturbTestCase } from './perturbTestCase.js';
 import { SearchObjective, type Target } from './searchObjective.js';
 import type { TestedSizes } from './verdict.js';
 
 /** The results of the search, by the index of the claim. */
 export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 'open'> {
-  /** The numbers of combinations of scenarios and of test cases that were tried. */
-  readonly families: number;
+  /** The names of the combinations of scenarios that were tried. */
+  readonly families: ReadonlySet<string>;
   readonly testCaseCount: number;
   readonly sizes: TestedSizes;
   /** The largest ratio in the late iterations, beyond the geometric middle of the range of horizons. */
@@ -40,18 +39,20 @@ export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 
 }
 
 export interface SearchOptions {
-  /** The budget, in runs of ordinary length. */
+  /** The planned work. The current budget of the check may end the search earlier. */
   readonly work: number;
-  /** The test cases to start from. The given runner has already run them. */
+  /** The test cases to start from. They use the cache of the given runner, and come on top of the planned work. */
   readonly seen?: readonly Entry[];
   /** The number of this search among several on the same theorem. Each round has its own random numbers. */
   readonly round?: number;
+  /** Restricts the search to every second combination of scenarios. The two halves are independent, so two threads can share them. */
+  readonly half?: 0 | 1;
   /** Receives the number of test cases so far, at regular intervals. */
   readonly onProgress?: (testCases: number) => void;
 }
 
 /** With at least this budget, the search explores all combinations of scenarios. */
-const MIN_WIDE_WORK = 400;
+export const MIN_WIDE_WORK = 400;
 /** The fraction of the budget for that exploration. */
 const EXPLORATION = 0.35;
 /**
@@ -69,10 +70,11 @@ const EXPLORATIONS = [
 const MAX_FAMILIES = 120;
 /** If there are fewer combinations than this, each gets several niches. */
 const MIN_NICHES = 12;
-/** The largest fraction of the budget for one test case. Large data would otherwise use all of it. */
-const MAX_COST_FRACTION = 0.01;
-/** Nearly every run of a system of indexed equations exceeds that. It is not shortened to fewer iterations than this. */
-const SHORTEST_OF_SYSTEM = 4;
+/**
+ * The work for one test case: the run is shortened to a fraction of the budget, or to `least`, and is aborted at a multiple
+ * of that. Large data would otherwise use all of the budget.
+ */
+const ONE_TEST_CASE = { fraction: 0.01, least: 2, abortFactor: 8 };
 /**
  * If the claim is for all horizons, the longest one is multiplied by this factor: `averaged` if the claim needs many
  * runs.
@@ -90,8 +92,10 @@ const DEGENERATE = 0.2;
 const DOUBLE_HORIZON = 0.1;
 /** Ratios that differ by less than this fraction are equal. */
 const TIE = 1e-9;
-/** The cost of a move that gives no admissible test case. */
-const REJECTED_COST = 0.2;
+/** The work that is counted for a move, and for a draw, that gives no admissible test case. */
+const REJECTED = { move: 0.2 * WORK_PER_TEST_CASE, draw: WORK_PER_TEST_CASE };
+/** Starting a run takes about as much work as this many iterations. */
+const START_ITERATIONS = 20;
 /** Scenarios that the theorem's conditions have excluded this often, and always, are given up. Each draw builds up to 200 problems. */
 const MAX_FAILED_DRAWS = 2;
 /** The number of test cases between two progress reports. */
@@ -122,6 +126,8 @@ const isSupplementary = ({ parts }: ScenarioCombination): boolean => parts.some(
 interface Niche {
   readonly name: string;
   readonly combination?: ScenarioCombination;
+  /** The counted work of one iteration, in its latest test case. */
+  workPerIteration?: number;
 }
 
 /**
@@ -169,6 +175,10 @@ class Search {
   private readonly climbers: Climber[] = [];
   /** For each combination of scenarios and range of horizons: the number of failed draws, or -Infinity after a success. */
   private readonly failedDraws = new Map<string, number>();
+  /** The work to which one test case is shortened. */
+  private readonly maxWork: number;
+  /** The names of the combinations that are left to the other half. */
+  private readonly omitted: ReadonlySet<string> = new Set();
   private generatedCount = 0;
   private testCaseCount = 0;
   private readonly sizes = { maxIterations: 0, maxDimension: 0, maxIntegers: {} as Record<string, number> };
@@ -179,28 +189,43 @@ class Search {
     private readonly options: SearchOptions,
   ) {
     const { underTest, seed, effort } = given;
-    const { work, round = 0 } = options;
+    const { work, round = 0, half } = options;
     const isWide = work >= MIN_WIDE_WORK;
     const theorem = isWide ? prolonged(underTest.theorem) : underTest.theorem;
     this.runner = new TestRunner({ ...underTest, theorem }, seed, effort);
-    this.seed = hash(seed, 'search', round);
+    this.seed = hash(seed, 'search', half === undefined ? round : `${round}, half ${half}`);
     this.random = stream(this.seed, underTest.id);
     const [low, high] = theorem.horizon;
     const middle = theorem.method && high > low + 2 ? Math.sqrt(Math.max(1, low) * high) : Number.POSITIVE_INFINITY;
-    this.objective = new SearchObjective(this.runner, claims, { work, middle, samples: isWide, random: this.random });
+    this.maxWork = Math.max(ONE_TEST_CASE.least, ONE_TEST_CASE.fraction * work * (half === undefined ? 1 : 2));
+    // The shortest run, and a run that is lengthened on purpose, cannot be shortened.
+    const limit = Math.max(ONE_TEST_CASE.abortFactor * this.maxWork, REFINING * work);
+    this.objective = new SearchObjective(this.runner, claims, {
+      work,
+      limit,
+      middle,
+      samples: isWide,
+      random: this.random,
+    });
     if (!isWide) return;
     const ordinary = chooseCombinations(underTest, scenarioCombinations(underTest), MAX_FAMILIES, seed);
     const extreme = supplementaryCombinations(underTest, seed).filter(
       ({ name }) => !ordinary.some((one) => one.name === name),
     );
     const all = [...ordinary, ...extreme];
-    for (let part = 0; part * all.length < MIN_NICHES; part++)
-      this.niches.push(...all.map((combination) => ({ name: combination.name, combination })));
+    // If there are few combinations, both halves search all of them.
+    const chosen = half === undefined || all.length < MIN_NICHES ? all : all.filter((_, i) => i % 2 === half);
+    this.omitted = new Set(all.filter((combination) => !chosen.includes(combination)).map(({ name }) => name));
+    for (let part = 0; part * chosen.length < (half === undefined ? MIN_NICHES : MIN_NICHES / 2); part++)
+      this.niches.push(...chosen.map((combination) => ({ name: combination.name, combination })));
   }
 
   run(): Searched {
-    const { work, seen: examples = [] } = this.options;
-    for (const { scenario, testCase } of examples) this.evaluate(this.nicheNamed(scenario), testCase, this.given);
+    const { work, seen = [] } = this.options;
+    const examples = seen.filter(({ scenario }) => !this.omitted.has(scenario));
+    for (const { scenario, testCase } of examples)
+      if (!isOutOfWork()) this.evaluate(this.nicheNamed(scenario), testCase, this.given);
+    this.objective.extend(this.objective.spent);
     // At the shortest horizon, the sample paths may be few enough for an exact expectation.
     if (this.climbers.length === 0)
       for (const { scenario, testCase } of examples.slice(0, MIN_NICHES))
@@ -224,7 +249,7 @@ class Search {
     }
     if (work >= MIN_WIDE_WORK) this.refine(REFINING * work);
     const { highest, refuted, open } = this.objective;
-    const families = new Set(this.niches.map(({ name }) => name)).size;
+    const families = new Set(this.niches.map(({ name }) => name));
     const late = this.climbers.filter((climber) => climber.late).sort((a, b) => a.ratio - b.ratio);
     const lateRatios = new Map(late.map(({ claim, ratio }) => [claim, ratio]));
     return { highest, refuted, open, lateRatios, families, testCaseCount: this.testCaseCount, sizes: this.sizes };
@@ -246,7 +271,7 @@ class Search {
     for (let round = 0; round < EXTREMES.draws; round++)
       for (const niche of extremes) if (!this.isOver(end)) this.explore(niche, { steps: 'most', degenerate: false });
     if (extremes.length > 0) this.objective.testCandidates(TESTING * (this.objective.spent - spent));
-    this.objective.spent = spent;
+    this.objective.extend(this.objective.spent - spent);
   }
 
   /** Improves the best test cases by gradient ascent, and lengthens their runs while that raises the ratio. */
@@ -265,7 +290,8 @@ class Search {
             .measure(testCase)
             .find((one) => one.claim === claim && one.late === late && !one.isSampled)?.ratio;
         },
-        canAfford: (evaluations) => !this.objective.refuted.has(claim) && this.objective.spent + evaluations < until,
+        canAfford: (evaluations) =>
+          !this.objective.refuted.has(claim) && !this.isOver(until - evaluations * this.objective.latestWork),
       };
       // Ascent and lengthening alternate: a start closer to an unstable point pays off only in a longer run, and vice
       // versa.
@@ -299,7 +325,7 @@ class Search {
     while (best.parameters.T < longest) {
       const next = withHorizon(best, Math.min(longest, 4 * best.parameters.T));
       const reached = attempt(() =>
-        admissible(underTest, next) && canAfford(runCost(underTest, next)) ? ratioOf(next) : undefined,
+        admissible(underTest, next) && canAfford(next.parameters.T / best.parameters.T) ? ratioOf(next) : undefined,
       );
       if (!(reached !== undefined && reached > RISE * ratio)) break;
       [best, ratio] = [next, reached];
@@ -327,7 +353,7 @@ class Search {
   }
 
   private isOver(work: number): boolean {
-    return this.objective.spent >= work || this.objective.refuted.size === this.claims.length;
+    return this.objective.spent >= work || this.objective.refuted.size === this.claims.length || isOutOfWork();
   }
 
   private nicheNamed(name: string): Niche {
@@ -359,7 +385,7 @@ class Search {
     const generated = this.draw(niche, horizons[steps]);
     const testCase = generated && degenerate ? (this.degenerate(generated) ?? generated) : generated;
     if (testCase) this.evaluate(niche, testCase);
-    else this.objective.spent++;
+    else countWork(REJECTED.draw);
   }
 
   private draw({ combination }: Niche, horizon?: readonly [number, number]): TestCase | undefined {
@@ -392,7 +418,7 @@ class Search {
           ? this.degenerate(testCase)
           : this.prolonged(testCase);
     if (next) this.evaluate(niche, next);
-    else this.objective.spent += REJECTED_COST;
+    else countWork(REJECTED.move);
     if (!isNear) return;
     climber.radius = climber.ratio > ratio ? Math.min(0.5, 1.5 * radius) : radius < 2e-3 ? 0.3 : 0.93 * radius;
   }
@@ -408,9 +434,11 @@ class Search {
 
   /** Evaluates a test case, and updates the best one of its niche for each claim. */
   private evaluate(niche: Niche, generated: TestCase, cachedRunner?: TestRunner): void {
-    const testCase = cachedRunner ? generated : (attempt(() => this.affordable(generated)) ?? generated);
+    const testCase = cachedRunner ? generated : this.affordable(niche, generated);
     if (!cachedRunner) this.count(testCase);
-    for (const { claim, late, ratio, isSampled } of this.objective.measure(testCase, cachedRunner)) {
+    const reached = this.objective.measure(testCase, cachedRunner);
+    if (!cachedRunner) niche.workPerIteration = this.objective.latestWork / (testCase.parameters.T + START_ITERATIONS);
+    for (const { claim, late, ratio, isSampled } of reached) {
       const climber = this.climbers.find((one) => one.niche === niche && one.claim === claim && one.late === late);
       if (!climber) this.climbers.push({ niche, claim, late, ratio, testCase, isSampled, radius: 0.3 });
       // Accept ties, so that the search can cross plateaus, such as those of linear functions.
@@ -419,15 +447,9 @@ class Search {
   }
 
   /** Shortens the run of a test case that would take too much of the budget. */
-  private affordable(testCase: TestCase): TestCase {
-    const { T } = testCase.parameters;
-    const { underTest } = this.runner;
-    const isAverage = this.claims.some(({ claim }) => claim.quantifier.kind !== 'every-run');
-    const cost = isAverage ? samplingCost(underTest, testCase, PILOT_SAMPLE) : runCost(underTest, testCase);
-    const most = MAX_COST_FRACTION * this.options.work;
-    if (T === undefined || cost <= most) return testCase;
-    const shortest = underTest.theorem.system ? Math.min(T, SHORTEST_OF_SYSTEM) : 0;
-    return withHorizon(testCase, Math.max(this.fewest, shortest, Math.floor((T * most) / cost)));
+  private affordable({ workPerIteration = 0 }: Niche, testCase: TestCase): TestCase {
+    const longest = Math.max(this.fewest, Math.floor(this.maxWork / workPerIteration));
+    return testCase.parameters.T > longest ? withHorizon(testCase, longest) : testCase;
   }
 }
 

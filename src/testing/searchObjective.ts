@@ -2,10 +2,11 @@
  * Evaluates the ratio measured/bound on the test cases of the adversarial search, and confirms the violations.
  *
  * An excess is a ratio above 1 in float64, and is examined in high precision. Early and late iterations have separate
- * maxima, since many bounds are attained early. Work is counted in the units of `costModel.ts`.
+ * maxima, since many bounds are attained early. Budgets are in typical test cases (`WORK_PER_TEST_CASE`).
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import { abortingAfter, countWork, WORK_PER_TEST_CASE, workDone } from '../common/work.js';
 import type { Stream } from '../numerics/random.js';
 import {
   applicableSteps,
@@ -21,7 +22,6 @@ import { auditTestCase } from '../simulation/validateScenario.js';
 import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';
 import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
-import { runCost, samplingCost } from './costModel.js';
 import { attempt } from './perturbTestCase.js';
 import { estimateRatios } from './sampled.js';
 
@@ -43,6 +43,8 @@ export interface RatioReached {
 export interface ObjectiveOptions {
   /** The budget of the search. */
   readonly work: number;
+  /** The largest work of the float64 runs for one claim on one test case. Default: no limit. */
+  readonly limit?: number;
   /** The iteration from which a comparison counts as late. */
   readonly middle: number;
   /** Whether the budget suffices for claims that need sampling. */
@@ -56,11 +58,15 @@ export interface ObjectiveOptions {
  * clear excesses is examined.
  */
 const PATIENCE = { least: 3, fraction: 0.2 } as const;
-/**
- * The cost of a run in high precision: a fixed part, a factor on its cost in float64, and a surcharge per iteration for
- * exact expectations, which store all earlier noise.
- */
-const PRECISELY = { setup: 5, run: 100, remembered: 0.04 } as const;
+/** The work that is counted for generating a test case, in addition to that of preparing and running it. */
+const GENERATION_WORK = 0.4 * WORK_PER_TEST_CASE;
+
+/** What the float64 runs of one test case show about one claim. */
+interface Evaluation {
+  readonly reached: RatioReached[];
+  /** The comparisons that high precision must decide. */
+  readonly excesses?: { readonly records: readonly ComparisonRecord[]; readonly mode: ComparisonMode };
+}
 
 /** The objective of the search. It also records the results for each claim. */
 export class SearchObjective {
@@ -69,8 +75,9 @@ export class SearchObjective {
   readonly refuted = new Map<number, Violation>();
   /** Why a claim is inconclusive: an excess was measured but not confirmed. */
   readonly open = new Map<number, string>();
-  /** The work so far. */
-  spent = 0;
+  /** The largest work of the float64 runs for one claim on the latest test case. It exceeds `limit` if they were aborted. */
+  latestWork = 0;
+  private start = workDone();
   private readonly roundings = new Map<number, number>();
   private preciseWork = 0;
   private readonly filters: ReadonlyMap<number, CandidateFilter>;
@@ -85,10 +92,21 @@ export class SearchObjective {
     );
   }
 
+  /** The work since the search began, without the extensions. */
+  get spent(): number {
+    return (workDone() - this.start) / WORK_PER_TEST_CASE;
+  }
+
+  /** Takes some work off `spent`, so that it does not shorten the rest of the search. It still counts for the check. */
+  extend(work: number): void {
+    this.start += Math.round(work * WORK_PER_TEST_CASE);
+  }
+
   /** Returns the ratios of all claims that are not refuted yet. `cachedRunner` has already run the test case. */
   measure(testCase: TestCase, cachedRunner?: TestRunner): RatioReached[] {
     const { underTest, seed, effort } = this.runner;
-    if (!cachedRunner) this.spent += 1 + runCost(underTest, testCase);
+    if (!cachedRunner) countWork(GENERATION_WORK);
+    this.latestWork = 0;
     const runner = cachedRunner ?? new TestRunner(underTest, seed, { ...effort, paths: effort.climbed });
     const entry: Entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
     return this.targets
@@ -96,25 +114,33 @@ export class SearchObjective {
       .flatMap((target) => attempt(() => this.measureOne(runner, target, entry, cachedRunner !== undefined)) ?? []);
   }
 
-  /** Tests the best sampled candidates on independent runs. */
+  /** Estimates the best sampled candidates again within `work`. The statistical tests of the winners come on top of it. */
   testCandidates(work: number): void {
+    const before = this.spent;
     for (const [index, filter] of this.filters) {
       if (this.refuted.has(index)) continue;
-      const { violation, open, spent } = filter.testCandidates(work / this.filters.size);
-      this.spent += spent;
+      const { violation, open } = filter.testCandidates(work / this.filters.size);
       if (violation) this.refuted.set(index, violation);
       if (open !== undefined) this.open.set(index, open);
     }
+    this.extend(Math.max(0, this.spent - before - work));
   }
 
   private measureOne(runner: TestRunner, target: Target, entry: Entry, isCached: boolean): RatioReached[] {
+    const { limit = Number.POSITIVE_INFINITY } = this.options;
+    const before = this.spent;
+    const finished = abortingAfter(limit * WORK_PER_TEST_CASE, () => this.evaluate(runner, target, entry, isCached));
+    this.latestWork = Math.max(this.latestWork, this.spent - before);
+    const { reached = [], excesses } = finished?.value ?? {};
+    if (excesses) this.decide(runner, target, excesses.records, excesses.mode);
+    return reached;
+  }
+
+  private evaluate(runner: TestRunner, target: Target, entry: Entry, isCached: boolean): Evaluation {
     const { index, claim } = target;
     const { testCase } = entry;
     const mode = routeOf(runner, claim, testCase);
-    if (mode === 'sampled') return this.options.samples ? this.sample(runner, target, entry) : [];
-    const exact = mode === 'expectation' && !isCached ? runner.exact(testCase, averagedIn(claim)) : undefined;
-    if (exact && !(exact instanceof UnsupportedError))
-      this.spent += runCost(runner.underTest, testCase) * exact.paths.length;
+    if (mode === 'sampled') return { reached: this.options.samples ? this.sample(runner, target, entry) : [] };
     // All claims share one run, which may stop after the last iteration to which any of them applies.
     const claims = this.targets.map((one) => one.claim);
     const within = mode === 'every-run' && !isCached ? applicableSteps(runner, claims, testCase) : undefined;
@@ -122,22 +148,25 @@ export class SearchObjective {
       ({ comparison }) => comparison.outcome !== 'skipped',
     );
     const excesses = records.filter(isSuspect);
-    if (excesses.length > 0) this.decide(runner, target, excesses, mode);
     // At k = 0 many bounds are attained by definition, so that comparison counts only if it is the only one.
     const later = records.filter(({ at }) => at.k !== 0);
     const others = (later.length > 0 ? later : records).filter((record) => !isSuspect(record));
     for (const record of others)
       if (record.comparison.ratio > (this.highest.get(index)?.comparison.ratio ?? -1)) this.highest.set(index, record);
-    return this.reached(
-      index,
-      others.map(({ comparison, at }) => ({ ratio: comparison.ratio, at })),
-    );
+    const ratios = others.map(({ comparison, at }) => ({ ratio: comparison.ratio, at }));
+    return {
+      reached: this.reached(index, ratios),
+      ...(excesses.length > 0 && { excesses: { records: excesses, mode } }),
+    };
   }
 
   private sample(runner: TestRunner, { index, claim }: Target, entry: Entry): RatioReached[] {
-    this.spent += samplingCost(runner.underTest, entry.testCase, PILOT_SAMPLE);
+    const before = this.spent;
     const reached = this.reached(index, estimateRatios(runner, claim, entry, PILOT_SAMPLE));
-    for (const { late, ratio } of reached) this.filters.get(index)!.keep({ testCase: entry.testCase, late, ratio });
+    // Another claim may have made the runs already.
+    const workPerRun = Math.max(this.latestWork, this.spent - before) / PILOT_SAMPLE;
+    for (const { late, ratio } of reached)
+      this.filters.get(index)!.keep({ testCase: entry.testCase, late, ratio, workPerRun });
     return reached.map((one) => ({ ...one, isSampled: true }));
   }
 
@@ -170,13 +199,11 @@ export class SearchObjective {
     const isPatient = roundingCount < PATIENCE.least || this.preciseWork < PATIENCE.fraction * this.options.work;
     if (!isPatient && (!isClear(largest) || this.options.random.index(roundingCount) > 0)) return;
     const { testCase } = largest.entry;
-    const remembered = mode === 'expectation' ? 1 + PRECISELY.remembered * (testCase.parameters.T ?? 1) : 1;
-    const cost = PRECISELY.setup + PRECISELY.run * runCost(runner.underTest, testCase) * remembered;
-    this.preciseWork += cost;
-    this.spent += cost;
     this.roundings.set(index, roundingCount + 1);
     const first = excesses.find(isClear) ?? largest;
+    const before = this.spent;
     const decided = decide(runner, claim, [...new Set([largest, first])], mode);
+    this.preciseWork += this.spent - before;
     if (decided.outcome === 'holds') return;
     // A degenerate instance may lack the properties that its scenario declares. The exception then skips it.
     auditTestCase(runner.underTest, testCase);

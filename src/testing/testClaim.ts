@@ -1,6 +1,7 @@
 /** Tests one claim on a list of test cases, by direct comparison or by sampling. */
 
 import { UnsupportedError } from '../common/errors.js';
+import { isOutOfWork, withBudget, workLeft } from '../common/work.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
@@ -11,7 +12,15 @@ import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
-import { type ClaimResult, FLOAT_DIGITS, type ScenarioTally, tallyFor, UNMET, type Violation } from './claimResult.js';
+import {
+  type ClaimResult,
+  FLOAT_DIGITS,
+  OUT_OF_WORK,
+  type ScenarioTally,
+  tallyFor,
+  UNMET,
+  type Violation,
+} from './claimResult.js';
 import { decide, PRECISE_DIGITS } from './confirm.js';
 import { VISIBLE } from './earliestViolation.js';
 import { describeLimitTrend } from './limitTrend.js';
@@ -32,8 +41,13 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
     case 'in-expectation': {
       const exact: Entry[] = [];
       const others: Entry[] = [];
-      for (const entry of entries)
-        (runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
+      // Half of the work is kept for comparing and sampling.
+      withBudget(workLeft() / 2, () => {
+        for (const entry of entries) {
+          if (exact.length + others.length > 0 && isOutOfWork()) break;
+          (runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
+        }
+      });
       const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
       const sampled = sampleMeans(runner, claim, samplingOrder(others));
@@ -69,7 +83,7 @@ const MAX_RETRIES = 10;
 export function retryUntilApplicable(runner: TestRunner, claim: Claim, first: ClaimResult): ClaimResult {
   const { underTest, seed, effort } = runner;
   let result = first;
-  for (let round = 1; result.unmet && round <= MAX_RETRIES; round++)
+  for (let round = 1; result.unmet && round <= MAX_RETRIES && !isOutOfWork(); round++)
     result = testClaim(runner, claim, drawPool(underTest, seed, effort, round));
   return result;
 }
@@ -178,6 +192,7 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
   let confirmations = runner.effort.precise;
   // The property fails on a clear violation. Marginal ones are decided afterwards, the largest first.
   runProperty(runner.underTest, [...entryOf.keys()], (testCase) => {
+    if (comparisons > 0 && isOutOfWork()) return true;
     const earlierCount = suspected.length;
     record(entryOf.get(testCase)!);
     const first = suspected.slice(earlierCount).find(({ comparison }) => comparison.ratio >= VISIBLE);
@@ -198,6 +213,7 @@ function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[
 
   const borderline = [...close.sort(byRatio).slice(0, runner.effort.precise), ...(skipped ? [skipped] : [])];
   for (const record of borderline) {
+    if (comparisons > 0 && isOutOfWork()) break;
     const decision = decide(runner, claim, [record], mode);
     if (decision.outcome === 'violated')
       return { ...result, verdict: 'violated', violation: decision.violation, flags };
@@ -239,7 +255,11 @@ function decideSuspects(
     .slice(0, limit)
     .flatMap(([worst, ...others]) => [[worst], others].map((suspects) => ({ worst, suspects })))
     .filter(({ suspects }) => suspects.length > 0);
-  for (const { worst, suspects } of batches) {
+  for (const [i, { worst, suspects }] of batches.entries()) {
+    if (i > 0 && isOutOfWork()) {
+      inconclusiveReason ??= `some runs that exceed the bound in float64 were not examined: ${OUT_OF_WORK}`;
+      break;
+    }
     // Runs without a finite excess come last. Once the result is inconclusive, only a few of them are repeated:
     // one suffices to resolve an overflow, and NaN remains NaN.
     if (inconclusiveReason && worst.comparison.outcome === 'undefined' && ++notFinite > precise) continue;

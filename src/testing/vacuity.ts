@@ -1,5 +1,7 @@
 /** Detects convergence claims whose tests cannot fail, because they also pass for a method that makes no progress. */
+
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { isOutOfWork } from '../common/work.js';
 import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
@@ -48,7 +50,7 @@ export function isVacuous(runner: TestRunner, claim: Claim, pool: readonly Entry
     .slice(0, T > horizonOf(entries[0]) ? LONG.count : 0)
     .map((entry) => ({ ...entry, testCase: { ...entry.testCase, parameters: { ...entry.testCase.parameters, T } } }));
   return mutantRunners(underTest, seed, effort).every(
-    (mutant) => ![...entries, ...longer].some((entry) => fails(mutant, claim, entry)),
+    (mutant) => ![...entries, ...longer].some((entry) => isOutOfWork() || fails(mutant, claim, entry)),
   );
 }
 

@@ -55,7 +55,10 @@ export interface Counterexample {
   readonly at: Readonly<Record<string, number>>;
   readonly measured: string;
   readonly bound: string;
-  /** Significant digits of the arithmetic that confirmed it. */
+  /**
+   * Significant digits of the arithmetic that confirmed it: 16 for float64. A statistical test is made in float64, and
+   * this is the precision in which single runs of it were repeated.
+   */
   readonly digits: number;
   /** How cancellation was ruled out: rigorously by intervals, or heuristically by random rounding errors. */
   readonly arithmetic?: 'interval' | 'stochastic';
@@ -266,6 +269,16 @@ export interface TestedRange {
   readonly searched?: { readonly min: number; readonly max: number };
 }
 
+/** A part of a check with its own share of the total work. */
+export type BudgetPart =
+  | 'random tests'
+  | 'search at large sizes'
+  | 'adversarial search'
+  | 'O(...) claims'
+  | 'mutation tests'
+  | 'shrinking'
+  | 'warnings';
+
 /** The result of {@link check}, as plain JSON: the outcome of each claim and stage, with the evidence. */
 export interface Verdict {
   readonly schema: typeof VERDICT_SCHEMA;
@@ -288,6 +301,8 @@ export interface Verdict {
   /** A written-out hypothesis that the test problems are not certified to satisfy. Its constants were estimated. */
   readonly estimatedHypothesis?: string;
   readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
+  /** The parts that did less than planned, because their share of the work was spent. A higher level has more. */
+  readonly cutShort?: readonly BudgetPart[];
   readonly claims: readonly ClaimVerdict[];
   /** Set if some claim is vacuous in the tested range. This is a warning, and does not affect `verdict`. */
   readonly vacuous?: true;

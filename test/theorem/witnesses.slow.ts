@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
+import { WORK_PER_SECOND } from '../../src/common/work.js';
 import { proveClaim } from '../../src/proofs/prove.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import { theorem } from '../../src/theorem/theorem.js';
@@ -13,7 +14,7 @@ import { ATOMS, CLAIMS, CLASSES, type Claim, failsOn, NUMERICAL_ATOMS, WITNESSES
 
 const SAMPLE_SIZE = 500;
 /** The limit is on counted work. It is enough for the true claims below. */
-const SEARCH = { maxCost: 0.27, seconds: 60, simplify: false, partial: false };
+const SEARCH = { work: 0.27 * WORK_PER_SECOND, simplify: false, partial: false };
 
 const pairsOf = <T>(items: readonly T[]): T[][] =>
   items.flatMap((first, i) => items.slice(i + 1).map((second) => [first, second]));

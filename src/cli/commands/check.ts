@@ -33,7 +33,7 @@ export interface CheckPlanOptions {
   readonly level: Level;
   readonly runs?: number;
   readonly alpha?: number;
-  /** Skips the long counterexample search that a user's theorem gets by default. */
+  /** Uses a fifth of the budget, and skips the long search that a user's theorem gets by default. */
   readonly quick?: boolean;
   readonly maxConstant?: number;
 }

@@ -1,6 +1,7 @@
 /** The fast vector space: float64 vectors in an arena, with SIMD operations. */
 
-import type { AddressKernels, Arena } from '../arena.js';
+import { countWork } from '../../common/work.js';
+import { type AddressKernels, type Arena, kernelWork } from '../arena.js';
 import { float64 } from '../arithmetic.js';
 import { floatLoops } from './floatLoops.js';
 import type { CoordinateOperations, Field, KeptScalar, Scalar, Scalars, Space, Vector } from './space.js';
@@ -93,23 +94,28 @@ export class FloatVector {
   }
 
   copy(y: FloatVector): void {
+    countWork(kernelWork(this.dim));
     this.kernels.setScaled(this.storage, y.source, y.factor, this.dim);
     this.become(1, this.storage);
   }
 
   scale(a: number): void {
+    countWork(kernelWork(this.dim));
     this.kernels.scale(this.address(), a, this.dim);
   }
 
   addScaled(a: number, y: FloatVector): void {
+    countWork(kernelWork(this.dim));
     this.kernels.addScaled(this.address(), y.source, a * y.factor, this.dim);
   }
 
   mix(a: number, y: FloatVector, b: number): void {
+    countWork(kernelWork(this.dim));
     this.kernels.mix(this.address(), y.source, a, b * y.factor, this.dim);
   }
 
   dot(y: FloatVector): number {
+    countWork(kernelWork(this.dim));
     return this.kernels.dot(this.address(), y.address(), this.dim);
   }
 }

@@ -5,7 +5,8 @@
  * and a factor that multiplies it), and then 8 bytes for each scalar.
  */
 
-import type { Arena } from '../arena.js';
+import { countWork } from '../../common/work.js';
+import { type Arena, kernelWork } from '../arena.js';
 import type { Program } from '../loops.js';
 import type { Stream } from '../random.js';
 import type { SampledRows } from '../sampledSteps.js';
@@ -60,11 +61,13 @@ class FloatLoops implements EntryLoops {
   }
 
   run(loop: number): void {
+    countWork(3 * kernelWork(this.dim));
     this.loops[loop](this.block, this.dim);
   }
 
   repeat(loop: number, gradient: number, point: Vector, of: SampledRows, stream: Stream, count: number): void {
     const { block, dim } = this;
+    countWork(count * kernelWork(dim));
     const update = this.loops[loop];
     let steps = sampledStepsByLoop.get(update);
     if (!steps) sampledStepsByLoop.set(update, (steps = new SampledSteps(this.arena, update)));

@@ -1,6 +1,7 @@
 /** Stores the components of a generalized linear model as one matrix, which makes SGD on it fast. */
 
-import type { AddressKernels, Arena } from '../../numerics/arena.js';
+import { countWork } from '../../common/work.js';
+import { type AddressKernels, type Arena, kernelWork } from '../../numerics/arena.js';
 import type { Stream } from '../../numerics/random.js';
 import type { SampledRows } from '../../numerics/sampledSteps.js';
 import type { FloatVector } from '../../numerics/spaces/float64.js';
@@ -70,6 +71,7 @@ export class StackedRidges implements SampledRows {
   }
 
   private argument(i: number, x: Vector): number {
+    countWork(kernelWork(this.dim));
     return this.kernels.dot(vector(x).address(), this.rows + i * this.stride, this.dim) - this.numbers[2 * i];
   }
 }

@@ -7,6 +7,7 @@
  * so the degrees are first found at one point and along lines in it.
  */
 
+import { WORK_PER_SECOND } from '../../common/work.js';
 import type { Expr, Reference } from '../../language/ir/nodes.js';
 import { isApply, isLiteral, references, subexpressions } from '../../language/ir/traverse.js';
 import type { Failure } from '../../numerics/sdp/blocks/feasibility.js';
@@ -25,10 +26,10 @@ import { type Template, templatesOf } from './templates.js';
 import { removeUnits } from './units.js';
 
 export interface SearchOptions {
-  /** The time limit. */
-  readonly seconds: number;
-  /** A limit on the estimated seconds of all programs. Unlike the time limit, it does not depend on the machine. */
-  readonly maxCost?: number;
+  /** The budget of work, which does not depend on the machine. Default: none if there is a time limit, and otherwise `DEFAULT_WORK`. */
+  readonly work?: number;
+  /** A time limit, which only the user sets. */
+  readonly seconds?: number;
   /** Receives each step. It may throw to cancel the search. */
   readonly report?: (message: string) => void;
   /** Whether to spend a little more time on making the Lyapunov function short. Default true. */
@@ -51,12 +52,18 @@ export interface SearchResult {
 /** The largest number of equations of a program. */
 const MAX_SIZE = 2200;
 
-/** The estimated seconds that it takes to evaluate a template or to set up a program. */
+const DEFAULT_WORK = 60 * WORK_PER_SECOND;
+
+/** The cost of evaluating a template or setting up a program. A cost is work in units of `WORK_PER_SECOND`. */
 const SETUP_COST = 0.03;
+
+/** The fraction of the limits for which the parts of the region are searched, after the search on all of it has failed. */
+const SUBDIVISION = 0.3;
 
 /** How often the region may be cut in two. */
 const MAX_CUTS = 3;
 
+/** The budget or the time limit is spent. The message says which. */
 class OutOfTime extends Error {}
 
 /** A condition on the parameters, and its negation. */
@@ -125,7 +132,7 @@ function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
 }
 
 /**
- * One template in the queue, with its next program. `spent` is the estimated time that it has used, so that the order
+ * One template in the queue, with its next program. `spent` is the cost of its programs so far, so that the order
  * does not depend on the machine.
  */
 interface Entry {
@@ -141,27 +148,44 @@ interface Entry {
 const priorityOf = ({ spent, program }: Entry): number =>
   spent + (program ? program.cost / (program.degrees.fixed.length > 0 ? 1 : 4) : 0);
 
-/** The state of one search: its deadline, and the programs that gave no proof. */
+/** The state of one search: its limits, and the programs that gave no proof. */
 class Search {
   solves = 0;
-  private cost = 0;
+  private readonly work: number;
+  private workLeft: number;
   /** The programs of the latest case that gave no proof, each with its outcome. */
   private failures: { outcome: Outcome; program: Program }[] = [];
   private unsupported?: string;
   private lastReport = performance.now();
   private message = 'reading the theorem';
-  deadline: number;
+  private deadline: number;
 
   constructor(
     private readonly statement: ProofStatement,
     private readonly options: SearchOptions,
   ) {
-    this.deadline = performance.now() + 1000 * options.seconds;
+    const { seconds = Number.POSITIVE_INFINITY } = options;
+    this.work = options.work ?? (options.seconds === undefined ? DEFAULT_WORK : Number.POSITIVE_INFINITY);
+    this.workLeft = this.work;
+    this.deadline = performance.now() + 1000 * seconds;
+  }
+
+  /** Allows at most a fraction of the original limits from now on. */
+  restrict(fraction: number): void {
+    const { seconds = Number.POSITIVE_INFINITY } = this.options;
+    this.workLeft = Math.min(this.workLeft, fraction * this.work);
+    this.deadline = Math.min(this.deadline, performance.now() + 1000 * fraction * seconds);
+  }
+
+  /** The solver cannot be interrupted, so a program is charged by its size before it is solved. */
+  private charge(cost: number): void {
+    this.workLeft -= cost * WORK_PER_SECOND;
+    if (this.workLeft < 0) throw new OutOfTime('the budget of work is spent');
   }
 
   private tick = (): void => {
     const now = performance.now();
-    if (now > this.deadline) throw new OutOfTime();
+    if (now > this.deadline) throw new OutOfTime(`the time limit of ${this.options.seconds} s was reached`);
     if (now < this.lastReport + 500) return;
     this.lastReport = now;
     this.options.report?.(this.message);
@@ -245,8 +269,8 @@ class Search {
     while (queue.length > 0) {
       this.tick();
       const entry = queue.reduce((a, b) => (priorityOf(b) < priorityOf(a) ? b : a));
-      this.cost += SETUP_COST + (entry.program?.cost ?? 0);
-      if (this.cost > (this.options.maxCost ?? Number.POSITIVE_INFINITY)) throw new OutOfTime();
+      const isSolved = entry.program && entry.program.size <= MAX_SIZE && !entry.outcomes.has(entry.program.key);
+      this.charge(SETUP_COST + (isSolved ? entry.program!.cost : 0));
       let outcome: Outcome | undefined;
       try {
         if (entry.program) {
@@ -315,11 +339,10 @@ class Search {
   }
 
   /** Explains why the last search has failed, by the program that got furthest. */
-  failure(isOutOfTime: boolean): NonNullable<SearchResult['failure']> {
+  failure(): NonNullable<SearchResult['failure']> {
     const { failures } = this;
     const onFullRegion = failures.filter(({ program }) => program.degrees.fixed.length === 0);
     const has = (...outcomes: Outcome[]): boolean => onFullRegion.some(({ outcome }) => outcomes.includes(outcome));
-    if (isOutOfTime) return { kind: 'out of time', reason: `the time limit of ${this.options.seconds} s was reached` };
     if (failures.length === 0)
       return { kind: 'unsupported', reason: this.unsupported ?? 'no Lyapunov function can be posed' };
     if (has('face', 'rounding', 'rejected'))
@@ -425,14 +448,17 @@ export function searchProof(statement: ProofStatement, options: SearchOptions): 
   try {
     const complete = search.prove(assuming, []);
     if (complete) return { proof: finished(complete), solves: search.solves };
-    failure = search.failure(false);
+    failure = search.failure();
   } catch (error) {
-    failure = error instanceof OutOfTime ? search.failure(true) : { kind: 'unsupported', reason: reasonOf(error) };
+    failure =
+      error instanceof OutOfTime
+        ? { kind: 'out of time', reason: error.message }
+        : { kind: 'unsupported', reason: reasonOf(error) };
   }
   const isPartWanted = options.partial !== false;
   if (failure.kind === 'unsupported' || failure.kind === 'out of time' || !(isPartWanted || search.wasFeasible))
     return { failure, solves: search.solves };
-  search.deadline = Math.min(search.deadline, performance.now() + 300 * options.seconds);
+  search.restrict(SUBDIVISION);
   const cases = subdivide(search, assuming);
   const isComplete = cases.length > 0 && cases.at(-1)!.when === undefined;
   const proof =

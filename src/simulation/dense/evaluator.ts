@@ -5,6 +5,7 @@
  * A definition may have indices, as a sequence has. Its value at given indices is called a member.
  */
 
+import { countWork } from '../../common/work.js';
 import type { DefinedFunction, Expr, ExprOf, Reference, Type, Variable } from '../../language/ir/nodes.js';
 import { isTrue, scalarOperation } from '../../language/ir/scalarOperations.js';
 import { freeVariables, isApply, isScalar, keyOf, sizesOf, squaredNormOf } from '../../language/ir/traverse.js';
@@ -64,6 +65,9 @@ interface Context {
 
 /** A recurrence computes every 32nd member first, so that the stack stays shallow. */
 const STRIDE = 32;
+
+/** The overhead of one term of a sum, or one entry of an array. */
+const TERM_WORK = 15;
 
 /** Up to three indices below this make one integer key. */
 const KEY_BASE = 2 ** 17;
@@ -292,6 +296,7 @@ export class DenseCompiler {
     const slot = this.slotCount++;
     const code = this.value(body, { ...context, slots: new Map([...context.slots, [index, slot]]) });
     return (evaluation, i) => {
+      countWork(TERM_WORK);
       // The body may reach this code again through a recurrence.
       const outer = evaluation.indices[slot];
       evaluation.indices[slot] = i;

@@ -9,21 +9,30 @@
  * family is one combination of scenarios whose problems can be scaled (`space.ts`).
  */
 
+import { isOutOfWork, noteCutShort, workLeft } from '../../common/work.js';
 import { UnitError } from '../../language/check/units.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Scale } from '../../problems/scenario.js';
 import { withOnlyClaim } from '../../simulation/applyMutant.js';
+import { LEVELS } from '../../simulation/effort.js';
 import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { claimedHorizons, withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import { TestRunner } from '../../simulation/testRunner.js';
 import type { AsymptoticClaim, Claim } from '../../simulation/theorem.js';
-import type { Violation } from '../claimResult.js';
+import { OUT_OF_WORK, type Violation } from '../claimResult.js';
 import { attempt } from '../perturbTestCase.js';
 import { checkDimensions } from '../units.js';
 import type { OrderProfile, OrderResult } from '../verdict.js';
 import { confirmExcess } from './confirmExcess.js';
 import { largestNumber } from './largestNumber.js';
-import { BOX_LEVELS, type LevelBudget, type Measurement, type Profile, ProfileSearch } from './profiles.js';
+import {
+  BOX_LEVELS,
+  type LevelBudget,
+  type Measurement,
+  type Profile,
+  ProfileSearch,
+  WORK_PER_ITERATION,
+} from './profiles.js';
 import { RatioMeter } from './ratio.js';
 import { HORIZON, ScalingSpace } from './space.js';
 import { growthFactors, sizeAt, type Trend, trendOf, UNBOUNDED } from './trend.js';
@@ -49,8 +58,12 @@ export interface AsymptoticFinding {
 const LAST_LEVEL = 10;
 /** The number of test cases for each profile at the levels 1 to 5. */
 const BOX_EVALUATIONS = [150, 150, 120, 90, 60];
-/** The largest work of one run, in iterations of a method with one short vector. */
+/** The largest size of one run, in iterations of a method with one short vector. */
 const LONGEST_RUN = 5e6;
+/** The other limits for one profile at each of these levels. */
+const IN_BOX = { work: 6e5, longestRun: LONGEST_RUN, remeasuring: 2 ** 18 };
+/** The fraction of the budget that is planned for the search in the box. The rest is for remeasuring and the later levels. */
+const BOX_FRACTION = 0.5;
 /** The limits for one profile at each later level. {@link LevelBudget} describes the fields. */
 const BEYOND_BOX: LevelBudget = { evaluations: 24, work: 1.5e6, longestRun: LONGEST_RUN, remeasuring: 2 ** 20 };
 /**
@@ -77,6 +90,8 @@ class AsymptoticTest {
   private readonly search: ProfileSearch;
   private readonly trends = new Map<Profile, Trend>();
   private caveat?: string;
+  /** The factor by which the limits are scaled, so that the search fits into the budget. */
+  private readonly scale: number;
 
   constructor(
     private readonly runner: TestRunner,
@@ -92,11 +107,14 @@ class AsymptoticTest {
       runner.seed,
       claim.terms.length,
     );
+    const planned = BOX_EVALUATIONS.length * this.search.profiles.length * IN_BOX.work * WORK_PER_ITERATION;
+    this.scale = Math.min(runner.effort.work / LEVELS.default.work, (BOX_FRACTION * workLeft()) / planned);
   }
 
   run(): AsymptoticFinding {
     const zero = this.zeroBoundViolation();
     if (zero) return { order: this.describe('violated'), ...zero };
+    if (this.scale < 1) noteCutShort();
     this.searchBox();
     this.followRisingProfiles();
     const excess = this.excessOverMaxConstant();
@@ -151,11 +169,22 @@ class AsymptoticTest {
     return undefined;
   }
 
+  /** A smaller budget has fewer and smaller test cases. A random method needs a minimum number of runs, so they shrink faster. */
+  private scaled({ evaluations, work, longestRun, remeasuring }: LevelBudget): LevelBudget {
+    const { scale } = this;
+    return {
+      evaluations: Math.ceil(Math.sqrt(scale) * evaluations),
+      work: scale * work,
+      longestRun: Math.min(1, scale ** (this.search.meter.isRandom ? 2 : 1)) * longestRun,
+      remeasuring: scale * remeasuring,
+    };
+  }
+
   private searchBox(): void {
     for (const [i, evaluations] of BOX_EVALUATIONS.entries()) {
       this.options.onProgress?.(`constant of O(...), up to the scale ${4 ** (i + 1)}`);
       for (const profile of this.search.profiles)
-        this.search.extend(profile, i + 1, { evaluations, work: 6e5, longestRun: LONGEST_RUN, remeasuring: 2 ** 18 });
+        this.search.extend(profile, i + 1, this.scaled({ ...IN_BOX, evaluations }));
     }
   }
 
@@ -178,7 +207,7 @@ class AsymptoticTest {
         this.options.onProgress?.(
           `constant of O(...), along ${profile.direction.label()} at the scale ${4 ** (level() + 1)}`,
         );
-        if (!this.search.extend(profile, level() + 1, BEYOND_BOX)) break;
+        if (!this.search.extend(profile, level() + 1, this.scaled(BEYOND_BOX))) break;
       }
       const trend = trendOf(profile.maxima, options);
       const isPremature = trend === 'grows' && !isFarEnough() && !(profile.maxima.at(-1)!.low > UNBOUNDED);
@@ -226,13 +255,15 @@ class AsymptoticTest {
     if (accuracy && claim.quantifier.kind === 'in-expectation')
       return unconfirmed('a complexity in expectation cannot be confirmed');
     const isClear = ({ overall }: Measurement): number => Number(overall > 1.05 * maxConstant);
-    const [cheapest] = exceeding.sort((a, b) => isClear(b) - isClear(a) || a.cost - b.cost);
+    const [cheapest] = exceeding.sort((a, b) => isClear(b) - isClear(a) || a.size - b.size);
     const { violation, reason = 'a new run does not confirm it' } = this.confirm(maxConstant, cheapest.testCase);
     return violation ? { violation, reason: `the constant must be larger than ${maxConstant}` } : unconfirmed(reason);
   }
 
   private whyUndecided(): string | undefined {
     const { space, profiles } = this.search;
+    // Profiles that end early would look flat.
+    if (isOutOfWork()) return `the search for growth is unfinished: ${OUT_OF_WORK}`;
     const rising = this.profileWith('rising');
     if (rising) {
       const end = Math.round(sizeAt(rising.direction, rising.maxima.at(-1)!));

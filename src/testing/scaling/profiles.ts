@@ -6,6 +6,7 @@
  * drives one coordinate to infinity or to 0. Its profile has the largest ratio at each level, with that coordinate at
  * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
+import { countWork, isOutOfWork, workDone } from '../../common/work.js';
 import { type Stream, stream } from '../../numerics/random.js';
 import type { TestCase } from '../../simulation/experiment.js';
 import { attempt } from '../perturbTestCase.js';
@@ -20,8 +21,8 @@ export const BOX_LEVELS = 5;
 export interface Measurement extends Ratio {
   readonly point: Point;
   readonly testCase: TestCase;
-  /** The work of one run. */
-  readonly cost: number;
+  /** The size of one run. */
+  readonly size: number;
   readonly term?: number;
 }
 
@@ -38,13 +39,13 @@ export interface Profile {
   runnersUp: readonly Measurement[];
 }
 
-/** The limits of the search at one level. Work is counted in iterations of a method with one short vector. */
+/** The limits of the search at one level, in iterations of a method with one short vector (`WORK_PER_ITERATION`). */
 export interface LevelBudget {
   readonly evaluations: number;
   readonly work: number;
-  /** The largest work of one run. */
+  /** The largest size of one run. */
   readonly longestRun: number;
-  /** The work of measuring a sampled maximum again on new runs. */
+  /** The total size of the runs that measure a sampled maximum again. */
   readonly remeasuring: number;
   /** A sampled maximum below this ratio is not measured again. Default 0. */
   readonly remeasuredFrom?: number;
@@ -52,15 +53,20 @@ export interface LevelBudget {
   readonly isGlobal?: boolean;
 }
 
-/** The work of preparing a run. */
-const SETUP = 500;
+/** The work of one iteration of a method with one short vector. */
+export const WORK_PER_ITERATION = 50;
+/** Starting a run takes about as long as this many iterations. */
+const START = 32;
+
+/** The work that is counted for a point without an admissible test case. */
+const REJECTED_WORK = 500 * WORK_PER_ITERATION;
 
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
 
 /** The numbers of runs of a random method at one point of the search. */
-const searchRuns = (cost: number, work: number) => ({
-  target: clamp(Math.round(2 ** 12 / cost), 4, 12),
-  most: work / 4 / (cost + SETUP / 16),
+const searchRuns = (size: number, work: number) => ({
+  target: clamp(Math.round(2 ** 12 / size), 4, 12),
+  most: work / 4 / (size + START),
 });
 
 /** Returns the logarithm of a coordinate from its limits. */
@@ -103,29 +109,32 @@ export class ProfileSearch {
     );
     const found: Measurement[] = [];
     const visited = new Set<string>();
-    let spent = 0;
+    const end = workDone() + budget.work * WORK_PER_ITERATION;
     const evaluate = (point: Point): void => {
-      const cost = this.space.cost(point);
+      const size = this.space.size(point);
       const key = JSON.stringify([families.indexOf(point.family), point.logs, point.data]);
       if (
-        cost > budget.longestRun / (this.meter.isRandom ? 4 : 1) ||
+        size > budget.longestRun / (this.meter.isRandom ? 4 : 1) ||
         visited.has(key) ||
-        !families.includes(point.family)
+        !families.includes(point.family) ||
+        isOutOfWork()
       )
         return;
       visited.add(key);
-      const measured = this.measure(point, profile.term, 'search', searchRuns(cost, budget.work));
-      spent += SETUP + (measured ? measured.runs * cost + (measured.runs - 1) * (SETUP / 16) : 0);
+      const measured = this.measure(point, profile.term, 'search', searchRuns(size, budget.work));
       if (measured) found.push(measured);
     };
     for (const point of this.continuations(profile, level)) evaluate(point);
     // If the point that continues the profile is too expensive, a cheaper one would look like a collapse of the ratio.
     if (!isGlobal && found.length === 0) return false;
-    for (const point of this.warmStarts(profile, level, isGlobal)) evaluate(point);
+    const evaluateIfAffordable = (point: Point): void => {
+      if (found.length === 0 || workDone() < end) evaluate(point);
+    };
+    this.warmStarts(profile, level, isGlobal).forEach(evaluateIfAffordable);
     // Among many coordinates, a few random points rarely include the problem that is extreme in this direction only.
     if (isGlobal && level > BOX_LEVELS)
       for (const family of families) evaluate(this.stretched(profile, this.unitPoint(family), level));
-    for (let i = 0; i < budget.evaluations && spent < budget.work; i++) {
+    for (let i = 0; i < budget.evaluations && workDone() < end; i++) {
       const isExploring = isGlobal && i < budget.evaluations / 2;
       const family = families[(isExploring ? this.explorations++ : i) % families.length];
       const best = this.best(isExploring ? found.filter(({ point }) => point.family === family) : found);
@@ -145,7 +154,7 @@ export class ProfileSearch {
 
   /** Measures one point that belongs to no profile. */
   probe(point: Point, budget: Omit<LevelBudget, 'evaluations'>): Measurement | undefined {
-    const measured = this.measure(point, undefined, 'search', searchRuns(this.space.cost(point), budget.work));
+    const measured = this.measure(point, undefined, 'search', searchRuns(this.space.size(point), budget.work));
     if (!measured) return undefined;
     const unbiased = this.unbiasedMaximum([measured], budget, false);
     this.measurements.push(unbiased);
@@ -173,12 +182,13 @@ export class ProfileSearch {
     const testCase = this.space.testCase(point);
     const ratio = testCase && attempt(() => this.meter.measure(testCase, purpose, runs, term));
     if (ratio) this.evaluations++;
-    return ratio && { ...ratio, point, testCase: testCase!, term, cost: this.space.cost(point) };
+    if (!testCase) countWork(REJECTED_WORK);
+    return ratio && { ...ratio, point, testCase: testCase!, term, size: this.space.size(point) };
   }
 
   /** Of two points with about the same ratio, the cheaper one is better. */
-  private fitness({ value, cost }: Measurement): number {
-    return Math.log(value + 1e-300) - (this.meter.isRandom ? 0.03 : 0.003) * Math.log(cost);
+  private fitness({ value, size }: Measurement): number {
+    return Math.log(value + 1e-300) - (this.meter.isRandom ? 0.03 : 0.003) * Math.log(size);
   }
 
   private best(measurements: readonly Measurement[]): Measurement | undefined {
@@ -200,10 +210,10 @@ export class ProfileSearch {
       this.measure(old.point, old.term, purpose, { target: Math.round(target), most: work }) ?? old;
     const ranked = found.toSorted((a, b) => this.fitness(b) - this.fitness(a));
     const finalists = isGlobal
-      ? ranked.slice(0, 3).map((one) => again(one, 'final', clamp(remeasuring / 8 / one.cost, 8, 48)))
+      ? ranked.slice(0, 3).map((one) => again(one, 'final', clamp(remeasuring / 8 / one.size, 8, 48)))
       : [ranked[0]];
     const winner = finalists.reduce((a, b) => (b.value > a.value ? b : a));
-    return again(winner, `level ${winner.point.level}`, clamp(remeasuring / winner.cost, 16, 256));
+    return again(winner, `level ${winner.point.level}`, clamp(remeasuring / winner.size, 16, 256));
   }
 
   /** Builds a point within the limits of a level, with the coordinate of the profile at the end of its range. */

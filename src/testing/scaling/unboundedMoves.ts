@@ -20,8 +20,6 @@ export interface Proposal {
   readonly testCase: TestCase;
   /** The values of each number or array whose range is unbounded. */
   readonly values: ReadonlyMap<string, readonly number[]>;
-  /** The product of the integer parameters that were moved, which may multiply the work of a run. */
-  readonly count: number;
 }
 
 type Move = (value: number, range: Pick<NumericRange, 'low' | 'high' | 'isInteger'>) => number;
@@ -76,7 +74,7 @@ export function proposeUnbounded(
     else fixed[name] = value;
   const parameters = chooseParameters(wide, instance, choices, fixed);
   const testCase = parameters && { instance, parameters };
-  return testCase && admissible(wide, testCase) ? { testCase, values, count } : undefined;
+  return testCase && admissible(wide, testCase) ? { testCase, values } : undefined;
 }
 
 function moveFields(generator: InstanceGenerator<unknown>, data: unknown, moveFor: (name: string) => Move): unknown {

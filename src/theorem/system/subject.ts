@@ -148,7 +148,6 @@ export class IndexedSystem implements TheoremSubject {
         : undefined,
       system: {
         hasObjective: spec.hasObjective,
-        size: parts.filter(({ args }) => args.length > 0).length,
         hasHessians: parts.some((part) => isQuery(part, 'hessian')),
         samplesComponents: parts.some((part) => sampledComponent(part) !== undefined),
         recording: (choices) => (setup, context) => this.run(setup, context, recorder(choices)),
