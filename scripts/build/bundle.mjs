@@ -35,6 +35,7 @@ const entries = {
   'cli/pool': 'src/cli/pool.ts',
   'cli/program': 'src/cli/program.ts',
   'cli/writeIndex': 'src/cli/writeIndex.ts',
+  'cli/searchThread': 'src/cli/searchThread.ts',
   'cli/worker': 'src/cli/worker.ts',
   'mcp/sandbox': 'src/cli/mcp/sandbox.ts',
 };

@@ -2,9 +2,17 @@
 
 import { isQuestion } from '../inference/unknown.js';
 import type { Level } from '../simulation/effort.js';
+import { theoremUnderTest } from '../simulation/experiment.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { check as runStages } from '../testing/check.js';
 import { withoutGuesses } from '../testing/guesses.js';
+import {
+  runSearchTask,
+  type SearchHelper,
+  type SearchPlan,
+  type SearchTask,
+  type TaskResult,
+} from '../testing/searchTasks.js';
 import type { Verdict } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';
 import { engines } from './engines.js';
@@ -44,6 +52,16 @@ export interface CheckOptions extends UserDefinitions {
  * check('gd/pl-linear', { seed: 2 }).verdict; // 'holds'
  */
 export function check(theorem: TheoremInput, options: CheckOptions = {}, control?: Control): Verdict {
+  return checkWithHelper(theorem, options, control);
+}
+
+/** Like {@link check}. The helper runs parts of a long search in another thread, with {@link searchTaskRunner}. */
+export function checkWithHelper(
+  theorem: TheoremInput,
+  options: CheckOptions,
+  control?: Control,
+  helper?: SearchHelper,
+): Verdict {
   const loaded = resolveTheorem(theorem, options, [
     'seed',
     'level',
@@ -60,6 +78,8 @@ export function check(theorem: TheoremInput, options: CheckOptions = {}, control
     runStages(loaded.id, reading, loaded.library, {
       ...{ seed, level, quick, runs, before, now, maxConstant, ...engines },
       falseAlarm: alpha,
+      // The other thread knows only the first reading.
+      helper: reading === loaded.theorem ? helper : undefined,
       isNew: loaded.isUserTheorem,
       displayName: loaded.displayName,
       onStage: reporter(control),
@@ -72,6 +92,15 @@ export function check(theorem: TheoremInput, options: CheckOptions = {}, control
   do rounds.push(searchRound(loaded, { seed, round: rounds.length }, control));
   while (Date.now() < deadline && rounds.at(-1)?.verdict !== 'violated');
   return addSearchRounds(verdict, rounds);
+}
+
+/** Returns a function that runs the tasks of a search plan. */
+export function searchTaskRunner(
+  { id, theorem, library }: LoadedTheorem,
+  { seed, effort }: SearchPlan,
+): (task: SearchTask) => TaskResult {
+  const underTest = theoremUnderTest(id, theorem, library);
+  return (task) => runSearchTask({ underTest, seed, effort }, task);
 }
 
 /** Returns whether a user's theorem contains a `?`. Such a theorem claims nothing yet, and `ask` answers it. */

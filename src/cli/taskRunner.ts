@@ -58,7 +58,7 @@ export async function runTasks<P, T>(work: TaskQueue<P, T>): Promise<Interruptio
   if (total === 1) {
     // A worker would have to load the program again, which takes as long as a short check. A signal simply ends the
     // process, since there is no finished result to report.
-    await drain({ check, search, prove, survey });
+    await drain({ check: (task, control) => check(task, control, workers > 1), search, prove, survey });
     progress.stop();
     return { failure };
   }

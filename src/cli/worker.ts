@@ -1,6 +1,6 @@
 /** Runs each kind of task. This module is also the entry point of the worker threads. */
 
-import { type CheckOptions, check as checkTheorem } from '../api/check.js';
+import { type CheckOptions, checkWithHelper } from '../api/check.js';
 import type { Control } from '../api/control.js';
 import { type ProveResult, prove as proveTheorem } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
@@ -8,6 +8,7 @@ import type { SurveyResult, SurveyTask } from '../api/survey.js';
 import type { Verdict } from '../testing/verdict.js';
 import { buildWorkspace, loadedTheorem, type UserInputs, type Workspace } from './loadTheoremFiles.js';
 import { withLocation } from './locateError.js';
+import { searchHelper } from './searchHelper.js';
 import { type SerializedError, serializeError } from './serializeError.js';
 
 export type TaskOutcome<T> = { readonly value: T } | { readonly error: SerializedError };
@@ -35,17 +36,20 @@ function cachedWorkspace(inputs: UserInputs): Promise<Workspace> {
   return latest.workspace;
 }
 
+/** @param hasSecondCore - Whether a long search may start a second thread. */
 export function check(
   { id, inputs, options }: WorkerTask<CheckOptions>,
   control?: Control,
+  hasSecondCore = false,
 ): Promise<TaskOutcome<Verdict>> {
   const { seed, level, quick, runs, alpha, before, maxConstant } = options;
   const now = (): number => performance.now();
   return catchErrors(id, inputs, async () =>
-    checkTheorem(
+    checkWithHelper(
       loadedTheorem(await cachedWorkspace(inputs), id),
       { seed, level, quick, runs, alpha, before, maxConstant, now },
       control,
+      hasSecondCore ? searchHelper(id, inputs) : undefined,
     ),
   );
 }

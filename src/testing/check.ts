@@ -31,6 +31,7 @@ import { findInsensitiveConstants } from './insensitiveConstants.js';
 import { mutationStage, testAblation, testMutant } from './mutationTesting.js';
 import { testUnits } from './rescale.js';
 import { type EarlierResults, type SearchStage, searchStage } from './searchStage.js';
+import type { SearchHelper } from './searchTasks.js';
 import { shrink } from './shrink.js';
 import { overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
 import { retryUntilApplicable, testClaim } from './testClaim.js';
@@ -54,6 +55,8 @@ export interface CheckOptions extends EffortOptions, DeterministicEngines {
   readonly onStageEnd?: (stage: Stage, outcome: StageOutcome) => void;
   /** The largest constant that an asymptotic claim may hide. */
   readonly maxConstant?: number;
+  /** Shares a long search with another thread. The verdict does not depend on it. */
+  readonly helper?: SearchHelper;
 }
 
 /** Checks one theorem with all stages that apply at the level. */
@@ -217,6 +220,7 @@ function checkStages(
   };
   const searched = searchStage(runner, pool, earlier, {
     budget,
+    helper: options.helper,
     onProgress: (count) => onStage?.(`adversarial search: ${count} test cases`),
   });
   const circumstances = { seed, level, runs, displayName };

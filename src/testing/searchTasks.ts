@@ -33,6 +33,18 @@ export type TaskResult<Task extends SearchTask = SearchTask> = Budgeted<
   Task extends FarTask ? FarSearchResult | undefined : Searched
 >;
 
+/** The tasks that a search expects to need, in the order in which it needs them. */
+export interface SearchPlan extends Pick<TestRunner, 'seed' | 'effort'> {
+  readonly tasks: readonly SearchTask[];
+}
+
+/** Starts to run some tasks of a plan elsewhere. */
+export type SearchHelper = (plan: SearchPlan) => {
+  /** Waits for the result of a task, by its index. Returns undefined if the caller must run the task itself. */
+  take(index: number): TaskResult | undefined;
+  stop(): void;
+};
+
 type Context = Pick<TestRunner, 'underTest' | 'seed' | 'effort'>;
 
 export function runSearchTask<Task extends SearchTask>(

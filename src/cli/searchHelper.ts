@@ -1,0 +1,59 @@
+/**
+ * Lets a second thread share the search of one theorem.
+ *
+ * The check takes its tasks from the front of a list, and the thread of `searchThread.ts` from the back. A task has the
+ * same result in both, so the clock and the failures of the thread only affect how long the check takes.
+ */
+
+import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import type { SearchHelper, SearchPlan, TaskResult } from '../testing/searchTasks.js';
+import type { UserInputs } from './loadTheoremFiles.js';
+
+/** The states of a task. A thread takes a task by changing its state atomically. */
+export const [FREE, TAKEN, FINISHED] = [0, 1, 2];
+
+export interface ThreadData {
+  readonly id: string;
+  readonly inputs: UserInputs;
+  readonly plan: SearchPlan;
+  readonly states: Int32Array;
+  /** Receives a {@link ThreadResult} before the state of a task becomes `FINISHED`, unless the task has failed. */
+  readonly port: MessagePort;
+}
+
+export type ThreadResult = readonly [index: number, result: TaskResult];
+
+/**
+ * A thread that runs out of memory ends without a message. So the check waits only for a multiple of the time that the
+ * search has taken so far, and then runs the task itself.
+ */
+const PATIENCE = { factor: 3, leastMilliseconds: 20_000 };
+
+/** Returns a helper for the theorem with this id. It starts its thread only if there is a long search. */
+export const searchHelper =
+  (id: string, inputs: UserInputs): SearchHelper =>
+  (plan) => {
+    const { port1: localPort, port2: port } = new MessageChannel();
+    const states = new Int32Array(new SharedArrayBuffer(4 * plan.tasks.length));
+    const workerData: ThreadData = { id, inputs, plan, states, port };
+    // The thread loads the user's files again, and must not repeat what they print.
+    const options = { workerData, transferList: [port], stdout: true, stderr: true };
+    const worker = new Worker(new URL('../cli/searchThread.js', import.meta.url), options);
+    worker.on('error', () => undefined).unref();
+    const started = performance.now();
+    const results = new Map<number, TaskResult>();
+    return {
+      take(index) {
+        if (Atomics.compareExchange(states, index, FREE, TAKEN) === FREE) return undefined;
+        const patience = Math.max(PATIENCE.leastMilliseconds, PATIENCE.factor * (performance.now() - started));
+        Atomics.wait(states, index, TAKEN, patience);
+        for (let next = receiveMessageOnPort(localPort); next; next = receiveMessageOnPort(localPort))
+          results.set(...(next.message as ThreadResult));
+        return results.get(index);
+      },
+      stop() {
+        localPort.close();
+        void worker.terminate();
+      },
+    };
+  };
