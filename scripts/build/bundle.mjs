@@ -4,6 +4,7 @@
  * All entry points share their chunks, so a user's theorem file and the command line see the same scenario objects.
  * The dependencies and peer dependencies of package.json are imported at run time. CONTRIBUTING.md says what is bundled.
  */
+import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -53,7 +54,7 @@ async function bundle(name, options) {
   recordPackages(name, result.metafile);
   for (const { path, contents } of result.outputFiles) {
     if (existsSync(path) && readFileSync(path).equals(contents)) continue;
-    // This entry point imports the engine and the theorems by the hash of their contents, so it changes with them.
+    // This entry point imports the engine by the hash of its contents, which include the hash of the theorems.
     if (path === join(root, 'dist', 'cli', 'writeIndex.js'))
       rmSync(join(root, 'dist', 'handbook.json'), { force: true });
     mkdirSync(dirname(path), { recursive: true });
@@ -94,8 +95,8 @@ const keepEngineTogether = {
 };
 
 /**
- * Runs the file of a handbook theorem only when the theorem is used, which saves a third of the loading time. esbuild
- * wraps a module in a function if it is imported with `require`.
+ * Runs the file of a handbook theorem only when the theorem is used. esbuild wraps a module in a function if it is
+ * imported with `require`.
  */
 const deferTheoremFiles = {
   name: 'defer-theorem-files',
@@ -107,6 +108,76 @@ const deferTheoremFiles = {
       ),
       loader: 'ts',
     }));
+  },
+};
+
+const THEOREMS = join(root, 'theorems');
+
+/** The modules of the engine that the theorems import, by their paths in the repository. */
+const importedByTheorems = new Set();
+
+/** Leaves the engine out of the bundle of the theorems. */
+const withoutEngine = {
+  name: 'without-engine',
+  setup(plugin) {
+    plugin.onResolve({ filter: /./ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
+      if (pluginData) return undefined;
+      const resolved = await plugin.resolve(path, { kind, importer, resolveDir, pluginData: true });
+      if (resolved.errors.length > 0 || resolved.path.startsWith(THEOREMS)) return undefined;
+      const module = relative(root, resolved.path).replaceAll('\\', '/');
+      importedByTheorems.add(module);
+      return { path: module, external: true };
+    });
+  },
+};
+
+/**
+ * The theorems are a quarter of the program, and most commands use none of them. They are a CommonJS file, which Node
+ * can load synchronously on first use. It exports a function that receives the engine's modules through `require`.
+ */
+const handbook = await bundle('handbook', {
+  entryPoints: ['theorems/files.generated.ts'],
+  plugins: [deferTheoremFiles, withoutEngine],
+  outfile: 'dist/handbook/theorems.cjs',
+  format: 'iife',
+  globalName: 'handbook',
+  banner: { js: "'use strict';module.exports=(require)=>{" },
+  footer: { js: 'return handbook.files}' },
+  target: 'es2022',
+  minifyWhitespace: true,
+  minifySyntax: true,
+  lineLimit: 120,
+});
+
+/** The two targets of `#handbook` in package.json. Only Node can load a file synchronously. */
+const HANDBOOK_LOADERS = {
+  'lazy.js': `import { createRequire } from 'node:module';
+export default (modules) => createRequire(import.meta.url)('./theorems.cjs')(modules);
+`,
+  'eager.js': "export { default } from './theorems.cjs';\n",
+};
+for (const [name, code] of Object.entries(HANDBOOK_LOADERS)) {
+  const path = join(root, 'dist', 'handbook', name);
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== code) writeFileSync(path, code);
+}
+
+/** Replaces the table of the theorems' files by one that loads their bundle when a theorem is first used. */
+const loadTheoremsLazily = {
+  name: 'load-theorems-lazily',
+  setup(plugin) {
+    plugin.onLoad({ filter: /theorems.files\.generated\.ts$/ }, ({ path }) => {
+      const ids = [...readFileSync(path, 'utf8').matchAll(/^ {2}'(.+)': /gm)].map(([, id]) => id);
+      const modules = [...importedByTheorems].sort();
+      // The stored index and stored verdicts are out of date if the program changes, so it must change with the theorems.
+      const hash = createHash('sha256').update(handbook.outputFiles[0].contents).digest('hex');
+      const contents = `import load from '#handbook';
+${modules.map((module, i) => `import * as module${i} from '../${module}';`).join('\n')}
+const modules = { ${modules.map((module, i) => `'${module}': module${i}`).join(', ')}, hash: '${hash}' };
+let loaded;
+const define = (id) => (loaded ??= load((module) => modules[module]))[id]();
+export const files = Object.fromEntries(${JSON.stringify(ids)}.map((id) => [id, () => define(id)]));`;
+      return { contents, loader: 'js' };
+    });
   },
 };
 
@@ -124,7 +195,7 @@ const useInstalledFastCheck = {
 };
 
 const program = {
-  plugins: [keepEngineTogether, deferTheoremFiles, useInstalledFastCheck],
+  plugins: [keepEngineTogether, loadTheoremsLazily, useInstalledFastCheck],
   entryPoints: entries,
   outdir: 'dist',
   splitting: true,
@@ -141,6 +212,7 @@ const program = {
   chunkNames: 'chunks/[name]-[hash]',
   // Papa Parse and unified-latex import modules of Node without the prefix.
   external: [
+    '#handbook',
     'node:*',
     'stream',
     'path',
@@ -165,6 +237,8 @@ writeFileSync(
     ...serverFiles,
     'package.json',
     'dist/handbook.json',
+    'dist/handbook/lazy.js',
+    'dist/handbook/theorems.cjs',
     'dist/optimizers/adapter.py',
     'dist/data/fashion-mnist.bin.gz',
     'node_modules/mathjs/package.json',

@@ -1,6 +1,7 @@
 /** The parser's position in the tokens of a formula, and the brackets that are open there. */
 
 import { FormulaError, formatValue } from '../../common/errors.js';
+import { memoizeByText } from '../../common/lazy.js';
 import { ownValue } from '../../common/suggestions.js';
 import { INSTEAD } from './commands.js';
 import { isLatex, type Token, tokensOf } from './lexer.js';
@@ -32,17 +33,21 @@ const NOT_OPENING = new Set([...")]},;:=>~⟩⌋⌉*/^'⊙_≲!∉", '<=', '>=',
 /** Signs that continue a formula in the next row of an alignment. */
 const CONTINUING = new Set([...'+-*/=<>,;)]', '<=', '>=', '\\end']);
 
+/** The tokens of each text that has been read. Unlike its syntax tree, they do not refer to the field that has the text. */
+const lexed = memoizeByText((): { tokens?: readonly Token[] } => ({}));
+
 /** @throws {@link FormulaError} for a character or command that has no meaning. */
-export function tokenize(source: Source, isMultiline = false): Token[] {
+export function tokenize(source: Source, isMultiline = false): readonly Token[] {
   const { symbols } = source;
-  const tokens = tokensOf(isMultiline ? source.text : source.text.replaceAll('\n', ' '), (expected, { from, to }) => {
+  const plain = isMultiline ? source.text : source.text.replaceAll('\n', ' ');
+  const tokens = (lexed(plain).tokens ??= tokensOf(plain, (expected, { from, to }) => {
     const text = source.text.slice(from, to);
     const hint = 'boundlab reads a subset of LaTeX, and expands macros only in `check paper.tex`.';
     if (expected === 'a command')
       return fail({ source, from, to }, `the command ${text} is not supported`, ownValue(INSTEAD, text) ?? hint);
     const problem = expected === 'a character' ? 'part of the formula language' : expected;
     return fail({ source, from, to }, `"${text}" is not ${problem}`);
-  });
+  }));
   if (!symbols) return tokens;
   return tokens.map((token) =>
     token.is === 'word' ? { ...token, text: symbols.get(token.from) ?? token.text } : token,
