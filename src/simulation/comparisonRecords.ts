@@ -63,6 +63,8 @@ export function comparisonRecords(
     within?: readonly number[];
     mode: ComparisonMode;
     outside?: boolean;
+    /** Compares run 0 in float64 without estimates of its rounding errors. */
+    isRough?: boolean;
     /** Changes the values of a run before they are compared. */
     adjust?: (observed: Observed) => Observed;
   },
@@ -84,7 +86,9 @@ export function comparisonRecords(
     const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
     compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, collect);
   } else {
-    const direct = runner.direct(entry.testCase, run, precision, selectedSteps);
+    const direct = options.isRough
+      ? runner.rough(entry.testCase, selectedSteps)
+      : runner.direct(entry.testCase, run, precision, selectedSteps);
     const observed = adjust?.(direct) ?? direct;
     compareRows(comparerIn(observed.A), observed, step, collect);
   }

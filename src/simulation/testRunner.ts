@@ -77,6 +77,13 @@ export class TestRunner {
     );
   }
 
+  /** Returns a float64 run without estimates of its rounding errors, which is faster. It is not to be used for a verdict. */
+  rough(testCase: TestCase, at?: readonly number[]): Observed {
+    return getOrCompute(this.runs, this.cacheKey(testCase, 'rough', at), () =>
+      this.prepare(testCase, 'float64').run(this.streams(testCase, 0), at, true),
+    );
+  }
+
   /** Returns the constants and the parameters of a test case in float64. */
   scope(testCase: TestCase): Prepared['scope'] {
     return this.prepare(testCase, 'float64').scope;

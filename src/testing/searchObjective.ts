@@ -58,6 +58,8 @@ export interface ObjectiveOptions {
  * clear excesses is examined.
  */
 const PATIENCE = { least: 3, fraction: 0.2 } as const;
+/** The largest fraction of the runs without rounding estimates that may have to be repeated with them. */
+const MAX_REPEATED = 0.1;
 /** The work that is counted for generating a test case, in addition to that of preparing and running it. */
 const GENERATION_WORK = 0.4 * WORK_PER_TEST_CASE;
 
@@ -80,6 +82,8 @@ export class SearchObjective {
   private start = workDone();
   private readonly roundings = new Map<number, number>();
   private preciseWork = 0;
+  /** For each combination of scenarios: the runs without rounding estimates, and how many had to be repeated. */
+  private readonly roughRuns = new Map<string, { readonly runs: number; readonly repeated: number }>();
   private readonly filters: ReadonlyMap<number, CandidateFilter>;
 
   constructor(
@@ -144,9 +148,12 @@ export class SearchObjective {
     // All claims share one run, which may stop after the last iteration to which any of them applies.
     const claims = this.targets.map((one) => one.claim);
     const within = mode === 'every-run' && !isCached ? applicableSteps(runner, claims, testCase) : undefined;
-    const records = comparisonRecords(runner, claim, entry, { run: 0, mode, within }).filter(
-      ({ comparison }) => comparison.outcome !== 'skipped',
-    );
+    const compare = (isRough: boolean): ComparisonRecord[] =>
+      comparisonRecords(runner, claim, entry, { run: 0, mode, within, isRough }).filter(
+        ({ comparison }) => comparison.outcome !== 'skipped',
+      );
+    const rough = mode === 'every-run' && !isCached && this.isRoughFirst(entry) ? compare(true) : undefined;
+    const records = rough && this.canTrust(index, entry, rough) ? rough : compare(false);
     const excesses = records.filter(isSuspect);
     // At k = 0 many bounds are attained by definition, so that comparison counts only if it is the only one.
     const later = records.filter(({ at }) => at.k !== 0);
@@ -158,6 +165,29 @@ export class SearchObjective {
       reached: this.reached(index, ratios),
       ...(excesses.length > 0 && { excesses: { records: excesses, mode } }),
     };
+  }
+
+  /** A run without rounding estimates pays only in scenarios where it rarely has to be repeated with them. */
+  private isRoughFirst({ scenario }: Entry): boolean {
+    const { runs, repeated } = this.roughRuns.get(scenario) ?? { runs: 0, repeated: 0 };
+    return !this.runner.underTest.theorem.observe && repeated <= 1 + MAX_REPEATED * runs;
+  }
+
+  /**
+   * Tests whether rounding estimates are unnecessary: there is no excess and no ratio to report, and the sides have not
+   * decayed to the size of rounding errors.
+   */
+  private canTrust(index: number, { scenario }: Entry, records: readonly ComparisonRecord[]): boolean {
+    const highest = this.highest.get(index)?.comparison.ratio ?? -1;
+    const sizeOf = ({ comparison }: ComparisonRecord): number =>
+      Math.max(Math.abs(comparison.left), Math.abs(comparison.right));
+    const floor = FLOAT_MARGIN * records.reduce((most, one) => Math.max(most, sizeOf(one)), 0);
+    const isTrusted = records.every(
+      (one) => !isSuspect(one) && sizeOf(one) >= floor && (one.at.k === 0 || one.comparison.ratio <= highest),
+    );
+    const { runs, repeated } = this.roughRuns.get(scenario) ?? { runs: 0, repeated: 0 };
+    this.roughRuns.set(scenario, { runs: runs + 1, repeated: repeated + Number(!isTrusted) });
+    return isTrusted;
   }
 
   private sample(runner: TestRunner, { index, claim }: Target, entry: Entry): RatioReached[] {

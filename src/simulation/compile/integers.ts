@@ -118,13 +118,18 @@ export function bindIndex(c: Compiler, index: Variable): number {
   return slot;
 }
 
-/** Compiles a loop from `first` to `last`, inclusive. */
+/**
+ * Compiles a loop from `first` to `last`, inclusive.
+ *
+ * @param needed - Returns the positions, from 0, at which the body has an effect, or undefined if they are not known.
+ */
 export function forEachIndex(
   c: Compiler,
   index: Variable,
   first: Code<number>,
   last: Code<number>,
   compileBody: () => void,
+  needed?: Code<readonly number[] | undefined>,
 ): Code {
   const outer = c.indices.get(index);
   let slot = 0;
@@ -140,12 +145,22 @@ export function forEachIndex(
     c.indices.delete(index);
     c.builder.assigned(index, 0);
   }
-  return (run) => {
+  const all: Code = (run) => {
     const end = last(run);
     for (let i = first(run) - 1; i < end; i++) {
       run.indices[slot] = i;
       body(run);
     }
+  };
+  if (!needed) return all;
+  return (run) => {
+    const positions = needed(run);
+    if (!positions) all(run);
+    else
+      for (const i of positions) {
+        run.indices[slot] = i;
+        body(run);
+      }
   };
 }
 

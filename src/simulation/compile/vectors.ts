@@ -6,17 +6,32 @@
  * to which code is added (`builder.ts`).
  */
 
-import { apply, literal } from '../../language/ir/build.js';
+import { apply, literal, oracleIndices } from '../../language/ir/build.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
-import { isApply, isLiteral, isScalar } from '../../language/ir/traverse.js';
+import {
+  isApply,
+  isLiteral,
+  isQuery,
+  isScalar,
+  isVariable,
+  mentions,
+  subexpressions,
+} from '../../language/ir/traverse.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import { STANDARD_SAMPLERS } from '../dense/sampling.js';
 import { type Compiler, unsupported } from './context.js';
 import { compileDense, isOverCoordinates } from './coordinates.js';
 import { entrywiseCode } from './entries.js';
 import type { Code } from './frame.js';
-import { compileCondition, compileInteger, compileStream, componentCount, forEachIndex } from './integers.js';
+import {
+  compileCondition,
+  compileInteger,
+  compilePosition,
+  compileStream,
+  componentCount,
+  forEachIndex,
+} from './integers.js';
 import type { VectorEntry } from './loops.js';
 import { writeHessianProduct, writeMinimizer, writeQuery } from './oracles.js';
 import { compileFactor } from './scalars.js';
@@ -165,13 +180,41 @@ function writeSum(c: Compiler, expr: ExprOf<'reduce'>, out: Code<Vector>, level:
   const { builder } = c;
   const total = builder.newVector();
   const [first, last] = expr.args.slice(0, 2).map((limit) => compileInteger(c, limit));
-  const loop = forEachIndex(c, expr.index, first, last, () => {
+  const addTerms = (): void => {
     for (const term of linearTerms(c, expr.args[2]))
       builder.emit(linearCombination(c, total, [{ of: total }, weighted(c, term)]));
-  });
+  };
+  const loop = forEachIndex(c, expr.index, first, last, addTerms, compileNeighbors(c, expr, last));
   builder.emit(linearCombination(c, total, []), level);
   builder.emit(loop, level);
   builder.emit(linearCombination(c, out, [{ by: termWeight(c, expr), of: total }]), level);
+}
+
+const neighborsByRow = new WeakMap<readonly Scalar[], readonly number[]>();
+
+/**
+ * For a gossip step `sum_j W_ij*v_j`, returns the positions of the nonzero weights of node i. On a ring there are three,
+ * so an iteration takes time linear in the number of nodes. Only a weight in float64 can be recognized as zero.
+ */
+function compileNeighbors(
+  c: Compiler,
+  { index, args }: ExprOf<'reduce'>,
+  last: Code<number>,
+): Code<readonly number[] | undefined> | undefined {
+  const [weight, vector] = args[2].args;
+  if (!isLiteral(args[0], 1) || !isApply(args[2], 'multiply') || !isQuery(weight, 'mixingWeight')) return undefined;
+  const [node, neighbor] = oracleIndices(weight);
+  // A term that is left out must not query an oracle, which may draw random numbers.
+  const isStored = subexpressions(vector).every(({ op }) => op === 'variable' || op === 'apply' || op === 'literal');
+  if (!isStored || !isVariable(neighbor, index) || mentions(node, index)) return undefined;
+  const position = compilePosition(c, node);
+  return (run) => {
+    const row = run.oracle.weights[position(run)];
+    if (row?.length !== last(run)) return undefined;
+    let neighbors = neighborsByRow.get(row);
+    if (!neighbors) neighborsByRow.set(row, (neighbors = [...row.keys()].filter((j) => (row[j] as unknown) !== 0)));
+    return neighbors;
+  };
 }
 
 /** Returns the weight 1/n of a term of a mean, and undefined for a sum. */
