@@ -9,13 +9,13 @@ import { build } from 'esbuild';
  * Bundles a program of this folder, and gives `work` a function that runs it in a new process and parses its output as
  * JSON.
  *
- * @param entry - A file name such as 'handbookRun.ts'.
+ * @param entry - A file name such as 'handbookRun.ts', or the URL of such a program in another checkout.
  * @param work - Also receives a temporary folder, which is removed afterwards.
  */
-export async function inProcess<Measured>(
+export async function inProcess<Measured, Result = string>(
   entry: string,
-  work: (run: (...args: string[]) => Measured, folder: string) => string,
-): Promise<string> {
+  work: (run: (...args: string[]) => Measured, folder: string) => Result | Promise<Result>,
+): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
     const program = join(folder, 'program.mjs');
@@ -30,7 +30,7 @@ export async function inProcess<Measured>(
     });
     const run = (...args: string[]): Measured =>
       JSON.parse(execFileSync('node', [program, ...args], { encoding: 'utf8', maxBuffer: 2 ** 28 })) as Measured;
-    return work(run, folder);
+    return await work(run, folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -10,6 +10,7 @@ import { proofsBench } from './proofs.js';
 import { pythonBench } from './python.js';
 import { askedBench, foundProofsBench, questionsBench, sharperBench } from './questions.js';
 import { simulationBench } from './simulation.js';
+import { speedBench } from './speed.js';
 import { startBench } from './start.js';
 import { statisticsBench } from './statistics.js';
 import { writeSummaryPage } from './summaryPage.js';
@@ -38,6 +39,7 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
   handbook: handbookBench,
   check: checkBench,
   'user-theorems': userCheckBench,
+  speed: speedBench,
   'false-claims': falseClaimsBench,
   page: pageBench,
   analyze: analyzeBench,
@@ -52,12 +54,12 @@ const programs: Readonly<Record<string, string>> = {
   rates: 'bench/rates.ts',
 };
 
-/** These write a page of the documentation, so they also run only on request. */
-const PAGE_WRITERS = ['sharper', 'summary'];
+/** These write a page of the documentation or need another checkout, so they also run only on request. */
+const ON_REQUEST = ['sharper', 'summary', 'speed'];
 
 const words = process.argv.slice(2);
 const names = [...Object.keys(sections), ...Object.keys(programs)];
-const defaults = Object.keys(sections).filter((name) => !PAGE_WRITERS.includes(name));
+const defaults = Object.keys(sections).filter((name) => !ON_REQUEST.includes(name));
 const selected = words.length === 0 ? defaults : names.filter((name) => words.includes(name));
 const rowFilters = words.filter((word) => !names.includes(word));
 if (selected.length === 0) {

@@ -97,6 +97,9 @@ const exampleNames = (words: readonly string[]): string[] =>
     .flatMap(([family, all]) => Object.keys(all).map((name) => `${family}/${name}`))
     .filter((name) => matchesAny(words, name));
 
+/** The examples in which PEPit solves the same SDP. */
+export const comparableExamples = (): string[] => exampleNames([]).filter(isAlike);
+
 /** Returns the total times of the examples in which both programs solve the same SDP, from one run of each. */
 export const worstCaseSummary = (words: readonly string[]): Promise<string> =>
   inProcess<Measured[]>('worstCaseRow.ts', (run) => {

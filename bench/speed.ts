@@ -1,0 +1,125 @@
+/**
+ * Compares the speed of this checkout with another built one: `npm run bench -- speed CHECKOUT [ROW...] [CASES.json...]`.
+ *
+ * The rows are `first`, `users`, `d-psgd` and `pepit`. A file of cases is a list of `{ id, args }`, whose `check`
+ * commands are run with `--quick`.
+ */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { readCheckouts, theoremSource, timedCheck, timedCommand } from './checkouts.js';
+import { inProcess } from './inProcess.js';
+import type { TimedProcess } from './processorTime.js';
+import { table } from './table.js';
+import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.js';
+import { comparableExamples } from './worstCase.js';
+import type { Measured } from './worstCaseRow.js';
+
+/** A description, and one figure for each of the two checkouts. */
+type Row = readonly [name: string, figures: readonly number[]];
+
+const FIRST_CHECK = ['check', 'x+ = x - ∇f(x)/L', '--assume', 'convex', '--claim', 'f(x) - f* <= L*D^2/(5*k + 2)'];
+const TURNS = { first: 9, pepit: 3 };
+
+const DPSGD_WITHOUT_PROOF = `import { theorems } from 'boundlab/theorems';
+const stated = theorems['decentralized/d-psgd'];
+export default { ...stated, claims: stated.claims.map((claim) => ({ ...claim, proof: undefined })) };
+`;
+
+/** Returns the rows of the wall time and the processor time. Each checkout has a list of runs, which `select` reduces. */
+const timeRows = (name: string, runs: readonly (readonly TimedProcess[])[], select = Math.max): Row[] => [
+  [`${name}, wall seconds`, runs.map((all) => select(...all.map(({ wallSeconds }) => wallSeconds)))],
+  [`${name}, processor seconds`, runs.map((all) => select(...all.map(({ seconds }) => seconds)))],
+];
+
+/** Runs each item in all checkouts before the next one, so that a change of the load affects them alike. */
+function alternating<T, R>(
+  checkouts: readonly string[],
+  items: readonly T[],
+  run: (checkout: string, item: T) => R,
+): R[][] {
+  const byItem = items.map((item) => checkouts.map((checkout) => run(checkout, item)));
+  return checkouts.map((_, i) => byItem.map((results) => results[i]));
+}
+
+function checkExpecting(checkout: string, source: string, results: readonly string[]): TimedProcess {
+  const timed = timedCheck(checkout, source);
+  if (!results.includes(timed.result)) throw new Error(`${checkout}: the result is ${timed.result} for\n${source}`);
+  return timed;
+}
+
+/** Returns the geometric mean of the least time of each example. */
+function meanTime(turns: readonly (readonly Measured[])[], time: (one: Measured) => number): number {
+  const logs = turns[0].map((_, i) => Math.log(Math.min(...turns.map((turn) => time(turn[i])))));
+  return Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
+}
+
+function pepitRows(checkouts: readonly string[]): Promise<Row[]> {
+  const [ours, theirs] = checkouts.map((checkout) => pathToFileURL(resolve(checkout, 'bench/worstCaseRow.ts')).href);
+  const names = comparableExamples();
+  const jobs = JSON.stringify([names.map((name) => ({ name })), false]);
+  return inProcess<Measured[], Row[]>(ours, (runOurs) =>
+    inProcess<Measured[], Row[]>(theirs, (runTheirs) => {
+      const turns = Array.from({ length: TURNS.pepit }, () => [runOurs(jobs), runTheirs(jobs)]);
+      const means = (time: (one: Measured) => number): number[] =>
+        [0, 1].map((i) =>
+          meanTime(
+            turns.map((turn) => turn[i]),
+            time,
+          ),
+        );
+      return [
+        [`PEPit's ${names.length} examples with reading, mean ms`, means((one) => one.reading + one.milliseconds)],
+        ['the same, solving only', means((one) => one.milliseconds)],
+      ];
+    }),
+  );
+}
+
+const ROWS: Readonly<Record<string, (checkouts: readonly string[]) => Row[] | Promise<Row[]>>> = {
+  first(checkouts) {
+    const runs = alternating(checkouts, Array.from({ length: TURNS.first }), (one) => timedCommand(one, FIRST_CHECK));
+    return timeRows(`the README's first check, least of ${TURNS.first}`, runs, Math.min);
+  },
+  users(checkouts) {
+    const sources = Object.values({ ...TRUE_THEOREMS, ...FALSE_THEOREMS }).map(theoremSource);
+    const results = ['holds', 'proved', 'violated', 'inconclusive'];
+    const runs = alternating(checkouts, sources, (checkout, source) => checkExpecting(checkout, source, results));
+    return timeRows(`slowest of the ${sources.length} users' theorems`, runs);
+  },
+  'd-psgd': (checkouts) =>
+    timeRows(
+      'D-PSGD without its proof',
+      checkouts.map((one) => [checkExpecting(one, DPSGD_WITHOUT_PROOF, ['holds'])]),
+    ),
+  pepit: pepitRows,
+};
+
+/** Only this checkout runs all cases. The other one runs the slowest of them. */
+function caseRows([ours, theirs]: readonly string[], files: readonly string[]): Row[] {
+  const cases = files
+    .flatMap((file): { id: string; args: string[] }[] => JSON.parse(readFileSync(file, 'utf8')))
+    .filter(({ args }) => args[0] === 'check')
+    .map(({ id, args }) => ({ id, args, ...timedCommand(ours, [...args, '--quick']) }));
+  const slowest = cases.reduce((a, b) => (b.wallSeconds > a.wallSeconds ? b : a));
+  const other = timedCommand(theirs, [...slowest.args, '--quick']);
+  return [
+    ...timeRows(`slowest of ${cases.length} cases (${slowest.id})`, [[slowest], [other]]),
+    ['largest memory of a case, MB', [Math.max(...cases.map(({ megabytes }) => megabytes)), Number.NaN]],
+  ];
+}
+
+export async function speedBench(args: readonly string[]): Promise<string> {
+  const { checkouts, words } = readCheckouts(args);
+  if (checkouts.length !== 2) return 'Give the folder of one other built checkout.';
+  const files = words.filter((word) => word.endsWith('.json'));
+  const rows: Row[] = [];
+  for (const [name, measure] of Object.entries(ROWS))
+    if (words.length === 0 || words.includes(name)) rows.push(...(await measure(checkouts)));
+  if (files.length > 0) rows.push(...caseRows(checkouts, files));
+  const format = (x: number): string => (Number.isNaN(x) ? '-' : x.toPrecision(3));
+  return table(
+    ['', 'this checkout', 'the other', 'ratio'],
+    rows.map(([name, [ours, theirs]]) => [name, ...[ours, theirs, ours / theirs].map(format)]),
+  );
+}
