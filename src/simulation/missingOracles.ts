@@ -52,8 +52,9 @@ export function missingOracle(
     return results.get(name);
   };
   const needed = requirementsOf(library, theorem, `theorem ${id}`);
-  // Without assumptions on the objective, a problem need not have one.
-  if (!needed.some(({ assumption }) => assumption.axis === 'objective')) return probe(combination);
+  // Without assumptions on the objective, a problem need not have one. A Hessian depends on the objective's formula.
+  if (system?.hasHessians || !needed.some(({ assumption }) => assumption.axis === 'objective'))
+    return probe(combination);
   const assumed = needed.map(({ requirement }) => requirement.fact);
   // Most methods need no optional oracle. One run on a problem without any shows this for all combinations.
   return probe(`bare ${assumed}`, (setup) => bare(setup, factsOf(library, setup), assumed)) && probe(combination);

@@ -39,7 +39,9 @@ export function describeCase(
   const formula = scenario?.formula;
   const formulaData = scenario?.formulaData?.(objective?.instance);
   const initialPoint = setup.objective && [...setup.objective.start];
-  const streams = run && new TestRunner(underTest, run.seed, effortOf({})).streams(testCase, run.index);
+  // The arbitrary values of a system are part of the test case, so any run shows them.
+  const shown = run ?? (theorem.system && { seed: 1, index: 0 });
+  const streams = shown && new TestRunner(underTest, shown.seed, effortOf({})).streams(testCase, shown.index);
   const points = {
     ...(theorem.isLemma && initialPoint && { [theorem.notation?.iterate ?? 'x']: initialPoint }),
     ...(streams && arbitraryPoints(underTest, testCase, streams)),

@@ -8,9 +8,10 @@
 
 import { DefinitionError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import { parseFormula } from '../language/check/formula.js';
 import { freeSymbols } from '../language/ir/formula.js';
+import { parseExpression } from '../language/syntax/parser.js';
 import { endValue, integerRange, numberOf, ruleOf, tableOf } from '../simulation/parameterRules.js';
+import { checkNumbers } from './complete/scalars.js';
 import type { Rules } from './theoremSpec.js';
 
 /** The largest horizon that is tested if a theorem gives none. */
@@ -102,8 +103,10 @@ function exceeds(range: string, hypothesis: string, where: string): boolean {
   if (tested.lengths.join() !== claimed.lengths.join()) return true;
   const [inner, outer] = [ruleOf(tested.item, where), ruleOf(claimed.item, where)];
   if (outer.kind === 'formula') return true;
-  const constant = (formula: string): number =>
-    freeSymbols(parseFormula(formula, where)).length === 0 ? numberOf(formula, where) : Number.NaN;
+  const constant = (text: string): number => {
+    const formula = checkNumbers(parseExpression({ text, where }));
+    return formula && freeSymbols(formula).length === 0 ? numberOf(text, where) : Number.NaN;
+  };
   if (inner.kind !== 'range') {
     const values = inner.kind === 'choice' ? inner.values : [constant(inner.formula)];
     return values.some((value) => Number.isNaN(value) || excludes(outer, value, false, constant));

@@ -35,7 +35,12 @@ function restated(theorem: Theorem, definitions?: Record<string, string>): Theor
   return stated({
     ...fields,
     strict: false,
-    assumes: [...new Set([...(fields.assumes ?? []), ...theorem.claims[0].assumes])],
+    assumes: [
+      ...new Set([
+        ...(fields.assumes ?? []),
+        ...theorem.claims.map(({ assumes }) => assumes).toSorted((a, b) => b.length - a.length)[0],
+      ]),
+    ],
     symbols: definitions ? undefined : specOf(theorem)!.symbols,
     where: Array.isArray(where) ? [...where, ...lines] : { ...definitions, ...where },
     claim: `|${iterate}_${counter} - ${iterate}_${first}|_1 <= 1`,

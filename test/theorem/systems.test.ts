@@ -164,6 +164,16 @@ describe('the reading', () => {
     expect(readingOf(text(name))).toBe(readingOf(text('Q')).replaceAll('Q', name));
   });
 
+  it.each([
+    [{ where: ['|x_0 - x*| <= R'], claim: 'f(x_k) - f* <= L*R^2' }, '|x_0 - x*|'],
+    [{ method: INNER.replace('{k,2}', '{k,H}'), where: ['H ∈ {2, ..., 5}'] }, 'H in 2..5'],
+    [{ method: `a_0 = 1; a_k = 1/k, k >= 1; ${INNER.replace('/L', '*a_k')}` }, 'k = 0, 1, ...'],
+    [{ method: `x_0 = 0; ${INNER}` }, 'x_0 = 0_d'],
+    [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'a_0 in (0, 1]'],
+  ])('keeps what %j says', (text, expected) => {
+    expect(readingOf(text)).toContain(expected);
+  });
+
   it('has a training set, its neighbor and the population', () => {
     const method = 'i_t ~ 1..n; w_{t+1} = w_t - ∇f(w_t; z_{i_t})/L; v_0 = w_0; v_{t+1} = v_t - ∇f(v_t; y_{i_t})/L';
     const where = ['z_1, ..., z_n ~ D', 'y_1 ~ D', 'y_i = z_i, i = 2..n', 'R(w) = E_{z~D}[f(w; z)]'];
@@ -185,13 +195,24 @@ it.each<[string, Partial<TestText>]>([
   ['may be random', { method: `${INNER} + u_k; u_k ~ normal`, claim: 'E[f(x_{k+1})] <= f(x_k)' }],
   ['added to a vector', { method: `${INNER} + u_k; u_k ~ normal(0, 1)` }],
   ['only an explicit bound', { claim: 'f(x_k) - f* = O(1/k)' }],
-  ['no equation gives', { where: ['a_i = 1/i, i = 2..4'], claim: 'a_1 <= 1' }],
+  ['leaves out a_k for the index 0', { where: ['a_k > 0', 'a_k <= 1, ∀ k >= 3'], claim: 'a_k <= 1' }],
+  ['only some terms of a', { where: ['a_k > 0', 'a_k <= 1, ∀ k <= 3'], claim: 'a_k <= 1' }],
+  ['cannot be used here', { where: ['|x_k - x*| <= R'] }],
+  ['about the initial point', { assumes: ['sublevel-smooth(L)'], method: `x_0 = 0; ${INNER}` }],
+  ['cannot set it', { assumes: [...SMOOTH, 'quasar-convex(c)'], method: `x_0 = 0; ${INNER}` }],
+  ['leaves out a_i for the index 1', { where: ['a_i = 1/i, i = 2..4'], claim: 'a_1 <= 1' }],
   ['both the index of an equation and a number', { where: ['0 <= j <= 5'] }],
   ['these conditions on u', { where: ['u_k ∈ ℝ^d', '|u_k| < 1'], claim: '|u_k| <= 1' }],
   ['a single random entry', { assumes: SUM, method: `${INNER}; i ~ 1..n; t_{i,0} = 0; t_{i,k+1} = ∇f_i(x_k)` }],
 ])('says "%s"', (message, text) => {
   expect(() => stated({ ...BASE, ...text })).toThrow(BoundlabError);
   expect(() => stated({ ...BASE, ...text })).toThrow(message);
+});
+
+it('compresses vectors in a theorem without a function', () => {
+  const method = 'x_{i,0} ∈ ℝ^d; x_{i,k+1} = sum_{j=1}^{m} W_{i,j}*C(x_{j,k}), i = 1..m';
+  const { values } = run({ assumes: ['doubly-stochastic', 'contraction(c)'], method, claim: '|x_{1,k}| <= 1' });
+  expect(values.every(Number.isFinite)).toBe(true);
 });
 
 it('rejects an index beyond the range of the workers when it runs', () => {

@@ -318,7 +318,7 @@ export class TextPrinter {
 
   /** Prints a distribution, or the set of an arbitrary value. */
   private distribution({ distribution, args, type, arbitrary }: ExprOf<'draw'>): string {
-    const parameters = args.map(this.text);
+    const parameters = args.map((arg) => this.enclosed(arg));
     const [first, last] = parameters;
     const sizes = sizesOf(type).map(this.text);
     const power = sizes.length > 0 ? `^(${sizes.join(' x ')})` : '';

@@ -68,6 +68,8 @@ const STRIDE = 32;
 
 /** The overhead of one term of a sum, or one entry of an array. */
 const TERM_WORK = 15;
+/** The overhead of computing one member of a definition, or of one call of an oracle. */
+const MEMBER_WORK = 200;
 
 /** Up to three indices below this make one integer key. */
 const KEY_BASE = 2 ** 17;
@@ -177,12 +179,11 @@ export class DenseCompiler {
     if (expr.of?.role === 'loss' || expr.of?.role === 'other')
       fail(expr.span, `the function ${expr.of.name} is not supported in a method with several indices`);
     const args = expr.args.map((arg) => this.value(arg, context));
-    return (evaluation) =>
-      evaluation.problem!.answer(
-        expr,
-        args.map((arg) => arg(evaluation)),
-        evaluation.sample,
-      );
+    return (evaluation) => {
+      const values = args.map((arg) => arg(evaluation));
+      countWork(MEMBER_WORK);
+      return evaluation.problem!.answer(expr, values, evaluation.sample);
+    };
   }
 
   private integer(expr: Expr, context: Context): DenseCode<number> {
@@ -341,6 +342,7 @@ export class DenseCompiler {
       if (members.has(key)) fail(span, `${variable.name} is defined in terms of itself`);
       expectInRange(evaluation, indices, span);
       if (indices[axis] > first + STRIDE) member(evaluation, indices.with(axis, indices[axis] - STRIDE), span);
+      countWork(MEMBER_WORK);
       members.set(key, undefined);
       const value = compute(evaluation, indices, span);
       members.set(key, value);

@@ -41,6 +41,13 @@ export class DenseProblem {
       return (this.weights ??= this.setup.network!.weights.map((row) => row.map(this.A.of)));
     const { A, oracle } = this;
     const x = args[0] as unknown as Vector;
+    const { dim } = this.setup.objective!;
+    if (Array.isArray(x) && x.length !== dim)
+      fail(
+        span,
+        `this point has ${x.length} coordinates, but the problem has ${dim}`,
+        'Write ℝ^d for the space of the points.',
+      );
     const indices = args.slice(args.length - indexCount).map((index) => A.toNumber(index as Scalar));
     const i =
       of?.role === 'objective' && query !== 'sample' && indexCount > 0 ? this.component(indices[0], span) : undefined;

@@ -43,7 +43,7 @@ export function withComponentConstants<T extends { readonly assumption: Property
       fail(
         (second ?? definition).span,
         `this use of the constants ${spanText(constant.span)} of the components is not supported`,
-        'Define one symbol as their maximum, as their mean if they are of smoothness, or as their minimum if they are of strong convexity.',
+        'Define one symbol as their maximum, as their mean if they are of smoothness, or as their minimum if they are of strong convexity. For the mean of their squares, assume mean-squared-smooth(L).',
       );
     absorbed.add(definition);
     return { ...entry, assumption: { ...property, constants: [checkNumbers(definition.left)!] } };

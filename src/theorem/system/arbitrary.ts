@@ -14,8 +14,8 @@ import {
 import { fail, type Span, spanText } from '../../language/syntax/source.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
 import { comparison, NUMBER_SETS, numeral } from '../complete/relations.js';
+import { DIMENSION_NAME } from './check.js';
 import { subjectsOf } from './indices.js';
-import { DIMENSION_NAME } from './ranges.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
 import { callNode, indexNode, substituteName } from './trees.js';
 
@@ -65,6 +65,15 @@ export function takeArbitrary(text: SystemText, indices: ReadonlySet<string>): A
     // `α_{t+1} <= α_t` limits the later term.
     const [target] = open.toSorted((a, b) => latestOffset(b) - latestOffset(a));
     if (!target) continue;
+    const quantifier = text.entries.find(
+      (other) => other.isQuantifier && other.span.source.text === entry.span.source.text,
+    );
+    if (quantifier)
+      fail(
+        quantifier.span,
+        `a limit on only some terms of ${target.name} is not supported`,
+        'State it for all of them.',
+      );
     const group = groups.get(shapeOf(target)) ?? { target, relations: [] };
     groups.set(shapeOf(target), {
       target: entry.kind === 'member' ? target : group.target,

@@ -7,7 +7,9 @@ import type { Scope } from '../../language/check/scope.js';
 import { COUNT, DIMENSION, HORIZON, NOWHERE, oracle, POINT, reference, variable } from '../../language/ir/build.js';
 import type { Notation, Variable } from '../../language/ir/nodes.js';
 import { primed, symbolFor } from '../../language/ir/symbols.js';
-import { DIMENSION_NAME } from './ranges.js';
+
+/** The dimension, under a name that no definition can hide. */
+export const DIMENSION_NAME = "d'";
 
 /** A method that consists of indexed equations, in standard form. */
 export interface SystemSpec {

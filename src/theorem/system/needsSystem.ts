@@ -9,6 +9,7 @@ import { GRADIENT_NAMES } from '../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../language/syntax/ast.js';
 import { assumptions as library } from '../../library/assumptions/index.generated.js';
+import type { Property } from '../complete/assumptions.js';
 import { headOf, isEquation, type Relation, sidesOf } from '../complete/relations.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
@@ -16,9 +17,12 @@ import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
 /** The distributions of the vectors that an update rule can draw. */
 export const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
 
+export const isOfNetwork = (assumption: Property | string): boolean =>
+  typeof assumption !== 'string' && ownValue(library, assumption.name)?.axis === 'network';
+
 /** Tests whether a theorem assumes something about a network, whose mixing matrix is then W. */
 export const assumesNetwork = ({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>): boolean =>
-  assumes.some((text) => ownValue(library, text.split('(')[0].trim().replaceAll(' ', '-'))?.axis === 'network');
+  assumes.some((text) => isOfNetwork({ name: text.split('(')[0].trim().replaceAll(' ', '-'), constants: [] }));
 
 export function needsSystem(
   spec: TheoremSpec<Rules>,
@@ -175,7 +179,13 @@ function hasMatrices(method: readonly Relation[], where: readonly Relation[], ha
     return node.kind === 'power' || node.kind === 'negate' ? inside(childNodes(node)[0]) : [node];
   };
   // An update rule can multiply a vector by the Hessian of the objective or by its inverse.
-  const beforeVectors = products.flatMap((factors) => factors.slice(0, -1).flatMap(inside));
+  const divisors = nodes.flatMap((node) =>
+    node.kind === 'product' ? node.factors.filter(({ operator }) => operator === '/') : [],
+  );
+  const beforeVectors = [
+    ...products.flatMap((factors) => factors.slice(0, -1)),
+    ...divisors.map(({ operand }) => operand),
+  ].flatMap(inside);
   const isHessian = (node: Node): boolean =>
     node.kind === 'derivative' &&
     node.order === 2 &&

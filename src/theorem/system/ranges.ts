@@ -4,11 +4,10 @@ import { offsetOf } from '../../language/check/targets.js';
 import { bareName, COORDINATE, type NameNode, type Node, nameNode, structureOf } from '../../language/syntax/ast.js';
 import { fail, spanText } from '../../language/syntax/source.js';
 import { comparison } from '../complete/relations.js';
+import { DIMENSION_NAME } from './check.js';
+import { subjectsOf } from './indices.js';
 import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
-import { namesIn, pointsOfOracles } from './trees.js';
-
-/** The dimension, under a name that no definition can hide. */
-export const DIMENSION_NAME = "d'";
+import { namesIn, pointsOfOracles, steppedSymbols } from './trees.js';
 
 interface Range {
   readonly entry: Entry;
@@ -22,6 +21,8 @@ export interface Loop {
   readonly first?: number;
   /** The T of `t = 1, ..., T`. */
   readonly horizon?: string;
+  /** Rejects a range of the counter that leaves out some iterations from a first one on. */
+  expectCovered(first: number): void;
 }
 
 const isSameText = (a: Entry, b: Entry): boolean => a.span.source.text === b.span.source.text;
@@ -50,11 +51,9 @@ const indicesOf = (entry: Entry): readonly Node[] => targetOf(entry)?.subscripts
 
 /**
  * Removes the ranges of indices. An index that ends at n becomes `i <= n` on the left side of its equations.
- *
- * @throws {@link FormulaError} if a range leaves out values that no other equation gives.
  */
 export function attachRanges(text: SystemText, counter: string): Loop {
-  const indexed = text.entries.flatMap((entry) => ('right' in entry ? [entry.left, entry.right] : [entry.left]));
+  const indexed = text.entries.flatMap(subjectsOf);
   const symbols = indexed.flatMap((side) => (side.kind === 'name' ? side.subscripts.map(indexSymbol) : []));
   const hasEquation = (entry: Entry): boolean =>
     text.entries.some((other) => isSameText(entry, other) && indicesOf(other).length > 0);
@@ -79,13 +78,31 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     return own ?? (symbol === counter ? undefined : shared[0]);
   };
   const loops = ranges.filter(({ symbol }) => symbol === counter);
-  const first = loops.length > 0 ? Math.min(...loops.map(firstOf)) : undefined;
+  const isAloneOrOfStep = (lines: readonly Entry[]): boolean =>
+    lines.length === 0 || steppedSymbols(lines).includes(counter);
+  // The range of a step size or of a limit does not tell where the method starts.
+  const isOfLoop = (range: Range): boolean =>
+    range.entry.isOfMethod === true && isAloneOrOfStep(text.entries.filter((entry) => follows(range, entry)));
+  const starts = loops.filter(isOfLoop).map(firstOf);
+  const ranged = text.entries.flatMap((entry) => {
+    const sides = subjectsOf(entry).flatMap((side) => (side.kind === 'name' ? side : []));
+    return sides.flatMap((target) =>
+      target.subscripts.flatMap((script, axis) => {
+        const { symbol, offset = 0 } = offsetOf(script) ?? {};
+        const range = symbol ? rangeFor(entry, symbol) : undefined;
+        return range ? { target, axis, offset, range } : [];
+      }),
+    );
+  });
+  const given = text.entries.flatMap((entry) => (entry.kind === 'inequality' ? [] : (targetOf(entry) ?? [])));
+  const expectCovered = (first: number): void => {
+    for (const { target, axis, offset, range } of ranged)
+      expectValues(given, target, axis, range.symbol === counter ? first + offset : 1, firstOf(range) + offset);
+  };
 
-  const withEnd = (line: Entry, script: Node, axis: number): Node => {
+  const withEnd = (line: Entry, script: Node): Node => {
     const { symbol, offset = 0 } = offsetOf(script) ?? {};
     const range = symbol ? rangeFor(line, symbol) : undefined;
-    if (range && text.isLine(line))
-      expectCovered(text, line, axis, symbol === counter ? first! + offset : 1, firstOf(range) + offset);
     const last = range?.last ?? (coordinates.includes(symbol) ? nameNode(DIMENSION_NAME, script.span) : undefined);
     const isSize = last && (bareName(last) !== undefined || fixedIndex(last) !== undefined);
     const startsAtOne = !range || firstOf(range) >= 1;
@@ -98,7 +115,7 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     if (left.kind !== 'name' || !(text.isLine(entry) || entry.kind === 'member')) return entry;
     return {
       ...entry,
-      left: { ...left, subscripts: left.subscripts.map((script, axis) => withEnd(entry, script, axis)) },
+      left: { ...left, subscripts: left.subscripts.map((script) => withEnd(entry, script)) },
     };
   });
   text.rewrite((node) => {
@@ -110,7 +127,11 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     const [lower, upper] = [range.first, range.last].map((value) => ({ value, isStrict: false }));
     return { ...node, binder: { ...node.binder, lower, upper } };
   });
-  return { first, horizon: loops.flatMap(horizonOf)[0] };
+  return {
+    first: starts.length > 0 ? Math.min(...starts) : undefined,
+    horizon: loops.flatMap(horizonOf)[0],
+    expectCovered,
+  };
 }
 
 const keyOf = (...nodes: (Node | undefined)[]): string => nodes.map((node) => node && structureOf(node)).join();
@@ -126,18 +147,17 @@ function horizonOf({ last }: Range): string[] {
     : fail(last.span, 'the number of iterations must be a symbol', 'Write T, and state its value under `where`.');
 }
 
-/** Requires an equation for each index from `from` up to the start of a range. */
-function expectCovered(text: SystemText, line: Entry, axis: number, from: number, start: number): void {
-  const { name } = targetOf(line)!;
-  const given = text.entries.flatMap((entry) =>
-    targetOf(entry)?.name === name ? (fixedIndex(indicesOf(entry)[axis]) ?? []) : [],
+/** Requires a line for each index from `from` up to the start of a range. */
+function expectValues(given: readonly NameNode[], target: NameNode, axis: number, from: number, start: number): void {
+  const indices = given.flatMap(({ name, subscripts }) =>
+    name === target.name ? (fixedIndex(subscripts[axis]) ?? []) : [],
   );
   for (let index = from; index < start; index++)
-    if (!given.includes(index))
+    if (!indices.includes(index))
       fail(
-        line.left.span,
-        `no equation gives ${spanText(line.left.span)} for the index ${index}`,
-        'Add one, or widen the range.',
+        target.span,
+        `this range leaves out ${spanText(target.span)} for the index ${index}`,
+        'Add a line for that index, or widen the range.',
       );
 }
 

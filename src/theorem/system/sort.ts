@@ -1,14 +1,19 @@
 /** Sorts the formulas of a theorem about a system of indexed equations into equations, assumptions and conditions on numbers. */
 
+import { ownValue } from '../../common/suggestions.js';
+import { START } from '../../language/check/condition.js';
 import type { ParsedDefinition } from '../../language/check/definitions.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { SAMPLE_ORACLE } from '../../language/check/shorthands.js';
 import { reference, variable } from '../../language/ir/build.js';
 import type { Statement, UpdateRule } from '../../language/ir/nodes.js';
 import { isMatrixFunction } from '../../language/ir/primitives.js';
+import { mentions } from '../../language/ir/traverse.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { fail, wholeSpan } from '../../language/syntax/source.js';
+import { fail, type Span, wholeSpan } from '../../language/syntax/source.js';
+import { assumptions as library } from '../../library/assumptions/index.generated.js';
+import { conditionAssumption } from '../../problems/assumption.js';
 import { Constants, mayBeNoise, type Property, withoutRepeats } from '../complete/assumptions.js';
 import { withComponentConstants } from '../complete/componentConstants.js';
 import { Conditions } from '../complete/conditions.js';
@@ -24,7 +29,7 @@ import { definingLines, type FieldName } from '../subject.js';
 import { isPositive } from '../testRanges.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { checkSystem, type SystemSpec } from './check.js';
-import { assumesNetwork } from './needsSystem.js';
+import { assumesNetwork, isOfNetwork } from './needsSystem.js';
 import { RANDOM_ORACLES } from './samples.js';
 import { countsIn, type StandardForm, toStandardForm } from './standardForm.js';
 import { fixedIndex, indexSymbol, type Line, SystemText, targetOf } from './text.js';
@@ -67,7 +72,8 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
       time: [form.notation.counter, form.notation.horizon],
     },
   );
-  const hasObjective = form.objectives.length > 0;
+  // A compressor takes its dimension from the objective.
+  const hasObjective = form.objectives.length > 0 || given.some((one) => !isOfNetwork(one));
   const builtIn = [...(hasObjective ? ['d'] : []), ...(assumesNetwork(spec) ? ['W'] : [])];
   const known = [
     ...parsed.declared,
@@ -124,6 +130,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
     numbers,
     (name) => conditions.symbols.get(name)?.isInteger ?? Object.hasOwn(parsed.parameters, name),
   );
+  if (!starts.point) expectNoInitialPoint(given, parsed.lines.span);
   const sampled = withUniformSampling(given, parsed, lines);
   const assumptions = withImplied(sampled, {
     ...extracted,
@@ -254,6 +261,23 @@ function expectNoIndex(relations: readonly Relation[], lines: readonly Line[], {
       index.span,
       `${bareName(index)} is both the index of an equation and a number`,
       `Give an index its range as in ${bareName(index)} = 1, ..., n, or rename the number.`,
+    );
+}
+
+/** The properties that depend on the initial point and have no formula that shows it. */
+const OF_INITIAL_POINT = ['sublevel-smooth', 'nearest-minimizer'];
+
+/** The constant of an assumption about the initial sublevel set is known only for the problem's own initial point. */
+function expectNoInitialPoint(given: readonly (Property | string)[], span: Span): void {
+  const conditionsOf = (one: Property | string) =>
+    (typeof one === 'string' ? conditionAssumption(one) : ownValue(library, one.name))?.holds ?? [];
+  const conditions = given.flatMap(conditionsOf).flatMap(({ holds, when }) => [holds, when ?? []].flat());
+  const isListed = given.some((one) => typeof one !== 'string' && OF_INITIAL_POINT.includes(one.name));
+  if (isListed || conditions.some((condition) => mentions(condition, START)))
+    fail(
+      span,
+      'an assumption is about the initial point, so the method cannot set it',
+      'Remove the line that gives it a value.',
     );
 }
 

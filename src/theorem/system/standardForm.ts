@@ -15,7 +15,7 @@ import { headOf, parseRelations, type Relation } from '../complete/relations.js'
 import { symbolOf, symbolsIn } from '../complete/scalars.js';
 import type { Default } from '../defaults.js';
 import { type Arbitrary, arbitraryLine, dropConstantSequences, takeArbitrary } from './arbitrary.js';
-import type { SystemSpec } from './check.js';
+import { DIMENSION_NAME, type SystemSpec } from './check.js';
 import { drawCoins, useEntriesOfLists } from './draws.js';
 import {
   differentiatedNames,
@@ -38,7 +38,7 @@ import {
   subjectsOf,
 } from './indices.js';
 import { VECTOR_DRAWS } from './needsSystem.js';
-import { attachRanges, DIMENSION_NAME } from './ranges.js';
+import { attachRanges, coordinateSymbols } from './ranges.js';
 import { identifySamples } from './samples.js';
 import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
@@ -114,15 +114,16 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
           arbitrary.map(({ target }) => target),
         )
       : { first: written, isGuessed: false };
+  loop.expectCovered(first);
   const initial = arbitrary.find((one) => objectives.length > 0 && isInitialPoint(one, text, counter));
   const chosen = arbitrary.filter((one) => one !== initial).map((one) => arbitraryLine(one, counter, first));
   text.entries = [...chosen.map(({ line }) => line), ...text.entries];
   const starts = addStarts(text, counter, first);
-  text.entries = text.entries.map(withDimension);
+  const positions = [...positionsOf(text)];
+  text.entries = text.entries.map(withDimension).map((entry) => withOrigin(entry, positions, coordinateSymbols(text)));
 
   const ofMethod = text.lines.flatMap((line) => (line.isOfMethod ? targetOf(line)!.name : []));
   const needed = neededBy(ofMethod, text.lines);
-  const positions = [...positionsOf(text)];
   const starred = namesIn(text.nodes).find(({ name, mark }) => mark === '*' && positions.includes(name))?.name;
   const iterate = given.iterate ?? starred ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
   const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
@@ -186,6 +187,18 @@ function withDimension(entry: Entry): Entry {
     VECTOR_DRAWS.includes(distribution.name);
   return isStandard
     ? { ...entry, distribution: { ...distribution, sizes: [nameNode(DIMENSION_NAME, entry.span)] } }
+    : entry;
+}
+
+/** The 0 of `x_0 = 0` is a vector if x is a point. */
+function withOrigin(entry: Entry, positions: readonly string[], coordinates: readonly (string | undefined)[]): Entry {
+  if (entry.kind !== 'equation' || entry.left.kind !== 'name' || entry.right.kind !== 'number') return entry;
+  const { left, right } = entry;
+  const isWhole =
+    positions.includes(left.name) && !left.subscripts.some((script) => coordinates.includes(indexSymbol(script)));
+  const isZero = fixedIndex(right) === 0 && right.subscripts.length === 0;
+  return isWhole && isZero
+    ? { ...entry, right: { ...right, subscripts: [nameNode(DIMENSION_NAME, right.span)] } }
     : entry;
 }
 
