@@ -236,6 +236,8 @@ export class NumericalHypotheses {
   private isConstant(expr: Expr): boolean {
     const isTerm = (part: Expr): boolean =>
       part.op === 'variable' && this.ofWhere.symbols.get(part.variable.symbol)?.kind === 'sequence';
+    // The terms of a sequence differ, although each is replaced by the same number below.
+    if (contains(expr, (part) => part.op === 'reduce' && contains(part, isTerm))) return false;
     try {
       this.setting.subject.constantFormula(rewrite(expr, (part) => (isTerm(part) ? literal(1) : undefined)));
       return true;
