@@ -454,10 +454,7 @@ export interface Theorem {
   readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
     readonly twoRunsOf?: ConfiguredMethod;
   };
-  /**
-   * Set if `observe` evaluates a method that is a system of indexed equations.
-   * @internal
-   */
+  /** Set if `observe` evaluates a method that is a system of indexed equations. */
   readonly system?: {
     readonly hasObjective: boolean;
     readonly hasHessians: boolean;
