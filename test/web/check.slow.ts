@@ -58,6 +58,12 @@ async function enter(form: TheoremForm): Promise<void> {
 }
 
 const textOf = (selector: string): Promise<string | null> => page.locator(selector).textContent();
+/** Looks in every frame, since a check can end between two looks of a locator. */
+const progressShown = () =>
+  page.evaluate(`new Promise(function look(done) {
+    if (document.querySelector('.progress .step:not(:empty)')) done();
+    else requestAnimationFrame(() => look(done));
+  })`);
 const verdict = (): Promise<string | null> => textOf('.checked h2, .form-error');
 
 it('finds ten inline examples of check in the documentation, three of them stochastic', () => {
@@ -74,7 +80,7 @@ describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
 
   it('shows its progress, stops its worker, and runs again', async () => {
     await enter({ ...DESCENT, claim: 'f(x) - f* = O(L*D^2/k^2)' });
-    await page.locator('.progress .step:not(:empty)').waitFor();
+    await progressShown();
     const closed = Promise.race(page.workers().map((worker) => new Promise((done) => worker.once('close', done))));
     await page.getByRole('button', { name: 'Stop' }).dispatchEvent('click');
     await closed;
@@ -85,7 +91,7 @@ describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
 
   it('answers only the new claim if the text is replaced during a run', async () => {
     await enter({ ...DESCENT, claim: 'f(x) - f* = O(L*D^2/k)' });
-    await page.locator('.progress .step:not(:empty)').waitFor();
+    await progressShown();
     for (const claim of ['', 'some words', FALSE_CLAIM]) await page.getByLabel('Claim').fill(claim);
     expect(await textOf('.checked h2')).toBe('VIOLATED');
     expect(await textOf('.read .formula')).toContain('5k+2');
