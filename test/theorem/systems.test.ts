@@ -169,6 +169,8 @@ describe('the reading', () => {
     [{ method: INNER.replace('{k,2}', '{k,H}'), where: ['H ∈ {2, ..., 5}'] }, 'H in 2..5'],
     [{ method: `a_0 = 1; a_k = 1/k, k >= 1; ${INNER.replace('/L', '*a_k')}` }, 'k = 0, 1, ...'],
     [{ method: `x_0 = 0; ${INNER}` }, 'x_0 = 0_d'],
+    [{ where: ['c_k = c', 'c_0 = 5', 'c > 0'], claim: 'c_k <= 1' }, 'c_0 = 5; c_k = cBase'],
+    [{ method: `${INNER.replace('{k,2}', '{k,H}')}; j = 0..H-1` }, 'y_{k, H}'],
     [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'a_0 in (0, 1]'],
   ])('keeps what %j says', (text, expected) => {
     expect(readingOf(text)).toContain(expected);
@@ -200,6 +202,12 @@ it.each<[string, Partial<TestText>]>([
   ['cannot be used here', { where: ['|x_k - x*| <= R'] }],
   ['about the initial point', { assumes: ['sublevel-smooth(L)'], method: `x_0 = 0; ${INNER}` }],
   ['cannot set it', { assumes: [...SMOOTH, 'quasar-convex(c)'], method: `x_0 = 0; ${INNER}` }],
+  [
+    'a further condition',
+    { assumes: SUM, method: 'S_k ~ subset(n, 2); x_{k+1} = x_k - sum_{i ∈ S_k, i != 1} ∇f_i(x_k)/L' },
+  ],
+  ['leaves out c_k for the index 0', { where: ['c_k = c, k >= 3', 'c > 0'], claim: 'c_k <= 1' }],
+  ['beyond the range that ends at 1', { method: `${INNER.replace('{k,2}', '{k,H}')}; j = 0..1` }],
   ['leaves out a_i for the index 1', { where: ['a_i = 1/i, i = 2..4'], claim: 'a_1 <= 1' }],
   ['both the index of an equation and a number', { where: ['0 <= j <= 5'] }],
   ['these conditions on u', { where: ['u_k ∈ ℝ^d', '|u_k| < 1'], claim: '|u_k| <= 1' }],

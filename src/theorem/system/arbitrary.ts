@@ -249,7 +249,7 @@ function limitIn(
   return { side, value: { kind: 'if', test, yes: value, no, span }, isStrict, isOfTerm: true };
 }
 
-/** Replaces the sequence of `η_t = η` by its constant. */
+/** Replaces the sequence of `η_t = η` by its constant, unless some of its terms have another equation or lie outside a range. */
 export function dropConstantSequences(text: SystemText): void {
   const lines = text.lines.filter(
     ({ left, ...line }) =>
@@ -259,7 +259,17 @@ export function dropConstantSequences(text: SystemText): void {
       'right' in line &&
       bareName(line.right) === left.name,
   );
-  const names = lines.map((line) => targetOf(line)!.name);
-  text.remove(lines);
+  const isWhole = (line: Line): boolean => {
+    const { name, subscripts } = targetOf(line)!;
+    const isRange = (entry: Entry): boolean =>
+      entry.span.source.text === line.span.source.text &&
+      subjectsOf(entry).some((side) => subscripts.map(bareName).includes(bareName(side) ?? ''));
+    const isOtherTerm = (other: Line): boolean =>
+      other !== line && targetOf(other)!.name === name && targetOf(other)!.subscripts.length > 0;
+    return !text.entries.some(isRange) && !text.lines.some(isOtherTerm);
+  };
+  const whole = lines.filter(isWhole);
+  const names = whole.map((line) => targetOf(line)!.name);
+  text.remove(whole);
   text.rewrite((node) => (node.kind === 'name' && names.includes(node.name) ? { ...node, subscripts: [] } : undefined));
 }

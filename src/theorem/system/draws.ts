@@ -115,8 +115,15 @@ export function useEntriesOfLists(text: SystemText): void {
       operand && comparison('=', over(list, position, 'max', { kind: 'group', operand, span }), numeral(1, span), span)
     );
   };
-  const overEntries = ({ operator, binder: { variable, set }, body, span }: NodeOf<'reduce'>): Node | undefined => {
+  const overEntries = ({ operator, binder, body, span }: NodeOf<'reduce'>): Node | undefined => {
+    const { variable, set, lower, upper, except } = binder;
     const list = listOf(set, span);
+    if (list && (lower ?? upper ?? except))
+      fail(
+        span,
+        'an index in a batch cannot have a further condition',
+        'Put it in the term, as in (a_i if i != 1 else 0).',
+      );
     if (list && operator.startsWith('arg'))
       fail(span, `${operator} over a batch is not supported`, 'Write it over its positions.');
     return list && over(list, variable, operator, substituteName(body, variable.name, entryOf(list, variable)));

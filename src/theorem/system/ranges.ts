@@ -94,6 +94,13 @@ export function attachRanges(text: SystemText, counter: string): Loop {
       }),
     );
   });
+  const indices = [...bound, ...text.lines.flatMap((line) => [targetOf(line)!.name, ...ownIndices(line)])];
+  for (const { target, axis, offset, range } of ranged.filter(({ range }) => range.symbol !== counter)) {
+    const uses = namesIn(text.nodes).flatMap(({ name, subscripts }) =>
+      name === target.name ? (subscripts[axis] ?? []) : [],
+    );
+    for (const use of uses) if (!indices.includes(offsetOf(use)?.symbol ?? '')) expectWithinEnd(use, range, offset);
+  }
   const given = text.entries.flatMap((entry) => (entry.kind === 'inequality' ? [] : (targetOf(entry) ?? [])));
   const expectCovered = (first: number): void => {
     for (const { target, axis, offset, range } of ranged)
@@ -145,6 +152,21 @@ function horizonOf({ last }: Range): string[] {
   return name
     ? [name]
     : fail(last.span, 'the number of iterations must be a symbol', 'Write T, and state its value under `where`.');
+}
+
+const ownIndices = (line: Entry): string[] => indicesOf(line).flatMap((script) => indexSymbol(script) ?? []);
+
+/** Rejects y_H after a loop over `j = 0..2`. The equation would otherwise go on beyond its range. */
+function expectWithinEnd(use: Node, { last }: Range, offset: number): void {
+  const [index, end] = [offsetOf(use), last && offsetOf(last)];
+  // A numeral is compared with a symbol only when the equations run.
+  if (!index || !end || (!index.symbol && end.symbol)) return;
+  if (index.symbol !== end.symbol || index.offset > end.offset + offset)
+    fail(
+      use.span,
+      `this index may be beyond the range that ends at ${spanText(last!.span)}`,
+      'Use the same end in both places.',
+    );
 }
 
 /** Requires a line for each index from `from` up to the start of a range. */
