@@ -24,7 +24,7 @@ import type { Streams } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import type { CaseSpec } from '../simulation/caseSpec.js';
-import { type DenseCode, DenseCompiler, Evaluation } from '../simulation/dense/evaluator.js';
+import { cachingCompiler, Evaluation } from '../simulation/dense/evaluator.js';
 import { type DenseValue, mapEntries } from '../simulation/dense/values.js';
 import { tableOf } from '../simulation/parameterRules.js';
 import type { Measurements } from '../simulation/theorem.js';
@@ -67,10 +67,7 @@ export class GivenData implements TheoremSubject {
   /** The quantities that the claims use, by their symbol. */
   private readonly quantities = new Map<string, Expr>();
   private readonly unnamed = new Quantities('#');
-  private readonly programs = new WeakMap<
-    Field,
-    { readonly compiler: DenseCompiler; readonly codes: Map<Expr, DenseCode> }
-  >();
+  private readonly code = cachingCompiler();
 
   constructor(
     private readonly spec: DataSpec,
@@ -223,13 +220,6 @@ export class GivenData implements TheoremSubject {
       this.quantities.set(use.variable.symbol, expr);
     }
     return use;
-  }
-
-  private code(expr: Expr, A: Field): DenseCode {
-    const program = this.programs.get(A) ?? { compiler: new DenseCompiler(A), codes: new Map() };
-    this.programs.set(A, program);
-    if (!program.codes.has(expr)) program.codes.set(expr, program.compiler.compile(expr));
-    return program.codes.get(expr)!;
   }
 
   private evaluation(

@@ -457,6 +457,17 @@ export class DenseCompiler {
   }
 }
 
+/** Returns a function that compiles each expression once for each arithmetic. Their code can share an evaluation. */
+export function cachingCompiler(): (expr: Expr, A: Field) => DenseCode {
+  const programs = new WeakMap<Field, { readonly compiler: DenseCompiler; readonly codes: Map<Expr, DenseCode> }>();
+  return (expr, A) => {
+    const program = programs.get(A) ?? { compiler: new DenseCompiler(A), codes: new Map() };
+    programs.set(A, program);
+    if (!program.codes.has(expr)) program.codes.set(expr, program.compiler.compile(expr));
+    return program.codes.get(expr)!;
+  };
+}
+
 const constant =
   <T>(value: T): DenseCode<T> =>
   () =>

@@ -42,7 +42,7 @@ import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import { ARBITRARY_FIELDS, type ArbitraryTable } from '../../simulation/dense/arbitrary.js';
-import { type DenseCode, DenseCompiler, Evaluation } from '../../simulation/dense/evaluator.js';
+import { cachingCompiler, Evaluation } from '../../simulation/dense/evaluator.js';
 import { denseProblem } from '../../simulation/dense/oracles.js';
 import { flatEntries } from '../../simulation/dense/values.js';
 import type { Observation, ObserveContext, Theorem } from '../../simulation/theorem.js';
@@ -58,7 +58,7 @@ export class IndexedSystem implements TheoremSubject {
   private readonly constants = new Map<string, Expr>();
   private readonly unnamed = new Quantities('#');
   private usesCounter = false;
-  private readonly programs = new WeakMap<Field, { compiler: DenseCompiler; codes: Map<Expr, DenseCode> }>();
+  private readonly code = cachingCompiler();
 
   constructor(
     readonly spec: SystemSpec,
@@ -187,13 +187,6 @@ export class IndexedSystem implements TheoremSubject {
         from: mentions(expr, COUNTER) ? Math.max(this.spec.start, firstValid(expr, COUNTER)) : -Infinity,
       });
     return use;
-  }
-
-  private code(expr: Expr, A: Field): DenseCode {
-    const program = this.programs.get(A) ?? { compiler: new DenseCompiler(A), codes: new Map() };
-    this.programs.set(A, program);
-    if (!program.codes.has(expr)) program.codes.set(expr, program.compiler.compile(expr));
-    return program.codes.get(expr)!;
   }
 
   private evaluation(
