@@ -1,7 +1,8 @@
 /** Functions on a single formula of numbers: its symbols, its unit and its LaTeX. */
 
 import { parseFormula } from '../language/check/formula.js';
-import { type Unit, unitsOf as unitsOfFormula } from '../language/check/units.js';
+import type { Unit } from '../language/check/unitInference.js';
+import { unitsOf as unitsOfFormula } from '../language/check/units.js';
 import { freeSymbols as symbolsOfFormula } from '../language/ir/formula.js';
 import { latexOf } from '../language/print/latex.js';
 

@@ -1,17 +1,18 @@
 /** Infers the units of variables from the equations that they occur in, by unification over the exponents. */
 
 import { type Dimension, pure } from '../ir/dimension.js';
+import { evaluate } from '../ir/formula.js';
 import { isScalarFunction, scalarFunction } from '../ir/functions.js';
 import type { Expr, ExprOf, Query, Statement, Variable } from '../ir/nodes.js';
 import { userName } from '../ir/symbols.js';
-import { allStatements, contains, expressionsOf, isLiteral } from '../ir/traverse.js';
-import { GenericValues } from './positions.js';
+import { allStatements, contains, expressionsOf, isLiteral, isScalar } from '../ir/traverse.js';
 
 /** The exponents of the function value F, of the length X, and of the units of variables that are still unknown. */
 type Powers = ReadonlyMap<'F' | 'X' | Variable, number>;
 
 /** Zero and infinity have every unit. */
-type Unit = Powers | 'any';
+export type Unit = Dimension | 'zero';
+type InferredUnit = Powers | 'any';
 
 const powersOf = ({ F, X }: Dimension): Powers =>
   times(
@@ -21,6 +22,12 @@ const powersOf = ({ F, X }: Dimension): Powers =>
       ['X', X],
     ]),
   );
+
+const toDimension = (powers: Powers): Dimension => ({ F: powers.get('F') ?? 0, X: powers.get('X') ?? 0 });
+
+/** Tests whether an expression is arithmetic on numerals. */
+const isNumeric = (expr: Expr): boolean =>
+  !contains(expr, (part) => !isScalar(part) || !['literal', 'constant', 'apply'].includes(part.op));
 
 /** Returns a * b^exponent. */
 function times(a: Powers, b: Powers, exponent = 1): Powers {
@@ -90,7 +97,16 @@ export class UnitInference {
     }
     const powers = unit === 'any' ? PURE : this.resolve(unit);
     const isKnown = !this.hasMismatch && [...powers.keys()].every((base) => typeof base === 'string');
-    return isKnown ? { F: powers.get('F') ?? 0, X: powers.get('X') ?? 0 } : undefined;
+    return isKnown ? toDimension(powers) : undefined;
+  }
+
+  /** Returns the unit of an operation from the units of its arguments, or undefined if they do not fit it. */
+  static ofOperation(expr: Expr, args: readonly Unit[]): Unit | undefined {
+    const inference = new UnitInference(() => undefined);
+    const units = args.map((arg) => (arg === 'zero' ? 'any' : powersOf(arg)));
+    const unit = inference.combine(expr, units);
+    if (inference.hasMismatch) return undefined;
+    return unit === 'any' ? 'zero' : toDimension(unit);
   }
 
   private resolve(unit: Powers): Powers {
@@ -102,7 +118,7 @@ export class UnitInference {
     return all;
   }
 
-  private unify(a: Unit, b: Unit): Unit {
+  private unify(a: InferredUnit, b: InferredUnit): InferredUnit {
     if (a === 'any' || b === 'any') return a === 'any' ? b : a;
     const ratio = this.resolve(times(a, b, -1));
     const unknown = [...ratio.keys()].find((base) => typeof base !== 'string');
@@ -115,8 +131,11 @@ export class UnitInference {
     return a;
   }
 
-  private unitOf(expr: Expr): Unit {
-    const units = expr.op === 'variable' ? [] : expr.args.map((arg) => this.unitOf(arg));
+  private unitOf(expr: Expr): InferredUnit {
+    return this.combine(expr, expr.op === 'variable' ? [] : expr.args.map((arg) => this.unitOf(arg)));
+  }
+
+  private combine(expr: Expr, units: readonly InferredUnit[]): InferredUnit {
     switch (expr.op) {
       case 'literal':
         return isLiteral(expr, 0) ? 'any' : PURE;
@@ -167,16 +186,17 @@ export class UnitInference {
     return of.isInteger ? PURE : of.isPosition ? LENGTH : new Map([[isParameter ? this.parameters.get(name)! : of, 1]]);
   }
 
-  private applied({ primitive, args }: ExprOf<'apply'>, units: readonly Unit[]): Unit {
+  private applied({ primitive, args }: ExprOf<'apply'>, units: readonly InferredUnit[]): InferredUnit {
     const [a, b] = units;
-    const product = (exponent: number): Unit => (a === 'any' || b === 'any' ? 'any' : times(a, b, exponent));
-    const raised = (exponent: number): Unit => (a === 'any' ? a : times(PURE, a, exponent));
+    const product = (exponent: number): InferredUnit => (a === 'any' || b === 'any' ? 'any' : times(a, b, exponent));
+    const raised = (exponent: number): InferredUnit => (a === 'any' ? a : times(PURE, a, exponent));
     if (['multiply', 'inner', 'outer', 'matmul'].includes(primitive)) return product(1);
     if (primitive === 'divide' || primitive === 'divideOrZero') return product(-1);
-    if (primitive === 'power' || primitive === 'matrixPower')
-      return contains(args[1], ({ op }) => op !== 'literal' && op !== 'apply')
-        ? this.unify(this.unify(PURE, b), a)
-        : raised(new GenericValues().of(args[1]));
+    if (primitive === 'power' || primitive === 'matrixPower') {
+      if (isNumeric(args[1])) return raised(evaluate(args[1], {}));
+      this.unify(PURE, b);
+      return a === 'any' ? a : this.unify(PURE, a);
+    }
     if (['and', 'or', 'not', 'iff', 'tendsTo'].includes(primitive)) return PURE;
     const rule = isScalarFunction(primitive) ? scalarFunction(primitive).unit : 'same';
     if (rule === 'root' || rule === 'square') return raised(rule === 'root' ? 0.5 : 2);

@@ -13,6 +13,7 @@ describe('unitsOf', () => {
     ['pi*square(D)', { F: 0, X: 2 }],
     ['min(G, Infinity)', { F: 1, X: -1 }],
     ['sign(L - mu)*D', { F: 0, X: 1 }],
+    ['D^max(1, 2)', { F: 0, X: 2 }],
     ['0^k + 0*L', 'zero'],
   ])('computes the unit of %s', (text, expected) => {
     expect(unitsOf(text, symbols)).toEqual(expected);
