@@ -4,7 +4,7 @@ import { memoizeByText } from '../../common/lazy.js';
 import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
 import { canonicalForm } from '../../problems/conditions/canonicalForm.js';
 import { mapConditionIn } from '../../problems/conditions/linearMaps.js';
-import { CLASSES } from './index.js';
+import { FUNCTION_CLASSES } from './functions.js';
 
 /** The conditions of the classes, by the key of their canonical form. */
 let classConditions: ReadonlyMap<string, string> | undefined;
@@ -19,7 +19,9 @@ const constantsOf = (text: string): string[] => conditionAssumption(text).consta
 export function asClassCondition(need: Requirement): Requirement {
   if (!isCondition(need.property) || mapConditionIn(conditionAssumption(need.property).holds![0])) return need;
   classConditions ??= new Map(
-    CLASSES.flatMap(({ needs }) => needs.filter(isCondition).map((text) => [canonicalFormOf(text).key, text] as const)),
+    FUNCTION_CLASSES.flatMap(({ needs }) =>
+      needs.filter(isCondition).map((text) => [canonicalFormOf(text).key, text] as const),
+    ),
   );
   const { key, constants } = canonicalFormOf(need.property);
   const text = classConditions.get(key);

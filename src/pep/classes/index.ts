@@ -7,72 +7,8 @@ import { UnsupportedError } from '../../common/errors.js';
 import { isCondition } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';
 import { Affine } from '../gram/affine.js';
-import { cocoercive } from './cocoercive.js';
-import { cocoerciveStronglyMonotone } from './cocoerciveStronglyMonotone.js';
-import { convex } from './convex.js';
-import { convexLipschitz } from './convexLipschitz.js';
-import { convexQuadraticUpperBound } from './convexQuadraticUpperBound.js';
-import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.js';
 import type { CustomConditions } from './customConditions.js';
 import type { FunctionClass, InterpolationConditions } from './functionClass.js';
-import {
-  boundedIndicator,
-  explicitBoundedIndicator,
-  explicitIndicator,
-  indicator,
-  indicatorWithinRadius,
-} from './indicator.js';
-import { lipschitzMonotone } from './lipschitzMonotone.js';
-import { lipschitzOperator } from './lipschitzOperator.js';
-import { lipschitzStronglyMonotone } from './lipschitzStronglyMonotone.js';
-import { monotone } from './monotone.js';
-import { nonexpansive } from './nonexpansive.js';
-import { quadraticConvex } from './quadraticConvex.js';
-import { quadraticStronglyConvex } from './quadraticStronglyConvex.js';
-import { smoothConvex } from './smoothConvex.js';
-import { smoothPl } from './smoothPl.js';
-import { smoothStronglyConvex } from './smoothStronglyConvex.js';
-import { smoothWeaklyConvex } from './smoothWeaklyConvex.js';
-import { stronglyConvex } from './stronglyConvex.js';
-import { stronglyMonotone } from './stronglyMonotone.js';
-import { weaklyConvex } from './weaklyConvex.js';
-
-/** Classes of an objective, the smallest first. */
-export const CLASSES: readonly FunctionClass[] = [
-  quadraticStronglyConvex,
-  quadraticConvex,
-  smoothStronglyConvex,
-  smoothConvex,
-  coordinateSmoothStronglyConvex,
-  coordinateSmoothConvex,
-  smoothPl,
-  smoothWeaklyConvex,
-  explicitBoundedIndicator,
-  explicitIndicator,
-  convexQuadraticUpperBound,
-  convexLipschitz,
-  stronglyConvex,
-  convex,
-  weaklyConvex,
-];
-
-/** Classes of the indicator of a feasible set, the smallest first. */
-export const SET_CLASSES: readonly FunctionClass[] = [boundedIndicator, indicatorWithinRadius, indicator];
-
-/** The class of the h of a composite problem f + h. */
-export const PROXIMAL: FunctionClass = convex;
-
-/** Classes of an operator, the smallest first. */
-export const OPERATOR_CLASSES: readonly FunctionClass[] = [
-  lipschitzStronglyMonotone,
-  cocoerciveStronglyMonotone,
-  cocoercive,
-  stronglyMonotone,
-  lipschitzMonotone,
-  monotone,
-  lipschitzOperator,
-  nonexpansive,
-];
 
 /** A class with its constants. */
 export interface Chosen {

@@ -6,7 +6,7 @@ import { definition, derived } from './inequalities.js';
 import { onPairs } from './operators.js';
 
 /** Indicators of closed convex sets: 0 at points of the set, with normal vectors as subgradients. */
-export const indicator: FunctionClass = {
+const indicator: FunctionClass = {
   title: 'indicators of convex sets',
   needs: ['constrained'],
   source:
@@ -18,7 +18,7 @@ export const indicator: FunctionClass = {
  * Sets of diameter at most `diam`. The convex hull of the points has the same diameter as the points, so the condition
  * suffices.
  */
-export const boundedIndicator: FunctionClass = {
+const boundedIndicator: FunctionClass = {
   title: 'indicators of convex sets of bounded diameter',
   needs: ['constrained', 'bounded-set'],
   source: indicator.source,
@@ -29,7 +29,7 @@ export const boundedIndicator: FunctionClass = {
 };
 
 /** Sets within a ball around x*. The convex hull of points in the ball stays in it, so the condition suffices. */
-export const indicatorWithinRadius: FunctionClass = {
+const indicatorWithinRadius: FunctionClass = {
   title: 'indicators of convex sets within a radius of x*',
   needs: ['constrained', 'feasible-radius'],
   source: indicator.source,
@@ -63,3 +63,6 @@ function support(): InterpolationConditions {
     each: (a) => [{ form: new Affine().plus(1, a.f), is: '=', label: 'feasible' }],
   };
 }
+
+/** Classes of the indicator of a feasible set, the smallest first. */
+export const SET_CLASSES: readonly FunctionClass[] = [boundedIndicator, indicatorWithinRadius, indicator];

@@ -7,8 +7,10 @@ import { UnsupportedError } from '../../common/errors.js';
 import type { Requirement } from '../../problems/assumption.js';
 import { OPERATOR_NAMES, type OperatorName } from '../../problems/problem.js';
 import type { InterpolationPoint } from '../classes/functionClass.js';
-import { type Chosen, chosen, OPERATOR_CLASSES, PROXIMAL, SET_CLASSES } from '../classes/index.js';
-import { nonexpansive } from '../classes/nonexpansive.js';
+import { convex } from '../classes/functions.js';
+import { type Chosen, chosen } from '../classes/index.js';
+import { SET_CLASSES } from '../classes/indicator.js';
+import { nonexpansive, OPERATOR_CLASSES } from '../classes/operators.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import { minus } from '../gram/gramVector.js';
 import type { Premises } from '../query/premises.js';
@@ -142,7 +144,7 @@ function ofMap({ of, conditions }: Chosen): Chosen {
 function proximalClass(premises: Premises, constrained: boolean): Chosen | undefined {
   if (constrained) return premises.classOf(premises.aboutSet, SET_CLASSES, { constrained: [] });
   const ofPart = premises.ofNamed.h;
-  if (premises.states('composite')) return ofPart ? premises.classOf(ofPart) : chosen(PROXIMAL, {});
+  if (premises.states('composite')) return ofPart ? premises.classOf(ofPart) : chosen(convex, {});
   if (ofPart)
     throw new UnsupportedError(
       'h is reserved for the proximal term of f + h, but the theorem does not assume a composite problem; use another name for this function',

@@ -2,8 +2,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import type { Facts } from '../../problems/facts.js';
-import { convex } from '../classes/convex.js';
-import { convexLipschitz } from '../classes/convexLipschitz.js';
+import { convex, convexLipschitz } from '../classes/functions.js';
 import { type Chosen, chosen } from '../classes/index.js';
 import { Affine } from '../gram/affine.js';
 import type { GramSpace } from '../gram/gramSpace.js';

@@ -18,7 +18,8 @@ import { allFacts, impliedProperties } from '../../simulation/registry.js';
 import { asClassCondition } from '../classes/asClassCondition.js';
 import { type CustomConditions, customConditions } from '../classes/customConditions.js';
 import type { FunctionClass } from '../classes/functionClass.js';
-import { type Chosen, CLASSES, classOf } from '../classes/index.js';
+import { FUNCTION_CLASSES } from '../classes/functions.js';
+import { type Chosen, classOf } from '../classes/index.js';
 import type { MapProperties } from '../functions/linearMap.js';
 import type { ReadClaim } from './readClaim.js';
 import { COUNT, type Symbols } from './symbols.js';
@@ -208,12 +209,12 @@ export class Premises {
     const facts = { ...besides, ...this.facts(needs) };
     const fromFormula = (fact: string): CustomConditions | undefined => {
       // A built-in class, such as that of quadratics, may have stronger conditions than the formula of its assumption.
-      if (CLASSES.some((one) => one.needs.includes(fact))) return undefined;
+      if (FUNCTION_CLASSES.some((one) => one.needs.includes(fact))) return undefined;
       const need = needs.find(({ property }) => property === fact)!;
       return customConditions(fact, this.assumption(need), facts[fact], this.blocks);
     };
     const covers = (stated: readonly string[], fact: string): boolean => this.covers(stated, fact);
-    return classOf(facts, declared, covers, among ?? CLASSES, among ? undefined : fromFormula);
+    return classOf(facts, declared, covers, among ?? FUNCTION_CLASSES, among ? undefined : fromFormula);
   }
 
   /**
