@@ -3,7 +3,7 @@ import { on, theorem } from 'boundlab';
 const scalar = on({ A: [[1]], b: [0.1], u: [0.1], z: [5], h: 1, k: 1 });
 
 export default theorem({
-  title: 'Relative smoothness: Bregman gradient method for KL regression',
+  title: 'Mirror descent (Bregman gradient) under relative smoothness: O(1/k) rate',
   summary:
     'For $f(x) = \\mathrm{KL}(A x, b)$, which is $L$-smooth relative to the entropy, mirror descent with $\\eta \\le 1/L$ satisfies $f(x_k) - f(u) \\le \\mathrm{KL}(u, x_0)/(\\eta k)$ for every $u > 0$',
   notes:

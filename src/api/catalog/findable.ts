@@ -3,6 +3,10 @@ export interface Findable {
   readonly id: string;
   readonly title: string;
   readonly method?: string;
+  /** The names of the method whose convergence it establishes. */
+  readonly analyzes?: readonly string[];
+  /** The rows of the survey's table in which it is a convergence result. */
+  readonly surveyMethods?: readonly string[];
   /** Keywords for its claims, such as 'converges, linear rate' or 'lower bound'. */
   readonly kinds?: string;
   /** The names of its assumptions. */

@@ -5,6 +5,7 @@ import { requirement } from '../../problems/assumption.js';
 import { citation } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Theorem } from '../../simulation/theorem.js';
+import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';
 import type { Findable } from './findable.js';
@@ -23,6 +24,8 @@ export function findables(library: Library): (id: string) => Findable {
     );
     return {
       ...{ id, title, summary: summary && mathText(summary), method: nameOfMethod(theorem), ...authors },
+      analyzes: analyzedMethods(theorem),
+      surveyMethods: surveyMethods(theorem),
       kinds: kindsText(theorem),
       assumes: assumptions.map((text) => requirement(text).property.replaceAll('-', ' ')).join(', '),
       bounds: boundsText(theorem),

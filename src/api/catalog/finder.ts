@@ -8,7 +8,7 @@
 
 import MiniSearch from 'minisearch';
 import { type Indexed, WEIGHTS } from './indexed.js';
-import { type Phrase, pairsOf, phrasesIn } from './terms.js';
+import { methodKey, type Phrase, pairsOf, phrasesIn } from './terms.js';
 
 /**
  * A rarity score that is higher by this much halves the score of a match. The effect is small, so it mainly breaks
@@ -51,7 +51,7 @@ export class Finder {
     },
   });
 
-  constructor(theorems: readonly Indexed[]) {
+  constructor(private readonly theorems: readonly Indexed[]) {
     this.index.addAll(theorems);
   }
 
@@ -83,7 +83,20 @@ export class Finder {
           : [{ id: id as string, score: (score / queryTerms.length) * coverage ** 3 }];
       })
       .sort((a, b) => b.score - a.score);
-    return found.filter(({ score }) => score > MIN_RELATIVE_SCORE * found[0].score).map(({ id }) => id);
+    const ids = found.filter(({ score }) => score > MIN_RELATIVE_SCORE * found[0].score).map(({ id }) => id);
+    return this.convergenceFirst(ids, methodKey(query.slice(0, MAX_QUERY_LENGTH)));
+  }
+
+  /** If the query is the name of a method, moves its theorems in the survey and then its other convergence theorems to the front. */
+  private convergenceFirst(ids: string[], method: string): string[] {
+    const inSurvey = this.theorems.filter(({ surveyMethods }) => surveyMethods.includes(method));
+    const isMethod = inSurvey.length > 0 || this.theorems.some(({ analyzes }) => analyzes.includes(method));
+    if (!isMethod) return ids;
+    const isVariant = (name: string): boolean => ` ${name} `.includes(` ${method} `);
+    const converging = this.theorems.filter(({ analyzes }) => analyzes.some(isVariant));
+    const foundAmong = (theorems: readonly Indexed[]): string[] =>
+      ids.filter((id) => theorems.some((theorem) => theorem.id === id));
+    return [...new Set([...foundAmong(inSurvey), ...foundAmong(converging), ...ids])];
   }
 
   /** Returns suggestions for a query without results: loose spelling matches, and then the most basic theorems. */

@@ -1,7 +1,7 @@
 /** Converts the searchable texts of a theorem into the terms of the search index. */
 
 import type { Findable } from './findable.js';
-import { pairsOf, phrasesIn } from './terms.js';
+import { methodKey, pairsOf, phrasesIn } from './terms.js';
 
 /** The weight of a match in each field, in descending order. */
 export const WEIGHTS = {
@@ -18,7 +18,8 @@ const SECONDARY_FIELDS: readonly TextField[] = ['summary', 'about'];
 /**
  * The terms of each field, separated by spaces. The build stores them, so that a search need not tokenize the handbook.
  */
-export type Indexed = Readonly<Partial<Record<TextField, string>>> & { readonly id: string; readonly bits: number };
+export type Indexed = Readonly<Partial<Record<TextField, string>>> &
+  Required<Pick<Findable, 'id' | 'bits' | 'analyzes' | 'surveyMethods'>>;
 
 /**
  * Almost every theorem mentions convergence, so the terms for "converge" are indexed only in the field `kinds`. There
@@ -26,7 +27,7 @@ export type Indexed = Readonly<Partial<Record<TextField, string>>> & { readonly 
  */
 const COMMON = new Set(phrasesIn('converge').flatMap(({ stems, meanings }) => [...stems, ...meanings]));
 
-export function toIndexEntry({ id, bits = 0, ...texts }: Findable): Indexed {
+export function toIndexEntry({ id, bits = 0, analyzes = [], surveyMethods = [], ...texts }: Findable): Indexed {
   const seenTerms = new Set<string>();
   const fields = Object.keys(WEIGHTS).flatMap((name) => {
     const field = name as TextField;
@@ -39,7 +40,13 @@ export function toIndexEntry({ id, bits = 0, ...texts }: Findable): Indexed {
     for (const term of terms) seenTerms.add(term);
     return [[field, terms.join(' ')] as const];
   });
-  return { id, bits, ...Object.fromEntries(fields) };
+  return {
+    id,
+    bits,
+    analyzes: analyzes.map(methodKey),
+    surveyMethods: surveyMethods.map(methodKey),
+    ...Object.fromEntries(fields),
+  };
 }
 
 function termsOf(text: string, { pairs }: { readonly pairs: boolean }): string[] {

@@ -26,6 +26,8 @@ export const SYNONYMS: readonly (readonly string[])[] = [
   ['dgd', 'decentralized gradient descent'],
   ['easgd', 'elastic averaging', 'elastic averaging sgd'],
   ['d psgd', 'decentralized sgd', 'dsgd'],
+  ['al dsgd', 'adjacent leader decentralized sgd'],
+  ['round robin', 'cyclic order'],
   ['ridge', 'l2', 'l2 regularization', 'tikhonov'],
   ['l1', 'lasso', 'sparse'],
   ['clipping', 'clipped', 'clip'],
@@ -81,9 +83,9 @@ export const SYNONYMS: readonly (readonly string[])[] = [
       `step ${size}`,
     ]),
   ],
-  ['noise floor', 'floor', 'neighbourhood', 'neighborhood', 'plateau'],
+  ['noise floor', 'floor', 'neighborhood', 'plateau'],
   ['lower bound', 'optimal method', 'no method', 'limits of'],
-  ['generalization', 'generalisation', 'generalize', 'overfitting', 'test error', 'excess risk'],
+  ['generalization', 'generalize', 'overfitting', 'test error', 'excess risk'],
   // Distributed training
   [
     'federated',
@@ -101,7 +103,7 @@ export const SYNONYMS: readonly (readonly string[])[] = [
   ['compression', 'compressed', 'sparsification'],
   // Networks
   ['flat minima', 'flat minimum', 'sharp minima', 'sharpness'],
-  ['initialization', 'initialisation', 'init'],
+  ['initialization', 'init'],
   ['he initialization', 'kaiming', 'he init'],
   ['xavier', 'glorot'],
   ['ntk', 'neural tangent kernel', 'tangent kernel', 'lazy training', 'kernel regime'],

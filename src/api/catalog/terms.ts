@@ -45,6 +45,13 @@ export function pairsOf(phrases: readonly Phrase[]): string[] {
   return stems.slice(1).map((word, i) => `${stems[i]}_${word}`);
 }
 
+/** Normalizes the name of a method, and drops a final word such as 'method' or 'optimizer'. Stop words stay, so a question is not a name. */
+export const methodKey = (name: string): string =>
+  wordsOf(name)
+    .map(stemOf)
+    .join(' ')
+    .replace(/ (method|descent|algorithm|optim)$/, '');
+
 /** Separates the formulas of a text from its prose. */
 function extractFormulas(text: string): { prose: string; formulas: string[][] } {
   // Most texts have no formula.
@@ -63,17 +70,30 @@ function extractFormulas(text: string): { prose: string; formulas: string[][] } 
 }
 
 /**
- * Tokenizes and stems a text. 'non-convex' stays one word, so that it does not match 'convex'. An arXiv number loses
+ * Tokenizes a text. 'non-convex' stays one word, so that it does not match 'convex'. An arXiv number loses
  * its version.
  */
-function stemsOf(text: string): string[] {
+function wordsOf(text: string): string[] {
   const tokens = plainText(text)
     .replace(/(\d{4}\.\d{4,5})v\d+/g, '$1')
     .replace(/\bnon[- ](?=[a-z])/g, 'non')
     .replace(/'s\b/g, '')
     .match(/\d{4}\.\d{4,5}|[a-z]+\d*|\d+/g);
-  return (tokens ?? []).filter((word) => !STOP_WORDS.has(word)).map(stemOf);
+  return (tokens ?? []).map(americanSpelling);
 }
+
+const stemsOf = (text: string): string[] =>
+  wordsOf(text)
+    .filter((word) => !STOP_WORDS.has(word))
+    .map(stemOf);
+
+/** Respells words such as 'normalised', 'analyse', 'neighbour' and 'centred'. Queries and indexed texts are treated alike. */
+const americanSpelling = (word: string): string =>
+  word
+    .replace(/(?<=\w{2}[dlmnrt][iy])s(?=(?:e[ds]?|ers?|ing|ations?|able|ability)$)/, 'z')
+    .replace(/(?<=\w{3})our(?=(?:s|ed|ing|hoods?|able)?$)/, 'or')
+    .replace(/tre(s?)$/, 'ter$1')
+    .replace(/tred$/, 'tered');
 
 const stemCache = new Map<string, string>();
 

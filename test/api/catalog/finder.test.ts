@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { findables } from '../../../src/api/catalog/findables.js';
 import { Finder } from '../../../src/api/catalog/finder.js';
 import { toIndexEntry } from '../../../src/api/catalog/indexed.js';
+import { METHODS } from '../../../src/simulation/surveyPosition.js';
 import { library } from '../../support/library.js';
 
 /** Queries, each with a pattern for the id that should come first. */
@@ -74,6 +75,15 @@ const OTHERS: Readonly<Record<string, Asked>> = {
     ['mini-batch variance', /^sgd\/minibatch-variance$/],
     ["Newton's method quadratic convergence", /^second-order\/newton-local-quadratic$/],
   ],
+  'methods that an identity or a counterexample also names': [
+    ['Adam', /^adam\/nonconvex-momentum$/],
+    ['Muon', /^adaptive\/(lmo-stochastic-momentum|spectral-descent|muon-inexact-polar)$/],
+    ['error feedback', /^compression\/ef-sgd-nonconvex$/],
+    ['Shampoo', /^adaptive\/shampoo-regret$/],
+    ['natural gradient', /^second-order\/natural-gradient-overparametrized$/],
+    ['mirror descent', /^composite\/relative-smoothness$/],
+    ['gradient tracking', /^decentralized\/gradient-tracking-linear-rate$/],
+  ],
   formulas: [
     ['2L||x0-x*||^2/(k+1)^2', /^momentum\/nesterov-convex$/],
     ['\\frac{L R^2}{2 k}', /^gd\/convex-last-iterate-exact$/],
@@ -126,6 +136,26 @@ describe('Finder', () => {
     ['largest stable learning rate', 'gd/edge-of-stability-quadratic'],
   ])('finds for "%s" the theorem %s among the first three results', (query, id) => {
     expect(finder.find(query).slice(0, 3)).toContain(id);
+  });
+
+  const rows = Object.entries(METHODS).flatMap(([method, names]) => names.split(', ').map((name) => [name, method]));
+  it.each(rows)('ranks a convergence theorem from the row of %s in the survey first', (name, method) => {
+    const [first] = finder.find(name);
+    const setting = expect.not.stringMatching('generalization');
+    expect(library.theorems[first].survey ?? [], first).toContainEqual(expect.objectContaining({ method, setting }));
+  });
+
+  it.each([
+    ['batch normalisation', 'batch normalization'],
+    ['decentralised SGD', 'decentralized SGD'],
+    ['optimised gradient method', 'optimized gradient method'],
+    ['which optimiser generalises', 'which optimizer generalizes'],
+    ['regularisers', 'regularizers'],
+    ['neighbouring data sets', 'neighboring data sets'],
+    ['centre variable', 'center variable'],
+  ])('finds the same theorems for "%s" as for "%s"', (british, american) => {
+    expect(finder.find(american)).not.toEqual([]);
+    expect(finder.find(british)).toEqual(finder.find(american));
   });
 
   it.each(Object.entries(OTHERS))('finds by %s', (_, asked) => {

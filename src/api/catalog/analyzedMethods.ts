@@ -1,0 +1,35 @@
+/** Finds the methods whose convergence a theorem establishes, so that a search for a method's name ranks it first. */
+
+import { freeSymbols } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { METHODS } from '../../simulation/surveyPosition.js';
+import type { Theorem } from '../../simulation/theorem.js';
+
+/** Returns the methods for which the survey's table shows this theorem as a convergence result. */
+export const surveyMethods = ({ survey = [] }: Theorem): string[] =>
+  survey.flatMap((position) =>
+    'method' in position && position.setting !== 'generalization' && !position.partial
+      ? METHODS[position.method].split(', ')
+      : [],
+  );
+
+/** Returns the names of the method of a convergence theorem, and none for any other theorem. */
+export function analyzedMethods(theorem: Theorem): string[] {
+  // A title has the form "Method (abbreviation), setting: kind of result".
+  const [subject, result = ''] = theorem.title.split(':');
+  if (surveyMethods(theorem).length === 0 && !boundsByIterations(theorem) && !/\b(rate|regret bound)$/.test(result))
+    return [];
+  const [method] = subject.split(/,| (?:on|under) /);
+  const names = method.split(/[()]/).map((name) => name.trim());
+  return names.filter(Boolean);
+}
+
+/** Tests whether the first claim is an upper bound that depends on the number of iterations. */
+function boundsByIterations({ claims: [claim], parameters }: Theorem): boolean {
+  const dependsOnIterations = (formula: Expr): boolean =>
+    freeSymbols(formula).some((name) => {
+      const rule = parameters[name];
+      return name === 'k' || name === 'T' || (rule?.kind === 'formula' && dependsOnIterations(rule.formula));
+    });
+  return claim?.is === '<=' && claim.expected === 'holds' && dependsOnIterations(claim.right);
+}
