@@ -1,6 +1,7 @@
 /** Writes results in the JUnit XML format, which continuous integration services display. */
 
 import { verdictStatus } from '../api/verdictStatus.js';
+import { escaped } from '../common/escaped.js';
 import { explainVerdict } from '../format/explain.js';
 import type { Verdict } from '../testing/verdict.js';
 import type { SerializedError } from './serializeError.js';
@@ -8,12 +9,12 @@ import type { SerializedError } from './serializeError.js';
 /** A theorem with its verdict, or with the error that prevented the check. */
 export type Report = { readonly id: string } & ({ readonly verdict: Verdict } | { readonly error: SerializedError });
 
-const ENTITIES: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-
 /** Escapes markup, and removes the control characters that XML cannot represent. */
 function escapeXml(text: string): string {
+  // XML forbids "]]>" in text.
+  const markup = escaped(text).replaceAll('>', '&gt;');
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters XML 1.0 forbids
-  return text.replace(/[&<>"]/g, (c) => ENTITIES[c]).replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '');
+  return markup.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '');
 }
 
 /** A JUnit test case. It has passed if it has no `reason`. */

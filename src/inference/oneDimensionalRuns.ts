@@ -1,6 +1,7 @@
 /** Runs a theorem's method on functions of one variable, which often attain the worst case. */
 
 import { sharedArena } from '../numerics/arena.js';
+import { goldenSection } from '../numerics/goldenSection.js';
 import { seededStreams } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Scalar } from '../numerics/spaces/space.js';
@@ -77,27 +78,14 @@ export function runOnLine(
   return rows.map((measurements) => measurements[measured.symbol] as number);
 }
 
-/**
- * The number of grid intervals, which guard against several local maxima, and the number of golden-section steps, which
- * shrink the bracket by a factor of 1e-9.
- */
-const [GRID_INTERVALS, ROUNDS] = [24, 44];
-const GOLDEN = (Math.sqrt(5) - 1) / 2;
+/** The grid guards against several local maxima. */
+const GRID_INTERVALS = 24;
+const RESOLUTION = 1e-9;
 
 /** Returns the maximizer of a function on an interval, by golden-section search around the best grid point. */
 export function argmaxOn(value: (x: number) => number, from: number, to: number): number {
   const width = (to - from) / GRID_INTERVALS;
   const values = Array.from({ length: GRID_INTERVALS + 1 }, (_, i) => value(from + i * width));
   const best = from + values.indexOf(Math.max(...values)) * width;
-  let [low, high] = [Math.max(from, best - width), Math.min(to, best + width)];
-  let inner = high - GOLDEN * (high - low);
-  let innerValue = value(inner);
-  for (let round = 0; round < ROUNDS; round++) {
-    // The new point is closer to `high`. The two ends swap roles, so `high` may be the smaller number.
-    const other = low + GOLDEN * (high - low);
-    const otherValue = value(other);
-    if (otherValue > innerValue) [low, inner, innerValue] = [inner, other, otherValue];
-    else [low, high] = [other, low];
-  }
-  return inner;
+  return goldenSection((x) => -value(x), Math.max(from, best - width), Math.min(to, best + width), RESOLUTION);
 }

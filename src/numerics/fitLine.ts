@@ -2,6 +2,7 @@
 
 /** A least-squares line y = intercept + slope x, with its coefficient of determination R^2. */
 export interface FittedLine {
+  /** NaN unless the points are finite and have two different values of x. */
   readonly slope: number;
   readonly intercept: number;
   readonly determination: number;
@@ -13,6 +14,6 @@ export function fitLine(x: readonly number[], y: readonly number[]): FittedLine 
   const product = (a: readonly number[], meanA: number, b: readonly number[], meanB: number): number =>
     a.reduce((sum, value, i) => sum + (value - meanA) * (b[i] - meanB), 0);
   const [xx, xy, yy] = [product(x, meanX, x, meanX), product(x, meanX, y, meanY), product(y, meanY, y, meanY)];
-  const slope = xx > 0 ? xy / xx : 0;
+  const slope = xy / xx;
   return { slope, intercept: meanY - slope * meanX, determination: xx > 0 && yy > 0 ? xy ** 2 / (xx * yy) : 1 };
 }

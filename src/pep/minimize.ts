@@ -3,6 +3,7 @@
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import { freeSymbols } from '../language/ir/formula.js';
+import { goldenSection } from '../numerics/goldenSection.js';
 import { determinedParameters } from '../simulation/bindParameters.js';
 import { parameterText } from '../simulation/describe.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
@@ -33,8 +34,6 @@ const RESOLUTION = 1e-9;
 const OPEN = 1e-6;
 /** A value within this fraction of the range counts as lying at an end. */
 const EDGE = 1e-5;
-
-const GOLDEN = (Math.sqrt(5) - 1) / 2;
 
 /**
  * Finds the best constant value of a free parameter by a scan and a golden-section search. The result is the global
@@ -83,7 +82,7 @@ export function minimize(
       ? points[first]
       : discrete
         ? bestInteger(cost, left, right)
-        : golden(cost, left, right, logarithmic, resolution);
+        : bestReal(cost, left, right, logarithmic, resolution);
   const best = cost(refined) < costs[first] ? refined : points[first];
   const near = (end: number): boolean => Math.abs(best - end) <= EDGE * (range[1] - range[0]);
   return {
@@ -155,23 +154,8 @@ function bestInteger(cost: (x: number) => number, a: number, b: number): number 
   }
 }
 
-/** Golden-section search on [a, b], on a linear or logarithmic scale. */
-function golden(cost: (x: number) => number, a: number, b: number, logarithmic: boolean, resolution: number): number {
-  const [into, out] = logarithmic ? [Math.log, Math.exp] : [(x: number) => x, (x: number) => x];
-  let [low, high] = [into(a), into(b)];
-  const width = resolution * (high - low);
-  let [left, right] = [high - GOLDEN * (high - low), low + GOLDEN * (high - low)];
-  let [costLeft, costRight] = [cost(out(left)), cost(out(right))];
-  while (high - low > width) {
-    if (costLeft <= costRight) {
-      [high, right, costRight] = [right, left, costLeft];
-      left = high - GOLDEN * (high - low);
-      costLeft = cost(out(left));
-    } else {
-      [low, left, costLeft] = [left, right, costRight];
-      right = low + GOLDEN * (high - low);
-      costRight = cost(out(right));
-    }
-  }
-  return out(costLeft <= costRight ? left : right);
+/** Returns the minimizer in [a, b], searching on a linear or logarithmic scale. */
+function bestReal(cost: (x: number) => number, a: number, b: number, logarithmic: boolean, resolution: number): number {
+  if (!logarithmic) return goldenSection(cost, a, b, resolution);
+  return Math.exp(goldenSection((log) => cost(Math.exp(log)), Math.log(a), Math.log(b), resolution));
 }

@@ -1,6 +1,7 @@
 /** Draws the table of `run` or `reproduce`. Runs are solid, bounds dashed, and controls dotted. */
 
 import type { CurveSummary, ResultRow, ResultTable } from '../api/resultTable.js';
+import { escapeContent } from '../common/escaped.js';
 import { unicodeSymbol } from '../common/greek.js';
 import { fitLine } from '../numerics/fitLine.js';
 import type { Figure, ScatterTrace } from './figure.js';
@@ -101,9 +102,7 @@ const reachesZero = ({ low, high }: ResultRow, { logY }: View): boolean =>
 
 /** Writes kappa as κ, and x_0 or x_(k-1) with a subscript. */
 const typeset = (text: string): string =>
-  text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
+  escapeContent(text)
     .replace(/\b[A-Za-z]+\d?\b/g, (name) => unicodeSymbol(name))
     .replace(
       /_(?:\(([^)]*)\)|\{([^}]*)\}|(\w)\b)/g,

@@ -1,5 +1,6 @@
 /** Draws the evidence of a verdict as a dot plot of the ratios measured/bound. */
 
+import { escapeContent } from '../common/escaped.js';
 import type { Outcome, SettingReport, Verdict } from '../testing/verdict.js';
 import type { Figure, ScatterTrace } from './figure.js';
 import { wrapWords } from './notation.js';
@@ -150,13 +151,8 @@ function dotsOf({ claims, scenarios, worstCases, mutants, ablations }: Ratios): 
 
 function dot(kind: Kind, label: string, tooltip: string, ratio: number | null, verdict?: Outcome): Dot[] {
   if (ratio === null && verdict !== 'violated') return [];
-  const [first, ...rest] = wrapWords(escapeHtml(label), LABEL_WIDTH);
-  return [{ kind, label: rest.length > 0 ? `${first} …` : first, tooltip: escapeHtml(tooltip), ratio }];
-}
-
-/** Plotly interprets labels as HTML. */
-function escapeHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  const [first, ...rest] = wrapWords(escapeContent(label), LABEL_WIDTH);
+  return [{ kind, label: rest.length > 0 ? `${first} …` : first, tooltip: escapeContent(tooltip), ratio }];
 }
 
 function clampRatio(ratio: number | null): number {

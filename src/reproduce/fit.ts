@@ -3,7 +3,7 @@
  * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
  */
 import { evaluate } from '../language/ir/formula.js';
-import { fitSlope } from '../simulation/fitSlope.js';
+import { fitLine } from '../numerics/fitLine.js';
 import type { Claim } from '../simulation/theorem.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 
@@ -75,7 +75,10 @@ export function meanInterval(samples: Samples): { low: number; high: number } | 
 
 /** The least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
 export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
-  fitSlope(points.map((point) => ({ x: Math.log(point.x), y: Math.log(point[side]) })));
+  fitLine(
+    points.map(({ x }) => Math.log(x)),
+    points.map((point) => Math.log(point[side])),
+  ).slope;
 
 /** The half-width of the exponent's 95% interval, by a grouped jackknife over independent runs. */
 export function jackknife(points: readonly Samples[], statistic: Statistic): number {

@@ -1,6 +1,7 @@
 /** Compares the worst case of a learning-rate schedule with the optimum, and finds the parts that could be improved. */
 
 import { InstanceError } from '../../common/errors.js';
+import { goldenSection } from '../../numerics/goldenSection.js';
 import { bestScale, scheduleSums } from './worst.js';
 
 /**
@@ -37,9 +38,8 @@ const PARTS = 10;
 const MAX_SCALE = 1000;
 /** A longer schedule is subsampled to this length for the search. The reported factor uses all rates. */
 const SAMPLED_STEPS = 1000;
-const GOLDEN = (Math.sqrt(5) - 1) / 2;
-/** This many iterations find the scale to about 1%. */
-const GOLDEN_SECTION_STEPS = 16;
+/** This resolution of the search finds the scale to about 0.1%. */
+const RESOLUTION = 5e-4;
 
 /**
  * Computes the exact worst case of a schedule relative to linear decay, in time linear in its length.
@@ -113,11 +113,7 @@ function bestScaleOfPart(rates: ArrayLike<number>, from: number, to: number): nu
   const scan = Array.from({ length: 9 }, (_, i) => logRange * (i / 4 - 1));
   const costs = scan.map(cost);
   const best = costs.indexOf(Math.min(...costs));
-  let [low, high] = [scan[Math.max(0, best - 1)], scan[Math.min(scan.length - 1, best + 1)]];
-  for (let i = 0; i < GOLDEN_SECTION_STEPS; i++) {
-    const [left, right] = [high - GOLDEN * (high - low), low + GOLDEN * (high - low)];
-    if (cost(left) <= cost(right)) high = right;
-    else low = left;
-  }
-  return Math.exp((low + high) / 2);
+  const low = scan[Math.max(0, best - 1)];
+  const high = scan[Math.min(scan.length - 1, best + 1)];
+  return Math.exp(goldenSection(cost, low, high, RESOLUTION));
 }

@@ -9,17 +9,30 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { hasSameShape } from '../../language/ir/shape.js';
 import { constantIndex, isApply, isLiteral } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
+import {
+  add,
+  constant,
+  content,
+  equals,
+  exponentOf,
+  MAX_VARIABLES,
+  monomial,
+  multiply,
+  type Polynomial,
+  TooLargeError,
+  term,
+} from '../../numerics/exact/polynomial.js';
 import { type PolynomialTerm, quotientOf } from './polynomial.js';
 
-/** A Laurent polynomial in the atoms. The key of a term is its list of exponents. */
-type Sum = ReadonlyMap<string, PolynomialTerm>;
-interface Fraction {
-  readonly above: Sum;
-  readonly below: Sum;
+interface RationalFunction {
+  readonly numerator: Polynomial;
+  readonly denominator: Polynomial;
 }
 
 /** An expansion with more terms is not a simplification. */
 const MAX_TERMS = 24;
+/** A higher power is not expanded. */
+const MAX_EXPONENT = 4;
 
 const isArithmetic = (expr: Expr): boolean => isApply(expr, 'add', 'subtract', 'multiply', 'divide', 'power', 'negate');
 
@@ -85,95 +98,79 @@ class Algebra {
   constructor(private readonly keepsSums: boolean) {}
 
   simplified(tree: Expr): Expr | undefined {
-    const found = this.fraction(tree);
-    if (!found || found.above.size === 0) return found && literal(0);
-    const { above, below } = found;
-    const all = [...above.values(), ...below.values()];
-    // Cancel the common factor of all terms, which also removes negative exponents.
-    const least = this.atoms.map((_, i) => Math.min(...all.map(({ powers }) => powers[i] ?? 0)));
-    const shared = all.map(({ weight }) => weight).reduce(divisor);
-    const cleared = (sum: Sum): PolynomialTerm[] =>
-      [...sum.values()].map(({ powers, weight }) => ({
-        powers: this.atoms.map((_, i) => (powers[i] ?? 0) - least[i]),
-        weight: weight / shared,
-      }));
-    return quotientOf(this.atoms, cleared(above), cleared(below));
+    try {
+      const expanded = this.expand(tree);
+      return expanded && this.toFormula(expanded);
+    } catch (error) {
+      if (error instanceof TooLargeError) return undefined;
+      throw error;
+    }
   }
 
-  private fraction(tree: Expr): Fraction | undefined {
+  /** Writes a rational function without the common factor of all its terms. */
+  private toFormula({ numerator, denominator }: RationalFunction): Expr {
+    if (numerator.size === 0) return literal(0);
+    const monomials = [...numerator.keys(), ...denominator.keys()];
+    const commonPowers = this.atoms.map((_, i) => Math.min(...monomials.map((powers) => exponentOf(powers, i))));
+    const commonFactor = content(numerator, content(denominator));
+    const cancel = (polynomial: Polynomial): PolynomialTerm[] =>
+      [...polynomial].map(([powers, coefficient]) => ({
+        powers: commonPowers.map((common, i) => exponentOf(powers, i) - common),
+        weight: Number(coefficient / commonFactor),
+      }));
+    return quotientOf(this.atoms, cancel(numerator), cancel(denominator));
+  }
+
+  private expand(tree: Expr): RationalFunction | undefined {
     const { args } = tree;
-    const integer = (expr: Expr): number | undefined => (expr.op === 'literal' ? constantIndex(expr) : undefined);
-    if (integer(tree) !== undefined) return of([{ powers: [], weight: integer(tree)! }]);
-    if (isApply(tree, 'negate')) return this.product(this.fraction(args[0]), of([{ powers: [], weight: -1 }]));
-    if (isApply(tree, 'power') && (integer(args[1]) ?? Infinity) <= 4) {
-      const base = this.fraction(args[0]);
-      return Array.from({ length: integer(args[1])! }, () => base).reduce((a, b) => this.product(a, b));
+    const value = integerValue(tree);
+    if (value !== undefined) return fromInteger(value);
+    if (isApply(tree, 'negate')) return product(this.expand(args[0]), fromInteger(-1));
+    const exponent = isApply(tree, 'power') ? integerValue(args[1]) : undefined;
+    if (exponent !== undefined && exponent <= MAX_EXPONENT) {
+      const base = this.expand(args[0]);
+      return Array.from({ length: exponent }, () => base).reduce(product, fromInteger(1));
     }
     if (!isApply(tree, 'add', 'subtract', 'multiply', 'divide')) return this.atom(tree);
     const { primitive } = tree;
-    const factor = (arg: Expr): Fraction | undefined =>
+    const operand = (arg: Expr): RationalFunction | undefined =>
       this.keepsSums && isApply(tree, 'multiply', 'divide') && isApply(arg, 'add', 'subtract')
         ? this.atom(arg)
-        : this.fraction(arg);
+        : this.expand(arg);
     // The atoms are printed in the order in which they are met, and the denominator usually has most of them.
-    const second = primitive === 'divide' ? factor(args[1]) : undefined;
-    const a = factor(args[0]);
-    const b = second ?? factor(args[1]);
+    const divisor = primitive === 'divide' ? operand(args[1]) : undefined;
+    const a = operand(args[0]);
+    const b = divisor ?? operand(args[1]);
     if (!a || !b) return undefined;
-    if (primitive === 'multiply') return this.product(a, b);
-    if (primitive === 'divide') return this.product(a, { above: b.below, below: b.above });
-    const sign = primitive === 'subtract' ? -1 : 1;
-    const isShared = key(a.below) === key(b.below);
-    const above = isShared
-      ? plus(a.above, b.above, sign)
-      : plus(times(a.above, b.below), times(b.above, a.below), sign);
-    return ifSmall({ above, below: isShared ? a.below : times(a.below, b.below) });
+    if (primitive === 'multiply') return product(a, b);
+    if (primitive === 'divide') return product(a, { numerator: b.denominator, denominator: b.numerator });
+    return sum(a, b, primitive === 'subtract' ? -1n : 1n);
   }
 
-  private product(a: Fraction | undefined, b: Fraction | undefined): Fraction | undefined {
-    return a && b && ifSmall({ above: times(a.above, b.above), below: times(a.below, b.below) });
-  }
-
-  private atom(tree: Expr): Fraction {
-    let at = this.atoms.findIndex((one) => hasSameShape(one, tree));
-    if (at < 0) at = this.atoms.push(tree) - 1;
-    return of([{ powers: [...new Array<number>(at).fill(0), 1], weight: 1 }]);
+  private atom(tree: Expr): RationalFunction | undefined {
+    let index = this.atoms.findIndex((atom) => hasSameShape(atom, tree));
+    if (index < 0) index = this.atoms.push(tree) - 1;
+    return index < MAX_VARIABLES ? quotient(term(monomial(index)), constant(1n)) : undefined;
   }
 }
 
-const ifSmall = (one: Fraction): Fraction | undefined =>
-  one.above.size <= MAX_TERMS && one.below.size <= MAX_TERMS && one.below.size > 0 ? one : undefined;
-const divisor = (a: number, b: number): number => (b === 0 ? Math.abs(a) : divisor(b, a % b));
+const integerValue = (expr: Expr): number | undefined => (expr.op === 'literal' ? constantIndex(expr) : undefined);
 
-const nameOf = (powers: readonly number[]): string => powers.join().replace(/(,0)+$|^0$/, '');
-const sum = (terms: readonly PolynomialTerm[]): Sum => {
-  const all = new Map<string, PolynomialTerm>();
-  for (const term of terms) {
-    const name = nameOf(term.powers);
-    const weight = (all.get(name)?.weight ?? 0) + term.weight;
-    if (weight === 0) all.delete(name);
-    else all.set(name, { powers: term.powers, weight });
-  }
-  return all;
-};
-const of = (terms: readonly PolynomialTerm[]): Fraction => ({
-  above: sum(terms),
-  below: sum([{ powers: [], weight: 1 }]),
-});
-const key = (all: Sum): string =>
-  [...all]
-    .map(([name, { weight }]) => `${name}:${weight}`)
-    .sort()
-    .join(' ');
-const plus = (a: Sum, b: Sum, sign: number): Sum =>
-  sum([...a.values(), ...[...b.values()].map(({ powers, weight }) => ({ powers, weight: sign * weight }))]);
-const times = (a: Sum, b: Sum): Sum =>
-  sum(
-    [...a.values()].flatMap((x) =>
-      [...b.values()].map((y) => {
-        const length = Math.max(x.powers.length, y.powers.length);
-        const powers = Array.from({ length }, (_, i) => (x.powers[i] ?? 0) + (y.powers[i] ?? 0));
-        return { powers, weight: x.weight * y.weight };
-      }),
-    ),
-  );
+const fromInteger = (value: number): RationalFunction | undefined => quotient(constant(BigInt(value)), constant(1n));
+
+/** Returns undefined if the quotient has too many terms, or divides by 0. */
+function quotient(numerator: Polynomial, denominator: Polynomial): RationalFunction | undefined {
+  const isSmall = numerator.size <= MAX_TERMS && denominator.size <= MAX_TERMS;
+  return isSmall && denominator.size > 0 ? { numerator, denominator } : undefined;
+}
+
+function product(a: RationalFunction | undefined, b: RationalFunction | undefined): RationalFunction | undefined {
+  return a && b && quotient(multiply(a.numerator, b.numerator), multiply(a.denominator, b.denominator));
+}
+
+/** Returns a + sign*b. */
+function sum(a: RationalFunction, b: RationalFunction, sign: bigint): RationalFunction | undefined {
+  if (equals(a.denominator, b.denominator)) return quotient(add(a.numerator, b.numerator, sign), a.denominator);
+  const numerator = add(multiply(a.numerator, b.denominator), multiply(b.numerator, a.denominator), sign);
+  return quotient(numerator, multiply(a.denominator, b.denominator));
+}
