@@ -4,10 +4,12 @@
  * The rows are `first`, `users`, `d-psgd` and `pepit`. A file of cases is a list of `{ id, args }`, whose `check`
  * commands are run with `--quick`.
  */
+
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readCheckouts, theoremSource, timedCheck, timedCommand } from './checkouts.js';
+import { geometricMean } from './geometricMean.js';
 import { inProcess } from './inProcess.js';
 import type { TimedProcess } from './processorTime.js';
 import { table } from './table.js';
@@ -50,8 +52,7 @@ function checkExpecting(checkout: string, source: string, results: readonly stri
 
 /** Returns the geometric mean of the least time of each example. */
 function meanTime(turns: readonly (readonly Measured[])[], time: (one: Measured) => number): number {
-  const logs = turns[0].map((_, i) => Math.log(Math.min(...turns.map((turn) => time(turn[i])))));
-  return Math.exp(logs.reduce((sum, log) => sum + log, 0) / logs.length);
+  return geometricMean(turns[0].map((_, i) => Math.min(...turns.map((turn) => time(turn[i])))));
 }
 
 function pepitRows(checkouts: readonly string[]): Promise<Row[]> {

@@ -1,4 +1,4 @@
-/** Writes docs/benchmarks.md: `npm run bench -- summary [EXAMPLE...]`. The arguments select examples of PEPit by name. */
+/** Writes docs/benchmarks.md: `npm run bench -- summary`. Run it on an idle machine. */
 import { execSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { timedProcess } from './processorTime.js';
 import { simulationBench } from './simulation.js';
 import { table } from './table.js';
-import { worstCaseSummary } from './worstCase.js';
+import { worstCaseTables } from './worstCase.js';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
 /** The commands save their counterexamples here. */
@@ -45,8 +45,8 @@ const commandTimes = (): string =>
     ]),
   );
 
-export async function writeSummaryPage(words: readonly string[]): Promise<string> {
-  const selection = words.length > 0 ? ` This run selected the examples with ${words.join(' or ')} in their name.` : '';
+export async function writeSummaryPage(): Promise<string> {
+  const pepit = await worstCaseTables();
   const page = `# Benchmarks
 
 \`npm run bench -- summary\` writes this page. It ran with Node.js ${process.version} on ${cpus().length} cores (${cpus()[0]?.model}).
@@ -54,10 +54,12 @@ Single runs can differ by a third. The programs of a comparison ran one after th
 
 ## Performance estimation against PEPit
 
-These are the processor times to pose and solve [the worked examples of PEPit](explanation/from-pepit.md) for which both programs build the same semidefinite program.${selection}
+These are the processor times to pose and solve [the worked examples of PEPit](explanation/from-pepit.md) for which both programs build the same semidefinite program.
 PEPit uses the solver Clarabel on one thread. Our time includes parsing the theorem, and neither includes the start of the process. The variable \`PYTHON\` names the Python that has PEPit.
 
-${await worstCaseSummary(words)}
+${pepit.totals}
+
+[The last section](#each-example-of-pepit) has a row for each example.
 
 ## Simulation against C and NumPy
 
@@ -71,6 +73,12 @@ These are the processor times of entire commands on all threads, with their resu
 \`ask\` infers the formula and tries to prove it, and \`prove\` searches for a proof of the true bound.
 
 ${commandTimes()}
+
+## Each example of PEPit
+
+The examples run in this order in one process, with the parameters that PEPit publishes.
+
+${pepit.examples}
 `;
   writeFileSync(new URL('../docs/benchmarks.md', import.meta.url), page);
   execSync('npx biome format --write docs/benchmarks.md', { cwd: new URL('..', import.meta.url) });

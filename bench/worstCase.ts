@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { FAMILIES } from '../test/pep/examples/index.js';
+import { geometricMean } from './geometricMean.js';
 import { inProcess } from './inProcess.js';
 import { table } from './table.js';
 import type { Job, Measured } from './worstCaseRow.js';
@@ -46,12 +47,15 @@ interface Compared {
   readonly isCertified?: boolean;
 }
 
+/** Shortens the family of an example to its first word. */
+const shortName = (name: string): string => name.replace(/_[^/]*\//, '/');
+
 function row({ name, fine, rough, theirs, isCertified }: Compared): string[] {
   const { steps, size, value, width, reading } = fine;
   const ratios = (time: number): string[] =>
     [fine, rough].map(({ milliseconds }) => (isAlike(name) ? (milliseconds / time).toFixed(2) : '-'));
   return [
-    name.replace(/_[^/]*\//, '/'),
+    shortName(name),
     String(steps),
     size,
     value.toPrecision(7),
@@ -77,8 +81,7 @@ function timeRatios(all: readonly Compared[]): string[] {
   const alike = all.filter(({ name }) => isAlike(name));
   const summary = (time: (one: Compared) => number): string => {
     const ratios = alike.map((one) => time(one) / one.theirs!.milliseconds);
-    const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
-    return `${mean.toFixed(3)}, above 1 for ${ratios.filter((ratio) => ratio > 1).length}`;
+    return `${geometricMean(ratios).toFixed(3)}, above 1 for ${ratios.filter((ratio) => ratio > 1).length}`;
   };
   const at = (which: 'fine' | 'rough'): string =>
     `${summary((one) => one[which].milliseconds)}; with the reading ${summary((one) => one[which].reading + one[which].milliseconds)}.`;
@@ -100,24 +103,37 @@ const exampleNames = (words: readonly string[]): string[] =>
 /** The examples in which PEPit solves the same SDP. */
 export const comparableExamples = (): string[] => exampleNames([]).filter(isAlike);
 
-/** Returns the total times of the examples in which both programs solve the same SDP, from one run of each. */
-export const worstCaseSummary = (words: readonly string[]): Promise<string> =>
-  inProcess<Measured[]>('worstCaseRow.ts', (run) => {
-    const names = exampleNames(words).filter(isAlike);
-    const ours = run(JSON.stringify([names.map((name) => ({ name })), false])).map(({ reading, milliseconds }) => ({
-      milliseconds: reading + milliseconds,
-    }));
+/** Returns the total times and a row for each example in which both programs solve the same SDP, from one run of each. */
+export const worstCaseTables = (): Promise<{ readonly totals: string; readonly examples: string }> =>
+  inProcess('worstCaseRow.ts', (run: (job: string) => Measured[]) => {
+    const names = comparableExamples();
     const theirs = pepit(names);
-    if (!theirs) return `The ${names.length} examples took ${seconds(ours)} s. PEPit was not installed.`;
-    const solved = names.flatMap((_, i) => (theirs[i].value === null ? [] : i));
-    const ratios = solved.map((i) => ours[i].milliseconds / theirs[i].milliseconds);
-    const mean = Math.exp(ratios.reduce((sum, ratio) => sum + Math.log(ratio), 0) / ratios.length);
-    const totals = [ours, theirs].map((times) => seconds(solved.map((i) => times[i])));
-    const slower = ratios.filter((ratio) => ratio > 1).length;
-    return table(
-      ['examples', 'solved by both', 'boundlab, s', 'PEPit, s', 'time / PEPit, geometric mean', 'slower than PEPit'],
-      [[String(names.length), String(solved.length), ...totals, mean.toFixed(2), String(slower)]],
-    );
+    if (!theirs) throw new Error('PEPit did not run. Set PYTHON to a Python that has PEPit, CVXPY and Clarabel.');
+    const examples = run(JSON.stringify([names.map((name) => ({ name })), false])).map((measured, i) => {
+      const ours = { ...measured, milliseconds: measured.reading + measured.milliseconds };
+      const isSolved = Number.isFinite(ours.value) && theirs[i].value !== null;
+      return { name: names[i], ours, theirs: theirs[i], isSolved, ratio: ours.milliseconds / theirs[i].milliseconds };
+    });
+    const solved = examples.filter(({ isSolved }) => isSolved);
+    const totals = {
+      examples: String(examples.length),
+      'solved by both': String(solved.length),
+      'boundlab, s': seconds(solved.map((example) => example.ours)),
+      'PEPit, s': seconds(solved.map((example) => example.theirs)),
+      'time / PEPit, geometric mean': geometricMean(solved.map(({ ratio }) => ratio)).toFixed(2),
+      'slower than PEPit': String(solved.filter(({ ratio }) => ratio > 1).length),
+    };
+    const rows = examples.map((example) => [
+      `\`${shortName(example.name)}\``,
+      String(example.ours.steps),
+      example.ours.milliseconds.toFixed(0),
+      example.theirs.value === null ? 'failed' : example.theirs.milliseconds.toFixed(0),
+      example.isSolved ? example.ratio.toFixed(2) : '-',
+    ]);
+    return {
+      totals: table(Object.keys(totals), [Object.values(totals)]),
+      examples: table(['example', 'iterations', 'boundlab, ms', 'PEPit, ms', 'time / PEPit'], rows),
+    };
   });
 
 export function worstCaseBench(filters: readonly string[]): Promise<string> {
