@@ -61,14 +61,17 @@ describe('boundlab cluster submit --kubernetes, on a real control plane', () => 
     expect((await boundlab(line)).stdout).toContain('boundlab-check created');
   });
 
-  it('runs demonstrations in shards, with the same results as a local run', async () => {
-    const line = `cluster submit reproduce ${DEMOS} --shards 2 --kubernetes --image boundlab --volume files`;
+  it.each([
+    ['reproduce', DEMOS],
+    ['survey', 'newton bfgs'],
+  ])('runs %s in shards, with the same results as a local run', async (command, selection) => {
+    const line = `cluster submit ${command} ${selection} --shards 2 --kubernetes --image boundlab --volume files`;
     expect(await boundlab(line)).toMatchObject({ status: 0 });
-    const succeeded = ['get', 'job', 'boundlab-reproduce-merge', '--output=jsonpath={.status.succeeded}'];
+    const succeeded = ['get', 'job', `boundlab-${command}-merge`, '--output=jsonpath={.status.succeeded}'];
     while (kubernetes.kubectl(...succeeded) !== '1') await setTimeout(2000);
-    const local = await boundlab(`reproduce ${DEMOS} --json --quiet`);
+    const local = await boundlab(`${command} ${selection} --json --quiet`);
     expect(local.status).toBe(0);
-    expect(readFileSync(join(folder, 'boundlab-reproduce', 'results.jsonl'), 'utf8')).toBe(local.stdout);
+    expect(readFileSync(join(folder, `boundlab-${command}`, 'results.jsonl'), 'utf8')).toBe(local.stdout);
   });
 
   it('reports the reason why Kubernetes rejects a job', async () => {

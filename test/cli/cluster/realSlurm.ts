@@ -86,6 +86,13 @@ describe('boundlab cluster submit, on a real Slurm', () => {
     expect(mergedResults('demos')).toBe(local.stdout);
   });
 
+  it('runs rows of the survey in shards, with the same results as a local run', async () => {
+    const ended = await boundlab('cluster submit survey newton bfgs --shards 3 --out survey --wait');
+    const local = await boundlab('survey newton bfgs --json --quiet');
+    expect(ended).toMatchObject({ status: 0, stdout: expect.stringMatching(/Newton.*BFGS/s) });
+    expect(mergedResults('survey')).toBe(local.stdout);
+  });
+
   it('runs the proof search and the adversarial search in shards', async () => {
     const proofs = await boundlab('cluster submit prove gd/convex* --shards 4 --out proofs --wait');
     console.log(lastLines(proofs.stdout));
