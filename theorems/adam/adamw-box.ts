@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** Gradients that grow by beta2/beta1 a step, and a weight that remembers the last update alone. */
+/** Gradients that grow by the factor beta2/beta1 per iteration. With eta lambda = 1, the weight is the last update. */
 const growing = on({
   w: 0,
   lambda: 1,
@@ -55,12 +55,12 @@ export default theorem({
     r: '(1 - eta*lambda)^T',
   },
   symbols: {
-    T: 'steps',
+    T: 'number of iterations',
     g: 'gradients of one weight',
     m: 'average of the gradients',
     v: 'average of the squared gradients',
     x: 'the weight',
-    w: 'the weight at the start',
+    w: 'initial weight',
     eta: 'learning rate',
     lambda: '$\\lambda$ weight decay',
     C: 'logarithm of the ratio of the largest to the smallest v',
@@ -73,7 +73,7 @@ export default theorem({
       standing: 'derived: docs/derivations.md#the-box-of-adamw',
       attainedAt: steady,
       mutants: {
-        'r*|x_0| + 1/lambda': { counterexample: growing, reason: 'the box of sign steps, for long steps too' },
+        'r*|x_0| + 1/lambda': { counterexample: growing, reason: 'claims the radius 1/lambda of sign descent, which large step sizes exceed' },
       },
     },
     any: {

@@ -24,8 +24,8 @@ export default theorem({
       standing:
         'derived: The stationary momentum has the autocovariance beta1^|j| (1 - beta1)/(1 + beta1), and x = -eta sum_j a^j m_{k-j}. The double geometric sum of a^(i+j) beta1^|i-j| is (1 + a beta1)/((1 - a^2)(1 - a beta1)).',
       mutants: {
-        'eta/lambda': 'twice as much',
-        'eta/(2*lambda)*(1 - beta1)/(1 + beta1)': 'steps of Adam taken as independent',
+        'eta/lambda': 'twice the variance',
+        'eta/(2*lambda)*(1 - beta1)/(1 + beta1)': 'ignores that momentum correlates consecutive updates',
       },
     },
     simple: {
@@ -33,7 +33,7 @@ export default theorem({
       standing:
         'derived: With u = eta lambda, the ratio is the product of 2/(2 - u), (1 + a beta1)/(1 + beta1) and (1 - beta1)/(1 - a beta1). The first factor is 1/(1 - u/2) <= 1 + u, the second lies in [1 - u/2, 1], and the third in [1 - u/(1 - beta1), 1].',
       summary: 'the approximation of the source, with its error',
-      mutants: { 'eta*lambda': 'momentum said to change nothing' },
+      mutants: { 'eta*lambda': 'claims that the error does not depend on the momentum' },
     },
   },
   examples: on({ eta: 0.001, lambda: 0.1, beta1: 0.9 }),

@@ -24,7 +24,7 @@ export default theorem({
   symbols: {
     eta: 'learning rate [X]',
     lambda: '$\\lambda$ weight decay [1/X]',
-    inside: 'the start is in the box',
+    inside: 'whether the initial point is in the box',
   },
   claims: {
     stationary: {
@@ -35,7 +35,7 @@ export default theorem({
       mutants: {
         'Delta/(eta*k)': {
           counterexample: on(parabola, { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),
-          reason: 'no floor',
+          reason: 'omits the error floor',
         },
       },
     },
@@ -43,7 +43,7 @@ export default theorem({
       claim: '|x|_inf <= 1/lambda when inside',
       standing: 'derived: The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
       summary: 'the iterates stay in the box',
-      mutants: { '1/(2*lambda)': 'half the box' },
+      mutants: { '1/(2*lambda)': 'half the radius of the box' },
     },
   },
 });

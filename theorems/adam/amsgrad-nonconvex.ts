@@ -4,8 +4,8 @@ import { huber, noNoise } from 'boundlab/scenarios';
 
 const slope = on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
 
-// z = x + b (x - x_-), b = beta1/(1 - beta1), moves by -W g + b (W_- - W) m: W, the diagonal matrix of steps, only
-// shrinks, from 1/eps, and stays above 1/(Ginf + eps). So all that comes from its changes adds up to finite sums.
+// Proof idea: with b = beta1/(1 - beta1), the point z = x + b (x - x_-) moves by -W g + b (W_- - W) m. The diagonal
+// preconditioner W decreases from 1/eps and stays above 1/(Ginf + eps), so the terms with W_- - W telescope.
 export default theorem({
   title: 'AMSGrad, smooth non-convex: O(1/√T) rate',
   summary:
@@ -58,7 +58,7 @@ export default theorem({
   }),
   mutants: {
     '(Ginf + eps)*(start/2 + noise + changes)': 'half of the first term',
-    'Ginf*(start + noise + changes)': 'epsilon forgotten',
+    'Ginf*(start + noise + changes)': 'omits epsilon from the leading factor',
   },
   without: {
     'surely-bounded-gradient': {

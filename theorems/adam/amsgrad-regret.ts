@@ -41,11 +41,11 @@ export default theorem({
       standing: 'alacaoglu2020, Theorem 1',
       tightness: { 0.7: on(corner, { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
-        'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'the second term dropped',
-        'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q': 'the first term dropped',
+        'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the second term',
+        'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q': 'omits the first term',
       },
       without: {
-        'the largest gradient': {
+        'the running maximum of the second moment': {
           method: amsGrad('s+'),
           counterexample: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), {
             alpha: '0.45*Dinf*sqrt(1 - beta2)',
@@ -53,11 +53,11 @@ export default theorem({
             beta2: 0.1,
             T: 1500,
           }),
-          reason: 'Adam forgets it, and its regret grows with the rounds',
+          reason: 'Adam forgets the rare large gradient, so its regret grows linearly',
         },
         box: {
           counterexample: on(corner, { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, Dinf: 1 }),
-          reason: 'the half-width for the width',
+          reason: 'the box is twice as wide as assumed',
         },
       },
     },

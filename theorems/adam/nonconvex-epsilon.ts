@@ -60,17 +60,17 @@ export default theorem({
         eta: '(1 - beta1)*eps/L',
         T: 10,
       }),
-      reason: 'half the noise',
+      reason: 'half the noise term',
     },
     '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
       counterexample: on(exact, { eps: '0.01*G', beta1: 0, T: 20 }),
-      reason: 'as if epsilon alone divided',
+      reason: 'replaces the denominator Ginf + eps by eps',
     },
   },
   without: {
     eta: {
       counterexample: on(exact, { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
-      reason: 'three times the longest step',
+      reason: 'the step size is three times the largest admissible one',
     },
   },
 });

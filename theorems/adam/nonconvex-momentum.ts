@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { coordinateSigns, huber, noNoise, spectralDented } from 'boundlab/scenarios';
 
-/** Down a long slope, where gradients are as large as they get. */
+/** A Huber function, started far out on its linear part, where the gradient norm is largest. */
 const slope = huber({ L: 1, kink: 0.1, start: 10 });
 
 export default theorem({
@@ -90,7 +90,7 @@ export default theorem({
             eps: '(0.1*G)^2',
             T: 20,
           }),
-          reason: 'no floor',
+          reason: 'omits the error floor',
         },
       },
       without: {

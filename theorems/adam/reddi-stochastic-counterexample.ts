@@ -32,7 +32,7 @@ export default theorem({
       mutants: {
         '(1 - 1/m - 1/(m*sqrt(1 - beta2)))*k': {
           counterexample: on({ m: 3, beta2: 0.1, T: 3 }),
-          reason: 'as if v forgot the large gradient at once',
+          reason: 'ignores that the large gradient stays in v and shortens later steps',
         },
       },
     },
@@ -41,7 +41,7 @@ export default theorem({
       standing:
         'derived: For such m, the first term of c is at least 7/(16 sqrt(m)) and the second is at most 1/sqrt(8m).',
       summary: 'the drift is positive if the large gradient is rare enough',
-      mutants: { 'when m >= 2': 'however often it comes' },
+      mutants: { 'when m >= 2': 'omits the condition that the large gradient is rare' },
     },
   },
   examples: on({ m: 16, beta2: 0.5, T: 2 }),

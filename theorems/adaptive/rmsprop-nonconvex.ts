@@ -40,7 +40,7 @@ export default theorem({
   }),
 
   tightness: { 0.02: on(hills, exact, { beta2: 0.5, alpha: '2*G/L', eps: '(0.1*G)^2', T: 400 }) },
-  mutants: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'no floor' },
+  mutants: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'omits the error floor' },
   without: {
     'surely-bounded-gradient': {
       claim:

@@ -1,10 +1,10 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** One weight, pushed up and down in turn. */
+/** A single weight whose gradients alternate in sign. */
 const turns = on({ G: tabulate(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });
 
-/** Matrices of 4 by 3 pseudorandom entries. Each is followed by its negative, which punishes the step just taken. */
+/** Pseudorandom 4 by 3 matrices. Each is followed by its negative, so the preceding step increases the loss. */
 const alternating = (k: number) =>
   tabulate(k, (t) =>
     tabulate(4, (i) => tabulate(3, (j) => (-1) ** t * Math.sin((12 * Math.floor(t / 2) + 3 * i + j + 1) ** 2))),
@@ -45,8 +45,8 @@ export default theorem({
     L: 'left preconditioner',
     R: 'right preconditioner',
     W: 'decisions',
-    U: 'any fixed decision',
-    D: 'largest distance from it',
+    U: 'comparator: any fixed decision',
+    D: 'largest distance from the comparator',
     r: 'largest rank of a gradient',
     eta: 'step size',
   },
@@ -56,7 +56,7 @@ export default theorem({
   tightness: { 0.8: turns },
   mutants: {
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
-    'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'no term for the steps',
+    'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'omits the term proportional to the step size',
   },
   demo: {
     on: ({ rounds }) =>

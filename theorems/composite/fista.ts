@@ -2,7 +2,10 @@ import { on, theorem } from 'boundlab';
 import { fista, fistaWithMomentum } from 'boundlab/methods';
 import { lasso, linearOnHalfLine } from 'boundlab/scenarios';
 
-/** c x on x >= 0, which T steps travel as far as s_T c with s_{k+1} = s_k + beta_k (s_k - s_{k-1}) + 1: half of D. */
+/**
+ * The function c x on x >= 0. In T iterations FISTA moves by s_T c = D/2, where s_{k+1} = s_k + beta_k (s_k - s_{k-1})
+ * + 1.
+ */
 function slowest(T: number) {
   let [t, before, travelled] = [1, 0, 1];
   for (let k = 1; k < T; k++) {
@@ -31,7 +34,7 @@ export default theorem({
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
       standing: 'beck2009, Theorem 4.4',
       tightness: { 0.8: slowest(40) },
-      mutants: { 'L*D^2 / (k + 1)^2': 'half the constant', '2*L*D^2 / (k + 4)^2': 'three steps more than were made' },
+      mutants: { 'L*D^2 / (k + 1)^2': 'half the constant', '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3' },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -49,7 +52,7 @@ export default theorem({
     },
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
-      summary: 'with t_k >= (k + 1)/2',
+      summary: 'in terms of the momentum sequence t_k >= (k + 1)/2',
       tightness: { 0.7: slowest(3), 0.8: slowest(10), 0.95: slowest(40) },
       proof: {
         from: 1,
@@ -68,8 +71,8 @@ export default theorem({
     },
   },
   without: {
-    smooth: { counterexample: steep, reason: 'five times the curvature that is assumed' },
-    'the full step': { method: fista({ eta: '0.25/L' }), reason: 'a quarter of the step' },
-    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'no momentum at all' },
+    smooth: { counterexample: steep, reason: 'the curvature is five times the assumed L' },
+    'the step size 1/L': { method: fista({ eta: '0.25/L' }), reason: 'a quarter of the step size is too slow for the bound' },
+    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },
   },
 });

@@ -33,7 +33,7 @@ export default theorem({
         conclusion: { scale: '2*k' },
       },
       tightness: { 0.49: slope(10) },
-      mutants: { 'L*D^2/(4*k + 2)': 'the tight bound without constraints' },
+      mutants: { 'L*D^2/(4*k + 2)': 'claims the tight bound of the unconstrained case' },
     },
     stronglyConvex: {
       claim: 'dist <= (1 - mu/L)^k*D',
@@ -50,7 +50,7 @@ export default theorem({
         },
       },
       assumes: ['strongly-convex(mu)'],
-      mutants: { '(1 - mu/L)^(2*k)*D': 'the rate of the squared distance' },
+      mutants: { '(1 - mu/L)^(2*k)*D': 'uses the contraction factor of the squared distance' },
     },
   },
   examples: on(linearOnHalfLine({ slope: 0.5, L: 1, start: 1 }), { T: 10 }),

@@ -18,7 +18,7 @@ export default theorem({
   parameters: { eta: '1/L' },
   claim: 'gap <= L*D^2 / (4*k) when k >= 1',
   standing: 'teboulle2023',
-  // s is the subgradient of the penalty to which the last step led.
+  // s is the subgradient of the regularizer that the last proximal step produced.
   proof: {
     from: 1,
     history: 1,
@@ -35,23 +35,23 @@ export default theorem({
     conclusion: { scale: '4*k', 'interpolation(x, x*)': '2*k', 'convex@h(x, x*)': '2*k' },
   },
 
-  // A slope along which k steps cover half of the way to the constraint.
+  // A linear function on which T iterations cover half of the distance to the constraint.
   attainedAt: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
   mutants: {
-    'L*D^2 / (4*k + 2)': 'the exact value without constraints',
-    '2*L*D^2 / (k + 1)^2': 'the rate of accelerated methods',
+    'L*D^2 / (4*k + 2)': 'claims the tight bound of the unconstrained case',
+    '2*L*D^2 / (k + 1)^2': 'claims the accelerated rate O(1/k^2)',
   },
   without: {
     convex: {
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }),
-      reason: 'a trap on the side of the bowl',
+      reason: 'the iterates converge to a local minimum that is not global',
     },
     smooth: {
       counterexample: on(lasso({ rows: [[1]], weight: 0.1, support: [0], values: [1], dual: [0], start: [1] }), {
         T: 1,
         L: 0.25,
       }),
-      reason: 'with four times the curvature that is assumed the step overshoots',
+      reason: 'the curvature is four times the assumed L, so the step overshoots',
     },
   },
 });

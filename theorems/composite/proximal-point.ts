@@ -24,13 +24,13 @@ export default theorem({
     conclusion: { scale: '4*eta*k', 'convex(x, x*)': '2*eta*(k + 1)' },
   },
 
-  // A slope along which k steps cover half of the way.
+  // On |x|, these step sizes cover half of the distance to the minimizer in T iterations.
   attainedAt: [1, 5, 20].map((T) =>
     on(absoluteValues({ weights: [1], center: [0], start: [1] }), { eta: 1 / (2 * T), T }),
   ),
   mutants: {
-    'D^2 / (4*eta*(k + 0.1))': 'a constant just below the exact one',
-    'D^2 / (4*eta*k^2)': 'an accelerated rate',
+    'D^2 / (4*eta*(k + 0.1))': 'slightly below the tight bound',
+    'D^2 / (4*eta*k^2)': 'claims the accelerated rate O(1/k^2)',
   },
   without: {
     convex: {
@@ -38,7 +38,7 @@ export default theorem({
         eta: '0.2*D^2/Delta',
         T: 20,
       }),
-      reason: 'on a plateau the nearest point is the best',
+      reason: 'on a plateau the proximal step does not move',
     },
   },
 });

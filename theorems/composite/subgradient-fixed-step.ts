@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
-/** As many points as the max function has coordinates: none of them is better than the first. */
+/** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */
 const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });
 const kink = absoluteValues({ weights: [1], center: [0], start: [0.5] });
 
@@ -19,7 +19,7 @@ export default theorem({
   method: gradientDescent,
   parameters: { scale: '(0, inf)', eta: 'scale * D / (G*sqrt(T))' },
   testRanges: { scale: '[0.1, 10]' },
-  symbols: { scale: '$s$ step size in units of the best one' },
+  symbols: { scale: '$s$ step size divided by the optimal one' },
   when: 'D > 0',
   where: { bound: '(D^2 + k*eta^2*G^2) / (2*k*eta)' },
   claims: {
@@ -40,8 +40,8 @@ export default theorem({
       attainedAt: [4, 16, 25].map(resisting),
       mutants: {
         'bound/2': 'half the bound',
-        'D^2 / (2*k*eta)': 'no noise floor: a constant step does not converge',
-        '(D^2 + k*eta^2*G^2/4) / (2*k*eta)': 'a quarter of the floor',
+        'D^2 / (2*k*eta)': 'omits the error floor of a constant step size',
+        '(D^2 + k*eta^2*G^2/4) / (2*k*eta)': 'a quarter of the error floor',
       },
     },
     average: {
@@ -51,7 +51,7 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'lipschitz(x)': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
-      mutants: { 'eta*G^2/2': 'the floor alone, before the start is forgotten' },
+      mutants: { 'eta*G^2/2': 'omits the term of the initial distance' },
     },
     tuned: {
       claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
@@ -65,11 +65,11 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', D: '1' },
       },
-      summary: 'a step off by a factor 2 adds a quarter to the bound',
+      summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
       attainedAt: resisting(9),
       mutants: {
-        'G*D/T * (scale + 1/scale)/2': 'the rate of smooth functions',
-        'G*D/sqrt(T)': { counterexample: on(kink, { scale: 4, T: 4 }), reason: 'that factor forgotten' },
+        'G*D/T * (scale + 1/scale)/2': 'claims the rate O(1/T) of smooth functions',
+        'G*D/sqrt(T)': { counterexample: on(kink, { scale: 4, T: 4 }), reason: 'omits the penalty for a mistuned step size' },
       },
     },
     tunedAverage: {
@@ -79,18 +79,18 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'lipschitz(x)': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k', D: '1' },
       },
-      mutants: { 'G*D/(2*sqrt(T)) * (scale + 1/scale)/2': 'half the constant, for the mean' },
+      mutants: { 'G*D/(2*sqrt(T)) * (scale + 1/scale)/2': 'half the bound' },
     },
   },
   examples: on(kink, { scale: 1, T: 40 }),
   without: {
     lipschitz: {
       counterexample: on(kink, { scale: 7, T: 49, G: 0.5 }),
-      reason: 'twice the slope that is assumed',
+      reason: 'the Lipschitz constant is twice the assumed G',
     },
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { scale: 1, T: 1000 }),
-      reason: 'far from the dip the gradient vanishes',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

@@ -56,10 +56,10 @@ export default theorem({
   mutants: {
     'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'twice the rate',
     'max(1 - 2*eta*mu, 1 - alpha)^k*start': 'twice both rates',
-    'max(1 - eta*mu, 1 - alpha/2)^k*D^2': 'the error of the first estimates omitted',
+    'max(1 - eta*mu, 1 - alpha/2)^k*D^2': 'omits the initial shift error',
   },
   without: {
-    eta: { counterexample: on(two(12), { eta: '1.9/L' }), reason: 'a step that exact gradients would allow' },
-    alpha: { counterexample: on(two(12), { alpha: '2.2/(1 + omega)' }), reason: 'estimates that overshoot' },
+    eta: { counterexample: on(two(12), { eta: '1.9/L' }), reason: 'the step size 1.9/L is stable with exact gradients, but too large with compression' },
+    alpha: { counterexample: on(two(12), { alpha: '2.2/(1 + omega)' }), reason: 'alpha is 2.2 times its limit, so the shifts overshoot' },
   },
 });

@@ -71,7 +71,7 @@ export default theorem({
             eta: '1/L',
             T: 6,
           }),
-          reason: 'no floor',
+          reason: 'omits the error floor',
         },
       },
     },
@@ -79,7 +79,7 @@ export default theorem({
   without: {
     'bounded-second-moment': {
       counterexample: on(parabola, identity({}), { eta: '1/L', T: 1, G: 0.5 }),
-      reason: 'gradients twice as long as assumed',
+      reason: 'the gradient norm is twice the assumed G',
     },
   },
 });

@@ -38,7 +38,7 @@ export default theorem({
       summary: 'the first term improves by a factor 4',
       attainedAt: ones(4, 1),
       tightness: { 0.92: ones(200, 1) },
-      mutants: { 'min(d/(8*s^2), sqrt(d)/s)': 'p (1 - p) <= 1/8', 'sqrt(d)/s^2': 'the square on the wrong factor' },
+      mutants: { 'min(d/(8*s^2), sqrt(d)/s)': 'bounds p (1 - p) by 1/8 instead of 1/4', 'sqrt(d)/s^2': 'divides sqrt(d) by s^2 instead of s' },
     },
   },
 

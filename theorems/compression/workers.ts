@@ -2,7 +2,7 @@ import { on } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { pulledQuadratics, scaledRandomK, tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Two workers pulled apart by functions of curvature 1, who each send one of two entries. */
+/** Two workers with quadratics of curvature 1 and different minimizers. Each sends one of two coordinates at random. */
 export const apart = (start: number) =>
   on(
     tiltedQuadratics({
@@ -14,7 +14,7 @@ export const apart = (start: number) =>
     scaledRandomK({ entries: 1 }),
   );
 
-/** One worker with a quadratic of these curvatures, who starts one off in each direction. */
+/** One worker with a quadratic that has these Hessian eigenvalues, started at (1, ..., 1). */
 export function single(spectrum: number[]) {
   const [zeros, ones] = [0, 1].map((x) => spectrum.map(() => x));
   return pulledQuadratics({ start: ones, workers: [{ spectrum, rankOne: zeros, linearTerm: zeros }] });

@@ -38,7 +38,7 @@ export default theorem({
   mutants: {
     '2*Delta/(3*eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2': {
       counterexample: nearMaximum,
-      reason: 'a single step as good as a round',
+      reason: 'replaces the factor n of the first term by 1/3',
     },
   },
   examples: on(cosines({ rows: [[1], [1]], minimizer: [0], start: [1.5] }), pair({ weight: 0.5 }), {

@@ -85,7 +85,7 @@ export default theorem({
       mutants: {
         '2*Delta/(eta*k) + 2*eta*L*sigma2/n + (L*r)^2': {
           counterexample: biased,
-          reason: 'leaders that cause no bias',
+          reason: 'omits the bias that the leaders cause',
         },
         'Delta/(eta*k) + B': { counterexample: descending, reason: 'half the first term' },
       },
@@ -96,7 +96,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#adjacent-leaders',
       mutants: {
-        'D^2/(2*eta*k) + (eta*sigma2/n + L*r^2)/2': { counterexample: biased, reason: 'leaders that cause no bias' },
+        'D^2/(2*eta*k) + (eta*sigma2/n + L*r^2)/2': { counterexample: biased, reason: 'omits the bias that the leaders cause' },
       },
     },
     pl: {

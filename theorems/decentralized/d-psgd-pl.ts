@@ -70,7 +70,7 @@ export default theorem({
     },
   },
   mutants: {
-    '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'no floor' },
+    '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
     '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': { counterexample: descending, reason: 'three times the rate' },
   },
   examples: descending,

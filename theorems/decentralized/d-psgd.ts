@@ -124,15 +124,15 @@ export default theorem({
       tightness: { 0.3: heterogeneous(0.5) },
       mutants: {
         'Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2': 'half of the first term',
-        '2*Delta/(eta*k^2) + eta*L*sigma2/n + (L*R)^2': 'a rate of 1/k^2',
+        '2*Delta/(eta*k^2) + eta*L*sigma2/n + (L*R)^2': 'claims the rate O(1/k^2)',
         '2*Delta/(eta*k) + eta*L*sigma2/(2*n) + (L*R)^2': {
           counterexample: on(identicalNodes(0, 0.1, 100), gaussian({ sigma2: 1 })),
-          reason: 'half the noise',
+          reason: 'half the noise term',
         },
       },
     },
   },
   without: {
-    mixing: { counterexample: on(heterogeneous(0.1), { rho: 0 }), reason: 'a mixing rate of 0 for a slow network' },
+    mixing: { counterexample: on(heterogeneous(0.1), { rho: 0 }), reason: 'assumes rho = 0 for a network that mixes slowly' },
   },
 });

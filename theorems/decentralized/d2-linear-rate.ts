@@ -47,11 +47,11 @@ export default theorem({
   mutants: {
     '(1 - eta*mu)^(2*k)*(D^2 + eta^2*rho/(1 - rho)*sigma2)': {
       counterexample: nodes(1, 0.05, 0.9, 10),
-      reason: 'the rate of a single node',
+      reason: 'claims the rate of a single node, regardless of the network',
     },
     'rate^k*D^2': { counterexample: nodes(1, 0.1, 0.5, 4), reason: 'no heterogeneity term' },
   },
   without: {
-    'lambdaMin >= 0': { counterexample: nodes(1, 0.9, 0.1, 40), reason: 'weights that swap more than they average' },
+    'lambdaMin >= 0': { counterexample: nodes(1, 0.9, 0.1, 40), reason: 'the mixing matrix has the eigenvalue -0.8, and the iterates diverge' },
   },
 });

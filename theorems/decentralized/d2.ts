@@ -33,8 +33,8 @@ export default theorem({
 
   examples: [twoNodes(0.66, 0.01), twoNodes(0.675, 0.01), twoNodes(0.725, 0.5)],
   mutants: {
-    'eta*h < 2': 'every network',
-    'eta*h < 2 and lambdaMin > -1/2': 'an eigenvalue of -0.4',
-    'eta*h < 2 and lambdaMin > -1/3': 'the condition of short steps, for all',
+    'eta*h < 2': 'omits the condition on the network',
+    'eta*h < 2 and lambdaMin > -1/2': 'allows eigenvalues down to -1/2',
+    'eta*h < 2 and lambdaMin > -1/3': 'uses the condition for small step sizes at every step size',
   },
 });

@@ -80,7 +80,7 @@ export default theorem({
       summary: 'a linear rate to the same floor',
       mutants: {
         '(1 - eta*mu)^(3*k)*D^2 + floor/mu': { counterexample: noiseless, reason: 'three times the rate' },
-        '(1 - eta*mu)^k*D^2': { counterexample: noisy, reason: 'no floor' },
+        '(1 - eta*mu)^k*D^2': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
   },

@@ -48,19 +48,19 @@ export default theorem({
       standing:
         'derived: Subtract J from the second claim and apply the triangle inequality; the first term is (I - alpha A - J)^2, which has norm r^2.',
       attainedAt: ringOfFive(1),
-      mutants: { 'r^2': 'nothing added by probability' },
+      mutants: { 'r^2': 'omits the variance term' },
     },
     exact: {
       claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
       standing:
         'derived: The B_l are independent with variance p_l (1 - p_l), and the Laplacian of a matching satisfies L_l^2 = 2 L_l.',
       summary: 'the exact second moment',
-      mutants: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half of what probability adds' },
+      mutants: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half the variance term' },
       without: {
         'independent matchings': {
           where: { M: '(1 - p_1)*I + p_1*(I - alpha*sum_{l<=m} L_l)^2' },
           counterexample: ringOfFive(0.5),
-          reason: 'all links up, or none',
+          reason: 'activating all matchings together changes the second moment',
         },
       },
     },

@@ -78,7 +78,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#random-matchings',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'no floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
     pl: {
@@ -87,7 +87,7 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#random-matchings',
       mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'no floor' },
+        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
   },

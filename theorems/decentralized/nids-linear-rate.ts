@@ -65,12 +65,12 @@ export default theorem({
       assumes: ['strongly-convex(mu)@each'],
       attainedAt: identical,
       mutants: {
-        '(1 - eta*mu)^(2*k)*V': { counterexample: heterogeneous, reason: 'the rate of a single node' },
+        '(1 - eta*mu)^(2*k)*V': { counterexample: heterogeneous, reason: 'claims the rate of a single node, regardless of the network' },
         'max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*D^2': {
           counterexample: heterogeneous,
           reason: 'no heterogeneity term',
         },
-        '((1 + rho)/2)^k*V': 'the rate of gossip alone',
+        '((1 + rho)/2)^k*V': 'claims the rate of gossip averaging, regardless of the condition number',
       },
     },
     convex: {
@@ -87,10 +87,10 @@ export default theorem({
         'V/(2*eta/L*k)': 'no penalty for large step sizes',
       },
       without: {
-        'lazy weights': {
+        'the lazy mixing matrix': {
           method: dSquared,
           counterexample: on(heterogeneous, pair({ weight: 0.9 }), { eta: '0.05/L', T: 40 }),
-          reason: 'W in place of (I + W)/2',
+          reason: 'with W in place of (I + W)/2, a negative eigenvalue makes the iterates diverge',
         },
       },
     },

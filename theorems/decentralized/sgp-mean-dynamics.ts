@@ -63,12 +63,12 @@ export default theorem({
   scale: 'eta*G',
 
   attainedAt: wave,
-  mutants: { 'eta*G*rho/delta': 'the last step alone', 'eta*G*(B/(1 - rho) - 1)': 'weights that stay 1' },
+  mutants: { 'eta*G*rho/delta': 'counts only the error of the last iteration', 'eta*G*(B/(1 - rho) - 1)': 'assumes that the push-sum weights stay 1' },
   without: {
     'division by the weights': {
       variant: { divides: false },
       counterexample: uneven,
-      reason: 'one node piles up too much',
+      reason: 'on an unbalanced graph, the uncorrected iterates are biased',
     },
   },
 });

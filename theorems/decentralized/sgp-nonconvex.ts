@@ -89,7 +89,7 @@ export default theorem({
     'Delta/(2*eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
     '2*Delta/(eta*T) + (eta*L*S/delta)^2*(G^2 + sigma^2)': {
       counterexample: identical(0, 1, 1, 4),
-      reason: 'no floor',
+      reason: 'omits the error floor',
     },
     '2*Delta/(eta*T) + eta*L*sigma^2/M': {
       counterexample: heterogeneous,

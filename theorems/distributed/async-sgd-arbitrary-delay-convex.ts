@@ -43,18 +43,18 @@ export default theorem({
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': {
       counterexample: on(absoluteValue(0.5, 2, 18), roundRobin),
-      reason: 'as many workers as one likes, at no cost',
+      reason: 'claims the bound of a single worker for any number of workers',
     },
     'D^2/(4*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2': 'half of the first term',
   },
   without: {
     convex: {
       counterexample: on(absoluteValue(1, 0.03, 2000), gaussianDip({ start: 6 })),
-      reason: 'far from the minimum the gradient vanishes, and the gap stays',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     'bounded-second-moment': {
       counterexample: on(absoluteValue(0.5, 0.4, 4), rademacher({ B: 5 }), { G: 1.5 }),
-      reason: 'noise five times the slope',
+      reason: 'the noise is five times the gradient, so the second moment exceeds G^2',
     },
   },
 });

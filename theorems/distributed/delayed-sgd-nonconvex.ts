@@ -33,13 +33,13 @@ export default theorem({
     'Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau)': 'half of the first term',
     '2*Delta/(eta*k) + eta*L*sigma2': {
       counterexample: on(parabola(0.001, 6, 1, 300), gaussian({ sigma2: 1 })),
-      reason: 'a delay that leaves the noise as it is',
+      reason: 'omits the effect of the delay on the noise term',
     },
-    '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })), reason: 'no floor' },
+    '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })), reason: 'omits the error floor' },
   },
   examples: on(parabola(1, 3, 0.5, 40), exact),
   without: {
-    eta: { counterexample: on(parabola(1, 3, 1.9, 100), exact), reason: 'a step near that of undelayed gradients' },
+    eta: { counterexample: on(parabola(1, 3, 1.9, 100), exact), reason: 'with 1.9 times the largest admissible step size, the delayed updates diverge' },
   },
   demo: {
     on: on(spectralDented({ d: 8, spread: 4, start: 1 }), exact, { eta: '1/(L*(tau + 1))', T: 50_000 }),

@@ -29,9 +29,9 @@ export default theorem({
     'derived: Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
   attainedAt: noisy(1, 1),
   mutants: {
-    '(1 - eta*mu)^k*Delta': 'no floor',
-    '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)': 'the rate of a single worker’s longest step',
+    '(1 - eta*mu)^k*Delta': 'omits the error floor',
+    '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)': 'claims the rate of a single worker with the step size 1/L',
   },
   examples: parabola(1, 3, 1, 12),
-  without: { eta: { counterexample: parabola(1, 4, 7, 20), reason: 'the step of a single worker' } },
+  without: { eta: { counterexample: parabola(1, 4, 7, 20), reason: 'the step size 1/L of a single worker diverges with four workers' } },
 });

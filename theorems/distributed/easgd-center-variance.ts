@@ -34,8 +34,8 @@ export default theorem({
       standing:
         'derived: The center and the mean of the workers follow a linear map with determinant r and trace s = 1 + r - c beta. So the center is an AR(2) process whose innovations have variance (beta eta)^2/p. Its stationary variance is that times (1 + r)/((1 - r)((1 + r)^2 - s^2)).',
       mutants: {
-        'beta*eta*(1 + r)/(h*(1 - r)*(2 + 2*r - c*beta))': 'no gain from more workers',
-        'eta/(p*h*(2 - c))': 'SGD on the joint batch',
+        'beta*eta*(1 + r)/(h*(1 - r)*(2 + 2*r - c*beta))': 'omits the factor 1/p',
+        'eta/(p*h*(2 - c))': 'claims the variance of mini-batch SGD with p samples',
       },
     },
     steadier: {
@@ -45,7 +45,7 @@ export default theorem({
       mutants: {
         'Var[x_i]/p': {
           counterexample: on(bowl, { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),
-          reason: 'as steady as the mean of independent workers',
+          reason: 'treats the center as the mean of p independent workers',
         },
       },
     },

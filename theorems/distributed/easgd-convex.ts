@@ -31,7 +31,7 @@ export default theorem({
   mutants: {
     'D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2': {
       counterexample: on(descending, { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),
-      reason: 'a center that does not hold the workers back',
+      reason: 'omits the slowdown 1 + alpha/beta that the center causes',
     },
     '(1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/4': {
       counterexample: noisy,

@@ -39,8 +39,8 @@ export default theorem({
 
   tightness: { 0.7: long },
   mutants: {
-    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long, reason: 'noise that falls with the square of the workers' },
-    'sigma2/(p*k)': 'a start at no cost',
+    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long, reason: 'claims a variance of order 1/p^2 instead of 1/p' },
+    'sigma2/(p*k)': 'omits the transient term',
   },
   examples: on(quadratic({ spectrum: [1], start: [10] }), gaussian({ sigma2: 0.01 }), {
     p: 2,

@@ -34,8 +34,8 @@ export default theorem({
       standing: 'zhang2015',
       attainedAt: [at(3, 1, 1), at(5, 0.1, 1)],
       mutants: {
-        'when alpha < 1': 'every moving rate below 1',
-        'when alpha < 2 - eta*h': 'the limit of a worker with a fixed center',
+        'when alpha < 1': 'claims stability for every moving rate below 1',
+        'when alpha < 2 - eta*h': 'uses the stability limit of a worker whose center is fixed',
       },
     },
     needed: {

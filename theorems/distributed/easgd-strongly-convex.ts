@@ -63,7 +63,7 @@ export default theorem({
       mutants: {
         '(1 - eta*mu)^k*D^2 + floor': {
           counterexample: on(exact, { alpha: 0.1, beta: 0.1, eta: '2*0.5*(1 - alpha)/(mu + L)', T: 10 }),
-          reason: 'the center claimed to be as fast as a worker alone',
+          reason: 'claims that the center converges as fast as a single SGD worker',
         },
         'start + floor/2': { counterexample: noisy, reason: 'half the floor' },
       },

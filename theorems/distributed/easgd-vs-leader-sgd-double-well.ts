@@ -34,7 +34,7 @@ export default theorem({
       mutants: {
         'when abs(u - v) >= 1': {
           counterexample: on({ rho: 0.75, u: 1, v: 0, c: 0.5 }),
-          reason: 'a trap for pulls up to 3/4',
+          reason: 'enlarges the region, which would give a spurious minimum for couplings up to 3/4',
         },
       },
     },
@@ -43,7 +43,7 @@ export default theorem({
       standing: 'derived: g (v - 1) = (v - 1)^2 (v (v + 1) + rho), and v (v + 1) >= -1/4.',
       summary: 'for rho > 1/4, a leader at a minimum attracts the other worker from everywhere',
       attainedAt: on({ rho: 0.5, u: 1, v: -0.5, c: 0 }),
-      mutants: { '0': { counterexample: on({ rho: 0.2, u: 1, v: -0.5, c: 0 }), reason: 'however weak the pull is' } },
+      mutants: { '0': { counterexample: on({ rho: 0.2, u: 1, v: -0.5, c: 0 }), reason: 'claims that the leader attracts the worker for every coupling strength' } },
     },
   },
 });

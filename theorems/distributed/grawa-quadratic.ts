@@ -35,7 +35,7 @@ export default theorem({
       standing:
         'derived: Let b bound the mean squared gradient of each worker. By the second claim it also bounds that of the center. Gradients are linear in x, so b+ <= ((1 - alpha - eta mu) + alpha)^2 b + (eta L sigma)^2. Unroll the recursion.',
       attainedAt: noiseless,
-      mutants: { '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy, { p: 1 }), reason: 'no floor' } },
+      mutants: { '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy, { p: 1 }), reason: 'omits the error floor' } },
     },
     center: {
       claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
@@ -43,11 +43,11 @@ export default theorem({
         'derived: The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
       summary: 'the gradient norm of the center is at most the harmonic mean of those of the workers',
       attainedAt: noiseless,
-      mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy, reason: 'as flat as the flattest worker' } },
+      mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy, reason: 'replaces the harmonic mean by the minimum' } },
       without: {
         quadratic: {
           counterexample: on(parabola, ridgedHuber({ kink: 0.1, L: 1, mu: 0.05, start: 1 }), rademacher({ B: 1.8 })),
-          reason: 'far away the gradient says little of the distance',
+          reason: 'the gradient is not linear, so averaging the workers does not average their gradients',
         },
       },
     },

@@ -73,7 +73,7 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        '2*Delta/(eta*k)': { counterexample: noisy, reason: 'no floor' },
+        '2*Delta/(eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
         'Delta/(eta*k) + B': { counterexample: descending, reason: 'half the first term' },
       },
     },
@@ -83,7 +83,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'no floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
     pl: {
@@ -92,7 +92,7 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'no floor' },
+        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
   },

@@ -34,13 +34,13 @@ export default theorem({
   mutants: {
     '2*n*L*Delta/k': {
       counterexample: on(bowl, { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
-      reason: 'delays at no cost',
+      reason: 'claims the bound of the method without delay',
     },
   },
   without: {
     eta: {
       counterexample: on(bowl, { tau: 6, eta: '5.7/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
-      reason: 'the step of fresh gradients',
+      reason: 'the step size is about 1/L, which is too large for the delay 6',
     },
   },
 });

@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { layerwiseDescent } from 'boundlab/methods';
 import { coupledLayers, noNoise, spike } from 'boundlab/scenarios';
 
-/** Layers of one weight each with curvature 1, that all start from x and move by eta: s = 1. */
+/** Layers with one weight and curvature 1 each. All start at x and move by eta per iteration, since s = 1. */
 const identicalLayers = (layers: number, x: number, eta: number, T: number) =>
   on(
     coupledLayers({
@@ -46,18 +46,18 @@ export default theorem({
 
   tightness: { 0.99: [identicalLayers(4, 0.05, 0.1, 120), identicalLayers(1, 2.05, 0.1, 20)] },
   mutants: {
-    'Delta/(eta*s*k) + eta*s*R^2*C/8 + noise': 'the curvature of one layer of four',
+    'Delta/(eta*s*k) + eta*s*R^2*C/8 + noise': 'a quarter of the second term',
     'Delta/(eta*s*k) + eta*s*R^2*C/4 + noise': 'half the second term',
     'Delta/(2*eta*s*k) + eta*s*R^2*C/2 + noise': 'half the first term',
     'Delta/(eta*s*k) + eta*s*R^2*C/2': {
       counterexample: on(identicalLayers(1, 1, 0.1, 200), spike({ m: 17, sigma2: 4 })),
-      reason: 'the noise omitted',
+      reason: 'omits the noise term',
     },
   },
   without: {
     'norm-smooth': {
       counterexample: on(identicalLayers(4, 0.05, 0.1, 120), { C: 1 }),
-      reason: 'the curvature of the steepest layer for that of all together',
+      reason: 'C is the largest smoothness constant of a layer instead of their sum',
     },
   },
 });

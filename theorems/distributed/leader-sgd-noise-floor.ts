@@ -36,7 +36,7 @@ export default theorem({
     'derived: The leader z satisfies f(z) <= f(x), so the first claim of distributed/leader-sgd-one-step gives E[gap+] <= (1 - eta mu) E[gap] + eta^2 L sigma^2/2. Unroll the recursion.',
 
   tightness: { 0.6: singleWorker(1, 12) },
-  mutants: { '(1 - eta*mu)^k*Delta': 'no floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half of it' },
+  mutants: { '(1 - eta*mu)^k*Delta': 'omits the error floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half the noise floor' },
   examples: on(singleWorker(1, 8, 10), { p: 3 }),
-  without: { eta: { counterexample: singleWorker(3.9, 12, 1), reason: 'steps near 2/L' } },
+  without: { eta: { counterexample: singleWorker(3.9, 12, 1), reason: 'a step size near 2/L amplifies the noise' } },
 });

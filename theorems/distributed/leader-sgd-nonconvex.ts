@@ -39,7 +39,7 @@ export default theorem({
   mutants: {
     '2*Delta/(eta*k)': {
       counterexample: on(parabola(0), gaussian({ sigma2: 1 }), { p: 2, eta: '1/L', lambda: 0, T: 20 }),
-      reason: 'no floor',
+      reason: 'omits the error floor',
     },
   },
   examples: on(parabola(1), noNoise({ sigma2: 0 }), { p: 2, eta: '0.5/L', lambda: 'L', T: 8 }),

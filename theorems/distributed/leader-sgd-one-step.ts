@@ -55,7 +55,7 @@ export default theorem({
       mutants: {
         'q^k*Delta + (1 - q^k)*eta*L*sigma2/(2*(mu + lambda))': {
           counterexample: parabola(-1, 1, 1),
-          reason: 'the faster rate all the way, whoever leads',
+          reason: 'omits the gap of the leader from the floor',
         },
         'q^k*Delta + (1 - q^k)*lambda*(f(z) - f*)/(mu + lambda)': {
           counterexample: on(parabola(1, 1, 1), rademacher({ B: 3 })),
@@ -65,5 +65,5 @@ export default theorem({
     },
   },
 
-  without: { lambda: { counterexample: parabola(1, 0.2, 4), reason: 'a pull that throws the worker past its leader' } },
+  without: { lambda: { counterexample: parabola(1, 0.2, 4), reason: 'the pull is four times its limit, so the worker overshoots the leader' } },
 });

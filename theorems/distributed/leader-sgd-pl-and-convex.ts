@@ -53,7 +53,7 @@ export default theorem({
       mutants: {
         '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu*p)': {
           counterexample: on(noisy, { eta: 1 }),
-          reason: 'a linear speed-up',
+          reason: 'claims a noise floor that decreases like 1/p',
         },
       },
     },
@@ -64,7 +64,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'no floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
       },
     },
   },

@@ -56,10 +56,10 @@ export default theorem({
   examples: on(identical(0.25), { T: 40 }),
 
   without: {
-    eta: { counterexample: identical(1.1), reason: 'longer steps overshoot' },
+    eta: { counterexample: identical(1.1), reason: 'a step size above 1/L makes the bound smaller than the initial gap' },
     'variance-at-minimizer': {
       counterexample: on(heterogeneous(60, 6), { sigma2: 0 }),
-      reason: 'gradients measured at the minima of the workers, where they vanish',
+      reason: 'assumes that the local gradients vanish at the minimizer, which removes the drift term',
     },
   },
 });

@@ -62,9 +62,9 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', H: 1, M: 1, T: 400 }),
-      reason: 'far from the minimum the gradient vanishes, and the gap stays',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
-    eta: { counterexample: parabola(10, 1.1, 1, 0.001), reason: 'longer steps overshoot' },
+    eta: { counterexample: parabola(10, 1.1, 1, 0.001), reason: 'a step size above 1/L makes the bound smaller than the initial gap' },
   },
   demo: {
     on: on(spectralSoftAbsolute({ d: 32, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {

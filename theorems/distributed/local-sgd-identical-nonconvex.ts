@@ -60,7 +60,7 @@ export default theorem({
             T: 20,
             L: 0.3,
           }),
-          reason: 'steps beyond 2/L diverge',
+          reason: 'the true L is larger than assumed, so the step size exceeds 2/L and the iterates diverge',
         },
       },
     },
@@ -70,7 +70,7 @@ export default theorem({
         'derived: A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
       summary: 'the dispersion of the workers within a round',
       attainedAt: hill,
-      mutants: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { counterexample: hill, reason: 'the bound of convex losses' } },
+      mutants: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { counterexample: hill, reason: 'claims the linear growth that holds for convex losses' } },
     },
   },
   demo: {

@@ -27,7 +27,7 @@ export default theorem({
   mutants: {
     '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M^2 + 3*eta*L*(H - 1))': {
       counterexample: on(noisy, { H: 1, eta: 0.5 }),
-      reason: 'a quadratic speed-up',
+      reason: 'claims a noise term of order 1/M^2 instead of 1/M',
     },
     '(1 - eta*mu)^(3*k)*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))': {
       counterexample: descending,

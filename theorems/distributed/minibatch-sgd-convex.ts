@@ -48,21 +48,21 @@ export default theorem({
   mutants: {
     'D^2/(4*eta*k) + eta*sigma2/(2*M*b)': 'half of the first term',
     'D^2/(2*eta*k) + eta*sigma2/(4*M*b)': 'half of the noise',
-    'D^2/(2*eta*k) + eta*sigma2/(2*M^2*b)': 'a speedup of M^2',
+    'D^2/(2*eta*k) + eta*sigma2/(2*M^2*b)': 'claims a noise term of order 1/M^2 instead of 1/M',
     'D^2/(2*eta*k) + eta*sigma2/(2*M*b)': {
       counterexample: parabola(1, 1.5, 40, 0.001),
-      reason: 'the form of short steps, for all',
+      reason: 'uses the bound for step sizes up to 1/L at larger step sizes',
     },
   },
   examples: parabola(10, 0.5, 8, 0.001),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', T: 400, M: 1, b: 1 }),
-      reason: 'far from the minimum the gradient vanishes, and the gap stays',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     'independent workers': {
       method: minibatchSgd({ M: '1' }),
-      reason: 'workers that draw the same samples are one worker',
+      reason: 'if all workers draw the same samples, averaging does not reduce the variance',
     },
   },
 });

@@ -31,24 +31,24 @@ export default theorem({
   tightness: { 0.98: [parabola(1, 120, 1), parabola(1, 1, 0.001)] },
   mutants: {
     '(Delta/(eta*k) + noise)/(2 - eta*L)': 'half the first term',
-    '(2*Delta/(eta*k) + noise/2)/(2 - eta*L)': 'half the noise',
-    '(2*Delta/(eta*k) + noise/M)/(2 - eta*L)': 'a speedup of M^2',
-    '2*Delta/(eta*k) + noise': { counterexample: parabola(1.9, 40, 0.001), reason: 'the form of short steps, for all' },
+    '(2*Delta/(eta*k) + noise/2)/(2 - eta*L)': 'half the noise term',
+    '(2*Delta/(eta*k) + noise/M)/(2 - eta*L)': 'claims a noise term of order 1/M^2 instead of 1/M',
+    '2*Delta/(eta*k) + noise': { counterexample: parabola(1.9, 40, 0.001), reason: 'uses the bound for step sizes up to 1/L at larger step sizes' },
   },
   without: {
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), noNoise({ sigma2: 0 }), {
         ...{ L: 1, eta: '0.5/L', T: 10, M: 1, b: 1 },
       }),
-      reason: 'a kink, over which steps go back and forth',
+      reason: 'on |x| the iterates oscillate around 0, and the gradient norm stays 1',
     },
     unbiased: {
       counterexample: on(parabola(0.5, 40, 0), constantBias({ bias: 1 }), { M: 4 }),
-      reason: 'an error that no number of workers averages away',
+      reason: 'averaging over the workers does not remove a bias',
     },
     'independent workers': {
       method: minibatchSgd({ M: '1' }),
-      reason: 'workers that draw the same samples are one worker',
+      reason: 'if all workers draw the same samples, averaging does not reduce the variance',
     },
   },
 });

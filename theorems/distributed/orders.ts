@@ -1,2 +1,2 @@
-/** Any sequence of numbers from 1 to `count`, one for each step: the digits of a parameter o between 0 and 1. */
+/** Returns a formula for an arbitrary index in 1..count per iteration, encoded in the digits of the parameter o. */
 export const anyOf = (count: string): string => `1 + mod(floor(o*${count}^(k + 1)), ${count})`;

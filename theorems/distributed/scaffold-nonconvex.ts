@@ -35,10 +35,10 @@ export default theorem({
 
   tightness: { 0.5: on(bowls([0, 0]), noiseless, { eta: '0.1/(L*H)', H: 1, T: 60 }) },
   mutants: {
-    'Delta/(2*(1 - q)*eta*H*k) + N^2/(1 - q)^2': 'a quarter of the start',
+    'Delta/(2*(1 - q)*eta*H*k) + N^2/(1 - q)^2': 'a quarter of the first term',
     '2*Delta/((1 - q)*eta*H*k)': {
       counterexample: on(bowls([0, 0]), gaussian({ sigma2: 4 }), { eta: '1/(L*H)', H: 1, T: 60 }),
-      reason: 'no floor',
+      reason: 'omits the error floor',
     },
   },
   without: {
@@ -53,7 +53,7 @@ export default theorem({
           T: 2000,
         },
       ),
-      reason: 'workers drift apart, and the mean model stays where their drifts cancel',
+      reason: 'without control variates, client drift makes FedAvg stop at a point that is not stationary',
     },
   },
 });

@@ -3,9 +3,9 @@ import { backtrackingGradientDescent } from 'boundlab/methods';
 import { huber, power, quadratic, slope } from 'boundlab/scenarios';
 
 const bowl = quadratic({ spectrum: [1], start: [1] });
-/** x^2/2 accepts steps up to 2 (1 - c) exactly; the first trial is a little longer. */
+/** On x^2/2 the Armijo condition accepts step sizes up to 2 (1 - c). The first trial is slightly larger. */
 const justRejected = (c: number, b = 0.5) => on(bowl, { s: 2 * (1 - c) * (1 + 1e-6), b, c, T: 3 });
-/** Down the straight part of a Huber function every step lowers f by as much as the gradient says, until it is used up. */
+/** On the linear part of a Huber function, each step decreases f by exactly its first-order prediction. */
 const straight = on(huber({ L: 1, kink: 0.01, start: 0.01 * (1 + 200 * 0.09) }), { s: 0.09, b: 0.9, c: 0.95, T: 200 });
 
 export default theorem({
@@ -27,7 +27,7 @@ export default theorem({
     s: 'first trial step size [X^2/F]',
     b: 'backtracking factor',
     c: 'constant of the sufficient decrease condition',
-    shortest: '$m$ shortest step that can be accepted',
+    shortest: '$m$ lower bound on the accepted step size',
   },
   where: { shortest: 'min(s, 2*b*(1 - c)/L)' },
   claims: {
@@ -38,8 +38,8 @@ export default theorem({
       summary: 'the mean squared gradient norm',
       tightness: { 0.9: straight },
       mutants: {
-        'Delta / (c*s*k)': 'the first trial for the accepted step',
-        'Delta / (c*shortest*k^2)': 'a rate 1/k^2',
+        'Delta / (c*s*k)': 'uses the first trial step size in place of the accepted one',
+        'Delta / (c*shortest*k^2)': 'claims the rate O(1/k^2)',
       },
     },
     accepted: {
@@ -49,21 +49,21 @@ export default theorem({
       summary: 'a lower bound on the accepted step size',
       attainedAt: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight],
       mutants: {
-        'min(s, 2*(1 - c)/L)': 'the last reduction by b forgotten',
-        'min(s, 2*b*c/L)': 'c in the place of 1 - c',
-        '2*b*(1 - c)/L': 'the first trial forgotten, which no step exceeds',
-        s: 'the first trial, accepted or not',
+        'min(s, 2*(1 - c)/L)': 'omits the backtracking factor b',
+        'min(s, 2*b*c/L)': 'replaces 1 - c by c',
+        '2*b*(1 - c)/L': 'ignores that no step size exceeds the first trial s',
+        s: 'claims that the first trial is always accepted',
       },
     },
   },
   without: {
     'sublevel-smooth': {
       counterexample: on(power({ power: 1.5, start: 1e-8 }), { s: 1, b: 0.5, c: 0.5, T: 1, L: 1 }),
-      reason: 'near 0 the curvature of |x|^1.5 has no bound, and accepted steps shrink',
+      reason: 'the curvature of |x|^1.5 is unbounded near 0, so the accepted step sizes tend to 0',
     },
     'bounded-below': {
       counterexample: on(slope({ slope: [-1], L: 1, start: [0] }), { s: 1, b: 0.5, c: 0.5, T: 20, Delta: 1 }),
-      reason: 'on -x the gradient is 1 forever',
+      reason: 'on f(x) = -x the gradient norm is always 1',
     },
   },
 });

@@ -2,12 +2,12 @@ import { on, theorem } from 'boundlab';
 import { randomCoordinateDescent } from 'boundlab/methods';
 import { coordinateQuadratic } from 'boundlab/scenarios';
 
-/** Hessian with diagonal L = 1, and mu = 1/10 along (1, 1), where it starts. */
+/** Gives a Hessian with the diagonal entries L = 1 and the eigenvalue mu = 1/10 along the initial point (1, 1). */
 const normal = [Math.cos(Math.PI / 8), Math.sin(Math.PI / 8)];
 const diagonal = on(coordinateQuadratic({ spectrum: [0.1, 1.9], normal, start: [1, 1] }), { T: 1 });
-/** (L/2) ||x||^2 in the plane: a step on a coordinate is the last one on it. */
+/** The function (L/2) |x|^2 in the plane: one step minimizes a coordinate exactly. */
 const separable = on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }), { T: 4 });
-/** Four coordinates that pull on each other, started where they pull together. */
+/** Four strongly coupled coordinates, started along the eigenvector of the largest eigenvalue. */
 const together = on(
   coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
   { T: 4 },
@@ -39,15 +39,15 @@ export default theorem({
       },
       assumes: ['strongly-convex(mu)'],
       attainedAt: diagonal,
-      mutants: { '(1 - 0.9*mu/L)^k*Delta': 'the number of coordinates forgotten' },
+      mutants: { '(1 - 0.9*mu/L)^k*Delta': 'omits the factor 1/n from the rate' },
       without: {
         'strongly-convex': {
           counterexample: on(diagonal, { mu: 0.5 }),
-          reason: 'five times the true strong convexity',
+          reason: 'the assumed mu is five times the true one',
         },
         'coordinate-smooth': {
           counterexample: on(separable, { L: 0.4 }),
-          reason: 'every step overshoots and diverges',
+          reason: 'the curvature is 2.5 times the assumed L, so the iterates diverge',
         },
       },
     },

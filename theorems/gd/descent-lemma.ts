@@ -27,9 +27,9 @@ export default theorem({
       summary: 'sufficient decrease',
       attainedAt: [on(bowl, { eta: '1/L', T: 1 }), on(bowl, { eta: '3/L', T: 2 })],
       mutants: {
-        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/4*gradNorm_{k-1}^2': 'half the curvature',
-        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2': 'two percent less of it',
-        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1}': 'no curvature at all: the step promises what the slope does',
+        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/4*gradNorm_{k-1}^2': 'half the curvature term',
+        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2': 'a curvature term that is 2% smaller',
+        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1}': 'omits the curvature term',
       },
     },
     decrease: {
@@ -40,7 +40,7 @@ export default theorem({
       mutants: {
         'when k >= 1 and eta <= 2.05/L': {
           counterexample: on(bowl, { eta: '2.05/L', T: 1 }),
-          reason: 'a step a little too long',
+          reason: 'allows step sizes slightly above 2/L',
         },
       },
     },
@@ -48,7 +48,7 @@ export default theorem({
   without: {
     smooth: {
       counterexample: on(power({ power: 1.5, start: 0.1 }), { eta: '1/L', T: 1, L: 1 }),
-      reason: 'a kink in the slope at 0',
+      reason: 'the curvature of |x|^1.5 is unbounded near 0, so the step overshoots',
     },
   },
 });

@@ -5,7 +5,7 @@ import { quadratic, sawtooth, slope, spectralDented } from 'boundlab/scenarios';
 const bowl = quadratic({ spectrum: [1], start: [1] });
 const endless = on(slope({ slope: [-1], L: 1, start: [0] }), { eta: '1/L', T: 10, Delta: 1 });
 
-/** Every step lands at the end of a tooth, where the gradient is again 1. */
+/** Functions with a sawtooth derivative, on which every iterate has the gradient 1. */
 const teeth = [on({ eta: 1, T: 1 }), on({ eta: 1, T: 30 }), on({ eta: 0.5, T: 10 }), on({ eta: 0.2, T: 10 })].map(
   (at) => on(at, sawtooth({ L: 1, u: 1, h: at.values.eta, teeth: at.values.T, start: at.values.T * at.values.eta })),
 );
@@ -43,14 +43,14 @@ export default theorem({
         },
       },
       mutants: {
-        'Delta / (eta*(2 - eta*L)*(k + 1))': 'the factor 2 forgotten',
-        '2*L*Delta / (k + 1)': 'the constant of eta = 1/L',
+        'Delta / (eta*(2 - eta*L)*(k + 1))': 'omits the factor 2',
+        '2*L*Delta / (k + 1)': 'uses the constant for eta = 1/L at every step size',
       },
       without: {
-        'bounded-below': { counterexample: endless, reason: 'on -x the gradient is 1 forever' },
+        'bounded-below': { counterexample: endless, reason: 'on f(x) = -x the gradient norm is always 1' },
         'sublevel-smooth': {
           counterexample: on(bowl, { eta: '1.1/L', T: 10, L: 0.5 }),
-          reason: 'twice the curvature that is assumed',
+          reason: 'the curvature is twice the assumed L',
         },
       },
     },
@@ -75,23 +75,23 @@ export default theorem({
       },
       attainedAt: teeth,
       mutants: {
-        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'constant just below the exact one',
-        'when k >= 0': { counterexample: on(bowl, { eta: '1.9/L', T: 1 }), reason: 'the same for long steps' },
+        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
+        'when k >= 0': { counterexample: on(bowl, { eta: '1.9/L', T: 1 }), reason: 'omits the condition eta <= 1/L' },
       },
     },
     exact: {
       claim: 'leastGradSquared <= 4*L*Delta / (eta*L*(4 - max(eta*L, (eta*L)^2))*k + 2) when eta <= sqrt(3)/L',
       standing: 'abbaszadehpeivasti2022',
-      summary: 'exact up to eta = 1/L',
+      summary: 'an extension to step sizes up to sqrt(3)/L, which is tight up to 1/L',
       assumes: ['smooth(L)'],
       attainedAt: teeth,
       mutants: {
-        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'constant just below the exact one',
-        '4*L*Delta / (4*eta*L*k + 2)': 'the denominator of convex functions',
-        '2*L*Delta / (k + 1)^2': 'a rate 1/k^2',
+        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
+        '4*L*Delta / (4*eta*L*k + 2)': 'uses the denominator of the bound for convex functions',
+        '2*L*Delta / (k + 1)^2': 'claims the rate O(1/k^2)',
         'when k >= 0': {
           counterexample: on(bowl, { eta: '1.9/L', T: 1 }),
-          reason: 'the form of short steps for long ones',
+          reason: 'omits the condition eta <= sqrt(3)/L',
         },
       },
     },

@@ -16,7 +16,7 @@ export default theorem({
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: polyakGradientDescent,
   parameters: { c: '1' },
-  symbols: { c: 'step in units of the Polyak step' },
+  symbols: { c: 'step size divided by the Polyak step size' },
   claims: {
     best: {
       claim: 'bestGap <= G*D / sqrt(k) when k >= 1',
@@ -38,8 +38,8 @@ export default theorem({
       },
       attainedAt: [resisting(4), resisting(16), resisting(25)],
       mutants: {
-        'G*D / sqrt(k + 1)': 'one point more than were asked about',
-        'G*D / k': 'the rate of smooth functions',
+        'G*D / sqrt(k + 1)': 'claims the bound for k + 1 iterates',
+        'G*D / k': 'claims the rate O(1/k) of smooth functions',
       },
     },
     distance: {
@@ -47,18 +47,18 @@ export default theorem({
       standing:
         'derived: By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
       summary: 'the distance to a minimizer decreases',
-      mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'twice the gain' },
+      mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'twice the decrease' },
     },
   },
   examples: on(absoluteValues({ weights: [1, 2], center: [0, 0], start: [1, 1] }), { T: 8 }),
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [5.5] }), { T: 100 }),
-      reason: 'on a plateau there is no slope to follow',
+      reason: 'the gradient vanishes on a plateau, so the method does not move',
     },
     lipschitz: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 1, G: 0.1 }),
-      reason: 'a slope that grows',
+      reason: 'the initial gradient norm is ten times the assumed G',
     },
   },
 });

@@ -20,7 +20,7 @@ export default theorem({
       claim: 'f(y) >= f(x) + <∇f(x), y - x> - L/2*|y - x|^2',
       standing: 'nesterov2018, Lemma 1.2.3',
       proof: { conclusion: { 'interpolation(x, y)': '1' } },
-      mutants: { 'f(x) + <∇f(x), y - x>': 'convexity' },
+      mutants: { 'f(x) + <∇f(x), y - x>': 'omits the quadratic term, which requires convexity' },
     },
   },
 });

@@ -32,28 +32,28 @@ export default theorem({
     published: {
       claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
       standing: 'altschuler2023, Theorem 1.1',
-      summary: 'faster than 1/k without momentum: k^-1.27',
+      summary: 'the rate O(1/k^1.27), without momentum',
       mutants: {
-        'L*D^2 / (2*k^2)': 'an accelerated rate that these steps do not have',
-        'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'the bound after the next doubling',
+        'L*D^2 / (2*k^2)': 'claims the accelerated rate O(1/k^2)',
+        'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'claims the bound of iteration 2k + 1',
         'when k == 4': {
           counterexample: square(4),
-          reason: 'the same in the middle of a pattern, where the last step overshoots',
+          reason: 'claims the bound in the middle of a pattern, right after a large step',
         },
       },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 6 }), { T: 31 }),
-          reason: 'the gradient vanishes far from the minimum, and the gap stays',
+          reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
         },
         smooth: {
           counterexample: on(square(31), { L: 0.5 }),
-          reason: 'with twice the curvature that is assumed the long steps overshoot',
+          reason: 'the curvature is twice the assumed L, so the large steps overshoot',
         },
-        'these steps': {
+        'the silver step sizes': {
           method: gradientDescent({ eta: `1.3*${silver}/L` }),
           counterexample: square(31),
-          reason: 'all steps a third longer',
+          reason: 'step sizes that are 30% larger overshoot',
         },
       },
     },
@@ -61,11 +61,11 @@ export default theorem({
       claim: 'gap <= L*D^2 / (4*S - 2) when end',
       standing: 'grimmer2024composing',
       summary: 'the tight bound',
-      // The Huber function whose kink sits where the last step lands.
+      // The Huber function whose linear part contains all iterates, and ends at 1/(2 S - 1).
       attainedAt: [1, 3, 7, 15].map((T) =>
         on(huber({ L: 1, kink: 1 / (2 * (1 + Math.SQRT2) ** Math.log2(T + 1) - 1), start: 1 }), { T }),
       ),
-      mutants: { 'L*D^2 / (4*S)': 'the term -2 omitted' },
+      mutants: { 'L*D^2 / (4*S)': 'omits the term -2 from the denominator' },
     },
     stoppedEarly: {
       claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
@@ -84,7 +84,7 @@ export default theorem({
       summary: 'on a quadratic, this happens after patterns of every length',
       mutants: {
         'D/k': {
-          reason: 'a distance that tends to 0',
+          reason: 'claims that the distance tends to 0',
           counterexample: isotropic,
         },
       },

@@ -45,19 +45,19 @@ export default theorem({
     Q: 'distribution of the output after j heads',
     q: 'marginal distribution of the output',
     G: 'expected generalization gap',
-    I: 'mutual information of the choice and the examples, in nats',
+    I: 'mutual information of the output and the sample, in nats',
   },
   claim: 'G^2 <= 2*sigma^2*I/n',
   standing: 'xu2017, Theorem 1',
   scale: '1e-3',
 
   attainedAt: slight,
-  mutants: { 'sigma^2*I/n': 'half of it', '2*sigma^2*I/n^2': 'a rate 1/n' },
+  mutants: { 'sigma^2*I/n': 'half the bound', '2*sigma^2*I/n^2': 'claims the rate O(1/n)' },
   without: {
-    'losses in [0, 1]': { where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" }, reason: 'losses up to 2' },
+    'losses in [0, 1]': { where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" }, reason: 'losses in [0, 2] double the generalization gap' },
     'independent examples': {
       where: { b_0: '1 - p', 'b_{j+1}': 'p if j + 1 = n else 0' },
-      reason: 'copies of one example',
+      reason: 'with n copies of one example, the gap does not decrease with n',
     },
   },
 });

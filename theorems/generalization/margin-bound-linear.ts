@@ -2,8 +2,8 @@ import { experiment, on, theorem } from 'boundlab';
 import { norm, sum, tabulate } from 'boundlab/math';
 
 /**
- * Inputs that are orthogonal to each other, each of length 1 and times its label: a classifier knows nothing of those it
- * has not seen. Two classifiers of norm 1 are learned from n of them: all seen inputs alike, or by how often they came.
+ * The inputs times their labels are orthonormal, so a classifier has the margin 0 on every unseen input. Two
+ * classifiers of norm 1 are learned from n examples: one weights the seen inputs equally, the other by frequency.
  */
 const learned = experiment({
   instance: { inputs: '20..400' },
@@ -41,7 +41,7 @@ export default theorem({
   symbols: {
     n: 'number of examples',
     margin: '$\\gamma$ margin, fixed before the data',
-    model: '$w$ number of the classifier',
+    model: '$w$ index of the classifier',
     risk: '$R$ misclassification probability',
     ramp: '$\\hat R_\\gamma$ mean ramp loss on the examples: 1 up to the margin 0, 0 from gamma on, linear between',
   },
@@ -50,20 +50,20 @@ export default theorem({
 
   examples: at(400, 100, 0.1),
   mutants: {
-    'ramp + sqrt(log(1/delta)/(2*n))': 'the cost of choosing among classifiers',
-    'ramp + 2/sqrt(n) + sqrt(log(1/delta)/(2*n))': 'the margin omitted',
-    'ramp + 2/(margin*n) + sqrt(log(1/delta)/(2*n))': 'a rate 1/n',
+    'ramp + sqrt(log(1/delta)/(2*n))': 'omits the Rademacher complexity term',
+    'ramp + 2/sqrt(n) + sqrt(log(1/delta)/(2*n))': 'omits the factor 1/margin',
+    'ramp + 2/(margin*n) + sqrt(log(1/delta)/(2*n))': 'claims the rate O(1/n)',
   },
   without: {
     'weights of norm 1': {
       variant: { norm: 10 },
       counterexample: at(400, 100, 1),
-      reason: 'weights ten times as long reach any margin',
+      reason: 'weights of norm 10 increase the margins without reducing the risk',
     },
     'independent examples': {
       variant: { copies: true },
       counterexample: at(400, 100, 1),
-      reason: 'a hundred copies of one input',
+      reason: '100 copies of one input are fitted perfectly, but the risk stays near 1',
     },
   },
 });

@@ -1,7 +1,7 @@
 import { experiment, on, theorem } from 'boundlab';
 import { onCoins, onHalfPlanes } from './posteriors.js';
 
-/** Posteriors on one sample, on coins of risk p or on half-planes: mean risks, and relative entropy to the prior. */
+/** Computes the risks and the KL divergence of several posteriors, on a finite class or on linear classifiers. */
 const posteriors = experiment({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { range: 1, fitted: false },
@@ -39,11 +39,11 @@ export default theorem({
 
   examples: [coins(0.5, 1, 4), coins(0.5, 200, 1)],
   mutants: {
-    '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))': 'no KL: the best of 200 coins is not a fixed hypothesis',
-    '(1 - exp(-C*r - (KL + log(1/delta))/n))/C': 'the denominator of small C for all C',
+    '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))': 'omits the KL term, which accounts for selecting among the hypotheses',
+    '(1 - exp(-C*r - (KL + log(1/delta))/n))/C': 'replaces 1 - exp(-C) by C, which is accurate only for small C',
   },
   without: {
-    'a prior fixed before the data': { variant: { fitted: true }, reason: 'the prior set to the posterior' },
-    'losses in [0, 1]': { variant: { range: 2 }, reason: 'losses in [0, 2]' },
+    'a prior fixed before the data': { variant: { fitted: true }, reason: 'a prior equal to the posterior removes the KL term' },
+    'losses in [0, 1]': { variant: { range: 2 }, reason: 'losses in [0, 2] double the risk, which can then exceed the bound' },
   },
 });

@@ -5,8 +5,8 @@ import { loadDataset } from 'boundlab/scenarios';
 const POPULATION = 20;
 
 /**
- * A linear classifier of real data in a plane, which is all that matters of k weights and of a ball around them. Twenty rows are the
- * whole population, and it is learned from n draws of them.
+ * A linear classifier on two features of real data, so only two of the k weights affect the error. The population has
+ * 20 examples, and the training set consists of n draws from it.
  */
 const lines = experiment({
   instance: { data: '{iris, penguins, wages, digits}' },
@@ -23,7 +23,7 @@ const lines = experiment({
     };
     const towards = [0, 1].map((j) => sum(points.map((x, i) => shares[i] * x[j])));
     const angle = Math.atan2(towards[1], towards[0]);
-    // All lines that leave a point on one side or the other lie between these.
+    // The training error changes only at the angles where the decision boundary crosses a point.
     const turns = points
       .map((x) => (Math.atan2(x[1], x[0]) + Math.PI / 2 - angle + 8 * Math.PI) % Math.PI)
       .flatMap((turn) => [turn, turn - Math.PI])
@@ -65,11 +65,11 @@ export default theorem({
     rho: '$\\rho$ radius of the ball, fixed before the data',
     k: 'number of weights',
     length: '$\\|w\\|$ norm of the weights',
-    KL: 'relative entropy of the noise around w to that around 0',
+    KL: 'KL divergence of the Gaussian centered at w from the one centered at 0',
     perturbed: '$\\mathbb{E}[R_{w + \\xi}]$ risk with noise in the weights',
-    trained: 'error on the examples',
+    trained: 'training error',
     ballMax:
-      '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest error on the examples of weights in the ball around w',
+      '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
   },
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
   standing:
@@ -78,7 +78,7 @@ export default theorem({
   mutants: {
     'trained + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))': {
       counterexample: at(1000, 12),
-      reason: 'a sharp minimum: small weights, which the noise turns around',
+      reason: 'uses the training error at w instead of its maximum over the ball',
     },
   },
 });

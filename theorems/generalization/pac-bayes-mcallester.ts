@@ -38,6 +38,6 @@ export default theorem({
   examples: coins(0.5, 200, 60),
   mutants: {
     'r + sqrt((log(n/delta) + 2)/(2*n - 1))': { counterexample: coins(0.72, 2000, 6), reason: 'no KL term' },
-    'r + (KL + log(n/delta) + 2)/(2*n - 1)': { counterexample: coins(0.5, 200, 60), reason: 'a rate 1/n' },
+    'r + (KL + log(n/delta) + 2)/(2*n - 1)': { counterexample: coins(0.5, 200, 60), reason: 'claims the rate O(1/n)' },
   },
 });

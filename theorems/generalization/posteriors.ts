@@ -10,8 +10,9 @@ export interface Posterior {
 }
 
 /**
- * m independent hypotheses that err with probability p on each of n examples; P is uniform. Posteriors: P itself, the
- * Gibbs laws proportional to exp(-beta n r_h), and all mass on the best, or on the worst, on the sample.
+ * Returns posteriors on m independent hypotheses, each of which misclassifies an example with probability p: the
+ * uniform prior P, Gibbs distributions proportional to exp(-beta n r_h), and point masses at the hypotheses with the
+ * smallest and the largest empirical risk.
  */
 export function onCoins(m: number, p: number, n: number, draws: Stream): Posterior[] {
   const law = binomial(n, p);

@@ -2,11 +2,11 @@ import { experiment, on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
 /**
- * Of all classifiers of [0, 1] that begin with the label 0 and change it at most d times, a class of VC dimension d: by how much
- * the fraction of these points with the label 1 can differ from its probability.
+ * Returns the largest difference between the empirical and the true probability of the label 1, over all classifiers of
+ * [0, 1] that start with the label 0 and change it at most d times. This class has VC dimension d.
  */
 function largestDeviation(points: readonly number[], d: number): number {
-  // The fraction of points less the probability, up to just before and just after each point.
+  // The empirical minus the true distribution function, just before and just after each point.
   const ahead = [
     0,
     ...points.toSorted((a, b) => a - b).flatMap((u, i) => [i / points.length - u, (i + 1) / points.length - u]),
@@ -21,7 +21,7 @@ function largestDeviation(points: readonly number[], d: number): number {
   return Math.max(largest(1), largest(-1));
 }
 
-/** n points of a continuous law. A set that holds just these deviates by 1. */
+/** Samples n uniform points. The set that contains exactly these points has the deviation 1. */
 const sample = experiment({
   variant: { allSets: false },
   run(_, { number, random, variant: { allSets } }) {
@@ -52,8 +52,8 @@ export default theorem({
   standing: 'anthony1999',
 
   examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
-  mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'the rate 1/n of classifiers that make no error' },
-  without: { 'a finite VC dimension': { variant: { allSets: true }, reason: 'all finite sets' } },
+  mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'claims the rate O(log(n)/n) of the realizable case' },
+  without: { 'a finite VC dimension': { variant: { allSets: true }, reason: 'the class of all finite sets contains the sample, whose deviation is 1' } },
   demo: {
     on: on(sample({}), { d: 4, delta: 0.1 }),
     sweep: { n: [20, 2e4] },

@@ -1,7 +1,7 @@
 import { experiment, on, theorem } from 'boundlab';
 import { apply, randomWeights, rows, tabulate } from 'boundlab/math';
 
-/** Random ReLU layers without biases: whether no example gets through. */
+/** Samples ReLU layers without biases, and reports whether the output is 0 on all examples. */
 const network = experiment({
   instance: { n: '1..3', d: '1..3', inputs: '[-1, 1]^(n x d)' },
   only: { 'inputs that are not 0': ({ inputs }) => inputs.every((z) => z.some((entry) => entry !== 0)) },
@@ -43,12 +43,12 @@ export default theorem({
         'derived: The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
       samplingBound: '0 <= dead <= 1',
       tightness: { 0.9: opposite },
-      mutants: { '1 - (1 - 2^(-m))^N': { counterexample: opposite, reason: 'as likely as on one example' } },
+      mutants: { '1 - (1 - 2^(-m))^N': { counterexample: opposite, reason: 'uses the probability for a single example' } },
       without: {
-        'units that are 0 when off': {
+        'inactive units that output 0': {
           variant: { leak: 0.01 },
           counterexample: opposite,
-          reason: 'leaky units never die',
+          reason: 'leaky ReLU units never die',
         },
       },
     },
@@ -59,7 +59,7 @@ export default theorem({
       summary: 'an upper bound on that probability',
       samplingBound: '0 <= dead <= 1',
       tightness: { 0.9: alone },
-      mutants: { '2^(-m)': { counterexample: alone, reason: 'the same at any depth' } },
+      mutants: { '2^(-m)': { counterexample: alone, reason: 'omits the dependence on the depth' } },
     },
   },
 });

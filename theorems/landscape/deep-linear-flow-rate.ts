@@ -17,7 +17,7 @@ import {
   unflatten,
 } from 'boundlab/math';
 
-/** A deep linear network that is to learn any matrix, written in its singular vectors: gradient flow from balanced layers. */
+/** Gradient flow of a deep linear network from balanced layers, in the basis of the target's singular vectors. */
 const network = experiment({
   instance: {
     N: '2..4',
@@ -30,7 +30,7 @@ const network = experiment({
   variant: { skew: 1 },
   run({ N, values, gains, left, right }, { variant: { skew } }) {
     const I = identityMatrix(values.length);
-    // The layers share the gains of their product evenly.
+    // Each layer has the N-th roots of the singular values of the product.
     const shared = diagonal(values.map((value, i) => (value * gains[i]) ** (1 / N)));
     const uneven = (factor: number) => diagonal(values.map((_, i) => (i === 0 ? factor : 1 / factor)));
     const [last, first] = [left, right].map((turn) => polar(plusRows(I, 1, turn)));
@@ -104,13 +104,13 @@ export default theorem({
   tightness: { 0.9: even(3, 0.99) },
   mutants: {
     'start*exp(-4*N*c^(2 - 2/N)*t)': 'twice the rate',
-    'start*exp(-2*N*t)': { counterexample: even(3, 0.7), reason: 'the rate of the end from the start on' },
+    'start*exp(-2*N*t)': { counterexample: even(3, 0.7), reason: 'replaces the deficiency margin c by 1' },
   },
   without: {
     'balanced layers': {
       variant: { skew: 0.3 },
       counterexample: even(2, 1, 0.2),
-      reason: 'one unit strong in the first layer and weak in the last',
+      reason: 'with unbalanced layers, some directions converge more slowly',
     },
   },
 });

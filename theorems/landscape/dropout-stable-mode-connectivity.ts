@@ -5,11 +5,11 @@ import { classifierLoss, trainWithDropout } from '../networks/onImages.js';
 
 type Net = readonly Rows[];
 
-/** Without the second half of the units in the hidden layers from i on, and with twice the output of the first half. */
+/** Drops the second half of the units in the hidden layers from i on, and doubles the output of the first half. */
 const dropped = (net: Net, i: number): Net =>
   net.map((W, l) => (l > i ? W.map((row) => row.map((w, j) => (j < row.length / 2 ? 2 * w : 0))) : W));
 
-/** Between networks that are equal below layer i and use half of their units from there on: by way of the other half. */
+/** Connects two networks that agree below layer i and use half of their units from there on, via the unused half. */
 function handedOver(from: Net, to: Net, i: number): Net[] {
   const last = from.length - 1;
   const swapped = <T>(all: readonly T[]): T[] => [...all.slice(all.length / 2), ...all.slice(0, all.length / 2)];
@@ -19,7 +19,7 @@ function handedOver(from: Net, to: Net, i: number): Net[] {
   return [beside(from, from), beside(from, copy), beside(to, copy), beside(to, to), to];
 }
 
-/** A, its halved networks, those of B, and B. */
+/** Returns A, its dropout networks, the dropout networks of B, and B. */
 function stopsBetween(A: Net, B: Net): Net[] {
   const halved = (net: Net): Net[] => tabulate(net.length, (j) => dropped(net, net.length - 1 - j));
   return [...halved(A), ...halved(B).reverse()];
@@ -34,7 +34,7 @@ function pathThrough(stops: readonly Net[]): Net[] {
 const between = (from: Net, to: Net, s: number): Net =>
   unflatten(from, addScaled(flatten(from), s, addScaled(flatten(to), -1, flatten(from))));
 
-/** Two ReLU networks on real data, the way through their halved networks, and the straight line. */
+/** Evaluates the loss along the path between two ReLU networks, on real data. */
 const networks = experiment({
   instance: {
     data: '{iris, penguins, wages, digits}',
@@ -62,7 +62,7 @@ const networks = experiment({
     };
   },
 });
-/** Both answer 0: one has no weights out of its hidden layer, the other none into it. */
+/** Both networks output 0: one has zero output weights, the other zero input weights. */
 const weights = [tabulate(48, (j) => Number(j < 6)), tabulate(48, (j) => (j < 6 ? 0 : 1))];
 const at = networks({ data: 'penguins', n: 5, depth: 1, half: 1, weights });
 
@@ -83,22 +83,22 @@ export default theorem({
   symbols: {
     n: 'number of examples',
     depth: 'hidden layers',
-    half: 'half of the units of each',
+    half: 'half the width of a hidden layer',
     path: '$\\max_t \\ell(\\theta_t)$ largest loss on the path',
     halves:
-      '$\\max_i \\max(\\ell(A_i), \\ell(B_i))$ largest loss of the two networks, whole or halved from any layer i on',
-    ends: 'larger loss of the two whole networks',
+      '$\\max_i \\max(\\ell(A_i), \\ell(B_i))$ largest loss of the two networks, with or without dropout from any layer i on',
+    ends: 'larger loss of the two networks without dropout',
   },
   claim: 'path <= halves',
   standing: 'kuditipudi2019, Theorem 1',
 
   attainedAt: at,
-  mutants: { ends: 'halved networks claimed to be as good as whole ones' },
+  mutants: { ends: 'claims that dropout does not increase the loss' },
   without: {
-    'moves of unused weights only': {
+    'a path that changes only unused hidden weights': {
       variant: { careless: true },
       counterexample: at,
-      reason: 'straight from each halved network to the next',
+      reason: 'the straight line between consecutive dropout networks crosses a loss barrier',
     },
   },
   demo: {

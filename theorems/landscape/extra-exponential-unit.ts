@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-/** Two examples whose errors cancel for the unit as it stands. */
+/** Two examples whose residuals cancel in the derivative with respect to a. */
 const two = on({ X: [[1], [0]], e: [1, -1], w: [0], v: [1], b: 0, a: 0.1, lambda: 0.1 });
 
 export default theorem({
@@ -42,7 +42,7 @@ export default theorem({
     L: 'loss with the unit',
     a: 'output weight of the unit',
     w: 'input weights of the unit',
-    b: 'its bias',
+    b: 'bias of the unit',
     lambda: '$\\lambda$ weight decay',
     v: 'perturbation of w',
     c: 'factors by which the perturbation changes the outputs of the unit',
@@ -55,7 +55,7 @@ export default theorem({
         'derived: The unit depends on a and b only through a exp(b), so its contributions to the two derivatives cancel.',
       summary: 'at a critical point a = 0',
       scale: '10000',
-      mutants: { 'a*∇_a L(a, w, b)': 'the bias omitted' },
+      mutants: { 'a*∇_a L(a, w, b)': 'omits the derivative with respect to the bias' },
     },
     fitted: {
       claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
@@ -65,8 +65,8 @@ export default theorem({
       scale: '1',
       tightness: { 0.99: on(two, { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {
-        '|∇_a L(0.0, w, b)| >= K*|e_1|': { counterexample: two, reason: 'a way down without a move' },
-        '|e|/2': 'a fixed fraction of the errors',
+        '|∇_a L(0.0, w, b)| >= K*|e_1|': { counterexample: two, reason: 'claims a descent direction without perturbing w' },
+        '|e|/2': 'claims a constant that does not depend on the inputs',
       },
     },
   },

@@ -1,8 +1,9 @@
 import { on, theorem } from 'boundlab';
 
-// With z normal, e = x - v and u the ReLU, the gradient g is the mean of z*(u(<x, z>) - u(<v, z>)) where <x, z> > 0. By Cauchy
-// |g|^2 <= <g, e>/2. And <g, e> >= |e|^2/4 where |e| < |v|: with n = |x| and the angle t between x and v, that is
-// pi*|e|^2/2 >= t - sin(t)*cos(t) + n*(sin(t) - t*cos(t)) for n < 2*cos(t).
+// Proof idea: let z be standard normal, e = x - v, and u the ReLU. The gradient g is the expectation of z*(u(<x, z>) -
+// u(<v, z>)) on the event <x, z> > 0. The Cauchy-Schwarz inequality gives |g|^2 <= <g, e>/2. Moreover, <g, e> >=
+// |e|^2/4 if |e| < |v|: with n = |x| and the angle t between x and v, this is the inequality pi*|e|^2/2 >= t -
+// sin(t)*cos(t) + n*(sin(t) - t*cos(t)) for n < 2*cos(t).
 export default theorem({
   title: 'Learning a single ReLU neuron on Gaussian inputs',
   summary:

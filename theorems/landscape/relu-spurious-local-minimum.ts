@@ -44,7 +44,7 @@ export default theorem({
     q_j: 'min((x - s_1)/(s_j - s_1), (s_n - x)/(s_n - s_j))',
   },
   symbols: {
-    n: 'examples',
+    n: 'number of examples',
     X: 'inputs',
     C: 'centered inputs',
     y: 'labels',
@@ -55,11 +55,11 @@ export default theorem({
     v: 'perturbation of the biases',
     a: 'any output weights',
     c: 'any bias of the output',
-    p: 'predictions after these changes',
+    p: 'predictions of the perturbed network',
     x: 'first entries of the inputs',
     s: 'sorted first coordinates',
-    delta: '$\\delta$ smallest distance between them',
-    q: 'tent function with its kink at the j-th of them',
+    delta: '$\\delta$ smallest distance between two first coordinates',
+    q: 'tent function with its peak at s_j',
   },
   scale: '1',
   claims: {
@@ -72,7 +72,7 @@ export default theorem({
       mutants: {
         'when m >= 2': {
           counterexample: on(bent, { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
-          reason: 'nor any others',
+          reason: 'allows perturbations of any size, which claims a global minimum',
         },
       },
     },
@@ -83,7 +83,7 @@ export default theorem({
       mutants: {
         '|e|_inf^2': {
           counterexample: on(bent, { y: [1, -1, 1, -1] }),
-          reason: 'one kink claimed to remove the largest error',
+          reason: 'claims that one tent function removes the largest residual',
         },
       },
     },

@@ -25,10 +25,10 @@ export default theorem({
 
   tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {
-    '|x0|_inf^(2 - d)': 'the way already gone not counted',
+    '|x0|_inf^(2 - d)': 'omits the term of the current iterate',
     'eta*y*k <= d when |x|_inf <= 0.8': {
       counterexample: on({ y: 1, x0: tabulate(8, () => 0.3), eta: 0.1 }),
-      reason: 'time claimed to grow like depth',
+      reason: 'claims that the time grows only linearly with the depth',
     },
   },
 });

@@ -18,19 +18,19 @@ export default theorem({
   testRanges: { T: '60', n: '3..12', x0: '[0.1, 2]', eta: '[0.01*4^(1 - n), 4*4^(1 - n)]' },
   symbols: {
     n: 'number of layers',
-    x: 'each of their weights',
-    safe: '$\\bar\\eta$ longest step size that is safe at 2',
+    x: 'common value of the weights',
+    safe: '$\\bar\\eta$ largest step size that is safe at 2',
   },
   claims: {
     slow: {
       claim: 'x^n <= 1/4 when x0 <= 1/2 and eta <= safe and k <= 8^n/(64*n)',
       standing:
         'derived: Insert the bounds on eta and k into the second claim. It gives x^(n - 2) <= 2^(3 - n), which suffices for n >= 4, and x <= 0.62 for n = 3.',
-      summary: 'the product stays below 1/4 for that long',
+      summary: 'the product stays below 1/4 for 8^n/(64 n) iterations',
       mutants: {
         'when x0 <= 1/2 and eta <= safe': {
           counterexample: on({ n: 4, x0: 0.5, eta: '2*4^(1 - n)' }),
-          reason: 'forever',
+          reason: 'claims that the iterates never leave the plateau',
         },
       },
     },
@@ -40,7 +40,7 @@ export default theorem({
         'derived: A step increases x by at most eta x^(n - 1). By convexity, x^(2 - n) then decreases by at most eta (n - 2).',
       summary: 'leaving the plateau takes x0^(2 - n)/(eta n) iterations, up to a constant',
       attainedAt: on({ n: 3, x0: 0.1, eta: '4^(1 - n)' }),
-      mutants: { '1 - eta*x0^(n - 2)*k': 'a plateau n - 2 times as long' },
+      mutants: { '1 - eta*x0^(n - 2)*k': 'claims that the plateau lasts n - 2 times as long' },
     },
     cliff: {
       claim: '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 2 when k == 0 and x0 > 1',
@@ -49,7 +49,7 @@ export default theorem({
       mutants: {
         '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 1 when k == 0 and x0 > 1': {
           counterexample: on({ n: 3, x0: 2, eta: '1.6*4^(1 - n)' }),
-          reason: 'half the limit',
+          reason: 'half the threshold for the step size',
         },
       },
     },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-/** A parabola at three points, and two units that mirror each other, around the best constant. */
+/** Three data points and two units with opposite input weights, close to the best constant fit. */
 const mirrored = (r: number[], w: number) =>
   on({ z: [-1, 0, 1], r, a: [1, 1], w: [w, -w], b: [0.1, 0.1], c: -2 * Math.tanh(0.1) });
 const flat = mirrored([1, 0, 1], 0.001);
@@ -52,7 +52,7 @@ export default theorem({
     r: 'raw labels',
     y: 'labels: the residuals of the affine fit to r',
     w: 'input weights',
-    b: 'their biases',
+    b: 'biases of the hidden units',
     a: 'output weights',
     c: 'bias of the output',
     p: 'predictions',
@@ -68,7 +68,7 @@ export default theorem({
         'derived: The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
       summary: 'the output 0 is a local minimum',
       tightness: { 0.99: flat },
-      mutants: { '0': { counterexample: mirrored([0, 1, 0], 0.2), reason: 'also where the labels bend down' } },
+      mutants: { '0': { counterexample: mirrored([0, 1, 0], 0.2), reason: 'claims a local minimum even if the correlation Q is negative' } },
     },
     bad: {
       claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
@@ -76,7 +76,7 @@ export default theorem({
         'derived: The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
       summary: 'one unit with a negative output weight has a strictly smaller loss',
       tightness: { 0.95: flat },
-      mutants: { '|y|^2/2': { counterexample: flat, reason: 'by half' } },
+      mutants: { '|y|^2/2': { counterexample: flat, reason: 'claims that one unit halves the loss' } },
     },
   },
 });

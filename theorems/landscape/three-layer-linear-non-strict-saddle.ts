@@ -36,8 +36,8 @@ export default theorem({
         'derived: The left side is at most <Y, A B C> <= |Y|_2 |A|_F |B|_F |C|_F. Apply the inequality of arithmetic and geometric means.',
       attainedAt: small,
       mutants: {
-        '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^(3/2)/6': 'a little less',
-        '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^2': 'flatter still',
+        '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^(3/2)/6': 'the constant 1/6 instead of 1/sqrt(27)',
+        '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^2': 'claims a decrease of fourth order',
       },
     },
     descent: {
@@ -52,7 +52,7 @@ export default theorem({
       standing: 'derived: The same argument with two factors.',
       summary: 'with two layers the decrease is quadratic',
       attainedAt: small,
-      mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'as flat as with three' },
+      mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'claims a cubic decrease, as with three layers' },
     },
   },
 });

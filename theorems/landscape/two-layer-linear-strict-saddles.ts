@@ -13,9 +13,10 @@ import {
 } from 'boundlab/math';
 
 /**
- * The loss |B A - Y|^2/2, with Y in its singular vectors. Its critical points are B = U C and A = C^-1 V: the first units each learn a
- * singular value, and the others answer nothing, but hear any mixture of what is learned. Its second derivative along (E, F) and (E', F')
- * is <B F + E A, B F' + E' A> + <B A - Y, E F' + E' F>.
+ * Computes the Hessian of |B A - Y|^2/2 at a critical point, in the basis of the singular vectors of Y. The critical
+ * points are B = U C and A = C^-1 V: each of the first units fits one singular value, and the others have zero output
+ * weights and any input weights in the fitted directions. The second derivative along (E, F) and (E', F') is <B F + E
+ * A, B F' + E' A> + <B A - Y, E F' + E' F>.
  */
 const saddle = experiment({
   instance: {
@@ -71,9 +72,9 @@ export default theorem({
     r: 'hidden units',
     p: 'rank of the product: how many singular values are learned',
     a: 'largest singular value of the target that is not learned',
-    b: 'least one that is learned',
+    b: 'smallest singular value that is learned',
     N: 'the larger spectral norm of the two layers',
-    lowest: '$\\lambda_{\\min}$ least eigenvalue of the Hessian',
+    lowest: '$\\lambda_{\\min}$ smallest eigenvalue of the Hessian',
   },
   claims: {
     exchange: {
@@ -83,7 +84,7 @@ export default theorem({
       mutants: {
         'a - b': {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: [[2]], heard: [[0, 0]] }),
-          reason: 'the curvature of balanced layers for all',
+          reason: 'uses the curvature for balanced layers at every critical point',
         },
       },
     },
@@ -95,7 +96,7 @@ export default theorem({
       mutants: {
         a: {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: rows('1 0; 0 1'), heard: rows('0 0; 0 1') }),
-          reason: 'the curvature at 0 for all',
+          reason: 'uses the curvature at the origin at every critical point',
         },
       },
       without: {

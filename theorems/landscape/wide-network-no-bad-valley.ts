@@ -48,21 +48,21 @@ export default theorem({
 
   examples: at,
   mutants: {
-    '(1 - s)*L(a)': 'the loss claimed to fall evenly',
-    '(1 - s)^3*L(a)': 'a steeper way',
-    'L(a)': 'a valley floor',
+    '(1 - s)*L(a)': 'claims a linear decrease along the path',
+    '(1 - s)^3*L(a)': 'claims a cubic decrease along the path',
+    'L(a)': 'claims that the loss is constant along the path',
   },
   without: {
     'nonlinear units': {
       where: { H: "X*W'" },
       counterexample: at,
-      reason: 'linear units: three of them are no better than two inputs',
+      reason: 'linear features of two inputs have rank 2, and cannot fit three examples',
     },
-    'a unit for each example': { where: { H: "tanh(X*W_1)*1_m'" }, counterexample: at, reason: 'copies of one unit' },
+    'a unit for each example': { where: { H: "tanh(X*W_1)*1_m'" }, counterexample: at, reason: 'copies of one unit give features of rank 1' },
     'different inputs': {
       where: { H: "1_n*tanh(W*X_1)'" },
       counterexample: at,
-      reason: 'one input with several labels',
+      reason: 'no network fits different labels on the same input',
     },
   },
 });

@@ -23,22 +23,22 @@ export default theorem({
   proofSketch: [
     {
       statement: '<e_d, x - x0> = 0',
-      reason: 'each subgradient opens one new coordinate at most, and $k < d$',
+      reason: 'each subgradient adds at most one coordinate to the span, and $k < d$',
       uses: ['nemirovski-worst'],
     },
     {
       statement: 'f(x) - f* >= G*D/sqrt(d)',
-      reason: '$f$ is at least $G$ times what this coordinate has left to go',
+      reason: 'the gap is at least $G$ times the error in this coordinate',
       uses: ['nemirovski-worst'],
     },
   ],
 
   attainedAt: [worst(3), worst(24)],
   mutants: {
-    'G*D/sqrt(d - 1) when k < d and d > 1': 'one coordinate less',
+    'G*D/sqrt(d - 1) when k < d and d > 1': 'uses the dimension d - 1',
     'when k <= d': {
       counterexample: on(resistingMax({ n: 1, G: 1, s: 1 }), { T: 1 }),
-      reason: 'as many steps as coordinates',
+      reason: 'allows as many iterations as coordinates',
     },
   },
   without: {
@@ -47,7 +47,7 @@ export default theorem({
         T: 2,
         G: 3 ** 0.5,
       }),
-      reason: 'one subgradient tells of all coordinates',
+      reason: 'on the l1 norm, a single subgradient points to the minimizer',
     },
   },
 });

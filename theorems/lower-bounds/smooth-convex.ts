@@ -25,34 +25,34 @@ export default theorem({
       proofSketch: [
         {
           statement: '<e_i, x> = 0',
-          reason: 'for $i > k$: from $x_0 = 0$ each gradient opens one new coordinate',
+          reason: 'for $i > k$, since $x_0 = 0$ and each gradient adds one coordinate to the span',
           uses: ['nesterov-worst'],
         },
         {
           statement: 'f(x) - f* >= L*c^2*(d + 1)*(d - k)/(8*(k + 1))',
-          reason: 'the least that $k$ coordinates allow, where $x^\\star_i = c\\,(d + 1 - i)$',
+          reason: 'minimize $f$ over the first $k$ coordinates, where $x^\\star_i = c\\,(d + 1 - i)$',
           uses: ['nesterov-worst'],
         },
-        { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'a sum of squares; now put in $d = 2k + 1$' },
+        { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'bound the sum of squares, then substitute $d = 2k + 1$' },
       ],
       tightness: { 0.9: worst(11) },
       mutants: {
-        'L*D^2 / (8*(k + 1)^2)': 'a third more',
-        'L*D^2 / (40*(k + 1))': 'a rate 1/k, which momentum beats',
-        'when d == k + 1': { counterexample: on(worst(5), { T: 10 }), reason: 'too few coordinates for so many steps' },
+        'L*D^2 / (8*(k + 1)^2)': '4/3 times the lower bound',
+        'L*D^2 / (40*(k + 1))': 'claims a lower bound of order 1/k, which accelerated methods beat',
+        'when d == k + 1': { counterexample: on(worst(5), { T: 10 }), reason: 'the dimension k + 1 instead of 2k + 1' },
       },
     },
     distance: {
       claim: 'distSquared >= D^2/8 when d == 2*k + 1',
       standing: 'nesterov2018, Theorem 2.1.7',
       summary: 'the distance to the minimizer stays large',
-      mutants: { 'D^2/2': 'half of the way' },
+      mutants: { 'D^2/2': 'four times the lower bound' },
     },
   },
   without: {
     'nesterov-worst': {
       counterexample: on(quadratic({ spectrum: [1, 2, 1, 2, 1], start: [1, 1, 1, 1, 1] }), { T: 2, L: 2 }),
-      reason: 'two curvatures, which two gradients reveal',
+      reason: 'a quadratic with two distinct eigenvalues is minimized in two iterations',
     },
   },
 });

@@ -28,18 +28,18 @@ export default theorem({
       standing:
         'derived: The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
       tightness: { 0.6: worst },
-      mutants: { '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice as much', 'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate' },
+      mutants: { '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound', 'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate' },
     },
     gap: {
       claim: 'gap >= mu/2*q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
       standing: 'derived: By strong convexity, the gap is at least mu/2 times the squared distance.',
-      mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'the steepest direction for the flattest' },
+      mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'replaces mu by L' },
     },
   },
   without: {
     'nesterov-worst-strongly-convex': {
       counterexample: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
-      reason: 'two curvatures, which two gradients reveal',
+      reason: 'a quadratic with two distinct eigenvalues is minimized in two iterations',
     },
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** The best method follows the majority of the answers. */
+/** The optimal method takes a majority vote on the signs of the stochastic gradients. */
 const majority = (T: number) => on({ T, G: 1, R: 1, b: 1, a: tabulate(T, (j) => Math.sign(T - 2 * (j + 1))) });
 
 export default theorem({
@@ -27,10 +27,10 @@ export default theorem({
     T: 'number of stochastic gradients',
     G: 'size of a stochastic gradient',
     R: 'radius of the feasible set',
-    a: 'mean output of the method after 1, ..., T positive answers, in units of R',
-    b: 'the same after no positive answer',
+    a: 'mean output of the method after 1, ..., T positive gradients, in units of R',
+    b: 'mean output if no gradient is positive, in units of R',
     delta: '$\\delta$ slope of the function, in units of G',
-    p: 'probability of a positive answer if the sign is s',
+    p: 'probability of a positive gradient if the sign is s',
     risk: 'expected optimality gap if the sign is s',
   },
   claim: 'max(risk(1), risk(-1)) >= G*R/(4*sqrt(T))',
@@ -40,7 +40,7 @@ export default theorem({
   attainedAt: majority(1),
   examples: majority(25),
   mutants: {
-    'G*R/4': 'no gain from more gradients',
+    'G*R/4': 'claims a lower bound that does not decrease with T',
     'G*R/(3*sqrt(T))': { counterexample: majority(25), reason: 'a larger constant' },
   },
 });

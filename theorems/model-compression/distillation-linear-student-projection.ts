@@ -57,7 +57,7 @@ export default theorem({
       mutants: { '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'twice the rate' },
       without: {
         'soft labels': { where: { y_i: '1 if <X_i, v> > 0 else 0' }, reason: 'with hard labels the weights diverge' },
-        'a start at 0': { where: { w_0: '1_d' }, reason: 'the component orthogonal to the inputs never changes' },
+        'the initial point 0': { where: { w_0: '1_d' }, reason: 'the component orthogonal to the inputs never changes' },
       },
     },
     risk: {

@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 
 type Span = readonly [low: number, high: number];
 
-/** What is within reach with one more number: the old intervals and the old ones moved by it, joined where they meet. */
+/** Returns the union of the intervals and their translates by x, with overlapping intervals merged. */
 function extended(spans: readonly Span[], x: number): Span[] {
   const joined: Span[] = [];
   for (const [low, high] of [...spans, ...spans.map(([a, b]): Span => [a + x, b + x])].sort(([a], [b]) => a - b)) {
@@ -14,7 +14,7 @@ function extended(spans: readonly Span[], x: number): Span[] {
   return joined;
 }
 
-/** How many numbers it takes, some given and then random ones, until subset sums are within eps of every target; 100 for never. */
+/** Counts the numbers (first given, then random) until their subset sums approximate every target, up to 100. */
 const sampling = experiment({
   instance: { m: '0..6', given: '[-1, 1]^m' },
   variant: { draw: (uniform: number) => 2 * uniform - 1 },
@@ -27,7 +27,7 @@ const sampling = experiment({
   },
 });
 const random = on(sampling({ given: [] }), { eps: 0.01, delta: 0.1 });
-/** Four numbers whose sums are 2 eps apart, and centered but for half a step. */
+/** Four numbers whose subset sums form a grid with spacing 2 eps, centered at -eps. */
 const binary = on(sampling({ given: tabulate(4, (i) => ((i === 3 ? -1 : 1) * 2 ** i) / 15) }), {
   eps: 1 / 30,
   delta: 0.1,
@@ -47,7 +47,7 @@ export default theorem({
   testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',
-    m: 'numbers that are chosen, not drawn',
+    m: 'count of the numbers that are fixed instead of random',
     needed: '$N$ numbers needed until their subset sums are within eps of every target',
   },
   claims: {
@@ -55,12 +55,12 @@ export default theorem({
       claim: 'P[needed <= ceil(log(2/(eps^2*delta))/log(4/3))] >= 1 - delta when m == 0',
       standing:
         'derived: Let v be the fraction of the targets within eps/2 of a subset sum. A new number covers each other target with probability at least v/2, and we count at most v of new coverage. So the odds (1 - v)/v, initially below 1/eps, shrink by 3/4 in expectation. A target that is missed by eps keeps them above eps/2; apply Markov’s inequality.',
-      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random, reason: 'a quarter of it' } },
+      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random, reason: 'a quarter of the bound' } },
       without: {
         'continuous samples': {
           variant: { draw: () => 0.5 },
           counterexample: random,
-          reason: 'all samples 1/2: no sum is negative',
+          reason: 'if all samples equal 1/2, no subset sum is negative',
         },
       },
     },
@@ -69,7 +69,7 @@ export default theorem({
       standing: 'derived: The 2^N subset sums each cover an interval of length 2 eps.',
       summary: 'a logarithmic number is necessary',
       tightness: { 0.97: binary },
-      mutants: { '1/(2*eps)': 'in proportion to the accuracy, as without sums' },
+      mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },
   },
   examples: random,

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { diagonal, identityMatrix, tabulate } from 'boundlab/math';
 
-/** k layers that pass on their input, each enlarged by a share. */
+/** k identity layers, each multiplied by 1 + share. */
 const chain = (k: number, share: number) =>
   on({
     x: [1, 2, 0],
@@ -30,29 +30,29 @@ export default theorem({
     'z_{l+1}': '(W_{l+1} + U_{l+1})*phi(z_l)',
   },
   symbols: {
-    k: 'layers',
+    k: 'number of layers',
     x: 'the input',
     W: 'matrices of the layers',
-    w: 'their entries',
-    U: 'their changes',
-    u: 'the entries of these',
+    w: 'entries of the matrices',
+    U: 'perturbations of the matrices',
+    u: 'entries of the perturbations',
     phi: '$\\phi$ ReLU',
     y: 'outputs of the layers',
-    z: 'the same after the change',
+    z: 'outputs of the perturbed layers',
   },
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
   standing: 'conjectured',
 
   attainedAt: [chain(1, 0.5), chain(4, 0.3)],
   mutants: {
-    '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'errors of layers claimed to add up only',
-    '|x|*max_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'the error of one layer, whatever the depth',
+    '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'keeps only the terms of first order in the perturbations',
+    '|x|*max_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'keeps only the largest error of a single layer',
   },
   without: {
     'no biases': {
       where: { 'phi(v)': 'max(v + 5*1_3, 0)' },
-      reason: 'a bias carries a signal that the norm of the input knows nothing of',
+      reason: 'with biases, the activations are not bounded by a multiple of the input norm',
     },
-    'units of slope at most 1': { where: { 'phi(v)': '4*max(v, 0)' }, reason: 'units of slope 4' },
+    '1-Lipschitz activations': { where: { 'phi(v)': '4*max(v, 0)' }, reason: 'a 4-Lipschitz activation amplifies the error in each layer' },
   },
 });

@@ -21,7 +21,7 @@ const rounded = experiment({
 });
 const kink = (s: number, c: number, T: number) =>
   on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s, c, T });
-/** The minimizer lies in the middle of a cell. */
+/** The minimizer lies midway between two grid points. */
 const between = kink(2, 0.02, 5000);
 
 export default theorem({
@@ -40,11 +40,11 @@ export default theorem({
   experiment: rounded,
   parameters: { s: '[0.01, 2]', q: 's*D', c: '[0.01, 2]', eta: 'c*D/G' },
   testRanges: { T: '1..6' },
-  // The points that a run can reach are all gone through.
+  // The experiment enumerates all reachable grid points, so the dimension must be small.
   when: ['d <= 3', 'D > 0'],
   symbols: {
     q: 'spacing of the grid [X]',
-    s: 'the same in units of D',
+    s: 'spacing of the grid in units of D',
     c: 'step size in units of D/G',
     excess: '$\\mathbb{E}[\\frac{1}{k} \\sum_{j < k} f(x_j)] - f^\\star$ mean gap of the first k points [F]',
   },
@@ -57,10 +57,10 @@ export default theorem({
     'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { counterexample: between, reason: 'half the floor' },
   },
   without: {
-    'random rounding': {
+    'stochastic rounding': {
       variant: { nearest: true },
       counterexample: kink(0.3, 0.1, 20),
-      reason: 'to the nearest point: it never moves',
+      reason: 'rounding to the nearest grid point cancels every step below q/2',
     },
   },
 });

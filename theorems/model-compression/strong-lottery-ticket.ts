@@ -1,7 +1,7 @@
 import { experiment, on, theorem } from 'boundlab';
 import { activations, addScaled, apply, norm, type Rows, singularValues, tabulate } from 'boundlab/math';
 
-/** Of n random weights, the sum of those that are kept: the nearest to a target, looking no further once it is near enough. */
+/** Returns the subset sum of n random weights that is nearest to the target. Stops once the error is small enough. */
 function pruned(target: number, enough: number, n: number, draw: () => number): number {
   let [sums, best] = [[0], 0];
   for (let i = 0; i < n && Math.abs(best - target) > enough && sums.length < 2 ** 16; i++) {
@@ -14,8 +14,8 @@ function pruned(target: number, enough: number, n: number, draw: () => number): 
 }
 
 /**
- * A ReLU network with layers of norm 1, and one of twice the depth that is only pruned. For each weight that has n units which pass on
- * the positive part of an input, and n for the negative part; the output weights are uniform on [-2, 2].
+ * Approximates a ReLU network with layers of norm 1 by pruning a random network of twice the depth. Each target weight
+ * has n units for the positive part of its input and n for the negative part, with output weights uniform on [-2, 2].
  */
 const networks = experiment({
   instance: { angle: '[0, 6.3]' },
@@ -67,7 +67,7 @@ export default theorem({
   symbols: {
     d: 'width of the target network',
     depth: '$N$ depth of the target network',
-    n: 'random weights for each of its weights and each sign of an input',
+    n: 'number of random weights per target weight and sign of the input',
     eps: '$\\epsilon$ accuracy [1]',
     error: '$\\|\\hat y - y\\|$ distance of the outputs of the two networks',
   },
@@ -76,6 +76,6 @@ export default theorem({
     'derived: By model-compression/lottery-ticket-subset-sum and a union bound, all 2 d^2 N subset sums approximate their weights to within eps/(2 d N). Each layer then has an error of at most eps/(2 N) times the norm of its input, and (1 + eps/(2 N))^N - 1 <= eps.',
 
   examples: at,
-  mutants: { 'eps/10': 'a tenth of the error that pruning aims at' },
-  without: { n: { parameters: { n: '2' }, reason: 'two for each' } },
+  mutants: { 'eps/10': 'a tenth of the error bound' },
+  without: { n: { parameters: { n: '2' }, reason: 'two random weights per target weight have too few subset sums' } },
 });

@@ -38,14 +38,14 @@ export default theorem({
 
   attainedAt: [bowl([1], 1, 1), bowl([1], 2, 6)],
   mutants: {
-    '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'a rate larger by a twentieth',
-    '(1 - sqrt(mu/(rho*L)))^k*(Delta + mu/2*D^2)': 'the root of rho for rho',
+    '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'a rate that is 5% faster',
+    '(1 - sqrt(mu/(rho*L)))^k*(Delta + mu/2*D^2)': 'replaces rho by sqrt(rho)',
   },
   without: {
     'strong-growth': { counterexample: on(bowl([1, 0.1], 1.7, 8), { rho: 1.5 }), reason: 'more noise than assumed' },
     'strongly-convex': {
       counterexample: on(bowl([5, 0.05], 0, 100), { mu: 0.5 }),
-      reason: 'ten times the true strong convexity',
+      reason: 'the assumed mu is ten times the true one',
     },
   },
 });

@@ -43,7 +43,7 @@ export default theorem({
       counterexample: on(parabola, gaussian({ sigma2: 100 }), { T: 16 }),
       reason: 'no term for the noise',
     },
-    '4*L*D^2/(T*(T + 2)^2) + 4*D*sqrt(sigma2/T)': { counterexample: slope, reason: 'a rate 1/T^3' },
+    '4*L*D^2/(T*(T + 2)^2) + 4*D*sqrt(sigma2/T)': { counterexample: slope, reason: 'claims O(1/T^3) for the first term' },
   },
   without: {
     acceleration: {

@@ -36,22 +36,22 @@ export default theorem({
       standing: 'greenbaum1979',
       summary: 'for each k, some quadratic attains this bound',
       attainedAt: [extremal(1, 4, 3), extremal(0.5, 12.5, 5), extremal(0.1, 10, 7), extremal(0.05, 20, 2)],
-      mutants: { 'q^k * energy0': 'the factor 2 forgotten', '2*q^(2*k) * energy0': 'the rate of the values' },
+      mutants: { 'q^k * energy0': 'omits the factor 2', '2*q^(2*k) * energy0': 'uses the contraction factor of the optimality gap' },
       without: {
         'strongly-convex': {
           counterexample: on(extremal(0.5, 12.5, 5), { mu: 2 }),
-          reason: 'four times the true strong convexity',
+          reason: 'the assumed mu is four times the true one',
         },
         'conjugate directions': {
           method: gradientDescent({ eta: '2/(mu + L)' }),
-          reason: 'the same bound for the gradient method',
+          reason: 'gradient descent does not attain the accelerated rate',
         },
       },
     },
     classic: {
       claim: 'energy <= 2*q^k * energy0',
       standing: 'greenbaum1979',
-      mutants: { '1.9*q^k * energy0': 'five percent less' },
+      mutants: { '1.9*q^k * energy0': 'a bound that is 5% smaller' },
     },
     distance: {
       claim: 'dist <= dist_{k-1}',

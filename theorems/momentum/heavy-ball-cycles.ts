@@ -29,7 +29,7 @@ export default theorem({
   },
   symbols: {
     kappa: '$\\kappa$ condition number L/mu',
-    k: 'steps',
+    k: 'number of iterations',
     eta: 'step size',
     beta: 'momentum',
     c: 'points of the cycle',
@@ -44,5 +44,5 @@ export default theorem({
     'derived: The source shows that this function has the cycle if eta^2 - (2 beta + 1 + (2 + beta)/kappa) eta + 3 (1 + beta + beta^2)/kappa <= 0. With s = sqrt(kappa) and these parameters, the left side is a negative multiple of (s^2 - 4s - 1)(3s^2 + 4s - 3), so the condition is s >= 2 + sqrt(5).',
 
   examples: on({ kappa: 17.95, k: 7 }),
-  mutants: { 'when kappa >= 17.9': { counterexample: on({ kappa: 17.93, k: 7 }), reason: 'just below the threshold' } },
+  mutants: { 'when kappa >= 17.9': { counterexample: on({ kappa: 17.93, k: 7 }), reason: 'lowers the threshold from 17.944 to 17.9' } },
 });

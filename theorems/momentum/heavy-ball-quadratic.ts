@@ -26,28 +26,28 @@ export default theorem({
   proofSketch: [
     {
       statement: 'e_{k+1} = (1 + beta - eta*lambda)*e_k - beta*e_{k-1}',
-      reason: '$f$ is quadratic: the error $e$ along a direction of curvature $\\lambda$ moves by itself',
+      reason: '$f$ is quadratic, so the error $e$ along an eigenvector with eigenvalue $\\lambda$ has its own recursion',
       uses: ['quadratic'],
     },
     {
       statement: '-2*q <= 1 + beta - eta*lambda <= 2*q',
-      reason: '$\\lambda$ lies between $\\mu$ and $L$, so both roots of this recursion have the size $q$',
+      reason: '$\\mu \\le \\lambda \\le L$, so both characteristic roots have modulus $q$',
       uses: ['smooth', 'strongly-convex'],
     },
-    { statement: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|', reason: 'the worst is the double root $-q$, at $\\lambda = L$' },
+    { statement: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|', reason: 'the worst case is the double root $-q$, at $\\lambda = L$' },
   ],
 
   attainedAt: [steep(9, 30), steep(20, 3)],
   mutants: {
-    'q^k * D': 'the contraction factor without its transient',
-    '(1 + (1 - q)*k) * q^k * D': 'the transient of the flattest direction',
-    '(1 + (1 + q)*(k - 1)) * q^k * D': 'one step less of it',
+    'q^k * D': 'omits the transient factor',
+    '(1 + (1 - q)*k) * q^k * D': 'uses the transient factor of the smallest eigenvalue',
+    '(1 + (1 + q)*(k - 1)) * q^k * D': 'uses the transient factor of iteration k - 1',
   },
   without: {
     quadratic: {
       counterexample: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { T: 40 }),
-      reason: 'the run ends in a cycle',
+      reason: 'the iterates approach a cycle',
     },
-    smooth: { counterexample: on(steep(9, 20), { L: 7.5 }), reason: 'a curvature beyond the range the tuning is for' },
+    smooth: { counterexample: on(steep(9, 20), { L: 7.5 }), reason: 'the largest eigenvalue exceeds the L for which the parameters are tuned' },
   },
 });

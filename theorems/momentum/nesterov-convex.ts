@@ -2,7 +2,10 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, nesterov } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
-/** The Huber function that is worst for T steps: all on its linear part, where they travel s_T kinks of 1/(2 s_T + 1). */
+/**
+ * The worst Huber function for T iterations. Its threshold is 1/(2 s_T + 1), and the iterates move s_T times that far
+ * along its linear part.
+ */
 function slowest(T: number) {
   let [t, before, travelled] = [1, 0, 1];
   for (let k = 1; k < T; k++) {
@@ -37,19 +40,19 @@ export default theorem({
         },
         {
           statement: 'V_k = 2*t_k^2*(f(x) - f*) + L*|x + t_{k+1}*(y - x) - x*|^2',
-          reason: 'a potential; it begins with $V_0 = L D^2$',
+          reason: 'define a Lyapunov function, with $V_0 = L D^2$',
         },
         {
           statement: 'V_{k+1} <= V_k',
-          reason: 'the first line for $a = x_k$ and $a = x^\\star$, times $2 t_k^2$ and $2 t_{k+1}$',
+          reason: 'add the first line for $a = x_k$ and $a = x^\\star$, with the weights $2 t_k^2$ and $2 t_{k+1}$',
         },
-        { statement: 'f(x) - f* <= L*D^2/(2*t_k^2)', reason: 'and $t_k \\ge (k + 1)/2$' },
+        { statement: 'f(x) - f* <= L*D^2/(2*t_k^2)', reason: 'from $V_k \\le V_0$; finally use $t_k \\ge (k + 1)/2$' },
       ],
       mutants: {
-        'L*D^2 / (k + 1)^2': 'half the constant, which takes the optimized method',
-        '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
-        '2*L*D^2 / (k + 4)^2': 'three steps more than were made',
-        'gap <= gap_{k-1} when k >= 2': 'monotone decrease',
+        'L*D^2 / (k + 1)^2': 'half the constant, which requires the optimized gradient method',
+        '2*L*D^2 / (k + 1)^3': 'claims the rate O(1/k^3)',
+        '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
+        'gap <= gap_{k-1} when k >= 2': 'claims that the gap decreases monotonically',
       },
       proof: {
         from: 1,
@@ -62,9 +65,9 @@ export default theorem({
     },
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
-      summary: 'sharper, with t_k >= (k + 1)/2',
+      summary: 'a sharper bound in terms of the momentum sequence t_k >= (k + 1)/2',
       tightness: { 0.96: slowest(40) },
-      mutants: { 'L*D^2 / (2*tk^2 + 2*tk)': 'one more lower-order term' },
+      mutants: { 'L*D^2 / (2*tk^2 + 2*tk)': 'adds a lower-order term to the denominator' },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -76,14 +79,14 @@ export default theorem({
     },
   },
   without: {
-    momentum: { method: gradientDescent, reason: 'the gradient method is slower' },
+    momentum: { method: gradientDescent, reason: 'gradient descent has only the rate O(1/k)' },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }),
-      reason: 'too long steps diverge',
+      reason: 'the curvature is four times the assumed L, so the iterates diverge',
     },
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { T: 100 }),
-      reason: 'far from the dip the gradient vanishes',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

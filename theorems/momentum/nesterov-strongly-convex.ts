@@ -31,25 +31,25 @@ export default theorem({
       'strongly-convex(y, x*)': '1/sqrt(kappa)',
     },
   },
-  // A curvature between mu and L is the slowest in one step.
+  // For a single iteration, the worst curvature lies strictly between mu and L.
   tightness: { 0.9: on(quadratic({ spectrum: [0.15, 1], start: [1, 0] }), { T: 1, mu: 0.01 }) },
   mutants: {
-    '(1 - 1/sqrt(kappa))^(2*k) * E': { counterexample: flat(0.05, 20), reason: 'the rate of the distance, squared' },
+    '(1 - 1/sqrt(kappa))^(2*k) * E': { counterexample: flat(0.05, 20), reason: 'squares the contraction factor' },
     '(1 - 2/sqrt(kappa))^k * E': 'twice the rate',
   },
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 10, mu: 0.5 }),
-      reason: 'momentum builds up too slowly on a long slope',
+      reason: 'on the linear part of a Huber function, the gap does not decrease geometrically',
     },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 10, L: 0.4, mu: 0.1 }),
-      reason: 'more curvature than assumed',
+      reason: 'the curvature is 2.5 times the assumed L, so the iterates diverge',
     },
     momentum: {
       method: gradientDescent,
       counterexample: flat(0.05, 80),
-      reason: 'the gradient method passed off as accelerated',
+      reason: 'gradient descent does not attain the accelerated rate',
     },
   },
 });

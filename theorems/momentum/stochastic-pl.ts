@@ -46,7 +46,7 @@ export default theorem({
     '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': { counterexample: noisy, reason: 'a sixteenth of the floor' },
     '(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu': {
       counterexample: descending,
-      reason: 'no delay while the momentum builds up',
+      reason: 'omits the factor 2, which covers the delay while the momentum builds up',
     },
   },
   examples: descending,

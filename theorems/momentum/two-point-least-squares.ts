@@ -24,7 +24,7 @@ export default theorem({
     kappa: '$\\kappa$ ratio of the curvatures of the two examples',
     eta: 'step size, in units of one over the larger mean curvature',
     beta: 'momentum',
-    m: 'mean factor of x in a step, along an axis whose curvature is 2 h or 0',
+    m: 'expected coefficient of x_t in the update, along an axis whose sampled curvature is 2 h or 0',
     B: 'matrix that maps the means of x_t^2, x_t x_(t-1) and x_(t-1)^2 to their next values',
   },
   claims: {
@@ -33,7 +33,7 @@ export default theorem({
       standing: 'derived: docs/derivations.md#momentum-on-two-examples',
       summary: 'for every step size and momentum',
       tightness: { 0.99: best },
-      mutants: { '1 - (2 + beta)/kappa': { counterexample: best, reason: 'half the gain of momentum' } },
+      mutants: { '1 - (2 + beta)/kappa': { counterexample: best, reason: 'halves the contribution of the momentum to the rate' } },
     },
     stable: {
       claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
@@ -42,9 +42,9 @@ export default theorem({
       mutants: {
         'eta < 1 + beta': {
           counterexample: on({ kappa: 10, eta: 1, beta: 0.5 }),
-          reason: 'a limit that grows, as without noise',
+          reason: 'claims that momentum enlarges the stable range, as it does without noise',
         },
-        'eta < 1 - beta': 'a limit half as long',
+        'eta < 1 - beta': 'divides the stability limit by 1 + beta',
       },
     },
   },

@@ -5,7 +5,7 @@ import { absoluteDeviations, gaussianDip, noNoise } from 'boundlab/scenarios';
 const slope = (start: number) =>
   on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [start] }), noNoise({ sigma2: 0 }));
 
-// z = x + beta/(1 - beta)*(x - x_- + s*alpha*g_-) moves by -alpha/(1 - beta)*g: expand its distance to x*.
+// Proof idea: z = x + beta/(1 - beta)*(x - x_- + s*alpha*g_-) moves by -alpha/(1 - beta)*g. Expand |z - x*|^2.
 export default theorem({
   title: 'SGD with momentum, convex Lipschitz: O(1/√T) rate',
   summary:
@@ -53,13 +53,13 @@ export default theorem({
 
   tightness: { 0.9: on(slope(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
   mutants: {
-    '(1 - beta)*D^2/(2*alpha*k) + noise': 'the price of momentum at the start forgotten',
-    'start + alpha*G^2/2': 'noise as without momentum',
+    '(1 - beta)*D^2/(2*alpha*k) + noise': 'omits the term of the initial gap, which momentum adds',
+    'start + alpha*G^2/2': 'uses the noise term of SGD without momentum',
   },
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, c: 1, T: 100 }),
-      reason: 'far from the dip there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

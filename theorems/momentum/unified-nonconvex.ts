@@ -61,7 +61,7 @@ export default theorem({
     'start/4 + noise': 'a quarter of the first term',
     start: {
       counterexample: on(huber({ L: 1, kink: 1, start: 0 }), gaussian({ sigma2: 1 }), { beta: 0, s: 0, c: 10, T: 60 }),
-      reason: 'no floor',
+      reason: 'omits the error floor',
     },
   },
   without: {
@@ -73,7 +73,7 @@ export default theorem({
         T: 10,
         L: 0.1,
       }),
-      reason: 'ten times the curvature that is assumed',
+      reason: 'the curvature is ten times the assumed L',
     },
   },
   demo: {

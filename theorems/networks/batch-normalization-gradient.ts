@@ -18,8 +18,8 @@ export default theorem({
   where: { 'mu(u)': 'mean_i u_i', 's(u)': '|u - mu(u)|/sqrt(m)', 'z(u)': '(u - mu(u))/s(u)', 'f(u)': '<g, z(u)>' },
   symbols: {
     x: 'inputs of one unit in a batch',
-    mu: '$\\mu$ their mean',
-    s: '$\\sigma$ their standard deviation',
+    mu: '$\\mu$ batch mean',
+    s: '$\\sigma$ batch standard deviation',
     z: 'normalized outputs',
     g: 'gradient of the loss in the normalized outputs',
     f: 'linearized loss',
@@ -30,7 +30,7 @@ export default theorem({
       standing:
         'derived: By the second claim, the gradient is g/s projected orthogonally to 1 and z. These two vectors are orthogonal and have the squared norm m.',
       scale: '|g|^2',
-      mutants: { '|g|^2/s(x)^2': 'nothing lost' },
+      mutants: { '|g|^2/s(x)^2': 'omits the two components that normalization removes' },
     },
     gradient: {
       claim: '∇f(x) = (g - mu(g) - <g, z(x)>*z(x)/m)/s(x)',
@@ -38,8 +38,8 @@ export default theorem({
       summary: 'the gradient itself',
       scale: '|g|',
       mutants: {
-        '∇f(x) = (g - mu(g))/s(x)': 'the mean alone lost',
-        '∇f(x) = g/s(x)': 'statistics of the batch taken for constants',
+        '∇f(x) = (g - mu(g))/s(x)': 'omits the derivative of the standard deviation',
+        '∇f(x) = g/s(x)': 'treats the batch statistics as constants',
       },
     },
   },

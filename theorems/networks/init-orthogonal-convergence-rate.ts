@@ -32,9 +32,9 @@ export default theorem({
     'W_{t+1,l}': "W_{t,l} - eta*B_{t,l}*F_{t,l-1}'",
   },
   symbols: {
-    N: 'layers',
-    m: 'their width',
-    d: 'inputs, and as many outputs',
+    N: 'number of layers',
+    m: 'width of the layers',
+    d: 'input and output dimension',
     Y: 'target',
     Z: 'initial output, approximately',
     U: 'input directions',
@@ -44,7 +44,7 @@ export default theorem({
     F: 'forward pass',
     R: 'residual',
     B: 'backward pass',
-    k: 'steps',
+    k: 'number of iterations',
     eta: 'step size',
     h: 'step size times the initial curvature N m',
   },
@@ -54,6 +54,6 @@ export default theorem({
   examples: scalar(3, 900),
   mutants: {
     '(1 - 3*h/2)^k*|R_0|_F': 'three times the rate',
-    'when m >= 4': { counterexample: scalar(6, 4), reason: 'any width' },
+    'when m >= 4': { counterexample: scalar(6, 4), reason: 'omits the condition that the network is wide' },
   },
 });

@@ -1,7 +1,7 @@
 import { experiment, on, theorem } from 'boundlab';
 import { addScaled, dot, identityMatrix, norm, product, tabulate, transpose } from 'boundlab/math';
 
-/** Gram-Schmidt: of normal rows it makes a uniformly random orthogonal matrix. */
+/** Applies Gram-Schmidt orthonormalization, which turns Gaussian rows into a Haar orthogonal matrix. */
 function orthonormal(rows: readonly number[][]): number[][] {
   const done: number[][] = [];
   for (const row of rows) {
@@ -11,7 +11,7 @@ function orthonormal(rows: readonly number[][]): number[][] {
   return done;
 }
 
-/** The Jacobian of random orthogonal layers over the root of p, whose units are on with the probability p. */
+/** The Jacobian of random orthogonal layers, scaled by 1/sqrt(p), whose units are active with probability p. */
 const jacobian = experiment({
   variant: { orthogonal: true },
   run(_, { random, number, variant: { orthogonal } }) {
@@ -45,7 +45,7 @@ export default theorem({
   symbols: {
     n: 'units in a layer',
     N: 'number of layers',
-    p: 'probability that a unit is on',
+    p: 'probability that a unit is active',
     spread: '$\\frac{1}{n} \\sum_i (\\sigma_i^2 - 1)^2$ spread of the squared singular values of the Jacobian around 1',
   },
   claims: {
@@ -55,14 +55,14 @@ export default theorem({
         'derived: Let a and b be the expectations of tr(A^2) and (tr A)^2 for A = J J^T. After a Haar rotation, the squared diagonal entries sum to (2 a + b)/(n + 2) in expectation, and the mask adds (1 - p)/p times that to both a and b. So b - a is constant, and 2 a + b grows geometrically.',
       samplingBound: 'E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       mutants: {
-        'N*(1 - p)/p': { counterexample: at(3, 0.5), reason: 'the law of wide networks' },
-        '(1 - p)/p': { counterexample: at(2, 0.5), reason: 'the same at any depth' },
+        'N*(1 - p)/p': { counterexample: at(3, 0.5), reason: 'uses the infinite-width limit at a finite width' },
+        '(1 - p)/p': { counterexample: at(2, 0.5), reason: 'omits the dependence on the depth' },
       },
       without: {
         orthogonality: {
           variant: { orthogonal: false },
           counterexample: at(1, 0.9),
-          reason: 'independent normal weights',
+          reason: 'independent Gaussian weights spread the singular values',
         },
       },
     },
@@ -75,7 +75,7 @@ export default theorem({
         orthogonality: {
           variant: { orthogonal: false },
           counterexample: at(1, 1),
-          reason: 'independent normal weights',
+          reason: 'independent Gaussian weights spread the singular values',
         },
       },
     },

@@ -31,19 +31,19 @@ export default theorem({
     J_l: 'D_l*W_l*J_{l-1}',
   },
   symbols: {
-    N: 'layers',
-    n: 'widths, from the input on',
+    N: 'number of layers',
+    n: 'widths of the layers, starting with the input',
     w: 'widths before rounding',
     x: 'input',
     W: 'weights',
-    S: 'their signs',
+    S: 'signs of the weights',
     a: 'magnitudes of the weights',
     sigma: '$\\sigma$ norm of the weights into a unit',
-    c: 'factor that gives them this norm',
+    c: 'factor that scales the weights into a unit to the norm sigma',
     h: 'activations',
     z: 'preactivations',
     D: 'derivatives of the ReLU, with sqrt(1/2) at a kink',
-    J: 'Jacobian of the signal in x',
+    J: 'Jacobian of the activations with respect to x',
   },
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
   standing:
@@ -51,18 +51,18 @@ export default theorem({
 
   examples: [at(1, [3, 2, 1, 1]), at(2, [2, 2, 1, 1]), at(2, [1, 2, 1, 1]), at(3, [1, 1, 2, 1])],
   mutants: {
-    'sigma^(2*N)': 'the factor of linear networks',
-    '1': 'weights of variance 1/fan-in claimed to keep gradients',
-    '(sigma^2/2)^(N - 1)': 'the last layer not counted',
+    'sigma^(2*N)': 'omits the factor 1/2 of each ReLU layer',
+    '1': 'claims that every weight variance preserves the gradient',
+    '(sigma^2/2)^(N - 1)': 'omits the factor of the last layer',
   },
   without: {
-    'variance by fan-in': {
+    'a variance proportional to 1/fan-in': {
       where: { 'c_{l,i}': 'sigma*sqrt(n_l/n_{l+1})/sqrt(sum_{j<=n_l} a_{l,i,j}^2)' },
-      reason: 'by fan-out',
+      reason: 'scaling by fan-out changes the result by the ratio of the widths',
     },
     'a ReLU in every layer': {
       where: { J_l: '(I_3 if l = N else D_l)*W_l*J_{l-1}' },
-      reason: 'a linear last layer',
+      reason: 'a linear last layer doubles the mean squared gradient',
     },
   },
 });

@@ -39,14 +39,14 @@ export default theorem({
 
   examples: four,
   mutants: {
-    '2^N*|x|^2': { counterexample: four, reason: 'a branch as loud as the signal' },
-    '|x|^2': { counterexample: four, reason: 'branches claimed to cancel' },
+    '2^N*|x|^2': { counterexample: four, reason: 'uses the relative variance 1 in place of a' },
+    '|x|^2': { counterexample: four, reason: 'claims that the branches do not change the norm' },
   },
   without: {
     'branches of mean zero': {
       where: { 'h_{l+1}': 'h_l + sqrt(2*a/n)*max(W_l*h_l, 0)' },
       counterexample: four,
-      reason: 'a ReLU at the end of the branch, which only adds',
+      reason: 'a branch that ends in a ReLU has a positive mean, so the norm grows faster',
     },
   },
 });

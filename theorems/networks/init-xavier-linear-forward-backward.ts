@@ -24,27 +24,27 @@ export default theorem({
     W: 'weights',
     x: 'input',
     y: 'output',
-    g: 'gradient in the output',
+    g: 'gradient with respect to the output',
   },
   claims: {
     forward: {
       claim: 'E[|y|^2/m] = n*s^2*mean_j x_j^2',
       standing: 'glorot2010, Section 4.2',
-      mutants: { 'm*s^2*mean_j x_j^2': 'the wrong side counted' },
+      mutants: { 'm*s^2*mean_j x_j^2': 'uses the fan-out in place of the fan-in' },
       without: {
-        'linear units': { where: { y: 'max(W*x, 0)' }, counterexample: two, reason: 'a ReLU takes half' },
-        'independent weights': { where: { W: 's*S_{1,1}*1_{m,n}' }, counterexample: two, reason: 'all weights equal' },
+        'linear units': { where: { y: 'max(W*x, 0)' }, counterexample: two, reason: 'a ReLU halves the second moment' },
+        'independent weights': { where: { W: 's*S_{1,1}*1_{m,n}' }, counterexample: two, reason: 'if all weights are equal, the cross terms do not cancel' },
         'weights of mean zero': {
           where: { W: 's*(sqrt(3)*S + 1_{m,n})/2' },
           counterexample: two,
-          reason: 'weights of the same square and mean s/2',
+          reason: 'weights with the mean s/2 and the same second moment amplify a positive input',
         },
       },
     },
     backward: {
       claim: "E[|W'*g|^2/n] = m*s^2*mean_i g_i^2",
       standing: 'glorot2010, Section 4.2',
-      mutants: { 'n*s^2*mean_i g_i^2': 'claimed to be as forwards' },
+      mutants: { 'n*s^2*mean_i g_i^2': 'uses the fan-in in place of the fan-out' },
     },
   },
   demo: {

@@ -3,7 +3,9 @@ import { normalMean, tabulate } from 'boundlab/math';
 
 const over = (f: (z: number) => number): number => normalMean(f, 1 / 4);
 
-/** Two inputs in an infinitely wide tanh network whose signals have reached their final size: their correlation by layer. */
+/**
+ * The correlation of two inputs in each layer of an infinitely wide tanh network, at the fixed point of the variance.
+ */
 const pair = experiment({
   instance: { start: '[0.1, 1]', sw2: '[0.5, 3]', sb2: '[0.05, 0.3]' },
   run({ start, sw2, sb2 }) {
@@ -36,13 +38,13 @@ export default theorem({
 
   experiment: pair,
   symbols: {
-    k: 'layers',
+    k: 'number of layers',
     sw2: '$\\sigma_w^2$ variance of a weight times fan-in',
     sb2: '$\\sigma_b^2$ variance of a bias',
     start: '$d_0$ 1 minus the correlation of the inputs',
     apart: '$d_k$ 1 minus the correlation after k layers',
-    chi: '$\\chi$ sigma_w^2 times the mean squared slope of a unit',
-    kappa: '$\\kappa$ sigma_w^2 times its mean squared second derivative, times the variance of its input [1]',
+    chi: '$\\chi$ sigma_w^2 times the mean squared derivative of the activation',
+    kappa: '$\\kappa$ sigma_w^2 times the mean squared second derivative of the activation, times the variance of its input [1]',
     S: '$\\sum_{j<k} \\chi^j$ a geometric sum',
   },
   claims: {
@@ -51,7 +53,7 @@ export default theorem({
       standing:
         'derived: By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
       tightness: { 0.99: ordered },
-      mutants: { 'chi^(2*k)*start': 'the slopes squared twice' },
+      mutants: { 'chi^(2*k)*start': 'twice the rate' },
     },
     chaos: {
       claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
@@ -59,7 +61,7 @@ export default theorem({
         'derived: That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
       summary: 'a matching lower bound',
       tightness: { 0.99: ordered },
-      mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the bend' },
+      mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
 });

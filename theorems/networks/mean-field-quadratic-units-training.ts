@@ -12,7 +12,10 @@ import {
   transpose,
 } from 'boundlab/math';
 
-/** Gradient flow of N normal units, beside that of infinitely many. P = V'V follows the same equation from any root V. */
+/**
+ * Compares the gradient flow of N Gaussian units with its mean-field limit. The flow of P = V'V does not depend on the
+ * choice of V, so a d by d square root suffices.
+ */
 const widths = experiment({
   instance: { d: '1..2', N: '{8, 32, 128}', half: '[-0.5, 0.5]^(d x d)' },
   variant: { pace: 1 },
@@ -52,12 +55,12 @@ export default theorem({
   testRanges: { delta: '{0.5, 0.2}' },
   where: { eps: '(sqrt(d) + sqrt(2*log(2/delta)))/sqrt(N)' },
   symbols: {
-    eps: '$\\epsilon$ error of sampling',
+    eps: '$\\epsilon$ sampling error',
     t: 'time',
-    N: 'units',
+    N: 'number of units',
     apart:
-      '$\\max_z \\max(y_N/y_\\infty, y_\\infty/y_N)$ largest ratio of the answers of N units and of the limit, over all inputs',
-    start: '$R_0$ the same at the start',
+      '$\\max_z \\max(y_N/y_\\infty, y_\\infty/y_N)$ largest ratio of the outputs of N units and of the limit, over all inputs',
+    start: '$R_0$ initial value of the largest output ratio',
   },
   claims: {
     rate: {
@@ -76,7 +79,7 @@ export default theorem({
             }),
             { delta: 0.2 },
           ),
-          reason: 'the rate 1/N',
+          reason: 'claims the rate O(1/N)',
         },
       },
     },
@@ -84,19 +87,19 @@ export default theorem({
       claim: 'apart <= start',
       standing:
         'derived: At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
-      summary: 'training never increases that ratio',
+      summary: 'training never increases the largest output ratio',
       tightness: { 0.95: wide(0.5) },
       mutants: {
         'start^exp(-3*t)': {
           counterexample: wide(0.5),
-          reason: 'a start that is forgotten at one rate, whatever the target',
+          reason: 'claims that the initial error decays at a fixed rate for every target',
         },
       },
       without: {
-        'a rate that grows with the width': {
+        'a learning rate proportional to the width': {
           variant: { pace: 1 / 2 },
           counterexample: wide(-0.5),
-          reason: 'half the pace',
+          reason: 'with half the learning rate, the finite network lags behind its limit',
         },
       },
     },

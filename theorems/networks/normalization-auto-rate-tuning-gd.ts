@@ -23,8 +23,8 @@ export default theorem({
   when: 'L > 0',
   symbols: {
     L: 'largest curvature on the unit sphere [F]',
-    size: '$\\|x_0\\|$ norm of the weights at the start [X]',
-    h: 'step size times the largest curvature at that norm',
+    size: '$\\|x_0\\|$ initial norm of the weights [X]',
+    h: 'step size times the largest curvature at the initial norm',
     B: 'bound on the relative growth of the squared norm [1]',
   },
   claims: {
@@ -33,7 +33,7 @@ export default theorem({
       standing:
         'derived: The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
       mutants: {
-        'L^2/(8*k)': { counterexample: turning(0.01, 10), reason: 'no cost of short steps' },
+        'L^2/(8*k)': { counterexample: turning(0.01, 10), reason: 'omits the penalty for small step sizes' },
       },
     },
     norm: {
@@ -43,7 +43,7 @@ export default theorem({
       summary: 'the norm stays bounded',
       tightness: { 0.24: turning(1000, 1) },
       mutants: {
-        '(1 + pi^2*h/2)*size^2': { counterexample: turning(1000, 1), reason: 'the bound of short steps, for all' },
+        '(1 + pi^2*h/2)*size^2': { counterexample: turning(1000, 1), reason: 'omits the term h^2, which dominates for large step sizes' },
       },
     },
   },
@@ -51,7 +51,7 @@ export default theorem({
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
       counterexample: turning(4, 10000),
-      reason: 'held on their sphere, long steps never settle',
+      reason: 'if the weights are projected onto a sphere, a large effective step size never decreases',
     },
   },
   informativeFrom: turning(0.2, 209),

@@ -21,24 +21,24 @@ export default theorem({
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
   symbols: {
     spread: '$M$ largest loss [F]',
-    size: '$r$ norm of the weights at the start [X]',
+    size: '$r$ initial norm of the weights [X]',
     c: 'any positive factor',
   },
   claims: {
     growth: {
       claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
       standing: 'arora2019',
-      summary: 'the norm grows by Pythagoras in every step',
+      summary: 'each step adds its squared length to the squared norm',
       mutants: {
-        '|x0|^2': 'the norm claimed to stay: true of the flow, not of steps',
-        '|x|^2 <= |x0|^2': 'the norm claimed to shrink',
+        '|x0|^2': 'claims a constant norm, which holds only for gradient flow',
+        '|x|^2 <= |x0|^2': 'claims that the norm does not increase',
       },
       without: {
-        'scale-invariant': { counterexample: guarded, reason: 'the gradient points outwards' },
+        'scale-invariant': { counterexample: guarded, reason: 'with a constant added to the variance, the gradient has a radial component' },
         'gradient steps': {
           method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x) + 0.9*(x - x-)'],
           counterexample: run,
-          reason: 'momentum is not orthogonal',
+          reason: 'the momentum term is not orthogonal to the weights',
         },
       },
     },
@@ -50,18 +50,18 @@ export default theorem({
       without: {
         'scale-invariant': {
           counterexample: guarded,
-          reason: 'a constant added to the variance: gradients point outwards',
+          reason: 'with a constant added to the variance, the gradient has a radial component',
         },
       },
     },
     lengths: {
       claim: '|∇f(c*x) - ∇f(x)/c| = 0',
       standing: 'arora2019',
-      summary: 'c times the weights, a c-th of the gradient',
+      summary: 'multiplying the weights by c divides the gradient by c',
       scale: 'spread/size',
       mutants: {
-        '|∇f(c*x) - c*∇f(x)| = 0': 'gradients that grow with the weights',
-        '|∇f(c*x) - ∇f(x)| = 0': 'a gradient that does not feel the scale',
+        '|∇f(c*x) - c*∇f(x)| = 0': 'claims that the gradient is multiplied by c',
+        '|∇f(c*x) - ∇f(x)| = 0': 'claims that the gradient does not depend on the scale',
       },
     },
   },

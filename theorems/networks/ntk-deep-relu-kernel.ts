@@ -1,7 +1,10 @@
 import { experiment, on, theorem } from 'boundlab';
 import { activations, dot, layers, tabulate } from 'boundlab/math';
 
-/** A ReLU network with one output, weights sqrt(2/fan-in) v with v of mean 0 and variance 1: the squared gradient in all v. */
+/**
+ * The squared gradient norm with respect to v of a ReLU network with one output and the weights sqrt(2/fan-in) v, where
+ * v is standard normal.
+ */
 const network = experiment({
   instance: { d: '1..3', input: '[-1, 1]^d', width: '6..10', depth: '1..3' },
   only: { 'an input that is not nearly 0': ({ input }) => dot(input, input) > 0.01 },
@@ -34,19 +37,19 @@ export default theorem({
   symbols: {
     depth: '$L$ number of layers',
     width: 'units in a layer',
-    d: 'size of the input',
+    d: 'input dimension',
     kernel: '$\\frac{d K}{2 \\|a\\|^2}$ tangent kernel K of an input a with itself, in units of 2 |a|^2/d',
   },
   claim: 'E[kernel] = depth',
   standing: 'conjectured',
-  // Signals vary as in networks/init-he-forward-variance, forwards and backwards.
+  // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
   samplingBound: 'E[kernel^2] <= depth^2*(1 + 5/width)^depth',
-  mutants: { '1.3*depth': '30 percent more', '1': 'only one layer claimed to learn' },
+  mutants: { '1.3*depth': 'a value that is 30% larger', '1': 'counts only one layer' },
   without: {
     'weights of variance 2 over fan-in': {
       variant: { variance: 1 },
       counterexample: on(network({ input: [1], width: 8, depth: 3 })),
-      reason: 'half of it: hidden layers fade',
+      reason: 'with the variance 1/fan-in, each hidden layer halves the kernel',
     },
   },
 });

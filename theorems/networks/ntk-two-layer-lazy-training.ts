@@ -53,8 +53,8 @@ export default theorem({
     lambda: 'lambdaMin(H)',
   },
   symbols: {
-    n: 'examples',
-    r: 'any vectors',
+    n: 'number of examples',
+    r: 'inputs before normalization',
     x: 'inputs',
     y: 'labels',
     m: 'hidden units',
@@ -64,9 +64,9 @@ export default theorem({
     S: 'the p distinct initial weights',
     e: 'residuals',
     L: 'loss',
-    H: 'tangent kernel at the start',
-    lambda: '$\\lambda$ its least eigenvalue',
-    k: 'steps',
+    H: 'initial tangent kernel',
+    lambda: '$\\lambda$ smallest eigenvalue of the initial tangent kernel',
+    k: 'number of iterations',
     eta: 'step size',
     h: 'step size in units of 1/n',
   },
@@ -76,8 +76,8 @@ export default theorem({
       standing:
         'derived: A step multiplies the residual by I - eta K, where K is within 2 n r of H as long as no unit has moved by more than r. For r = lambda/(4 n) the step contracts by 1 - eta lambda/2. A unit moves by at most eta sqrt(n/m) |e| per step, and at this width the geometric series stays below r.',
       mutants: {
-        '(1 - eta*lambda)^k*|y|': { counterexample: one(1, 3), reason: 'the rate of an infinite width' },
-        'when m >= 1': { counterexample: on(one(3, 0), { k: 19 }), reason: 'any width' },
+        '(1 - eta*lambda)^k*|y|': { counterexample: one(1, 3), reason: 'claims the rate of the infinite-width limit' },
+        'when m >= 1': { counterexample: on(one(3, 0), { k: 19 }), reason: 'omits the condition that the network is wide' },
       },
     },
     lazy: {

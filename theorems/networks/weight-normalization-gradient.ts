@@ -19,7 +19,7 @@ export default theorem({
   symbols: {
     g: 'norm of the weights',
     a: 'gradient of the loss in the weights',
-    x: 'vector that gives their direction',
+    x: 'direction of the weights, before normalization',
   },
   claims: {
     gradient: {
@@ -27,16 +27,16 @@ export default theorem({
       standing: 'salimans2016, Section 2.1',
       scale: 'g',
       mutants: {
-        '|∇f(x) - g/|x|*a| = 0': 'the part along x not removed',
-        '|∇f(x) - (a - <a, x/|x|>*(x/|x|))| = 0': 'the scale omitted',
+        '|∇f(x) - g/|x|*a| = 0': 'omits the projection orthogonal to x',
+        '|∇f(x) - (a - <a, x/|x|>*(x/|x|))| = 0': 'omits the factor g/|x|',
       },
     },
     growth: {
       claim: '|x|^2 = |x0|^2 + eta^2*sum_{j<k} |∇f(x_j)|^2',
       standing: 'salimans2016, Section 2.1',
       summary: 'gradient steps never decrease |x|',
-      mutants: { '|x0|^2': 'a norm that stays' },
-      without: { 'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay on x' } },
+      mutants: { '|x0|^2': 'claims a constant norm' },
+      without: { 'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay shrinks x in every iteration' } },
     },
   },
   examples: on({ g: 1, a: [1, 2, 0], x0: [1, 0.5, -0.5], eta: 0.3, T: 3 }),

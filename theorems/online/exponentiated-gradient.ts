@@ -3,10 +3,10 @@ import { rows } from 'boundlab/math';
 import { exponentiatedGradient } from 'boundlab/methods';
 import { linearOnSimplex } from 'boundlab/scenarios';
 
-/** One of six decisions is right in every round: a short step is slow to see it. */
+/** The same one of six experts is best in every round. A small step size is slow to concentrate on it. */
 const leader = (T: number, scale = 1) => on(linearOnSimplex({ slopes: [[-1, 1, 1, 1, 1, 1]] }), { T, scale });
 const inTurn = linearOnSimplex({ slopes: rows('1 -1; -1 1') });
-/** Two decisions are right in turn: whoever was right last is favoured, and wrong. */
+/** Two experts are best in turn, so each update shifts weight to the expert that loses the next round. */
 const alternating = (T: number, scale = 1) => on(inTurn, { T, scale });
 
 export default theorem({
@@ -25,10 +25,10 @@ export default theorem({
   parameters: { scale: '(0, inf)', eta: 'scale * sqrt(2*log(d)/T) / G' },
   testRanges: { T: '1..60', scale: '[0.01, 10]' },
   symbols: {
-    scale: '$s$ step size in units of the best one',
+    scale: '$s$ step size divided by the optimal one',
     eta: 'step size [X/F]',
     R: 'total mass, 1 for probabilities [X]',
-    G: 'largest slope in a coordinate [F/X]',
+    G: 'bound on each coordinate of a gradient [F/X]',
   },
   when: 'G > 0',
   claims: {
@@ -38,10 +38,10 @@ export default theorem({
       summary: 'for every step size',
       tightness: { 0.98: leader(100, 0.16), 0.88: alternating(100, 3.5) },
       mutants: {
-        'R*log(d)/(eta*k)': 'no term for changing one’s mind',
-        'R*(log(d)/(eta*k) + 0.88*eta*G^2/2)': 'an eighth less of that price',
-        'R*eta*G^2/2': 'no time to find the leader',
-        'R*(log(d - 1)/(eta*k) + eta*G^2/2)': 'one decision less',
+        'R*log(d)/(eta*k)': 'omits the term proportional to the step size',
+        'R*(log(d)/(eta*k) + 0.88*eta*G^2/2)': 'a second term that is 12% smaller',
+        'R*eta*G^2/2': 'omits the term log(d)/(eta k)',
+        'R*(log(d - 1)/(eta*k) + eta*G^2/2)': 'replaces log(d) by log(d - 1)',
       },
     },
     tuned: {
@@ -49,13 +49,13 @@ export default theorem({
       standing: 'bubeck2015, Theorem 4.2',
       summary: 'with a multiple of the best step size',
       tightness: { 0.45: leader(50) },
-      mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'a rate 1/T' },
+      mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },
   without: {
     'coordinate-lipschitz-losses': {
       counterexample: on(alternating(100, 3), { G: 0.5 }),
-      reason: 'losses twice as large as claimed',
+      reason: 'the gradients are twice the assumed bound',
     },
   },
 });

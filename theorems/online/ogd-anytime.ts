@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { onlineGradientDescent } from 'boundlab/methods';
 import { linearOnBox } from 'boundlab/scenarios';
 
-/** Slopes on an interval of length 2, started at an end. */
+/** Linear losses on [-1, 1], started at 1. */
 const interval = (slopes: readonly number[]) =>
   linearOnBox({ radius: 1, slopes: slopes.map((slope) => [slope]), start: [1] });
 
@@ -38,31 +38,31 @@ export default theorem({
     },
     {
       statement: '<∇l(x), x - x*> <= (|x - x*|^2 - |x+ - x*|^2)/(2*eta_k) + eta_k*G^2/2',
-      reason: 'one step; slopes are at most $G$, and projecting brings it closer',
+      reason: 'expand one step; gradient norms are at most $G$, and the projection is nonexpansive',
       uses: ['lipschitz-losses'],
     },
     {
       statement: 'sum_{t<k} (|x_t - x*|^2/(2*eta_t) - |x_{t+1} - x*|^2/(2*eta_t)) <= diam*G*sqrt(k)/2',
-      reason: 'steps shrink, and no distance exceeds $D_X$',
+      reason: 'the step sizes decrease, and no distance exceeds $D_X$',
       uses: ['bounded-set'],
     },
     {
       statement: 'sum_{t<k} eta_t*G^2/2 <= diam*G*sqrt(k)',
-      reason: 'the first $k$ of $1/\\sqrt t$ add up to less than $2\\sqrt k$',
+      reason: 'since $\\sum_{t=1}^{k} 1/\\sqrt t \\le 2\\sqrt k$',
     },
   ],
 
   tightness: { 0.66: on(interval([1]), { T: 1 }) },
   mutants: {
-    '0.6*diam*G*sqrt(k)': 'below what the first round can cost',
-    '0.1*diam*G*sqrt(k)': 'a fifteenth',
-    'diam*G': { counterexample: on(interval([1, -1]), { T: 10 }), reason: 'no growth with the rounds' },
+    '0.6*diam*G*sqrt(k)': 'below the worst-case regret of the first round',
+    '0.1*diam*G*sqrt(k)': 'a fifteenth of the bound',
+    'diam*G': { counterexample: on(interval([1, -1]), { T: 10 }), reason: 'claims a bounded regret' },
   },
   without: {
-    'bounded-set': { counterexample: on(interval([1]), { T: 1, diam: 1 }), reason: 'half the diameter there is' },
+    'bounded-set': { counterexample: on(interval([1]), { T: 1, diam: 1 }), reason: 'the diameter is twice the assumed one' },
     'lipschitz-losses': {
       counterexample: on(interval([1, -1]), { T: 10, G: 0.1 }),
-      reason: 'slopes ten times as large as claimed',
+      reason: 'the gradients are ten times the assumed bound',
     },
   },
 });

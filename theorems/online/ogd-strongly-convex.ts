@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { onlineGradientDescent } from 'boundlab/methods';
 import { squaredOnInterval } from 'boundlab/scenarios';
 
-/** The target 1 in every round, from 0. */
+/** The same squared loss with the minimizer 1 in every round, started at 0. */
 const oneTarget = squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: 0 });
 
 export default theorem({
@@ -22,14 +22,14 @@ export default theorem({
   mutants: {
     'G^2/(2*mu)': {
       counterexample: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1, -1], start: -1 }), { T: 300 }),
-      reason: 'no logarithm',
+      reason: 'omits the logarithm',
     },
     'G^2/(4*mu)*(1 + log(k))': 'half the bound',
   },
   without: {
     'strongly-convex-losses': {
       counterexample: on(oneTarget, { T: 300, mu: 30 }),
-      reason: 'steps that fade long before the target',
+      reason: 'the assumed mu is 30 times the true one, so the step sizes are too small',
     },
   },
 });

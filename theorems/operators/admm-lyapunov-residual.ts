@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { consensusAdmm } from 'boundlab/methods';
 import { balancedQuadratics } from 'boundlab/scenarios';
 
-/** Two nearly flat functions pulled apart. */
+/** Two almost linear functions with opposite gradients. */
 const flat = on(
   balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => ({ log2Curvature: -10, linearTerm: [pull] })) }),
   {
@@ -47,7 +47,7 @@ export default theorem({
       standing: 'boyd2011, Appendix A',
       summary: 'the squared primal residuals are summable, so their mean is O(1/k)',
       tightness: { 0.9: on(flat, { T: 2 }) },
-      mutants: { 'D^2': 'the term of the multipliers omitted' },
+      mutants: { 'D^2': 'omits the initial error of the multipliers' },
     },
   },
 });

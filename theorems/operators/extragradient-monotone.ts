@@ -36,8 +36,8 @@ export default theorem({
           'lipschitz-operator@A(x, x*)': 'eta^2*(1 - eta^2*L^2)',
         },
       },
-      summary: 'the best of k + 1 points',
-      mutants: { 'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': 'an eighth of it' },
+      summary: 'the best of the first k + 1 iterates',
+      mutants: { 'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': 'an eighth of the bound' },
     },
     last: {
       claim: 'valueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1)) when eta <= 1/(sqrt(2)*L)',
@@ -58,13 +58,13 @@ export default theorem({
           counterexample: circle(0.7, 8),
           reason: 'an eighth of the constant',
         },
-        'D^2 / (eta^2*(k + 1)^2)': { counterexample: circle(0.7, 8), reason: 'an accelerated rate' },
+        'D^2 / (eta^2*(k + 1)^2)': { counterexample: circle(0.7, 8), reason: 'claims the accelerated rate O(1/k^2)' },
       },
       without: {
-        'the look ahead': {
+        'the extrapolation step': {
           method: forwardStep,
           counterexample: circle(0.5, 30),
-          reason: 'on a rotation forward steps lead away',
+          reason: 'on a rotation, plain forward steps spiral outward',
         },
       },
     },
@@ -76,11 +76,11 @@ export default theorem({
         eta: '0.5/L',
         T: 20,
       }),
-      reason: 'steps against the operator -I lead away',
+      reason: 'for the operator -I, the iterates diverge',
     },
     'lipschitz-operator': {
       counterexample: on(turning, { eta: '0.9/L', T: 30, L: 0.5 }),
-      reason: 'a rotation twice as fast as claimed',
+      reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
 });

@@ -32,27 +32,27 @@ export default theorem({
     s: 'standard deviation of the noise in a label',
     t: 'time at which the flow stops',
     lambda: '$\\lambda$ penalty',
-    F: 'what the stopped flow makes of the labels',
-    G: 'what ridge regression does',
-    R: 'risk of such weights: squared bias plus variance',
-    S: 'that of their predictions',
+    F: 'linear map from the labels to the weights of early-stopped gradient flow',
+    G: 'linear map from the labels to the weights of ridge regression',
+    R: 'estimation risk: squared bias plus variance',
+    S: 'in-sample prediction risk',
   },
   claims: {
     weights: {
       claim: 'R(F) <= 1.6862*R(G)',
       standing: 'ali2019, Theorem 1',
-      summary: 'for every truth',
+      summary: 'the estimation risk, for any true weights',
       attainedAt: worst,
       mutants: {
         '1.6858*R(G)': 'just below the maximum 1.68591 of the ratio',
-        '1.2986*R(G)': 'the ratio of the filters, not squared',
-        'R(G)': 'early stopping called as good as ridge',
+        '1.2986*R(G)': 'the square root of the constant',
+        'R(G)': 'claims that early stopping is never worse than ridge regression',
       },
     },
     predictions: {
       claim: 'S(F) <= 1.6862*S(G)',
       standing: 'ali2019, Theorem 1',
-      summary: 'the same for predictions on the training inputs',
+      summary: 'the prediction risk on the training inputs',
       attainedAt: worst,
     },
     bias: {
@@ -60,13 +60,13 @@ export default theorem({
       standing: 'conjectured',
       summary: 'the bias alone is never larger',
       scale: '|b|',
-      mutants: { '|F*X*b - b| >= |G*X*b - b|': 'the comparison reversed' },
+      mutants: { '|F*X*b - b| >= |G*X*b - b|': 'reverses the inequality' },
     },
   },
   without: {
     lambda: [
-      { parameters: { lambda: '2/t' }, counterexample: worst, reason: 'penalty 2/t' },
-      { parameters: { lambda: '1/t^2' }, counterexample: on(worst, { t: 0.1 }), reason: 'penalty 1/t^2' },
+      { parameters: { lambda: '2/t' }, counterexample: worst, reason: 'the penalty 2/t lowers the variance of ridge regression, so the ratio exceeds the constant' },
+      { parameters: { lambda: '1/t^2' }, counterexample: on(worst, { t: 0.1 }), reason: 'for small t, the penalty 1/t^2 gives ridge regression a much smaller variance' },
     ],
   },
 });

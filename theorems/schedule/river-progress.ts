@@ -23,15 +23,15 @@ export default theorem({
     'V_{t+1}': '(1 - eta_{t+1}*h)^2*V_t + eta_{t+1}^2*sigma^2',
   },
   symbols: {
-    T: 'steps',
+    T: 'number of iterations',
     eta: 'step sizes',
-    h: 'curvature of the walls',
-    s: 'slope of the floor',
-    sigma: 'size of the noise',
-    z: 'its signs',
-    a: 'the start',
+    h: 'curvature across the valley',
+    s: 'slope along the valley',
+    sigma: 'standard deviation of the noise',
+    z: 'random signs of the noise',
+    a: 'initial point',
     w: 'the iterates',
-    V: 'mean squared distance from the floor',
+    V: 'mean squared distance from the axis of the valley',
   },
   claim: 'E[f(w_T)] = -s*a_1 - s^2*(sum_t eta_t) + h*V_T/2',
   standing: 'conjectured: the exact loss in a straight valley',
@@ -41,14 +41,14 @@ export default theorem({
 
   examples: cooldown,
   mutants: {
-    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': { counterexample: cooldown, reason: 'a cooldown that costs no progress' },
-    '-s*a_1 - s^2*(sum_t eta_t)': { counterexample: cooldown, reason: 'no cost of the walls' },
+    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': { counterexample: cooldown, reason: 'ignores that decreasing the step size slows the progress along the valley' },
+    '-s*a_1 - s^2*(sum_t eta_t)': { counterexample: cooldown, reason: 'omits the loss across the valley' },
   },
   without: {
     'a straight valley': {
       where: { 'f(u)': 'h*(u_2 - sin(u_1))^2/2 - s*u_1' },
       counterexample: cooldown,
-      reason: 'the river bends',
+      reason: 'in a curved valley, the motions along and across the valley are coupled',
     },
   },
 });

@@ -21,10 +21,10 @@ export default theorem({
   where: { eta: 'eta0 = c/h, eta+ = eta/(1 + e*h*eta*(k >= K))', r: 'r0 = 1, r+ = (1 - eta*h)^2*r' },
   symbols: {
     c: 'first step size times curvature',
-    K: 'steps before the cooldown',
-    e: 'by how much 1/(eta h) then grows in a step',
+    K: 'number of iterations before the cooldown',
+    e: 'increase of 1/(eta h) per iteration of the cooldown',
     eta: 'step size [X^2/F]',
-    r: 'what is left of the start: the product of all (1 - eta_j h)^2 so far',
+    r: 'decay factor of the initial gap: the product of (1 - eta_j h)^2 over j < k',
   },
   claims: {
     above: {
@@ -35,7 +35,7 @@ export default theorem({
       mutants: {
         'r*Delta + eta*sigma2/(2*(2 - c))': {
           counterexample: walls(0.1, 0.9, 20, 100),
-          reason: 'no lag behind the rate',
+          reason: 'ignores that the noise term lags behind a decreasing step size',
         },
       },
     },
@@ -46,7 +46,7 @@ export default theorem({
       mutants: {
         'r*Delta + (1 - r)*c*sigma2/(4*h)': {
           counterexample: walls(0.5, 0.5, 5, 40),
-          reason: 'the noise of the first rate forever',
+          reason: 'claims that the noise floor of the initial step size persists during the cooldown',
         },
       },
     },

@@ -5,9 +5,9 @@ import { quadratic } from 'boundlab/scenarios';
 /** The first step is a steepest descent step, which is slowest from this point. */
 const valley = on(quadratic({ spectrum: [5, 0.1], start: [0.02, 1] }), { T: 1 });
 
-// In units where L is 1, tr(B) - log det(B) of B = 1/H is never below d and grows by log(cos^2/m) at most, with m = s'y/|s|^2
-// and the angle between gradient and step. So the product of all cos^2/m is at least 1, and a step gains the fraction
-// 2*cos^2/(m*kappa*(1 + sqrt(kappa))).
+// Proof idea: let L = 1, B = H^-1 and m = s'y/|s|^2, and let cos be the cosine of the angle between gradient and step.
+// The potential tr(B) - log det(B) is at least d, and grows by at most log(cos^2/m) per iteration. So the product of
+// all cos^2/m is at least 1. Each step reduces the gap by the fraction 2*cos^2/(m*kappa*(1 + sqrt(kappa))).
 export default theorem({
   title: 'BFGS with exact line search: global linear rate',
   summary:
@@ -27,6 +27,6 @@ export default theorem({
   tightness: { 0.9: valley },
   mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley, reason: 'an accelerated rate' } },
   without: {
-    'strongly-convex': { counterexample: on(valley, { mu: 2.5 }), reason: 'twenty-five times the convexity there is' },
+    'strongly-convex': { counterexample: on(valley, { mu: 2.5 }), reason: 'the assumed mu is 25 times the true one' },
   },
 });

@@ -62,11 +62,11 @@ export default theorem({
   standing: 'jin2023',
 
   mutants: {
-    '(1/7)^k*|x_0|': { counterexample: line(1 / 7, 0.02), reason: 'the error of the first guess, again and again' },
-    '(1/k)^(2*k)*|x_0|/10': { counterexample: line(1 / 7, 0.02), reason: 'four times the exponent' },
+    '(1/7)^k*|x_0|': { counterexample: line(1 / 7, 0.02), reason: 'claims a contraction by 1/7, the largest initial Hessian error, in every iteration' },
+    '(1/k)^(2*k)*|x_0|/10': { counterexample: line(1 / 7, 0.02), reason: 'a tenth of the bound, with four times the exponent' },
   },
   without: {
-    delta: { counterexample: line(10 / 7, 0.02), reason: 'a guess ten times as bad' },
-    eps: { counterexample: line(1 / 7, 10), reason: 'far from the minimizer the Hessian is another' },
+    delta: { counterexample: line(10 / 7, 0.02), reason: 'the error of the initial Hessian estimate is ten times its limit' },
+    eps: { counterexample: line(1 / 7, 10), reason: 'far from the minimizer, the Hessian differs from its initial estimate' },
   },
 });

@@ -31,7 +31,7 @@ export default theorem({
   },
   symbols: {
     A: 'the Hessian',
-    a: 'its eigenvalues',
+    a: 'eigenvalues of the Hessian',
     kappa: '$\\kappa$ condition number L/mu',
     z: 'initial point',
     x: 'iterates',
@@ -46,7 +46,7 @@ export default theorem({
     bfgs: {
       claim: 'lambda_k <= (n*kappa/k)^(k/2)*lambda_0 when phi == 1',
       standing: 'rodomanov2021',
-      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(1, 12), reason: 'the condition number omitted' } },
+      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(1, 12), reason: 'omits the condition number' } },
     },
     sharper: {
       claim: 'lambda_k <= (2*(kappa^(n/k) - 1))^(k/2)*sqrt(kappa)*lambda_0 when phi == 1',
@@ -54,7 +54,7 @@ export default theorem({
       mutants: {
         '(kappa^(1/k) - 1)^(k/2)*sqrt(kappa)*lambda_0': {
           counterexample: wide(1, 10),
-          reason: 'the number of weights and the 2 omitted',
+          reason: 'omits the dimension n and the factor 2',
         },
       },
     },
@@ -62,7 +62,7 @@ export default theorem({
       claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
       standing: 'rodomanov2021',
       summary: 'for DFP and the convex Broyden class',
-      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(0, 12), reason: 'the condition number omitted' } },
+      mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(0, 12), reason: 'omits the condition number' } },
     },
     linear: {
       claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
@@ -71,7 +71,7 @@ export default theorem({
       attainedAt: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
       mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'twice the rate' },
       without: {
-        'H_0 = I/L': { where: { H_0: '10*I_n' }, counterexample: wide(1, 1), reason: 'a first step ten times as long' },
+        'H_0 = I/L': { where: { H_0: '10*I_n' }, counterexample: wide(1, 1), reason: 'with H_0 = 10 I/L, the first step overshoots' },
       },
     },
   },

@@ -22,18 +22,18 @@ export default theorem({
 
   mutants: {
     'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic, reason: 'an eighteenth of the bound' },
-    '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic, { T: 10 }), reason: 'another power of k' },
+    '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic, { T: 10 }), reason: 'claims the rate O(1/k^6)' },
   },
   examples: on(cubic, { T: 10 }),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 5 }), { T: 100 }),
-      reason: 'so flat far out that steps hardly move',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
-    'sublevel-radius': { counterexample: on(cubic, { R: 0.5 }), reason: 'a solution four times as far as claimed' },
+    'sublevel-radius': { counterexample: on(cubic, { R: 0.5 }), reason: 'the initial distance is four times the assumed radius' },
     'hessian-lipschitz': {
       counterexample: on(cubic, { M: 0.5 }),
-      reason: 'a curvature that changes twenty times as fast',
+      reason: 'the Lipschitz constant of the Hessian is 20 times the assumed M',
     },
   },
 });

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { cubicNewton } from 'boundlab/methods';
 import { cosineWaves, cubicBowl } from 'boundlab/scenarios';
 
-/** In one variable and towards the minimizer, curvature falls as fast as it may. */
+/** A function of one variable whose curvature decreases toward the minimizer at the largest admissible rate M. */
 const bowl = on(cubicBowl({ curvatures: [0.5], M: 1, start: [2] }), { T: 4 });
 /** From near a maximum, the step is decided by the cubic term alone. */
 const top = on(cosineWaves({ weights: [1], start: [3.14] }), { T: 1 });
@@ -38,7 +38,7 @@ export default theorem({
       mutants: {
         '-lowest <= 0': {
           counterexample: on(cosineWaves({ weights: [1, 0.1], start: [3.14, 3.14] }), { T: 1 }),
-          reason: 'no downward curvature at all',
+          reason: 'claims that the Hessian is positive semidefinite after every step',
         },
       },
     },
@@ -46,7 +46,7 @@ export default theorem({
   without: {
     'hessian-lipschitz': {
       counterexample: on(bowl, { M: 0.5 }),
-      reason: 'curvature that changes twice as fast as claimed',
+      reason: 'the Lipschitz constant of the Hessian is twice the assumed M',
     },
   },
 });

@@ -49,7 +49,7 @@ export default theorem({
   },
   symbols: {
     N: 'depth',
-    W: 'layers',
+    W: 'weight matrices',
     X: 'inputs',
     A: 'product of the first l layers',
     B: 'product of the remaining layers',
@@ -69,7 +69,7 @@ export default theorem({
       standing: 'derived: In the second claim, (1 + t/N)^N - 1 - t <= exp(t) - 1 - t <= t^2 for t <= 1.',
       tightness: { 0.85: scalar(1, 0.5) },
       mutants: {
-        '|1 - h|*|R|_2': { counterexample: scalar(3, 1), reason: 'as with one layer' },
+        '|1 - h|*|R|_2': { counterexample: scalar(3, 1), reason: 'omits the quadratic remainder, which vanishes for a single layer' },
         '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': { counterexample: scalar(3, 1), reason: 'cubic convergence' },
       },
     },
@@ -82,7 +82,7 @@ export default theorem({
     },
   },
   without: {
-    'the factor of the inputs': { where: { C_l: 'I_d' }, reason: 'it is replaced by the identity' },
-    'the factor of the gradients': { where: { S_l: 'I_d' }, reason: 'it is replaced by the identity' },
+    'the factor of the inputs': { where: { C_l: 'I_d' }, reason: 'without this Kronecker factor, the step depends on the scale of the layer inputs' },
+    'the factor of the gradients': { where: { S_l: 'I_d' }, reason: 'without this Kronecker factor, the step depends on the scale of the later layers' },
   },
 });

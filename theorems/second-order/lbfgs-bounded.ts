@@ -41,14 +41,14 @@ export default theorem({
       standing:
         'derived: The inverse of H_0 is |y|^2/<s, y> <= kappa times the identity. Each update of the inverse subtracts a positive semidefinite matrix and adds one of norm |y|^2/<s, y> <= kappa.',
       tightness: { 0.9: slanted([-0.6, 0.8]) },
-      mutants: { '1/kappa': 'no smaller than the inverse of a Hessian' },
+      mutants: { '1/kappa': 'claims the lower bound 1/L of the exact inverse Hessian' },
     },
     above: {
       claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
       standing:
         'derived: |V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
       summary: 'the upper bound',
-      mutants: { '1': { counterexample: slanted([-0.99, 0.14]), reason: 'no larger than the inverse of a Hessian' } },
+      mutants: { '1': { counterexample: slanted([-0.99, 0.14]), reason: 'claims the upper bound 1/mu of the exact inverse Hessian' } },
     },
   },
 });

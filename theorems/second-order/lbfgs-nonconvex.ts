@@ -50,7 +50,7 @@ export default theorem({
       mutants: {
         'K*L*Delta/(c*k)': {
           counterexample: on(descending, { c: 0.99 }),
-          reason: 'a strict Armijo condition at no cost',
+          reason: 'omits the factor 1 - c, although c near 1 forces small steps',
         },
       },
     },

@@ -35,7 +35,7 @@ export default theorem({
     '(1 - 1/sqrt(kappa))^k*Delta': { counterexample: valley, reason: 'an accelerated rate from the first step' },
     '(1 - 2/(kappa*K))^k*Delta': {
       counterexample: on(descending, { c: 0.99 }),
-      reason: 'a strict Armijo condition at no cost',
+      reason: 'omits the factor c (1 - c), although c near 1 forces small steps',
     },
   },
   demo: {

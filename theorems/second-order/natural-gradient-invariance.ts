@@ -36,12 +36,12 @@ export default theorem({
   where: { 'phi(u)': 'A*u + <b, u>^2*c/2', M: '|b|^2*|c|', F: "S'*S/n", w: '-eta*F^-1*g', v: "-eta*(A'*F*A)^-1*A'*g" },
   symbols: {
     phi: '$\\phi$ change of coordinates',
-    A: 'its Jacobian at 0',
+    A: 'Jacobian of phi at 0',
     b: 'direction of the quadratic term',
     c: 'coefficient of the quadratic term',
-    M: 'Lipschitz constant of its Jacobian',
+    M: 'Lipschitz constant of the Jacobian of phi',
     S: 'scores of the model at 0',
-    F: 'its Fisher matrix',
+    F: 'Fisher matrix',
     g: 'gradient of the loss',
     w: 'natural gradient step from 0',
     v: 'natural gradient step in the new coordinates',
@@ -53,9 +53,9 @@ export default theorem({
   scale: '|w|',
 
   attainedAt: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }),
-  mutants: { 'M/2*|v|^3': 'the third order' },
+  mutants: { 'M/2*|v|^3': 'claims an error of third order' },
   without: {
-    'the Fisher matrix': { where: { w: '-eta*g', v: "-eta*A'*g" }, reason: 'plain gradient descent' },
+    'the Fisher matrix': { where: { w: '-eta*g', v: "-eta*A'*g" }, reason: 'a plain gradient step depends on the coordinates' },
     'no damping': {
       where: { w: '-eta*(F + I)^-1*g', v: "-eta*(A'*F*A + I)^-1*A'*g" },
       reason: 'damping depends on the coordinates',

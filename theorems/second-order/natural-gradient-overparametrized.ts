@@ -68,7 +68,7 @@ export default theorem({
       without: {
         'the Fisher matrix': {
           where: { 'w_{t+1}': "w_t - eta*J_t'*(u(w_t) - y)/|A|_2^2" },
-          reason: 'gradient descent learns the weaker example slowly',
+          reason: 'gradient descent converges slowly if the Jacobian is ill-conditioned',
         },
       },
     },
@@ -76,7 +76,7 @@ export default theorem({
       claim: '|u(w_k) - y|^2 = (1 - eta)^(2*k)*|u(w_0) - y|^2 when C == 0',
       standing: 'derived: For a linear model, each step multiplies the residual by 1 - eta.',
       scale: '|y|^2',
-      mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'two percent faster' },
+      mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'a rate that is 2% faster' },
     },
   },
   examples: [on(illConditioned, { C: 0, eta: 0.5 }), on(illConditioned, { C: 0.4, eta: 0.1 })],

@@ -26,10 +26,10 @@ export default theorem({
       claim: 'gap + s*(before - log(1 + before)) <= gap_{k-1} when k >= 1',
       standing: 'nesterov2018, Theorem 5.1.15',
       attainedAt: barrier(3),
-      mutants: { 'gap + s*before^2/2 <= gap_{k-1}': 'the decrease of a quadratic' },
+      mutants: { 'gap + s*before^2/2 <= gap_{k-1}': 'claims the decrease of a full Newton step on a quadratic' },
       without: {
-        'self-concordant': { counterexample: on(barrier(3), { s: 2 }), reason: 'a barrier half as stiff as claimed' },
-        'short steps': { method: newton, counterexample: barrier(1.9), reason: 'a full step overshoots' },
+        'self-concordant': { counterexample: on(barrier(3), { s: 2 }), reason: 'assumes that f/2 is self-concordant, but only f is' },
+        'damped steps': { method: newton, counterexample: barrier(1.9), reason: 'a full step overshoots' },
       },
     },
     gap: {
@@ -37,7 +37,7 @@ export default theorem({
       standing: 'nesterov2018, Theorem 5.2.1',
       summary: 'near the minimizer, the decrement bounds the gap',
       attainedAt: barrier(0.5),
-      mutants: { 'gap <= s*r^2/2': 'the gap of a quadratic' },
+      mutants: { 'gap <= s*r^2/2': 'claims the value lambda^2/2 of a quadratic' },
     },
     next: {
       claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',

@@ -44,13 +44,13 @@ export default theorem({
   },
 
   tightness: { 0.9: round(0.3) },
-  mutants: { '(1 - mu/L)^k * Delta': 'the angle omitted', 'q^(2*k) * Delta': 'the factor squared' },
+  mutants: { '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)', 'q^(2*k) * Delta': 'squares the contraction factor' },
   without: {
-    'relative-error': { counterexample: on(round(0.9), { eps: 0.1 }), reason: 'steps nearly sideways' },
-    smooth: { counterexample: on(valley, { L: 0.1 }), reason: 'ten times the curvature that is claimed' },
+    'relative-error': { counterexample: on(round(0.9), { eps: 0.1 }), reason: 'the sine of the angle is 0.9 instead of the assumed 0.1' },
+    smooth: { counterexample: on(valley, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
     'strongly-convex': {
       counterexample: on(valley, { mu: 0.9 }),
-      reason: 'a valley eighteen times flatter than claimed',
+      reason: 'the assumed mu is 18 times the true one',
     },
   },
 });

@@ -32,10 +32,10 @@ export default theorem({
 
   attainedAt: parabola(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),
   mutants: {
-    '(1 - eta*mu*a)^k*Delta': 'no floor',
+    '(1 - eta*mu*a)^k*Delta': 'omits the error floor',
     'floor + (1 - eta*mu*b)^k*(Delta - floor)': {
       counterexample: parabola(0.07, { a: 0.2, eta: 'a/(L*b^2)', T: 1 }),
-      reason: 'the rate of the largest eigenvalue',
+      reason: 'uses the upper eigenvalue bound b in the rate',
     },
   },
   examples: parabola(0.07, { a: 0.5, eta: 'a/(L*b^2)', T: 5 }),
@@ -43,7 +43,7 @@ export default theorem({
     'a matrix chosen before the sample': {
       method: ['d = g(x)', 'x+ = x - eta*(b if <d, ∇f(x)> < 0 else a)*d'],
       counterexample: parabola(3.5, { a: 0.2, eta: '0.1*a/(L*b^2)', T: 5 }),
-      reason: 'samples that point uphill weigh more, and pull the run their way',
+      reason: 'a matrix that gives uphill samples more weight biases the step',
     },
   },
 });

@@ -42,19 +42,19 @@ export default theorem({
   tightness: { 0.88: parabola(9, 2) },
   examples: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 3, s: 2, T: 20 }),
   mutants: {
-    'max(c^2*L*sigma2/(4*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)': 'half the noise',
-    'max(c^2*L*sigma2/(2*mu^2*(c - 1)), Delta)/(s + k + 1)': 'the start counted once',
-    'max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)*(s + 1)/(s + k + 1)^2': 'a rate 1/k^2',
+    'max(c^2*L*sigma2/(4*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)': 'half the noise term',
+    'max(c^2*L*sigma2/(2*mu^2*(c - 1)), Delta)/(s + k + 1)': 'omits the factor s + 1 of the initial gap',
+    'max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)*(s + 1)/(s + k + 1)^2': 'claims the rate O(1/k^2)',
   },
   without: {
     c: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 0.2, s: 1, T: 100 }),
       claim: '(s + 1)*Delta/(s + k + 1)',
-      reason: 'steps that are too short for their schedule: a rate k^(-2c)',
+      reason: 'for c = 0.2 the step sizes are too small, and the rate is only k^(-2c)',
     },
     pl: {
       counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact, { c: 1.5, s: 2, T: 100, mu: 0.5 }),
-      reason: 'five times the curvature that there is: the start is forgotten too slowly',
+      reason: 'the assumed mu is five times the true one, so the step sizes are too small',
     },
   },
   demo: {

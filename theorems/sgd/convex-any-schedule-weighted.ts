@@ -4,7 +4,7 @@ import { absoluteDeviations, constantBias, gaussianDip, noNoise } from 'boundlab
 
 const step = 'c*D/G*(k + 1)^(-q)*(1 + b*cos(2*k))';
 const slope = absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
-/** Equal steps that end at the kink. */
+/** T steps of equal size on |x| that end at the minimizer. */
 const descent = (T: number) => on(slope, noNoise({ sigma2: 0 }), { c: 1 / T, q: 0, b: 0, T });
 
 export default theorem({
@@ -25,8 +25,8 @@ export default theorem({
   symbols: {
     q: 'exponent of the decay',
     b: 'amplitude of the oscillation',
-    S1: 'sum of the steps [X^2/F]',
-    S2: 'sum of their squares [X^4/F^2]',
+    S1: 'sum of the step sizes [X^2/F]',
+    S2: 'sum of the squared step sizes [X^4/F^2]',
   },
   when: 'D > 0',
   where: { S1: 'sum_{j<k} eta_j', S2: 'sum_{j<k} eta_j^2' },
@@ -48,7 +48,7 @@ export default theorem({
       standing:
         'derived: In the claim `average`, the sum of 1/j up to k is at most 1 + log(k), and the sum of 1/sqrt(j) is at least 2 (sqrt(k + 1) - 1).',
       summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
-      mutants: { 'G*D*(2 + log(k))/(4*(k + 1))': 'a rate 1/k' },
+      mutants: { 'G*D*(2 + log(k))/(4*(k + 1))': 'claims the rate O(1/k)' },
     },
     gaps: {
       claim: 'E[(sum_{j<k} eta_j*(f(x_j) - f*))/(sum_{j<k} eta_j)] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
@@ -60,11 +60,11 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, q: 0.5, b: 0, T: 100 }),
-      reason: 'far from the dip there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     unbiased: {
       counterexample: on(slope, constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
-      reason: 'the bias beats the slope, and x drifts away forever',
+      reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
 });

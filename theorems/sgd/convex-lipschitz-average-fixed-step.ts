@@ -30,9 +30,9 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
-      summary: 'at the average of k points',
+      summary: 'the gap at the average of the first k iterates',
       attainedAt: [descent(5), descent(20)],
-      mutants: { 'D^2/(4*eta*k) + eta*G^2/4': 'half the bound', 'D^2/(2*eta*k)': 'no floor' },
+      mutants: { 'D^2/(4*eta*k) + eta*G^2/4': 'half the bound', 'D^2/(2*eta*k)': 'omits the error floor' },
     },
     gaps: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
@@ -53,18 +53,18 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k', D: '1' },
       },
-      summary: 'a step off by a factor 2 adds a quarter to the bound',
-      mutants: { 'D*G/sqrt(k)': 'that factor forgotten', 'D*G/k*(c + 1/c)/2': 'a rate 1/k' },
+      summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
+      mutants: { 'D*G/sqrt(k)': 'omits the penalty for a mistuned step size', 'D*G/k*(c + 1/c)/2': 'claims the rate O(1/k)' },
     },
   },
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, T: 100 }),
-      reason: 'far from the dip there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     unbiased: {
       counterexample: on(slope, constantBias({ bias: 2 }), { c: 5, T: 30 }),
-      reason: 'the bias beats the slope, and x drifts away forever',
+      reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
 });

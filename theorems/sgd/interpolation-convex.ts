@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { interpolatingQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-/** One curved component among flat ones: a full step on it, sooner or later, ends at the minimizer. */
+/** One component is x^2/2 and the others are constant. A step of size 1/L on the first reaches the minimizer. */
 const oneCurved = (n: number, h: number, T: number) =>
   on(
     interpolatingQuadratics({ curvatures: tabulate(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
@@ -37,7 +37,7 @@ export default theorem({
 
   attainedAt: oneCurved(1, 1, 3),
   tightness: { 0.98: oneCurved(2, 1, 7) },
-  mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'a gain from n that is not there' },
+  mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'divides the bound by the number of components' },
   without: {
     interpolation: {
       counterexample: on(
@@ -45,8 +45,8 @@ export default theorem({
         uniformSampling({}),
         { eta: '1/L', T: 6 },
       ),
-      reason: 'two minimizers: every step jumps to one of them',
+      reason: 'the components have different minimizers, and each step jumps to one of them',
     },
-    eta: { counterexample: oneCurved(1, 1.9, 30), reason: 'steps near 2/L hardly advance' },
+    eta: { counterexample: oneCurved(1, 1.9, 30), reason: 'with a step size near 2/L, the iterates oscillate and converge slowly' },
   },
 });

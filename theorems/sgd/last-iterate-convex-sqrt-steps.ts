@@ -26,7 +26,7 @@ export default theorem({
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
     'diam*G*c*(2 + log(k + 1))/sqrt(k + 1)': {
       counterexample: on(interval(1), exact, { c: 0.1, T: 3 }),
-      reason: 'no term for short steps',
+      reason: 'omits the term 1/c, which dominates for small step sizes',
     },
   },
   without: {

@@ -21,26 +21,26 @@ export default theorem({
   testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
   when: 'c*eta*h < 2',
   symbols: {
-    B: 'examples in a batch',
-    M: 'examples in the larger batch',
+    B: 'batch size',
+    M: 'size of the larger batch',
     c: 'factor of the batch size and of the step size [1]',
-    y: 'weights with larger batches and steps',
+    y: 'iterate of the run with the larger batch size and step size',
   },
   claims: {
     floor: {
       claim: 'Var[x] = eta/(B*h*(2 - eta*h))',
       standing: 'derived: The stationary variance solves V = (1 - eta h)^2 V + eta^2/B.',
       mutants: {
-        'eta/(2*h*B)': 'the formula of small steps',
-        'eta/(B^2*h*(2 - eta*h))': 'noise said to fall with the square of the batch',
+        'eta/(2*h*B)': 'uses the approximation for small step sizes',
+        'eta/(B^2*h*(2 - eta*h))': 'claims a variance of order 1/B^2 instead of 1/B',
       },
     },
     scaling: {
       claim: 'Var[y] = Var[x]*(2 - eta*h)/(2 - c*eta*h)',
       standing: 'derived: Apply the claim `floor` with the step size c eta and the batch size c B.',
-      mutants: { 'Var[x]': 'the rule said to be exact' },
+      mutants: { 'Var[x]': 'claims that the linear scaling rule is exact' },
       without: {
-        'steps as much longer as batches are larger': {
+        'a step size proportional to the batch size': {
           method: [
             'i = 1..B',
             'j = 1..M',
@@ -49,7 +49,7 @@ export default theorem({
             'y0 = x0',
           ],
           counterexample: at,
-          reason: 'the square root of it',
+          reason: 'scaling the step size by sqrt(c) gives a smaller variance',
         },
       },
     },

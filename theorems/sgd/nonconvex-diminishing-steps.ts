@@ -27,7 +27,7 @@ export default theorem({
     p: 'exponent of the decay',
     b: 'amplitude of the oscillation',
     S1: 'sum of the step sizes [X^2/F]',
-    S2: 'sum of their squares [X^4/F^2]',
+    S2: 'sum of the squared step sizes [X^4/F^2]',
   },
   claim: 'E[(sum_{j<k} eta_j*|∇f(x_j)|^2)/S1] <= (2*Delta + L*sigma2*S2)/S1 when k >= 1',
   standing: 'bottou2018, Theorem 4.10',

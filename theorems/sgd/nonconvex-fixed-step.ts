@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { coordinateSigns, gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
 
-/** One curvature, L: the descent lemma is an equality. */
+/** The function (L/2) x^2, on which the descent lemma is an equality. */
 const steepest = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }));
 const noisy = (sigma2: number) => on(steepest, gaussian({ sigma2 }));
 
@@ -26,7 +26,7 @@ export default theorem({
   testRanges: { T: '1..24', c: '[0.1, 1000]' },
   where: { start: '2*Delta / (eta*k*(2 - L*eta))', noise: 'L*eta*sigma2 / (2 - L*eta)' },
   symbols: {
-    c: 'step size in units of the best one under noise',
+    c: 'step size divided by the optimal one for the noise level',
     start: 'term of the initial point',
     noise: 'noise floor',
   },
@@ -37,7 +37,7 @@ export default theorem({
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
-          reason: '$f$ is smooth, and the noise unbiased',
+          reason: '$f$ is $L$-smooth, and the stochastic gradient is unbiased',
           uses: ['smooth', 'unbiased'],
         },
         {
@@ -47,7 +47,7 @@ export default theorem({
         },
         {
           statement: 'eta*(1 - L*eta/2)*sum_{t<k} E[|∇f(x_t)|^2] <= Delta + k*L*eta^2*sigma^2/2',
-          reason: 'added up over the steps: $f$ can fall by no more than $\\Delta$',
+          reason: 'sum over the iterations; $f$ decreases by at most $\\Delta$ in total',
           uses: ['bounded-below'],
         },
       ],
@@ -64,7 +64,7 @@ export default theorem({
         start: 'no noise floor',
         'start + noise/2': 'half the floor',
         'start/2 + noise': 'half the first term',
-        '2*Delta / (eta*k) + L*eta*sigma2': 'the simple form, which is for eta <= 1/L',
+        '2*Delta / (eta*k) + L*eta*sigma2': 'uses the bound for step sizes up to 1/L at larger step sizes',
       },
     },
     tuned: {
@@ -87,16 +87,16 @@ export default theorem({
   without: {
     'bounded-variance': {
       counterexample: on(noisy(1), { h: 1, c: 1000, T: 100, sigma2: 0.01 }),
-      reason: 'a hundred times the noise that is assumed',
+      reason: 'the variance is 100 times the assumed one',
     },
     h: {
       counterexample: on(steepest, { h: 2.1, c: 1000, T: 100 }),
       claim: '2*Delta / (eta*k) + L*eta*sigma2',
-      reason: 'a step beyond 2/L diverges, and beats the form of the bound that still has a meaning',
+      reason: 'the iterates diverge for step sizes above 2/L',
     },
     smooth: {
       counterexample: on(steepest, { h: 1.5, c: 1000, T: 20, L: 0.5 }),
-      reason: 'twice the curvature that is assumed',
+      reason: 'the curvature is twice the assumed L',
     },
   },
   demo: {

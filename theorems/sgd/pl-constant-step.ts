@@ -3,7 +3,7 @@ import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
 const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
-/** From the minimizer the gap climbs to its steady state. */
+/** Started at the minimizer, the expected gap increases to the noise floor. */
 const steady = (sigma2: number) => on(parabola(0), gaussian({ sigma2 }));
 
 export default theorem({
@@ -40,7 +40,7 @@ export default theorem({
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
-          reason: '$f$ is smooth, and the noise unbiased',
+          reason: '$f$ is $L$-smooth, and the stochastic gradient is unbiased',
           uses: ['smooth', 'unbiased'],
         },
         {
@@ -50,12 +50,12 @@ export default theorem({
         },
         {
           statement: '|∇f(x)|^2 >= 2*mu*(f(x) - f*)',
-          reason: 'PL: a larger gap implies a larger gradient',
+          reason: 'the PL inequality',
           uses: ['pl'],
         },
         {
           statement: 'E[f(x+) - f*] <= (1 - eta*mu)*E[f(x) - f*] + L*eta^2*sigma^2/2',
-          reason: 'both together; over $k$ steps this is a geometric series',
+          reason: 'combine the two inequalities; unrolling $k$ iterations gives a geometric series',
         },
       ],
       proof: {
@@ -65,7 +65,7 @@ export default theorem({
       },
       attainedAt: on(steady(1), { eta: 0.25, T: 1 }),
       mutants: {
-        '(1 - eta*mu)^k*Delta': 'no floor',
+        '(1 - eta*mu)^k*Delta': 'omits the error floor',
         'noise/2 + (1 - eta*mu)^k*(Delta - noise/2)': 'half the floor',
         'noise + (1 - 2*eta*mu)^k*(Delta - noise)': {
           counterexample: on(parabola(1), { eta: 0.02, T: 50 }),
@@ -103,7 +103,7 @@ export default theorem({
       },
       attainedAt: [on(steady(25), { eta: 0.25, T: 40 }), on(steady(1), { eta: 0.495, T: 20 })],
       mutants: {
-        '(1 - 2*mu*eta)^k*Delta': 'no floor',
+        '(1 - 2*mu*eta)^k*Delta': 'omits the error floor',
         '(1 - 2*mu*eta)^k*Delta + floor/2': 'half the floor',
         '(1 - 4*mu*eta)^k*Delta + floor': {
           counterexample: on(parabola(1), { eta: 0.02, T: 50 }),
@@ -132,11 +132,11 @@ export default theorem({
   without: {
     pl: {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: 0.2, T: 60, mu: 0.5 }),
-      reason: 'linear far from its minimum: the gap falls by steps of one size',
+      reason: 'on the linear part of a Huber function, the gap decreases by only a constant per iteration',
     },
     smooth: {
       counterexample: on(parabola(1), { eta: 4.5, T: 20, L: 0.1, mu: 0.1 }),
-      reason: 'ten times the curvature claimed',
+      reason: 'the curvature is ten times the assumed L',
     },
   },
 });

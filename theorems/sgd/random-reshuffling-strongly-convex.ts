@@ -9,7 +9,7 @@ const sum = (curvatures: number[], tilts: number[], start: number) =>
     minimizer: [0],
     start: [start],
   });
-/** Two components that pull either way: a full step on one undoes the other. */
+/** Two components with different minimizers: a step of size 1/L jumps to the minimizer of its component. */
 const apart = on(sum([1, 1], [1, 0], 1), { eta: '1/L', T: 4 });
 
 export default theorem({
@@ -40,22 +40,22 @@ export default theorem({
   attainedAt: apart,
   examples: on(sum([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
   mutants: {
-    start: 'no floor',
-    'start + noise/n': 'the floor without n',
+    start: 'omits the error floor',
+    'start + noise/n': 'omits the factor n from the noise floor',
     '(1 - eta*mu)^(3*n*k)*D^2 + noise': {
       counterexample: on(sum([1, 1], [0, 0], 1), { eta: '0.5/L', T: 1 }),
-      reason: 'thrice the rate',
+      reason: 'three times the rate',
     },
   },
   without: {
     shuffling: {
       method: stochasticGradientDescent,
       counterexample: on(sum([1, 1], [1, 0], 0), uniformSampling({}), { eta: '0.1/L', T: 40 }),
-      reason: 'examples drawn anew keep a floor of the order of the step',
+      reason: 'sampling with replacement has a noise floor of order eta instead of eta^2',
     },
     'strongly-convex': {
       counterexample: on(sum([0.1, 0.1], [0, 0], 1), { eta: '0.1/L', T: 10, mu: 1, L: 1 }),
-      reason: 'ten times the true strong convexity',
+      reason: 'the assumed mu is ten times the true one',
     },
   },
 });

@@ -22,7 +22,7 @@ export default theorem({
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*D/sqrt(sigma2*T))' },
   testRanges: { T: '1..24', c: '[0.1, 1000]' },
-  symbols: { c: 'step size in units of the best one under noise' },
+  symbols: { c: 'step size divided by the optimal one for the noise level' },
   when: 'D > 0',
   claims: {
     short: {
@@ -34,10 +34,10 @@ export default theorem({
         step: { 'interpolation(x, x*)': '2*eta', 'bounded-variance': 'eta^2' },
         conclusion: { scale: '2*eta*k' },
       },
-      summary: 'for steps up to 1/L',
+      summary: 'for step sizes up to 1/L',
       attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), exact, { h: 1, c: 1000, T: 10 }),
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: settled(1, 40, 100), reason: 'no floor' },
+        'D^2/(2*eta*k)': { counterexample: settled(1, 40, 100), reason: 'omits the error floor' },
         'D^2/(4*eta*k) + eta*sigma2/2': 'half the first term',
       },
     },
@@ -56,9 +56,9 @@ export default theorem({
           conclusion: { scale: '2*eta*(2 - eta*L)*k' },
         },
       ],
-      summary: 'for steps up to 2/L',
+      summary: 'for step sizes between 1/L and 2/L',
       tightness: { 0.98: settled(1.9, 400) },
-      mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'the form of short steps' },
+      mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     tuned: {
       claim: 'E[meanGap] <= L*D^2/(2*h*T) + D*sqrt(sigma2/T)*(c + 1/c)/2 when k == T and h <= 1',
@@ -74,11 +74,11 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, c: 1000, T: 100 }),
-      reason: 'far away it is flat',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     'bounded-variance': {
       counterexample: on(settled(1, 40), { sigma2: 0.1 }),
-      reason: 'ten times the noise that is assumed',
+      reason: 'the variance is ten times the assumed one',
     },
   },
 });

@@ -31,7 +31,7 @@ export default theorem({
         conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
       },
       tightness: { 0.95: bowl([1], 0.5, 8) },
-      mutants: { '2*L*Delta/k': 'no term for the noise' },
+      mutants: { '2*L*Delta/k': 'omits the factor rho' },
     },
     values: {
       claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
@@ -68,13 +68,13 @@ export default theorem({
       },
       assumes: ['pl(mu)', 'minimizer'],
       attainedAt: bowl([1], 1, 8),
-      mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate larger by a tenth' },
+      mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate that is 10% faster' },
     },
   },
   without: {
     'strong-growth': {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
-      reason: 'noise that stays keeps a floor',
+      reason: 'additive noise does not vanish at the minimizer, and leaves a noise floor',
     },
   },
 });

@@ -4,7 +4,7 @@ import { constantBias, noNoise, rademacher, stronglyConvexOnBox } from 'boundlab
 
 const square = (mu: number, start: number) =>
   stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [start] });
-/** The first step leads across a kink at the minimizer. */
+/** The first step crosses the minimizer, where the function is not differentiable. */
 const kink = on(
   stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1, asymmetry: 0, start: [0.01] }),
   noNoise({ sigma2: 0 }),
@@ -77,7 +77,7 @@ export default theorem({
         'derived: Let V_j = E|x_j - x*|^2 and c = G^2/mu^2. Strong convexity gives V_{j+1} <= (1 - 2/(j + 1)) V_j + c/(j + 1)^2. So V_1 <= c, and V_j <= c/j follows by induction.',
       tightness: { 0.24: on(kink, { T: 2 }) },
       mutants: {
-        'G^2/(mu^2*k^2)': { counterexample: on(square(1, 1), rademacher({ B: 1 }), { T: 8 }), reason: 'a rate 1/k^2' },
+        'G^2/(mu^2*k^2)': { counterexample: on(square(1, 1), rademacher({ B: 1 }), { T: 8 }), reason: 'claims the rate O(1/k^2)' },
       },
     },
     last: {
@@ -114,7 +114,7 @@ export default theorem({
       mutants: {
         'G^2/(2*mu*k)': {
           counterexample: on(oscillating, { T: 100 }),
-          reason: 'the logarithm omitted',
+          reason: 'omits the logarithm',
         },
         'G^2/(mu*k)': {
           counterexample: on(oscillating, { T: 3000 }),

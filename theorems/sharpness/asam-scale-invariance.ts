@@ -49,12 +49,12 @@ export default theorem({
   standing: 'kwon2021',
   scale: '1 + 2*L(W, a) + S(W, a)',
   examples: one,
-  mutants: { '0': 'a perturbation that changes nothing' },
+  mutants: { '0': 'claims that adaptive sharpness is always 0' },
   without: {
-    'moves in proportion to the weights': {
+    'perturbations proportional to the weights': {
       where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
       counterexample: one,
-      reason: 'plain sharpness, whose ball is round',
+      reason: 'ordinary sharpness changes when the units are rescaled',
     },
   },
 });

@@ -59,7 +59,7 @@ export default theorem({
         '2*Delta/(c*eta*k) + B/5': { counterexample: noisy, reason: 'a fifth of the floor' },
         '2*Delta/(eta*k) + B': {
           counterexample: on(descending, { tau: 0.01 }),
-          reason: 'an inner loop that has always converged',
+          reason: 'omits the factor c, which accounts for the inexact inner loop',
         },
       },
     },
@@ -78,7 +78,7 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#entropy-sgd',
       mutants: {
-        '(1 - c*eta*mu)^k*Delta + sigma2/mu': { counterexample: thermal, reason: 'thermal noise at no cost' },
+        '(1 - c*eta*mu)^k*Delta + sigma2/mu': { counterexample: thermal, reason: 'omits the thermal noise from the floor' },
       },
     },
   },

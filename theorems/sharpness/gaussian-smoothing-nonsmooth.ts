@@ -30,13 +30,13 @@ export default theorem({
       standing:
         'derived: The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
       tightness: { 0.9: kink },
-      mutants: { 'G/(2*s)*r^2': { counterexample: kink, reason: 'half the slope over the width' } },
+      mutants: { 'G/(2*s)*r^2': { counterexample: kink, reason: 'the constant 1/2 instead of sqrt(2/pi)' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
       standing: 'nesterov2017, Theorem 1',
       tightness: { 0.75: on(kink, { s: '0.1*D' }) },
-      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink, { s: '0.1*D' }), reason: 'half of it' } },
+      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink, { s: '0.1*D' }), reason: 'half the bound' } },
     },
   },
 });

@@ -69,7 +69,7 @@ export default theorem({
       standing:
         'derived: The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
       attainedAt: parabola(1),
-      mutants: { 'L*gamma/(2*gamma + L)': 'the bound for half the curvature' },
+      mutants: { 'L*gamma/(2*gamma + L)': 'replaces gamma by 2 gamma in the denominator' },
     },
     hilltops: {
       claim: '-bend <= L*gamma/(gamma - L)',
@@ -77,8 +77,8 @@ export default theorem({
       summary: 'negative curvature can increase',
       attainedAt: parabola(-1),
       mutants: {
-        'L*gamma/(gamma + L)': 'hilltops flattened as valleys are',
-        L: 'local entropy claimed to be smoother than the loss',
+        'L*gamma/(gamma + L)': 'claims that negative curvature shrinks like positive curvature',
+        L: 'claims that the local entropy is at least as smooth as the loss',
       },
     },
     below: {
@@ -88,7 +88,7 @@ export default theorem({
       summary: 'local entropy is the Moreau envelope up to a term of order d/B',
       scale: '1/B',
       attainedAt: tilted(1),
-      mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl, reason: 'the dimension omitted' } },
+      mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl, reason: 'omits the dimension' } },
     },
     above: {
       claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma)',

@@ -1,9 +1,12 @@
 import { normalMean, type RealVector } from 'boundlab/math';
 
-/** Where the loss bends down, the integrand is wider than the noise: so are the points of the sum. */
+/** Widens the quadrature grid, because negative curvature makes the integrand wider than the Gaussian. */
 const WIDER = 1.4;
 
-/** F(0) = -log(E exp(-B f(noise)))/B, for Gaussian noise of variance 1/(B gamma) in each of d weights; f curves by less than gamma. */
+/**
+ * Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma) in each of d coordinates. The
+ * absolute curvature of f must be less than gamma.
+ */
 export function localEntropy(f: (x: RealVector) => number, d: number, B: number, gamma: number): number {
   const x: number[] = [];
   const from = (i: number): number =>

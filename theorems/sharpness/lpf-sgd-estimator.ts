@@ -33,7 +33,7 @@ export default theorem({
 
   tightness: { 0.45: bowl(1, 0.01, 1, 1) },
   mutants: {
-    '(D^2/(2*eta) + Delta)/k': { counterexample: bowl(0.1, 10, 1, 12), reason: 'no floor' },
+    '(D^2/(2*eta) + Delta)/k': { counterexample: bowl(0.1, 10, 1, 12), reason: 'omits the error floor' },
     '(D^2/(2*eta) + Delta)/k + noise': {
       counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0.1] }), {
         eta: '0.2/L',
@@ -41,7 +41,7 @@ export default theorem({
         M: 20,
         T: 200,
       }),
-      reason: 'a blur that does not move the minimum',
+      reason: 'omits the smoothing bias',
     },
   },
   examples: bowl(1, 0.01, 1, 8),

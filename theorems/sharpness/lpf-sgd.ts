@@ -34,8 +34,8 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d when k >= 1',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2/M': { counterexample: perturbed, reason: 'perturbations at no cost' },
-        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': { counterexample: noisy, reason: 'half the noise' },
+        '2*Delta/(eta*k) + eta*L*sigma2/M': { counterexample: perturbed, reason: 'omits the term of the perturbations' },
+        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': { counterexample: noisy, reason: 'half the noise term' },
         'Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d': { counterexample: descending, reason: 'half the first term' },
       },
     },

@@ -30,11 +30,11 @@ export default theorem({
 
   attainedAt: bouncing(0, 1),
   examples: [bouncing(5, 50), bouncing(0.1, 10)],
-  mutants: { start: 'no floor', 'start + floor/2': 'half the floor', 'start/2 + floor': 'half the first term' },
+  mutants: { start: 'omits the error floor', 'start + floor/2': 'half the floor', 'start/2 + floor': 'half the first term' },
   without: {
     smooth: {
       counterexample: on(bouncing(0.5, 50), { L: 0.4 }),
-      reason: 'more curvature than is claimed: the step is beyond 2/L',
+      reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit',
     },
   },
 });

@@ -38,18 +38,18 @@ export default theorem({
 
   tightness: { 0.99: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
   mutants: {
-    'start + radius': { counterexample: noisy, reason: 'no noise' },
+    'start + radius': { counterexample: noisy, reason: 'omits the noise term' },
     'start + 2*L*eta*sigma2': {
       counterexample: parabola(0.01, 0.5, { rho: '70*sqrt(Delta/L)', eta: '1/L', T: 100 }),
-      reason: 'a radius that costs nothing',
+      reason: 'omits the terms of the radius',
     },
-    'start + radius + noise/2': { counterexample: noisy, reason: 'half the noise' },
+    'start + radius + noise/2': { counterexample: noisy, reason: 'half the noise term' },
   },
   examples: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 6 }),
   without: {
     eta: {
       counterexample: parabola(1, 0.5, { rho: '0.1*sqrt(Delta/L)', eta: '1.9/L', T: 50 }),
-      reason: 'long steps overshoot',
+      reason: 'the step size 1.9/L amplifies the noise',
     },
   },
 });

@@ -27,8 +27,8 @@ export default theorem({
   },
 
   attainedAt: bowl,
-  mutants: { '2*Delta/(eta*k)': 'the step up costs nothing', 'Delta/(eta*k*(1 - rho^2*L^2))': 'half of it' },
+  mutants: { '2*Delta/(eta*k)': 'omits the factor 1 - rho^2 L^2 that the ascent step causes', 'Delta/(eta*k*(1 - rho^2*L^2))': 'half the bound' },
   without: {
-    smooth: { counterexample: on(bowl, { L: 0.4 }), reason: 'more curvature than is claimed: the step is beyond 2/L' },
+    smooth: { counterexample: on(bowl, { L: 0.4 }), reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit' },
   },
 });

@@ -33,8 +33,8 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2 + L^2*a^2*d/3 when k >= 1',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2': { counterexample: perturbed, reason: 'perturbations at no cost' },
-        '2*Delta/(eta*k) + eta*L*sigma2/2 + L^2*a^2*d/3': { counterexample: noisy, reason: 'half the noise' },
+        '2*Delta/(eta*k) + eta*L*sigma2': { counterexample: perturbed, reason: 'omits the term of the perturbations' },
+        '2*Delta/(eta*k) + eta*L*sigma2/2 + L^2*a^2*d/3': { counterexample: noisy, reason: 'half the noise term' },
         'Delta/(eta*k) + eta*L*sigma2 + L^2*a^2*d/3': { counterexample: descending, reason: 'half the first term' },
       },
     },

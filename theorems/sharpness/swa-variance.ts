@@ -22,7 +22,7 @@ export default theorem({
   testRanges: { T: '1..4', c: '1..2' },
   symbols: {
     c: 'steps between two snapshots',
-    r: 'correlation of neighbors along the flattest direction',
+    r: 'correlation of consecutive snapshots along the direction of smallest curvature',
     V: 'largest variance of one snapshot [X^2]',
   },
   claim: 'E[|mean_{j<k} x_{j+1} - x*|^2] <= (1 - r^k)^2*((r/(1 - r)*D/k)^2 + (1 + r)/(1 - r)*V/k) when k >= 1',
@@ -33,9 +33,9 @@ export default theorem({
   mutants: {
     '(r/(1 - r)*D/k)^2 + V/k': {
       counterexample: parabola(0.1, 4),
-      reason: 'snapshots that know nothing of each other',
+      reason: 'treats the snapshots as independent',
     },
-    '(1 + r)/(1 - r)*V/k': { counterexample: parabola(10, 3), reason: 'the start forgotten at once' },
+    '(1 + r)/(1 - r)*V/k': { counterexample: parabola(10, 3), reason: 'omits the term of the initial distance' },
   },
   examples: parabola(10, 4),
 });

@@ -10,7 +10,7 @@ import {
   transpose,
 } from 'boundlab/math';
 
-/** What makes a loss <x, A x>/2 + <t, x> + c cos(<b, x> + p) of d weights; A is `half` plus its transpose. */
+/** The parameters of the loss <x, A x>/2 + <t, x> + c cos(<b, x> + p), where A is `half` plus its transpose. */
 export const wavy = {
   half: '[-1, 1]^(d x d)',
   t: '[-3, 3]^d',
@@ -27,7 +27,10 @@ interface Wavy {
   readonly p: number;
 }
 
-/** That loss, its gradient, its Hessian times a vector, and the Lipschitz constants L of the gradient and M of the Hessian. */
+/**
+ * Returns the loss, its gradient, its Hessian-vector product, and the Lipschitz constants L of the gradient and M of
+ * the Hessian.
+ */
 export function wavyLoss({ half, t, c, b, p }: Wavy) {
   const A = plusRows(half, 1, transpose(half));
   return {

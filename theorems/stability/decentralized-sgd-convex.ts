@@ -4,7 +4,7 @@ import { hilltops, linearLosses } from 'boundlab/scenarios';
 import { GAP, gapDemo } from './gapDemo.js';
 import { type Mixing, mixedSgd, nodes } from './nodes.js';
 
-/** Each node takes the fraction w from the next one in a ring; of that, the fraction v from the one before instead. */
+/** A ring in which each node gives the weight w (1 - v) to the next node and w v to the previous one. */
 const ringWeights: Mixing = (to, from, M, _, number) => {
   const [w, v] = [number('w'), number('v')];
   const away = (links: number): number => Number((to + links + M) % M === from);
@@ -13,7 +13,7 @@ const ringWeights: Mixing = (to, from, M, _, number) => {
 const ring = nodes(ringWeights);
 const THIRDS: Readonly<Record<string, number>> = { w: 2 / 3, v: 0.5 };
 const onRing = mixedSgd((to, from, M) => ringWeights(to, from, M, 0, (symbol) => THIRDS[symbol]));
-/** All examples +w, one of them replaced by -w. */
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 const signs = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), ring({ sample: rows('0 0; 0 0'), by: 1 }));
 const hill = on(hilltops({ linearTerms: [0, 0.1, -0.1], start: 0 }), ring({ sample: rows('1 0; 0 0'), by: 2 }));
 const flip = (T: number, w: number) => on(signs, { T, eta: '1/L', w, v: 0 });
@@ -43,7 +43,7 @@ export default theorem({
     n: 'number of examples per node',
     separation:
       '$\\frac{1}{M} \\sum_i \\mathbb{E}[\\|w_i - v_i\\|]$ distance of the last weights w and v for two samples that differ in one example, on average over nodes and orders [X]',
-    first: '$\\mathbb{E}[\\|w_1 - v_1\\|]$ the same for the node that has the example [X]',
+    first: '$\\mathbb{E}[\\|w_1 - v_1\\|]$ expected distance of the two runs at the node that holds the replaced example [X]',
   },
   claims: {
     average: {
@@ -51,7 +51,7 @@ export default theorem({
       standing:
         'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/n, and then adds at most 2 eta G to that sum.',
       attainedAt: [flip(1, 0.5), flip(4, 0.1)],
-      mutants: { 'G*eta*T/(M*n)': 'half of it', 'first <= 2*G*eta*T/(M*n)': 'the same for each node' },
+      mutants: { 'G*eta*T/(M*n)': 'half the bound', 'first <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node' },
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/(M*n)',
@@ -59,23 +59,23 @@ export default theorem({
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
       summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
       tightness: { 0.49: flip(3, 0.5) },
-      mutants: { '2*G^2*eta*T/(M*n)^2': 'one more factor 1/(M n)' },
+      mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
     node: {
       claim: 'first <= 2*G*eta*T/n',
       standing: 'derived: One distance is at most the sum that the first claim bounds.',
       summary: 'the node that holds the replaced example',
       attainedAt: flip(4, 0),
-      mutants: { '4/3*G*eta*T/n': 'two thirds of it' },
+      mutants: { '4/3*G*eta*T/n': 'two thirds of the bound' },
     },
   },
   without: {
-    'weights that add up to one from both sides': {
+    'a doubly stochastic mixing matrix': {
       variant: { mixing: (to, from) => (to === 0 ? Number(from === 0) : 0.5) },
       counterexample: flip(4, 0.5),
-      reason: 'a node that only talks',
+      reason: 'the node with the replaced example sends but never receives, so it dominates the average',
     },
-    convex: { counterexample: on(hill, { T: 5, eta: '2/L', w: 0.5, v: 0 }), reason: 'a hilltop' },
+    convex: { counterexample: on(hill, { T: 5, eta: '2/L', w: 0.5, v: 0 }), reason: 'near a local maximum, a common example also drives the runs apart' },
   },
   demo: gapDemo(onRing({ eta: 'eta' }), { eta: '0.2/L', T: 200, ...THIRDS }, 4),
 });

@@ -45,7 +45,7 @@ export default theorem({
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
       tightness: { 0.49: signs },
-      mutants: { '2*G^2*eta*T/n^2': 'one more factor 1/n', '2*G^2*eta/n': 'no growth with T' },
+      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
     },
   },
   demo: gapDemo(method, { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 60 }),

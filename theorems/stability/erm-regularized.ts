@@ -46,7 +46,7 @@ const sampled = experiment({
   },
 });
 
-/** All n examples +w, one of them replaced by -w. */
+/** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
 const flip = (n: number) =>
   on(
     linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
@@ -69,7 +69,7 @@ export default theorem({
     n: 'number of examples',
     mu: '$\\mu$ strength of the penalty (mu/2) |w|^2 [F/X^2]',
 
-    moved: "$\\|w - w'\\|$ distance of the best weights for two samples that differ in one example [X]",
+    moved: "$\\|w - w'\\|$ distance of the minimizers for two samples that differ in one example [X]",
     change: "$\\max_z |\\ell(w, z) - \\ell(w', z)|$ largest change of the loss on a test example [F]",
   },
   claims: {
@@ -77,7 +77,7 @@ export default theorem({
       claim: 'change <= 2*G^2/(mu*n)',
       standing: 'derived: The losses are G-Lipschitz, so multiply the second claim by G.',
       attainedAt: flip(4),
-      mutants: { '2*G^2/(mu*n^2)': 'one more factor 1/n' },
+      mutants: { '2*G^2/(mu*n^2)': 'an extra factor 1/n' },
     },
     weights: {
       claim: 'moved <= 2*G/(mu*n)',
@@ -85,10 +85,10 @@ export default theorem({
         'derived: Add the strong convexity inequalities of the two objectives at each other’s minimizers. The common terms cancel, which leaves mu |w - v|^2 <= 2 G |w - v|/n.',
       summary: 'the distance of the two minimizers',
       attainedAt: [flip(1), flip(8)],
-      mutants: { 'G/(mu*n)': 'the constant for an example left out', '2*G/(mu*(n + 1))': 'one example more' },
+      mutants: { 'G/(mu*n)': 'uses the constant for removing an example instead of replacing it', '2*G/(mu*(n + 1))': 'replaces n by n + 1' },
     },
   },
-  without: { 'the penalty': { variant: { penalty: 0.001 }, counterexample: flip(8), reason: 'a thousandth of it' } },
+  without: { 'the penalty': { variant: { penalty: 0.001 }, counterexample: flip(8), reason: 'with a thousandth of the penalty, the minimizer moves 1,000 times as far' } },
   demo: {
     experiment: sampled,
     on: ({ n }) => on(plantedClassification({ n: 5000, d: 3 }), sampled({ n, mu: 0.1 })),

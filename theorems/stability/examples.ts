@@ -1,7 +1,7 @@
 import type { Vector } from '../../src/numerics/spaces/space.js';
 import type { ObserveContext } from '../../src/simulation/theorem.js';
 
-/** A machine with what takes plain numbers to its vectors, and back. */
+/** Returns the oracle, with conversions between its vectors and arrays of numbers. */
 function inNumbers(machine: ObserveContext['machine']) {
   const { space, oracle } = machine();
   const { read, write, field } = space.coordinates;
@@ -13,7 +13,7 @@ function inNumbers(machine: ObserveContext['machine']) {
   return { oracle, at, gradient, field, numbers: (v: Vector): number[] => read(v).map(field.toNumber) };
 }
 
-/** The components of a finite sum in plain numbers: how many there are, and the loss and gradient of the i-th at weights w. */
+/** Returns the number of components of a finite sum, and their losses and gradients on arrays of numbers. */
 export function examplesOf(machine: ObserveContext['machine']) {
   const { oracle, at, gradient, numbers, field } = inNumbers(machine);
   return {
@@ -26,7 +26,7 @@ export function examplesOf(machine: ObserveContext['machine']) {
   };
 }
 
-/** The objective in plain numbers: its value and its gradient at weights w. */
+/** Returns the value and the gradient of the objective as functions on arrays of numbers. */
 export function objectiveOf(machine: ObserveContext['machine']) {
   const { oracle, at, gradient, numbers, field } = inNumbers(machine);
   return {

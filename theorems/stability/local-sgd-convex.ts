@@ -7,7 +7,7 @@ import { nodes } from './nodes.js';
 
 /** Every H steps all workers take the mean of their weights. */
 const workers = nodes((to, from, M, t, number) => ((t + 1) % number('H') === 0 ? 1 / M : Number(to === from)));
-/** All examples +w, one of them replaced by -w. */
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 const signs = on(
   linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
   workers({ sample: rows('0 0; 0 0'), by: 1 }),
@@ -32,8 +32,8 @@ export default theorem({
   testRanges: { T: '1..3', H: '1..3' },
   symbols: {
     gap: GAP,
-    M: 'workers [1]',
-    n: 'examples of each',
+    M: 'number of workers [1]',
+    n: 'number of examples per worker',
     H: 'number of local steps per round',
     ofMean:
       "$\\mathbb{E}[\\|w_T - w'_T\\|]$ mean distance of the averaged weights of two samples that differ in one example [X]",
@@ -44,7 +44,7 @@ export default theorem({
       standing:
         'derived: Periodic averaging is mixing with doubly stochastic matrices, so the argument of stability/decentralized-sgd-convex applies.',
       attainedAt: [flip(1), flip(4)],
-      mutants: { 'G*eta*T/(M*n)': 'each worker counted twice', '2*G*eta*(T - 1)/(M*n)': 'the last step omitted' },
+      mutants: { 'G*eta*T/(M*n)': 'half the bound', '2*G*eta*(T - 1)/(M*n)': 'omits the last iteration' },
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/(M*n)',
@@ -52,16 +52,16 @@ export default theorem({
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
       summary: 'the expected generalization gap',
       tightness: { 0.49: flip(3) },
-      mutants: { '2*G^2*eta*T/(M*n)^2': 'one more factor 1/(M n)' },
+      mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
   },
   without: {
-    'equal shares in the average': {
+    'equal weights in the average': {
       variant: { mixing: (_, from) => (from === 0 ? 0.9 : 0.1) },
       counterexample: flip(2),
-      reason: 'the worker with the replaced example counts more',
+      reason: 'the worker with the replaced example has the weight 0.9, so the average moves further',
     },
-    convex: { counterexample: on(hill, { T: 5, eta: '2/L', H: 1 }), reason: 'a hilltop' },
+    convex: { counterexample: on(hill, { T: 5, eta: '2/L', H: 1 }), reason: 'near a local maximum, a common example also drives the runs apart' },
   },
   demo: gapDemo(localGradientDescent({ eta: 'eta' }), { eta: '0.2/L', T: 200, H: 10 }, 4),
 });

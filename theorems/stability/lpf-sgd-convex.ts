@@ -41,7 +41,7 @@ export default theorem({
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
       attainedAt: signs,
-      mutants: { 'G*eta*T/n': 'half of it' },
+      mutants: { 'G*eta*T/n': 'half the bound' },
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/n',
@@ -49,7 +49,7 @@ export default theorem({
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
       summary: 'the expected generalization gap',
       tightness: { 0.49: signs },
-      mutants: { '2*G^2*eta*T/n^2': 'one more factor 1/n' },
+      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
   without: {

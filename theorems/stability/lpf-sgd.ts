@@ -3,8 +3,9 @@ import { addScaled, dot, mean, norm, outcomes, type Rows, rows, tabulate } from 
 import { smoothed } from './smoothed.js';
 
 /**
- * The averaged loss is l(w, a) = E[h(<w + s u, a>)] for normal u, unit inputs a, and a broken line h with values in [0, 1]. SGD takes
- * the steps c/t on all inputs but the last, and with that in place of the first: over all orders of the examples.
+ * The smoothed loss is l(w, a) = E[h(<w + s u, a>)] for a standard normal u, unit inputs a, and a piecewise linear h
+ * with values in [0, 1]. SGD with step sizes c/t runs on all inputs but the last, and again with the last input in
+ * place of the first. The result is averaged over all orders of the examples.
  */
 const neighbours = experiment({
   instance: { values: '[0, 1]^3', m: '3..4', d: '1..3', inputs: '[-1, 1]^(m x d)', start: '[-1, 2]^d' },
@@ -23,7 +24,7 @@ const neighbours = experiment({
     return { n, change: Math.max(...changes), curvature: Math.abs(bend(dot(start, all[0]))) };
   },
 });
-/** The replaced example leads to where the loss is 0, the others feel no slope. */
+/** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
 const stuck = on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9] }), {
   s: 0.05,
   T: 1,
@@ -53,13 +54,13 @@ export default theorem({
   parameters: { c: '(0, inf)', s: '(0, inf)', beta: 'sqrt(2/pi)/s' },
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
   symbols: {
-    s: '$\\sigma$ deviation of the noise in each weight',
+    s: '$\\sigma$ standard deviation of the noise in each weight',
     n: 'number of examples',
     c: 'first step size; the t-th is c/t',
-    beta: '$\\beta$ largest curvature of the averaged loss',
-    curvature: '$K$ curvature of an averaged loss, at any weights',
+    beta: '$\\beta$ smoothness constant of the smoothed loss',
+    curvature: '$K$ curvature of the smoothed loss at any point',
     change:
-      "$\\max_z \\mathbb{E}[|\\ell(w_T, z) - \\ell(w'_T, z)|]$ mean change of the averaged loss on the example that feels it most",
+      "$\\max_z \\mathbb{E}[|\\ell(w_T, z) - \\ell(w'_T, z)|]$ largest expected change of the smoothed loss on an example",
   },
   claims: {
     stable: {
@@ -70,7 +71,7 @@ export default theorem({
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
           counterexample: stuck,
-          reason: 'one more factor 1/n',
+          reason: 'an extra factor 1/n',
         },
       },
     },
@@ -79,7 +80,7 @@ export default theorem({
       standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
       summary: 'the curvature of the smoothed loss',
       attainedAt: on(stuck, neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
-      mutants: { '1/(sqrt(2*pi)*s)': 'that of a single ramp' },
+      mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
     },
   },
 });

@@ -1,6 +1,6 @@
 import { addScaled, apply, applyTransposed, identityMatrix, norm, outer, plusRows, tabulate } from 'boundlab/math';
 
-/** The minimizer of a convex function within this distance of 0, from its subgradients: the ellipsoid method. */
+/** Minimizes a convex function by the ellipsoid method, from its subgradients and a bound on the minimizer's norm. */
 export function minimizer(slope: (w: readonly number[]) => number[], d: number, radius: number): number[] {
   // The ellipsoid is w + B u with |u| <= 1.
   let [w, B] = [tabulate(d, () => 0), identityMatrix(d).map((row) => row.map((entry) => radius * entry))];

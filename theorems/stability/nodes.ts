@@ -3,7 +3,7 @@ import { addScaled, dot, mean, meanVector, norm, outcomes, sum, tabulate } from 
 import type { Vector } from '../../src/numerics/spaces/space.js';
 import { examplesOf } from './examples.js';
 
-/** The fraction of its weights that one of M nodes takes from another after step t. */
+/** An entry of the mixing matrix of M nodes at iteration t. */
 export type Mixing = (to: number, from: number, M: number, t: number, number: (letter: string) => number) => number;
 
 type Context = { machine: Parameters<typeof examplesOf>[0]; number: (symbol: string) => number };
@@ -23,8 +23,8 @@ function stepper(mixing: Mixing, M: number, { machine, number }: Context) {
 }
 
 /**
- * M nodes with n examples each, which take a step of SGD and then mix their weights; on a sample, and on its neighbor, in which
- * the first example of the first node is replaced. Distances between the two runs, in the mean over all draws.
+ * Runs M nodes with n examples each, which take an SGD step and then mix their weights. Measures the expected distance
+ * between the runs on two samples that differ in the first example of the first node.
  */
 export const nodes = (mixing: Mixing) =>
   experiment({

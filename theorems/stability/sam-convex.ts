@@ -50,7 +50,7 @@ export default theorem({
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
       summary: 'the expected generalization gap',
       tightness: { 0.49: signs },
-      mutants: { '2*G^2*eta*T/n^2': 'one more factor 1/n' },
+      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
   without: {

@@ -53,7 +53,7 @@ export default theorem({
       tightness: { 0.99: signs(0) },
       mutants: {
         '2*G/(mu*n)': { counterexample: signs(0.2), reason: 'the bound without momentum' },
-        '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'one more factor 1/n',
+        '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'an extra factor 1/n',
       },
     },
     gap: {
@@ -68,7 +68,7 @@ export default theorem({
     'strong convexity': {
       experiment: heavy('0*mu'),
       counterexample: signs(0),
-      reason: 'linear losses: the runs part forever',
+      reason: 'on linear losses without weight decay, the distance of the runs grows with T',
     },
   },
   demo: gapDemo(sgdWithWeightDecay({ lambda: 'mu', beta: 'beta' }), {

@@ -29,5 +29,5 @@ export default theorem({
   claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
   standing: 'hardt2016, Theorem 3.12',
   tightness: { 0.45: opposed },
-  mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of it' },
+  mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
 });

@@ -49,8 +49,8 @@ export default theorem({
       summary: 'the expected distance of the two runs after T iterations',
       attainedAt: [signs(3, 0.1, 3), signs(2, 10, 3)],
       mutants: {
-        'G/(mu*n)*(1 - (1 - eta*mu)^T)': 'half of it',
-        '2*G/(mu*n^2)*(1 - (1 - eta*mu)^T)': 'one more factor 1/n',
+        'G/(mu*n)*(1 - (1 - eta*mu)^T)': 'half the bound',
+        '2*G/(mu*n^2)*(1 - (1 - eta*mu)^T)': 'an extra factor 1/n',
       },
     },
     gap: {
@@ -59,7 +59,7 @@ export default theorem({
         'derived: Uniform stability bounds the expected generalization gap: see stability/replace-one-identity.',
       summary: 'the expected generalization gap',
       tightness: { 0.49: signs(2, 10, 3) },
-      mutants: { 'G^2/(2*mu*n)': 'a quarter of it' },
+      mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound' },
     },
   },
   without: {
@@ -73,7 +73,7 @@ export default theorem({
           T: 6,
         },
       ),
-      reason: 'beside a hilltop two runs part, whichever example comes next',
+      reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
   demo: gapDemo(method, { eta: '0.2/(L + mu)', mu: '0.02*L', T: 500 }),

@@ -1,6 +1,6 @@
 import { normalCdf, sum } from 'boundlab/math';
 
-/** A loss of unit inputs with the given values at the margins 0, 1, 2, ..., and straight between them, averaged over Gaussian noise. */
+/** Returns the Gaussian smoothing of the piecewise linear loss with these values at the margins 0, 1, 2, ... */
 export function smoothed(values: readonly number[], s: number) {
   const kinks = values.map((value, j) => (values[j - 1] ?? value) - 2 * value + (values[j + 1] ?? value));
   const density = (u: number): number => Math.exp(-(u ** 2) / 2) / Math.sqrt(2 * Math.PI);

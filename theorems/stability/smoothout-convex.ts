@@ -36,7 +36,7 @@ export default theorem({
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
       tightness: { 0.49: signs },
-      mutants: { '2*G^2*eta*T/n^2': 'one more factor 1/n', '2*G^2*eta/n': 'no growth with T' },
+      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
     },
   },
   demo: gapDemo(method, { eta: 0.2, a: 0.2, T: 200 }),

@@ -30,7 +30,7 @@ export default theorem({
     average: {
       claim: 'E[avgGap] <= 32*n/k*start when k >= 1',
       standing: 'schmidt2017, Theorem 1',
-      mutants: { '0.2*n/k*start': 'less than a hundredth' },
+      mutants: { '0.2*n/k*start': 'divides the bound by 160' },
     },
     linear: {
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
@@ -38,14 +38,14 @@ export default theorem({
       assumes: ['strongly-convex(mu)'],
       tightness: { 0.3: on(alike(4), { T: 1 }) },
       mutants: {
-        '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the start',
-        '(1 - min(mu/L, 1/n))^k*start': 'a rate that is too good',
+        '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the bound',
+        '(1 - min(mu/L, 1/n))^k*start': 'omits the constants 16 and 8 from the rate',
       },
     },
   },
   examples: on(alike(2), { T: 40 }),
   informativeFrom: on(alike(2), { T: 321 }),
   without: {
-    smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: '200 times the curvature that is assumed' },
+    smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: 'the curvature is 200 times the assumed L' },
   },
 });

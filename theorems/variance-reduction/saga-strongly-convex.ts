@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { saga } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** n components with the minimizer 0, one row of curvatures each, from 1 in the first direction. */
+/** Quadratic components with the minimizer 0 and one row of eigenvalues each, started at the first unit vector. */
 const quadratics = (curvatures: number[][]) => {
   const zeros = curvatures[0].map(() => 0);
   return tiltedQuadratics({
@@ -13,7 +13,7 @@ const quadratics = (curvatures: number[][]) => {
     start: zeros.with(0, 1),
   });
 };
-/** Two alike, from a start in the flat direction: the method is gradient descent there. */
+/** Two identical components, started along the eigenvector of the eigenvalue mu. */
 const flat = (mu: number, L: number) => quadratics(tabulate(2, () => [mu, L]));
 
 export default theorem({
@@ -34,7 +34,7 @@ export default theorem({
   testRanges: { T: '1..8' },
   symbols: {
     rate: '$r$ rate of convergence',
-    memory: '$m$ weight of the table',
+    memory: '$m$ weight of the initial error of the gradient table',
   },
   claim: 'E[distSquared] <= (1 - rate)^k*(D^2 + memory*Delta)',
   standing: 'defazio2014, Section 2',
@@ -54,20 +54,20 @@ export default theorem({
   tightness: { 0.98: on(flat(0.1, 10), { T: 5 }) },
   mutants: {
     '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'two and a half times the rate',
-    '(1 - rate)^k*D^2/4': 'a quarter of the distance alone',
+    '(1 - rate)^k*D^2/4': 'omits the term of the gradient table, and divides the rest by 4',
     '(1 - mu/(3*L))^k*(D^2 + memory*Delta)': {
       counterexample: on(quadratics([[0.9], [1], [1], [1], [1]]), { T: 40 }),
-      reason: 'a rate that n does not limit: the table fades more slowly than the iterate moves',
+      reason: 'omits the limit 1/(4n) on the rate, which the stale gradient table imposes',
     },
   },
   without: {
     'strongly-convex': {
       counterexample: on(flat(0.1, 2), { T: 6, mu: 1 }),
-      reason: 'ten times the true strong convexity',
+      reason: 'the assumed mu is ten times the true one',
     },
     smooth: {
       counterexample: on(flat(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
-      reason: 'twenty times the curvature that is assumed: every step overshoots',
+      reason: 'the curvature is 20 times the assumed L, so every step overshoots',
     },
   },
 });

@@ -30,14 +30,14 @@ export default theorem({
   parameters: { m: '1..inf' },
   where: ['0 < eta < 1/L'],
   testRanges: { T: '1', m: '1..6' },
-  symbols: { m: 'inner steps' },
+  symbols: { m: 'number of inner iterations' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
   standing: 'nguyen2017',
 
   tightness: { 0.35: parabolas([1, 1], 0.3, 5) },
   mutants: {
-    'eta*L/(2 - eta*L)*gradSquared0': 'the second term alone',
-    'gradSquared0/(mu*eta*(m + 1))': 'the first term alone',
+    'eta*L/(2 - eta*L)*gradSquared0': 'omits the first term',
+    'gradSquared0/(mu*eta*(m + 1))': 'omits the second term',
   },
   without: {
     smooth: {
@@ -49,7 +49,7 @@ export default theorem({
         ),
         { L: 0.3, mu: 0.3 },
       ),
-      reason: 'the steps overshoot',
+      reason: 'the true L is larger than assumed, so the step size exceeds 2/L',
     },
   },
 });

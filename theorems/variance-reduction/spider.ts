@@ -34,11 +34,11 @@ export default theorem({
     0.95: on(two, { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
     0.7: on(two, { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
   },
-  mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
+  mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     eta: {
       counterexample: on(two, { m: 1, b: 1, eta: '2*1.9/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
-      reason: 'steps near 2/L hardly advance',
+      reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },
 });

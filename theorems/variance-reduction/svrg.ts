@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { svrg } from 'boundlab/methods';
 import { pulledQuadratics, tiltedQuadratics } from 'boundlab/scenarios';
 
-/** A sum of parabolas with the minimizer 0, from 1. */
+/** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */
 const parabolas = (curvatures: readonly number[], at: { eta: string; m: number }) =>
   on(
     tiltedQuadratics({
@@ -14,7 +14,7 @@ const parabolas = (curvatures: readonly number[], at: { eta: string; m: number }
     at,
     { T: 1 },
   );
-/** A single component, for which the only chance is the length of the epoch: its expectation is exact for any m. */
+/** A single component. Only the choice of the snapshot is random, so the expectation is computed exactly for any m. */
 const alone = on(pulledQuadratics({ start: [1], workers: [{ spectrum: [1], rankOne: [0], linearTerm: [0] }] }), {
   eta: '0.025/L',
   m: 64,
@@ -45,24 +45,24 @@ export default theorem({
       proofSketch: [
         {
           statement: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',
-          reason: 'for the corrected gradient $v_t$ at the inner point $y_t$, as each $f_i$ is convex and smooth',
+          reason: 'for the variance-reduced gradient $v_t$ at the inner iterate $y_t$, as each $f_i$ is convex and smooth',
           uses: ['convex', 'smooth'],
         },
         {
           statement: 'E[|y_t - eta*v_t - x*|^2] <= |y_t - x*|^2 - 2*eta*(f(y_t) - f*) + eta^2*E[|v_t|^2]',
-          reason: 'its mean is the gradient, and $f$ is convex',
+          reason: '$v_t$ is unbiased, and $f$ is convex',
           uses: ['convex'],
         },
         {
           statement: '2*eta*(1 - 2*L*eta)*m*E[f(x+) - f*] <= |x - x*|^2 + 4*L*m*eta^2*(f(x) - f*)',
-          reason: 'added up over the epoch, of whose points $x_{k+1}$ is a random one',
+          reason: 'sum over the epoch; $x_{k+1}$ is a uniformly random inner iterate',
         },
         { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
       tightness: { 0.19: parabolas([1, 1], { eta: '0.2/L', m: 3 }), 0.41: alone },
       mutants: {
-        '2*L*eta/(1 - 2*L*eta)*Delta': 'the first term forgotten',
-        '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'as if the epoch counted twice',
+        '2*L*eta/(1 - 2*L*eta)*Delta': 'omits the first term',
+        '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces m by m^2',
         '(1/(L*eta*m) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'L in place of mu',
       },
     },
@@ -71,7 +71,7 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(parabolas([0.1, 0.1], { eta: '0.2/L', m: 4 }), { mu: 100, L: 1 }),
-      reason: 'a thousand times the true strong convexity',
+      reason: 'the assumed mu is 1,000 times the true one',
     },
   },
 });
