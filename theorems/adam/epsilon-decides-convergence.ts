@@ -37,7 +37,7 @@ export default theorem({
     h: {
       counterexample: on(parabola, { s: 1, h: 2.2, T: 4000 }),
       claim: 'meanGradSquared <= 10*L*Delta/k when k >= 1',
-      reason: 'a tenth beyond the limit, the run swings around the minimum forever',
+      reason: 'with a step size 10% above the limit, the iterates oscillate around the minimizer',
     },
   },
 });

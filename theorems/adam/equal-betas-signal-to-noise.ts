@@ -40,7 +40,7 @@ export default theorem({
         beta2: {
           parameters: { beta2: '0.9999' },
           counterexample: growing,
-          reason: 'squares remembered longer: growing gradients make long steps',
+          reason: 'with beta2 > beta, growing gradients give updates larger than 1',
         },
       },
     },

@@ -32,7 +32,7 @@ export default theorem({
             c: 1,
             T: 2,
           }),
-          reason: 'gradients behind a hill point away',
+          reason: 'beyond a local maximum, the negative gradient points away from the minimizer',
         },
       },
     },

@@ -56,7 +56,7 @@ export default theorem({
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),
-          reason: 'far from the dip there is no slope',
+          reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
         },
       },
     },

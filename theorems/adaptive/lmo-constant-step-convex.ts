@@ -32,7 +32,7 @@ export default theorem({
   without: {
     curvature: {
       counterexample: on(line(0.0013, 60), { C: 0.01 }),
-      reason: 'a hundred times the curvature that is assumed',
+      reason: 'the curvature is 100 times the assumed one',
     },
   },
 });

@@ -52,7 +52,7 @@ export default theorem({
   without: {
     'norm-smooth': {
       counterexample: on(diagonalTarget(3.25, 4), quiet, { c: 0.2, a: 1, T: 300, C: 1 }),
-      reason: 'the largest eigenvalue of the Hessian in its place',
+      reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },
 });

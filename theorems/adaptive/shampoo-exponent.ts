@@ -46,7 +46,7 @@ export default theorem({
     'L and R themselves': {
       where: { L: "(sum_t G_t*G_t')^(1/2)", R: "(sum_t G_t'*G_t)^(1/2)" },
       counterexample: apart(0.1),
-      reason: 'their roots, as the published exponent has it',
+      reason: 'the square roots of L and R, as in the published method, approximate worse',
     },
   },
 });

@@ -56,7 +56,7 @@ export default theorem({
     'noise with the median 0': {
       variant: { median: 1 },
       counterexample: parabola(0.3, 150),
-      reason: 'it settles where the gradient is -1',
+      reason: 'with the median 1, the iterates settle where the gradient is -1',
     },
   },
 });

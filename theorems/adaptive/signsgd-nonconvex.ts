@@ -47,7 +47,7 @@ export default theorem({
   without: {
     'bounded-variance': {
       counterexample: on(parabola(1), spike({ m: 9, sigma2: 4 }), { c: 0.05, T: 300, sigma2: 0.01 }),
-      reason: 'rare spikes turn most signs the wrong way, forever',
+      reason: 'with skewed noise, most stochastic gradients have the wrong sign',
     },
   },
 });

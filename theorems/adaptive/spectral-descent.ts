@@ -36,7 +36,7 @@ export default theorem({
   without: {
     curvature: {
       counterexample: on(towards(3.25, 4, 0.2, 300), { C: 1 }),
-      reason: 'the largest eigenvalue of the Hessian in its place',
+      reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },
 });

@@ -50,7 +50,7 @@ export default theorem({
     },
   },
   without: {
-    smooth: { counterexample: steep, reason: 'five times the curvature that is assumed' },
-    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'no momentum at all' },
+    smooth: { counterexample: steep, reason: 'the curvature is five times the assumed L' },
+    momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },
   },
 });

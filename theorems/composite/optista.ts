@@ -44,10 +44,10 @@ export default theorem({
   attainedAt: ({ T }) => half(T),
   mutants: { 'L*D^2/(2*theta^2)': 'that of the optimized gradient method, without a penalty' },
   without: {
-    'this method': {
+    'the coefficients of OptISTA': {
       method: fista({ eta: '1/L' }),
       counterexample: half(8),
-      reason: 'FISTA',
+      reason: 'FISTA has a larger worst case',
     },
   },
 });

@@ -64,8 +64,8 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(linearOnHalfLine({ slope: 0.1, L: 1, start: 1 }), { h: 1, T: 5, mu: 0.5 }),
-      reason: 'down a slope each step covers the same tenth',
+      reason: 'on a linear function, the distance decreases by only 1/10 per iteration',
     },
-    smooth: { counterexample: on(along([0, 1], 1.9), { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+    smooth: { counterexample: on(along([0, 1], 1.9), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
   },
 });

@@ -37,8 +37,8 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }),
-      reason: 'a trap on the side of the bowl',
+      reason: 'the iterates are trapped near a local minimum that is not global',
     },
-    'long steps': { method: proximalGradient({ eta: '1/L' }), counterexample: half(15), reason: 'all steps 1/L' },
+    'long steps': { method: proximalGradient({ eta: '1/L' }), counterexample: half(15), reason: 'the constant step size 1/L gives only the rate O(1/k)' },
   },
 });

@@ -52,7 +52,7 @@ export default theorem({
           delta: 0.75,
         },
       ),
-      reason: 'one entry of four, assumed to keep three quarters',
+      reason: 'top-1 compression in four dimensions has delta = 1/4, not the assumed 3/4',
     },
   },
 });

@@ -46,11 +46,11 @@ export default theorem({
   without: {
     eta: {
       parameters: { eta: 'h/L' },
-      reason: 'with the step of gradient descent, estimates refreshed every fourth step overshoot and diverge',
+      reason: 'with the step size of gradient descent, the stale gradient estimates overshoot',
     },
     pl: {
       counterexample: on(single([0.1]), identity({}), { h: 1, mu: 1, L: 1, T: 10 }),
-      reason: 'a flatter bowl than assumed',
+      reason: 'the assumed mu is ten times the true one',
     },
   },
 });

@@ -41,5 +41,5 @@ export default theorem({
     'sigma^2/30*26*gamma*(1 - q^2)/(2 - gamma)': 'an error that vanishes with the steps',
     'sigma^2/30*(1 - q)^2': 'the bias alone',
   },
-  without: { 'the larger entry sent': { where: { 'C(v)': 'v' }, reason: 'both entries sent' } },
+  without: { 'top-1 compression': { where: { 'C(v)': 'v' }, reason: 'without compression, the noise is unbiased' } },
 });

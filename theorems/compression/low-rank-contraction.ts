@@ -40,7 +40,7 @@ export default theorem({
         'the best directions': {
           where: { e: 'sum_{i<=min(m, n)-r} sigma_i(G)^2' },
           counterexample: on({ G: diagonal([3, 0.3]), U: rows('0; 1'), V: rows('0; 0.3') }),
-          reason: 'the weakest direction in place of the strongest',
+          reason: 'keeping the smallest singular values leaves a larger error',
         },
       },
     },

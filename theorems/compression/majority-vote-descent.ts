@@ -43,7 +43,7 @@ export default theorem({
   without: {
     'unimodal-noise': {
       counterexample: on(parabola(1, 100), spike({ m: 3, sigma2: 2 }), { M: 15, sigma: Math.SQRT2 }),
-      reason: 'rare spikes on one side: the majority is wrong nearly always',
+      reason: 'with skewed noise, the majority usually has the wrong sign',
     },
   },
 });

@@ -29,7 +29,7 @@ export default theorem({
         coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
         { h: 3, T: 4 },
       ),
-      reason: 'one steep direction that four entries share',
+      reason: 'with coupled coordinates, a step size can be stable for one coordinate but not for all at once',
     },
   },
 });

@@ -34,9 +34,9 @@ export default theorem({
       summary: 'not enlarged, it is a contraction',
       mutants: { '(1 - k/d)^2*|x|^2': 'the square of a lost share' },
       without: {
-        'sets as likely as each other': {
+        'uniform sampling of the coordinates': {
           where: { y_i: 'x_i if i <= k else 0' },
-          reason: 'always the first ones, which may hold nothing',
+          reason: 'with a fixed set of coordinates, the error depends on where the large entries are',
         },
       },
     },

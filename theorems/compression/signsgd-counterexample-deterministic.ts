@@ -24,7 +24,7 @@ export default theorem({
       without: {
         'eps < 1': {
           counterexample: on({ eps: 1.5, gamma: 0.013, x0: [2, 1], T: 200 }),
-          reason: 'a slope that wins in both coordinates leads to the origin',
+          reason: 'for eps > 1 both partial derivatives have the same sign, so the iterates approach the origin',
         },
       },
     },

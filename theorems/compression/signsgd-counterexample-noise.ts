@@ -20,9 +20,9 @@ export default theorem({
   examples: on({ m: 4, gamma: 1, T: 3 }),
   mutants: { 'E[f(x)] <= 0': 'no climb in the mean', 'gamma*k/m': 'every step uphill' },
   without: {
-    'noise skewed this way': {
+    'noise that usually reverses the sign': {
       method: ['i ~ 1..m', 'g = (2 - m^2)*∇f(x) if i = 1 else (2 + m)*∇f(x)', 'x+ = x - gamma*sign(g)'],
-      reason: 'the same mean gradient, of which most samples are positive',
+      reason: 'with the opposite skew most signs are correct, so f decreases',
     },
   },
 });

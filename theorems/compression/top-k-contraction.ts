@@ -26,7 +26,7 @@ export default theorem({
     'the largest entries': {
       where: { r_i: 'i' },
       counterexample: on({ x: [0, 0, 0, 1], k: 1 }),
-      reason: 'the first ones may hold nothing',
+      reason: 'the first k entries may all be 0',
     },
   },
 });

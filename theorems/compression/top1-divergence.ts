@@ -40,7 +40,7 @@ export default theorem({
         'e_{t+1,i}': 'p_{t,i} - C(p_{t,i})',
         'x_{t+1}': 'x_t - gamma*mean_{i=1}^{3} C(p_{t,i})',
       },
-      reason: 'with error feedback, what is held back comes later',
+      reason: 'error feedback sends the discarded entries in later iterations',
     },
   },
 });

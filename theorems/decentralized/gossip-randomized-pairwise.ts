@@ -55,7 +55,7 @@ export default theorem({
   },
   examples: [wave(4, false), wave(7, false), wave(3, true)],
   without: {
-    'means of two': {
+    'exact pairwise averaging': {
       where: { W_ij: "I - 0.9*(e_i - e_j)*(e_i - e_j)'" },
       counterexample: wave(6, true),
       reason: 'nodes that nearly swap their values',

@@ -37,7 +37,7 @@ export default theorem({
     'exponential times': {
       where: { t: 'sort(2*theta*exp(-X))' },
       counterexample: on(ten, { N: 10 }),
-      reason: 'times spread evenly up to twice the mean',
+      reason: 'uniform times with the same mean have a smaller expected maximum',
     },
   },
 });

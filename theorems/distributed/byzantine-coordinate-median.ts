@@ -59,10 +59,10 @@ export default theorem({
     },
   },
   without: {
-    'a minority': {
+    'a minority of attackers': {
       where: { h: 'floor(n/2)' },
       counterexample: on({ x: rows('0; 1; 20; 20; 20'), f: 1 }),
-      reason: 'three attackers among five',
+      reason: 'three attackers among five workers control the median',
     },
   },
 });

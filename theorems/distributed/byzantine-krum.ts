@@ -43,7 +43,7 @@ export default theorem({
     'enough honest workers': {
       where: { h: 'floor(n/2)' },
       counterexample: on({ x: rows('0; 0.1; 0.3; 5; 5; 5; 5'), f: 1 }),
-      reason: 'four attackers among seven',
+      reason: 'with four attackers among seven workers, Krum selects an attacker',
     },
   },
 });

@@ -37,10 +37,10 @@ export default theorem({
     'f/(n - f)*mean_{i<=h} |x_i - mu|^2': 'attackers for each honest worker',
   },
   without: {
-    'no more than f': {
+    'at most f attackers': {
       where: { h: 'n - f - 1' },
       counterexample: on({ x: rows('0; 1; 2; 10; 10'), f: 1 }),
-      reason: 'one attacker more than is trimmed',
+      reason: 'with f + 1 attackers, one outlier survives the trimming',
     },
   },
 });

@@ -46,7 +46,7 @@ export default theorem({
       without: {
         'independent workers': {
           method: localSgd({ M: '1' }),
-          reason: 'workers that draw the same samples are one worker',
+          reason: 'if all workers draw the same samples, averaging does not reduce the variance',
         },
         h: { counterexample: stretched([1, 0], 1.95), reason: 'long steps contract the steepest direction less' },
       },

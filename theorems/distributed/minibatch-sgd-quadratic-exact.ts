@@ -41,11 +41,11 @@ export default theorem({
   without: {
     'independent workers': {
       method: minibatchSgd({ M: '1' }),
-      reason: 'workers that draw the same samples are one worker, and the floor is M times larger',
+      reason: 'if all workers draw the same samples, the noise floor is M times as large',
     },
     isotropic: {
       counterexample: on(four(12), quadratic({ spectrum: [1, 0.5], start: [1.5, 0] }), { h: 1 }),
-      reason: 'the noise in a flatter direction is forgotten more slowly',
+      reason: 'a direction of smaller curvature accumulates more noise',
     },
   },
 });

@@ -73,7 +73,7 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(workers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
-      reason: 'told nine times the convexity',
+      reason: 'the assumed mu is nine times the true one',
     },
   },
 });

@@ -30,7 +30,7 @@ export default theorem({
         'time for rounding down': {
           where: { S: 'B/sum_i 1/t_i' },
           counterexample: on({ t: [1, 1], B: 3, c: 1 }),
-          reason: 'work that is shared perfectly',
+          reason: 'dividing B by the total speed counts unfinished gradients',
         },
       },
       mutants: {

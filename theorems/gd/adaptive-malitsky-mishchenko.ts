@@ -42,7 +42,7 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }),
-      reason: 'far from the dip there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

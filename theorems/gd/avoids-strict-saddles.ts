@@ -57,7 +57,7 @@ export default theorem({
   tightness: { 0.97: against },
   mutants: { '(1 + eta*gamma)^k*shift': { counterexample: against, reason: 'the rate of the quadratic part alone' } },
   without: {
-    'a line that leads down': { variant: { along: 1 }, counterexample: against, reason: 'across it two runs may meet' },
-    g: { counterexample: on(against, { g: 0.5 }), claim: 'shift', reason: 'f fills the saddle up' },
+    'an offset along the negative curvature': { variant: { along: 1 }, counterexample: against, reason: 'along a direction of positive curvature, the two runs approach each other' },
+    g: { counterexample: on(against, { g: 0.5 }), claim: 'shift', reason: 'the curvature of f exceeds gamma, so the point is not a saddle' },
   },
 });

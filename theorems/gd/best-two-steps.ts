@@ -38,12 +38,12 @@ export default theorem({
     'unequal steps': {
       method: gradientDescent({ eta: '1.606/L' }),
       counterexample: slope(3.212),
-      reason: 'the best equal steps',
+      reason: 'the best constant step size has a larger worst case',
     },
     'this order': {
       method: gradientDescent({ eta: '(h if k = 0 else sqrt(2))/L' }),
       counterexample: on(smoothConvexInterpolant({ L: 1, anchors: [[-1]], heights: [0.23], start: [1] }), { T: 2 }),
-      reason: 'the long step first, from a steep side to a flat one',
+      reason: 'taking the large step first has a larger worst case',
     },
   },
 });

@@ -36,16 +36,16 @@ export default theorem({
       without: {
         convex: {
           counterexample: on(wavyBowl({ weight: 1, start: 2 }), { h: 1, T: 1 }),
-          reason: 'a wave sends the step away',
+          reason: 'on a non-convex function, a gradient step can move away from the minimizer',
         },
         smooth: {
           counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 1, L: 1 }),
-          reason: 'a kink: the step jumps over it',
+          reason: 'on |x| the step overshoots the minimizer',
         },
         h: {
           counterexample: on(bowl, { h: 2.2, T: 1 }),
           claim: 'distSquared <= distSquared_{k-1}',
-          reason: 'too long a step',
+          reason: 'a step size above 2/L increases the distance',
         },
       },
     },

@@ -57,9 +57,9 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),
-      reason: 'the gradient vanishes far from the minimum, and the gap stays',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
-    smooth: { counterexample: on(steep(5, 1.9), { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+    smooth: { counterexample: on(steep(5, 1.9), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     h: { counterexample: steep(30, 2.1), claim: 'L*D^2/2', reason: 'steps beyond 2/L diverge' },
   },
 });

@@ -44,10 +44,10 @@ export default theorem({
       assumes: ['strongly-convex(mu)'],
       tightness: { 0.95: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
-        'taking turns': {
+        'cyclic updates': {
           method: gradientDescent,
           counterexample: coupled(0.05, [1, 1, 1, 1]),
-          reason: 'all coordinates at once overshoot together',
+          reason: 'updating all coordinates at once with the same step size diverges',
         },
       },
     },

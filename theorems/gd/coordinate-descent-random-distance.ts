@@ -56,6 +56,6 @@ export default theorem({
       counterexample: on(steep, { L: 0.5 }),
       reason: 'with twice the curvature that is assumed the step diverges',
     },
-    'strongly-convex': { counterexample: on(flat, { mu: 0.5 }), reason: 'five times the true strong convexity' },
+    'strongly-convex': { counterexample: on(flat, { mu: 0.5 }), reason: 'the assumed mu is five times the true one' },
   },
 });

@@ -23,7 +23,7 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 10 }),
-      reason: 'on a plateau nothing moves',
+      reason: 'the gradient vanishes on a plateau, so the flow does not move',
     },
   },
 });

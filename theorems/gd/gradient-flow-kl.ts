@@ -33,5 +33,5 @@ export default theorem({
     'Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-2/(2*theta - 1))': 'twice the exponent',
     'Delta*exp(-g^2*t/Delta)': 'an exponential decay',
   },
-  without: { kl: { counterexample: on(quartic, { g: 8 }), reason: 'twice the slope there is' } },
+  without: { kl: { counterexample: on(quartic, { g: 8 }), reason: 'the assumed constant g is twice the true one' } },
 });

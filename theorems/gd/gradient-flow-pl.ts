@@ -23,7 +23,7 @@ export default theorem({
       without: {
         pl: {
           counterexample: on(flatBottom({ power: 4, weight: 0.25, start: [1] }), { h: 1, T: 5, mu: 0.5 }),
-          reason: 'a bottom that is too flat',
+          reason: 'on x^4 the gap decreases only sublinearly',
         },
       },
     },

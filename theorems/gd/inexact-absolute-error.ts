@@ -53,7 +53,7 @@ export default theorem({
     },
     'strongly-convex': {
       counterexample: on(short(0.05, 1, 20), { mu: 0.5 }),
-      reason: 'five times the true strong convexity',
+      reason: 'the assumed mu is five times the true one',
     },
   },
 });

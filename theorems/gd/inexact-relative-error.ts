@@ -79,9 +79,9 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(flat(0.3, 0.5), { mu: 0.5 }),
-      reason: 'five times the true strong convexity',
+      reason: 'the assumed mu is five times the true one',
     },
-    smooth: { counterexample: on(steep(0.3, 1.6), { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+    smooth: { counterexample: on(steep(0.3, 1.6), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     'relative-error': {
       counterexample: on(flat(0.9, 0.9, 20), { eps: 0.1 }),
       reason: 'nine times the error: hardly any progress',

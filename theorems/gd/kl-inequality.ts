@@ -35,7 +35,7 @@ export default theorem({
   without: {
     kl: {
       counterexample: on(gaussianDip({ start: 4 }), { T: 100, theta: 0.75, g: 1 }),
-      reason: 'far away there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

@@ -36,7 +36,7 @@ export default theorem({
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
       counterexample: bowl(2),
-      reason: 'steps of one over L0 shoot up the other side',
+      reason: 'without clipping, the step size 1/L0 overshoots where the gradient is large',
     },
   },
 });

@@ -31,11 +31,11 @@ export default theorem({
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
       counterexample: on(hyperbolicBowl({ steepness: 1, start: 2.3 }), { s: 0.1, T: 80 }),
-      reason: 'fixed steps shoot up the other side',
+      reason: 'without clipping, the step size 1/L0 overshoots where the gradient is large',
     },
     'generalized-smooth': {
       counterexample: on(power({ power: 1.5, start: 0.01 }), { s: 0.1, T: 80, L0: 1, L1: 0 }),
-      reason: 'near the minimum the curvature has no bound, and the steps go to and fro',
+      reason: 'the curvature of |x|^1.5 is unbounded near 0, so the iterates oscillate',
     },
   },
 });

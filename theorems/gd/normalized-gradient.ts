@@ -34,7 +34,7 @@ export default theorem({
       without: {
         convex: {
           counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
-          reason: 'on a plateau there is no direction',
+          reason: 'the gradient vanishes on a plateau, so the method does not move',
         },
       },
     },
@@ -47,7 +47,7 @@ export default theorem({
       without: {
         convex: {
           counterexample: on(wavyBowl({ weight: 1, start: 3 }), { h: 1, T: 500 }),
-          reason: 'a trap on the side of the bowl',
+          reason: 'the iterates are trapped near a local minimum that is not global',
         },
       },
     },

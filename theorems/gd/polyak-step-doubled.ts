@@ -43,9 +43,9 @@ export default theorem({
       without: {
         'strongly-convex': {
           counterexample: on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 20, mu: 0.5 }),
-          reason: 'on the straight part the step jumps to the other side, almost as far away',
+          reason: 'on the linear part of a Huber function, the step almost reflects the iterate about the minimizer',
         },
-        'the doubled step': { parameters: { c: '1' }, reason: 'the plain step halves the distance, this one arrives' },
+        'the doubled step': { parameters: { c: '1' }, reason: 'for mu = L the bound is 0, but the plain Polyak step only halves the distance' },
       },
     },
     oneStep: {

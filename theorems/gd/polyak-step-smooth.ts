@@ -64,5 +64,5 @@ export default theorem({
       },
     },
   },
-  without: { smooth: { counterexample: on(bowl, { L: 0.1 }), reason: 'ten times the curvature that is assumed' } },
+  without: { smooth: { counterexample: on(bowl, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' } },
 });

@@ -27,15 +27,15 @@ export default theorem({
       without: {
         convex: {
           counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }),
-          reason: 'a trap on the side of the bowl',
+          reason: 'the iterates are trapped near a local minimum that is not global',
         },
         'quadratic-growth': {
           counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 9, mu: 0.5 }),
-          reason: 'a valley with straight sides',
+          reason: 'a Huber function grows only linearly far from the minimizer',
         },
         smooth: {
           counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 5, L: 0.4, mu: 0.4 }),
-          reason: 'steps too long for the curvature there is',
+          reason: 'the curvature is 2.5 times the assumed L, so the iterates diverge',
         },
       },
     },

@@ -32,11 +32,11 @@ export default theorem({
   without: {
     'quasar-convex': {
       counterexample: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168, gamma: 1 }),
-      reason: 'far away the slope says too little about the gap',
+      reason: 'far from the minimizer, the gradient is too small relative to the gap',
     },
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      reason: 'a kink: the steps jump over it',
+      reason: 'on |x| the iterates oscillate around the minimizer',
     },
   },
 });

@@ -37,7 +37,7 @@ export default theorem({
     },
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'a slope that steepens on the way' },
+    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'the gradient norm increases along the path' },
     'the reverse order': {
       method: [
         'r0 = 1',
@@ -48,7 +48,7 @@ export default theorem({
       counterexample: on(smoothConvexInterpolant({ L: 1, anchors: [[1.022]], heights: [0.739], start: [1.745] }), {
         T: 3,
       }),
-      reason: 'three steps in the order made for the gap: half as much again',
+      reason: 'the order that is optimal for the gap gives a larger gradient norm',
     },
   },
 });

@@ -49,6 +49,6 @@ export default theorem({
     },
   },
   without: {
-    curvature: { counterexample: on(even, { C: 1 }), reason: 'the largest eigenvalue of the Hessian in its place' },
+    curvature: { counterexample: on(even, { C: 1 }), reason: 'uses the Euclidean smoothness constant, which is too small for this norm' },
   },
 });

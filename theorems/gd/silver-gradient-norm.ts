@@ -32,7 +32,7 @@ export default theorem({
     },
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'a slope that steepens on the way' },
+    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'the gradient norm increases along the path' },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
       reason: 'with twice the curvature that is assumed the long steps overshoot',
@@ -40,7 +40,7 @@ export default theorem({
     'long steps': {
       method: gradientDescent({ eta: '1/L' }),
       counterexample: on(huber({ L: 1, kink: 1 / 16, start: 1 }), { T: 15 }),
-      reason: 'all steps 1/L',
+      reason: 'the constant step size 1/L gives only the rate O(1/k)',
     },
   },
 });

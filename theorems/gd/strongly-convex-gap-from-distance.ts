@@ -35,8 +35,8 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.05, start: 1 }), { h: 1, T: 10, mu: 0.5 }),
-      reason: 'down a slope each step covers the same way',
+      reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
-    smooth: { counterexample: on(steep, { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+    smooth: { counterexample: on(steep, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
   },
 });

@@ -30,12 +30,12 @@ export default theorem({
     'this order': {
       method: alternate(long, short),
       counterexample: on(lopsidedSquare({ curvature: 1, low: 0.1, start: [1] }), { T: 2 }),
-      reason: 'the long step first, from the steep side to the flat one',
+      reason: 'taking the large step first has a larger worst case',
     },
     'two steps': {
       method: gradientDescent({ eta: '2/(mu + L)' }),
       counterexample: flat,
-      reason: 'the best constant step',
+      reason: 'the best constant step size contracts more slowly',
     },
   },
 });

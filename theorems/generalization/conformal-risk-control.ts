@@ -38,13 +38,13 @@ export default theorem({
   attainedAt: steps,
   mutants: { 'alpha/2': { counterexample: steps, reason: 'half of it' } },
   without: {
-    B: { parameters: { B: '0' }, counterexample: steps, reason: 'nothing set aside for the new example' },
+    B: { parameters: { B: '0' }, counterexample: steps, reason: 'omits the correction B/m for the test example' },
     'exchangeable examples': {
       where: { i: 'm' },
       counterexample: steps,
-      reason: 'a new example that is harder than all before',
+      reason: 'the test example is always the hardest one',
     },
-    'losses that fall': {
+    'losses that decrease with the threshold': {
       where: { 'L_j(t)': 'c_jt if t <= K else 0' },
       counterexample: on({ c: rows('1 0 0 1; 1 1 0 0; 0 1 1 0; 0 0 1 1'), alpha: 0.5 }),
       reason: 'the threshold that suits the others is one at which the new example fails',

@@ -35,8 +35,8 @@ export default theorem({
   without: {
     'thresholds on a line': {
       variant: { allSets: true },
-      reason: 'all finite sets: the one that holds just the examples is wrong everywhere else',
+      reason: 'the class of all finite sets contains the sample, whose deviation is 1',
     },
-    'independent examples': { variant: { copies: true }, reason: 'copies of one example' },
+    'independent examples': { variant: { copies: true }, reason: 'with copies of one example, the deviation is at least 1/2' },
   },
 });

@@ -68,7 +68,7 @@ export default theorem({
     'normal features': {
       variant: { heavy: true },
       counterexample: at(12, 4, 1),
-      reason: 'products of two normal numbers, of the same variance',
+      reason: 'heavier-tailed features of the same variance give another risk',
     },
   },
 });

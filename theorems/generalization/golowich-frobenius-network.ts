@@ -85,7 +85,7 @@ export default theorem({
     'no biases': {
       variant: { bias: 1 },
       counterexample: copies(1, [0.3, 0.3]),
-      reason: 'a bias needs no weight to carry a signal',
+      reason: 'a bias contributes to the output however small the weights are',
     },
   },
 });

@@ -50,7 +50,7 @@ export default theorem({
         'sigma^3*sqrt(2*H)/(sigma^2 + t^2)': { counterexample: equal(3), reason: 'the gain of the noise squared' },
       },
       without: {
-        noise: { variant: { noisy: 0 }, counterexample: equal(3), reason: 'the largest plain estimate is chosen' },
+        noise: { variant: { noisy: 0 }, counterexample: equal(3), reason: 'selecting without noise has a larger bias' },
       },
     },
     exact: {

@@ -38,7 +38,7 @@ export default theorem({
     'independent signs': {
       where: { sigma: '1_n' },
       counterexample: on({ a: rows('1 1 1; -1 -1 -1'), c: [0, 0, 0] }),
-      reason: 'one sign for all points adds up',
+      reason: 'if all signs are equal, the terms do not cancel',
     },
   },
 });

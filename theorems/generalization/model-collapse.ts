@@ -52,10 +52,10 @@ export default theorem({
   },
   examples: three,
   without: {
-    'noise without a mean': {
+    'noise of mean zero': {
       where: { xi_t: '1_n' },
       counterexample: three,
-      reason: 'labels that are off the same way each time',
+      reason: 'the same label error in each generation accumulates as a bias',
     },
   },
 });

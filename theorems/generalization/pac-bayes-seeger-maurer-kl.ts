@@ -55,7 +55,7 @@ export default theorem({
         'a prior fixed before the data': {
           variant: { fitted: true },
           counterexample: many(200),
-          reason: 'the prior set to the posterior',
+          reason: 'a prior equal to the posterior removes the KL term',
         },
       },
     },

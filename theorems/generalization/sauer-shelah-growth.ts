@@ -43,7 +43,7 @@ export default theorem({
         'the VC dimension': {
           where: { d: '1' },
           counterexample: atMost(3, 3),
-          reason: 'the number of parameters in its place: one frequency of a sine wave fits all labels',
+          reason: 'uses the number of parameters, although one parameter can suffice to shatter all points',
         },
       },
     },

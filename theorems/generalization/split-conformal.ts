@@ -38,7 +38,7 @@ export default theorem({
         'exchangeable scores': {
           where: { i: 'argmax_j s_j' },
           counterexample: four,
-          reason: 'a new example that is harder than all before',
+          reason: 'the test example is always the hardest one',
         },
       },
     },

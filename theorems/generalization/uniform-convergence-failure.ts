@@ -50,7 +50,7 @@ export default theorem({
       without: {
         ratio: {
           counterexample: on({ n: 4, ratio: 0.1, delta: 0.05 }),
-          reason: 'few directions: the other examples drown its own noise',
+          reason: 'in low dimension, the noise vectors of the examples are far from orthogonal',
         },
       },
     },

@@ -24,7 +24,7 @@ export default theorem({
         'the temperature 1': {
           where: { 'l(x)': 'log(sum_j exp(2*x_j)) - 2*x_1' },
           counterexample: tie,
-          reason: 'half of it: four times the curvature',
+          reason: 'the temperature 1/2 multiplies the curvature by 4',
         },
       },
     },

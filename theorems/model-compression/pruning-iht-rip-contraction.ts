@@ -59,10 +59,10 @@ export default theorem({
     '(rho/2)^k*|w| + 2.18*|e|/(1 - rho)': 'twice the rate',
   },
   without: {
-    'sparse truth': {
+    'a sparse signal': {
       where: { 'w_{i<=5}': 'v_i' },
       counterexample: at(1, 0),
-      reason: 'weights that belong there are removed forever',
+      reason: 'an s-sparse iterate cannot approximate a dense signal',
     },
   },
 });

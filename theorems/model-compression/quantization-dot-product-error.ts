@@ -32,7 +32,7 @@ export default theorem({
         'independent rounding': {
           where: { s_i: 'q*floor((w_i + u_1 - 1)/q)' },
           counterexample: halfway,
-          reason: 'one random number for all weights',
+          reason: 'with one random number for all weights, the rounding errors are correlated',
         },
       },
     },

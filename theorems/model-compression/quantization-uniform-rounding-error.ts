@@ -28,7 +28,7 @@ export default theorem({
         'numbers spread over a whole cell': {
           where: { y_i: 'x + q*i/(10*n)' },
           counterexample: on(halfway, { n: 5 }),
-          reason: 'all nearly half a step away',
+          reason: 'numbers near the middle of a cell all have an error near q/2',
         },
       },
     },
@@ -41,7 +41,7 @@ export default theorem({
         'the nearest point': {
           where: { r_i: 'q*floor(y_i/q)' },
           counterexample: on(halfway, { n: 5 }),
-          reason: 'rounding down',
+          reason: 'rounding down has errors of up to q',
         },
       },
     },

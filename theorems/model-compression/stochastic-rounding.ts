@@ -28,7 +28,7 @@ export default theorem({
         p: {
           parameters: { p: 'floor(x/q + 1/2) - floor(x/q)' },
           counterexample: at(0.3),
-          reason: 'rounding to the nearest',
+          reason: 'rounding to the nearest grid point is biased',
         },
       },
     },

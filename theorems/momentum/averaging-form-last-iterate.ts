@@ -37,7 +37,7 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, T: 100 }),
-      reason: 'far from the dip it is flat',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     h: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { h: 1.5, T: 1 }),

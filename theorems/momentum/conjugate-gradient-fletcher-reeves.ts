@@ -25,7 +25,7 @@ export default theorem({
       standing: 'conjectured: the rate in their proof',
       attainedAt: round,
       without: {
-        smooth: { counterexample: on(round, { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+        smooth: { counterexample: on(round, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
       },
     },
     gain: {

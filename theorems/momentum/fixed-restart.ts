@@ -26,16 +26,16 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 80 }),
-      reason: 'a trap on the side of the bowl',
+      reason: 'the iterates are trapped near a local minimum that is not global',
     },
     'quadratic-growth': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { T: 4, mu: 0.5 }),
-      reason: 'a valley with straight sides',
+      reason: 'a Huber function grows only linearly far from the minimizer',
     },
     'a long enough period': {
       method: restartedNesterov({ P: 3 }),
       counterexample: on(quadratic({ spectrum: [0.05, 20], start: [1, 0] }), { T: 80 }),
-      reason: 'momentum forgotten before it pays off',
+      reason: 'restarting every three iterations resets the momentum before it accelerates',
     },
   },
 });

@@ -67,11 +67,11 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { beta: 0.5, h: 0.5, T: 100 }),
-      reason: 'far away there is no slope',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     smooth: {
       counterexample: on(bowl, { beta: 0, h: 1.9, T: 9, L: 0.5 }),
-      reason: 'twice the curvature that is assumed',
+      reason: 'the curvature is twice the assumed L',
     },
   },
 });

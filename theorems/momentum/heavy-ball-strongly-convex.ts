@@ -28,11 +28,11 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 9 }), { h: 0.5, T: 10, mu: 0.5 }),
-      reason: 'down a slope the gap falls by the same amount each step',
+      reason: 'on the linear part of a Huber function, the gap does not decrease geometrically',
     },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { h: 1, T: 5, L: 0.4, mu: 0.1 }),
-      reason: 'steps too long for the curvature there is',
+      reason: 'the curvature is 2.5 times the assumed L, so the iterates diverge',
     },
     'this momentum': {
       method: heavyBall({
@@ -40,7 +40,7 @@ export default theorem({
         beta: '((sqrt(kappa) - 1)/(sqrt(kappa) + 1))^2',
       }),
       counterexample: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { h: 1, T: 100 }),
-      reason: 'the best momentum for quadratics runs in circles',
+      reason: 'with the parameters that are optimal for quadratics, the iterates approach a cycle',
     },
   },
 });

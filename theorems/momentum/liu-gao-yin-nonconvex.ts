@@ -58,11 +58,11 @@ export default theorem({
         beta: 0.9,
         T: 400,
       }),
-      reason: 'momentum as a sum makes steps ten times as long, and as noisy',
+      reason: 'for beta = 0.9, the effective step size and the noise floor are about ten times as large',
     },
     smooth: {
       counterexample: on(parabola, { beta: 0.5, T: 40, L: 0.1 }),
-      reason: 'ten times the curvature that is assumed',
+      reason: 'the curvature is ten times the assumed L',
     },
   },
 });

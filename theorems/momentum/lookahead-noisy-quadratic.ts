@@ -41,7 +41,7 @@ export default theorem({
   without: {
     isotropic: {
       counterexample: on(on(run, { q: 0.4, m: 5, w: 0.5 }), { h: 2 }),
-      reason: 'more curvature than there is',
+      reason: 'the assumed curvature is twice the true one',
     },
   },
 });

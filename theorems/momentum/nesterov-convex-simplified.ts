@@ -30,7 +30,7 @@ export default theorem({
         '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
       },
       without: {
-        'enough momentum': { method: nesterovWithMomentum({ beta: 'k/(k + 4)' }), reason: 'a little less is slower' },
+        'enough momentum': { method: nesterovWithMomentum({ beta: 'k/(k + 4)' }), reason: 'the momentum k/(k + 4) has a larger worst case' },
       },
     },
     classic: {
@@ -50,14 +50,14 @@ export default theorem({
     },
   },
   without: {
-    momentum: { method: nesterovWithMomentum({ beta: '0' }), reason: 'the gradient method' },
+    momentum: { method: nesterovWithMomentum({ beta: '0' }), reason: 'gradient descent does not attain the accelerated rate' },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }),
-      reason: 'too long steps diverge',
+      reason: 'the curvature is four times the assumed L, so the iterates diverge',
     },
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { T: 100 }),
-      reason: 'far from the dip the gradient vanishes',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
 });

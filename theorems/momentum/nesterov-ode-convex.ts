@@ -47,7 +47,7 @@ export default theorem({
     'damping 3/t': {
       variant: { r: 1 },
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { s: 10 }),
-      reason: 'damping 1/t lets it swing on',
+      reason: 'with the damping 1/t, the oscillations decay too slowly',
     },
   },
 });

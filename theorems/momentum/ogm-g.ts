@@ -24,15 +24,15 @@ export default theorem({
     'L*Delta / theta^2': 'the factor 2 forgotten',
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 3 }), { T: 6 }), reason: 'first the way gets steeper' },
+    convex: { counterexample: on(gaussianDip({ start: 3 }), { T: 6 }), reason: 'the gradient norm increases along the path' },
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      reason: 'the slope of |x| is 1 forever',
+      reason: 'the gradient of |x| always has norm 1',
     },
     momentum: {
       method: gradientDescent,
       counterexample: on(huber({ L: 1, kink: 1 / 11, start: 1 }), { T: 10 }),
-      reason: 'the gradient method',
+      reason: 'gradient descent does not attain the accelerated rate',
     },
   },
 });

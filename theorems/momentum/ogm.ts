@@ -28,16 +28,16 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { T: 20 }),
-      reason: 'far away there is no slope to follow',
+      reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
-      reason: 'a kink: the steps jump over it',
+      reason: 'on |x| the iterates oscillate around the minimizer',
     },
     'the second momentum term': {
       method: nesterov,
       counterexample: on(huber({ L: 1, kink: 0.03, start: 1 }), { T: 10 }),
-      reason: 'the usual acceleration, half as good',
+      reason: 'the worst case of Nesterov’s method is up to twice as large',
     },
   },
 });

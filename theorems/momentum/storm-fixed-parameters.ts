@@ -48,7 +48,7 @@ export default theorem({
   without: {
     'mean-squared-smooth': {
       counterexample: on(parabolas(1, 0), { h: 1, T: 8, L: 0.1 }),
-      reason: 'ten times the curvature that is assumed',
+      reason: 'the curvature is ten times the assumed L',
     },
   },
 });

@@ -31,7 +31,7 @@ export default theorem({
   without: {
     'mean-squared-smooth': {
       counterexample: on(parabolas(1, 0), { T: 8, L: 0.1 }),
-      reason: 'ten times the curvature that is assumed',
+      reason: 'the curvature is ten times the assumed L',
     },
   },
 });

@@ -43,13 +43,13 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
-      reason: 'down a slope each step covers the same way',
+      reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
-    smooth: { counterexample: on(one(1, 10), { L: 0.5 }), reason: 'twice the curvature that is assumed' },
+    smooth: { counterexample: on(one(1, 10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     momentum: {
       method: gradientDescent({ eta: '1/L' }),
       counterexample: on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T: 20 }),
-      reason: 'the gradient method',
+      reason: 'gradient descent does not attain the accelerated rate',
     },
   },
 });

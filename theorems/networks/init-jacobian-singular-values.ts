@@ -34,7 +34,7 @@ export default theorem({
         'independent weights': {
           where: { 'J_{l+1}': "W_l*(W_l'*W_l)^(-1/2)*J_l" },
           counterexample: at,
-          reason: 'rotations keep volume',
+          reason: 'orthogonal layers keep all singular values at 1',
         },
       },
     },

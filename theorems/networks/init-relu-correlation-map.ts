@@ -24,7 +24,7 @@ export default theorem({
       standing: 'conjectured',
       tightness: { 0.92: on({ x0: -1 }) },
       mutants: { '9*pi^2/(4*k^2)': 'half of it', '9*pi^2/(2*k^2.2)': 'a faster merge' },
-      without: { 'ReLU units': { method: 'x+ = x', reason: 'linear units' } },
+      without: { 'ReLU units': { method: 'x+ = x', reason: 'linear layers preserve the correlation' } },
     },
   },
 });

@@ -45,10 +45,10 @@ export default theorem({
   examples: equal,
   mutants: { D_0: { counterexample: small, reason: 'units that differ said not to part either' } },
   without: {
-    'the same rule for both': {
+    'the same update for both units': {
       where: { 'f_t(A, b)': 'b_1*tanh(<A_1, r_t>)' },
       counterexample: equal,
-      reason: 'dropout parts them',
+      reason: 'dropping one of two equal units breaks the symmetry',
     },
   },
 });

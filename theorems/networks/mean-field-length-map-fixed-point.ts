@@ -50,7 +50,7 @@ export default theorem({
       without: {
         'normal weights': {
           variant: { law: 'signs' },
-          reason: 'fair signs: with one input every unit gets the same strong signal',
+          reason: 'with random signs and one input, the preactivations are not Gaussian',
         },
       },
     },

@@ -57,17 +57,17 @@ export default theorem({
   examples: one,
   mutants: { 'P*w_k/sqrt(p)': 'the size of fresh random weights' },
   without: {
-    'this decay': {
+    'the scaling of the weight decay': {
       where: {
         v_t: '(1 - eta*lambda/p)*v_{t-1} - eta/p*(sum_{s<=t} (1 - beta1)*beta1^(t - s)*h_s)/(sqrt(sum_{s<=t} (1 - beta2)*beta2^(t - s)*h_s^2) + eps/q)',
       },
       counterexample: one,
-      reason: 'the rate transferred, and the decay kept',
+      reason: 'scaling the learning rate but not lambda weakens the decay by the factor p',
     },
-    'this epsilon': {
+    'the scaling of epsilon': {
       where: { h_t: '(tanh(<v_{t-1}, P*x_t>) - y_t)*P*x_t/q^2' },
       counterexample: one,
-      reason: 'as if it were the same at every width',
+      reason: 'a fixed epsilon grows relative to the gradients of a wider network',
     },
   },
 });

@@ -43,16 +43,16 @@ export default theorem({
     'the exponent 2k + 1': {
       method: runs('c^2*eta/(1 - eta*lambda)^k'),
       counterexample: at,
-      reason: 'a rate that grows only as fast as the weights shrink',
+      reason: 'with the exponent k, the learning rate grows too slowly',
     },
     'the square of c': {
       method: runs('c*eta/(1 - eta*lambda)^(2*k + 1)'),
       counterexample: at,
-      reason: 'c times the rate',
+      reason: 'scaling the learning rate by c instead of c^2 changes the effective step size',
     },
     'scale-invariant': {
       counterexample: on(guardedLinearUnits(data), values),
-      reason: 'a constant added to the variance',
+      reason: 'a constant added to the variance breaks scale invariance',
     },
   },
 });

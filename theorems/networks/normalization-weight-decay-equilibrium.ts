@@ -45,7 +45,7 @@ export default theorem({
   without: {
     'scale-invariant': {
       counterexample: on(guardedLinearUnits(data), values),
-      reason: 'a constant added to the variance',
+      reason: 'a constant added to the variance breaks scale invariance',
     },
   },
 });

@@ -38,10 +38,10 @@ export default theorem({
     '(1 - eta*mean_i lambda_i)^(2*k)*|y|^2': { counterexample: at, reason: 'all patterns learned alike' },
   },
   without: {
-    'a network that stays at its tangent': {
+    'a constant tangent kernel': {
       where: { 'p_{t+1}': 'p_t - eta*(1 - p_t^2)*(K*((1 - p_t^2)*(p_t - y)))' },
       counterexample: at,
-      reason: 'a tanh behind the outputs changes the kernel',
+      reason: 'applying tanh to the outputs makes the kernel change during training',
     },
   },
 });

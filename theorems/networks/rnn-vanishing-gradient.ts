@@ -45,7 +45,7 @@ export default theorem({
   without: {
     'the slope of the units': {
       where: { 'J_{t+1}': 'diag(2*gamma/cosh(z_t)^2)*W*J_t' },
-      reason: 'units twice as steep',
+      reason: 'the derivative of the activation is twice the assumed bound',
     },
   },
 });

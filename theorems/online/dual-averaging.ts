@@ -54,7 +54,7 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
-      reason: 'on a plateau there is no slope to follow',
+      reason: 'the gradient vanishes on a plateau, so the method does not move',
     },
   },
 });

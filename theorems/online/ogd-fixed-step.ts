@@ -40,11 +40,11 @@ export default theorem({
   without: {
     'bounded-set': {
       counterexample: on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { s: 0.1, T: 10, diam: 0.1 }),
-      reason: 'a twentieth of the diameter there is',
+      reason: 'the diameter is 20 times the assumed one',
     },
     'lipschitz-losses': {
       counterexample: on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [0] }), { s: 10, T: 10, G: 0.1 }),
-      reason: 'slopes ten times as large as is claimed',
+      reason: 'the gradients are ten times the assumed bound',
     },
   },
 });

@@ -51,7 +51,7 @@ export default theorem({
       summary: 'the players stay on an ellipsoid',
       mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'a sphere' },
       without: {
-        'taking turns': { where: { 'v_{t+1}': "v_t + eta*B'*u_t" }, reason: 'simultaneous steps spiral outwards' },
+        'alternating updates': { where: { 'v_{t+1}': "v_t + eta*B'*u_t" }, reason: 'simultaneous steps spiral outwards' },
       },
     },
     bounded: {
@@ -63,7 +63,7 @@ export default theorem({
         c: {
           counterexample: game(2.2, 40),
           claim: '100*(|a|^2 + |b|^2)',
-          reason: 'for long steps the ellipse is a hyperbola',
+          reason: 'for c > 2 the conserved quadratic form is indefinite, so the iterates diverge',
         },
       },
     },

@@ -53,6 +53,6 @@ export default theorem({
     'max(abs(1 - eta*mu), abs(1 - eta*L)) * moved_{k-1}': 'the rate of the proximal gradient method',
   },
   without: {
-    'strongly-convex': { counterexample: on(flat, { mu: 1 }), reason: 'ten times the curvature that is there' },
+    'strongly-convex': { counterexample: on(flat, { mu: 1 }), reason: 'the assumed mu is ten times the true one' },
   },
 });

@@ -22,10 +22,10 @@ export default theorem({
     '2*D/(k + 1) when k >= 1': 'the same after every step',
   },
   without: {
-    'the last steps shorter': {
+    'the decreasing weights': {
       method: 'x+ = T(x)',
       counterexample: on(rotation({ angles: [0.5], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] }), { T: 20 }),
-      reason: 'plain iteration goes round forever',
+      reason: 'on a rotation, the plain fixed-point iteration has a constant residual',
     },
   },
 });

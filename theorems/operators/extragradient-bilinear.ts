@@ -31,5 +31,5 @@ export default theorem({
     '(1 - c)^k * D when c < 1': 'a contraction as in minimization',
   },
   examples: [game(0.5, 10), game(1 / Math.SQRT2, 20)],
-  without: { 'looking ahead': { method: forwardStep, reason: 'plain descent-ascent diverges' } },
+  without: { 'the extrapolation step': { method: forwardStep, reason: 'plain descent-ascent diverges' } },
 });

@@ -26,11 +26,11 @@ export default theorem({
     'an anchor': {
       method: extragradient({ eta: '0.7/L' }),
       counterexample: on(turning, { T: 60 }),
-      reason: 'plain extragradient',
+      reason: 'the plain extragradient method does not attain the accelerated rate',
     },
     'lipschitz-operator': {
       counterexample: on(turning, { T: 30, L: 0.5 }),
-      reason: 'a rotation twice as fast as claimed',
+      reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
 });

@@ -33,7 +33,7 @@ export default theorem({
         T: 10,
         b: 1,
       }),
-      reason: 'where each player also pulls towards the solution, the spiral turns inwards',
+      reason: 'for a strongly monotone operator, small steps converge',
     },
   },
 });

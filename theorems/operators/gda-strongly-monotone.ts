@@ -41,7 +41,7 @@ export default theorem({
         'steps that are short enough for rotation': {
           parameters: { eta: '1/L' },
           claim: 'D^2',
-          reason: 'at the step of minimization the distance grows',
+          reason: 'with the step size 1/L, the distance grows',
         },
       },
     },
@@ -49,11 +49,11 @@ export default theorem({
   without: {
     'strongly-monotone': {
       counterexample: on(rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] }), { h: 1, T: 5, mu: 0.5 }),
-      reason: 'on a rotation forward steps lead away',
+      reason: 'on a rotation, forward steps spiral outward',
     },
     'lipschitz-operator': {
       counterexample: on(spiral(0.1, 1, 1, 10), { L: 0.5 }),
-      reason: 'a rotation twice as fast as claimed',
+      reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
 });

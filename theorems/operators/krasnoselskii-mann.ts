@@ -34,10 +34,10 @@ export default theorem({
     '2*D/(k + 1)': 'the rate of the Halpern iteration',
   },
   without: {
-    averaging: { method: krasnoselskiiMann({ w: '1' }), reason: 'a rotation goes round forever' },
+    averaging: { method: krasnoselskiiMann({ w: '1' }), reason: 'on a rotation, the plain fixed-point iteration has a constant residual' },
     nonexpansive: {
       counterexample: on(expansion({ factor: 2, start: [1] }), { T: 10 }),
-      reason: 'a map that takes points apart',
+      reason: 'the map doubles distances',
     },
   },
 });

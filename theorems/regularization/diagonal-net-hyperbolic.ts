@@ -52,7 +52,7 @@ export default theorem({
     'an equal start': {
       where: { u_0: '(alpha + 0.5)*1_d' },
       counterexample: on(at, { X: [[1, 0]], alpha: 0.5, z: [0, -0.5] }),
-      reason: 'u ahead of v',
+      reason: 'an initialization with u > v changes the implicit regularizer',
     },
   },
 });

@@ -95,7 +95,7 @@ export default theorem({
   without: {
     'nearest-minimizer': {
       counterexample: on(singularLeastSquares({ rows: [[1, 0]], center: [0, 0], start: [1, 1] }), { h: 0.5, T: 20 }),
-      reason: 'from a start with a part in the null space, which stays, to the interpolant of least norm',
+      reason: 'the initial component in the null space never changes, so the limit is another minimizer',
     },
     h: { counterexample: steep(2.1, 30), reason: 'a step beyond 2/L diverges' },
     'gradient descent': {

@@ -49,7 +49,7 @@ export default theorem({
     'eta^4*L*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)': 'one more power',
   },
   without: {
-    'the penalty': { variant: { weight: 0 }, reason: 'the loss alone: the second power' },
-    'a quarter': { variant: { weight: 1 / 2 }, reason: 'twice the penalty is as wrong as none' },
+    'the penalty': { variant: { weight: 0 }, reason: 'the flow on the unmodified loss has an error of order eta^2' },
+    'the coefficient 1/4': { variant: { weight: 1 / 2 }, reason: 'twice the penalty leaves an error of order eta^2' },
   },
 });

@@ -41,7 +41,7 @@ export default theorem({
   without: {
     eta: {
       counterexample: on({ r: rows('0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 0.8; 0.5 -0.8'), u: [1, 0], T: 1, eta: 200 }),
-      reason: 'steps beyond 4',
+      reason: 'a step size far above 4 overshoots and increases the loss',
     },
   },
 });

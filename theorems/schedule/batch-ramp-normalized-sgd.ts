@@ -44,7 +44,7 @@ export default theorem({
         'the factor 1/sqrt(2)': {
           where: { y: 'x0 - eta*sqrt(2*B)/sigma*(g_1(x0) + g_2(x0))/2' },
           counterexample: place,
-          reason: 'the rule of SGD, twice the batch at the same rate, goes sqrt(2) times as far',
+          reason: 'doubling the batch size at the same learning rate, as for SGD, moves sqrt(2) times as far',
         },
       },
     },

@@ -29,9 +29,9 @@ export default theorem({
         'eta/(h*(2 - q))': 'no effect at all',
       },
       without: {
-        'plain SGD inside': {
+        'SGD without momentum': {
           method: ['x+ = x - eta*∇f(x) + 0.9*(x - x-)', 'y+ = beta*y + (1 - beta)*x+', 'y0 = x0'],
-          reason: 'the heavy ball inside',
+          reason: 'momentum changes the stationary variance',
         },
       },
     },

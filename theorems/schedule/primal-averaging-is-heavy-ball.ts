@@ -43,7 +43,7 @@ export default theorem({
         'z0 = x0',
         'y0 = x0',
       ],
-      reason: 'a plain mean, whose momentum grows',
+      reason: 'a uniform average corresponds to an increasing momentum',
     },
     'steps c eta': {
       method: [
@@ -53,7 +53,7 @@ export default theorem({
         'z0 = x0',
         'y0 = x0',
       ],
-      reason: 'the step of the points given to the heavy ball',
+      reason: 'the heavy-ball step size eta instead of c eta gives other iterates',
     },
   },
 });

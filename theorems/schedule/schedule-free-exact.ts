@@ -54,7 +54,7 @@ export default theorem({
     },
     averaging: {
       method: heavyBall({ eta: linearDecay('(1 - beta)*eta'), beta: 'beta' }),
-      reason: 'the heavy ball with linear decay has not come far in a short run',
+      reason: 'the heavy-ball method with linear decay is too slow in a short run',
     },
   },
 });

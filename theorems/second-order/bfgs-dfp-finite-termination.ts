@@ -53,7 +53,7 @@ export default theorem({
       scale: '|z|',
       mutants: { 'x_{n-1} = 0': 'a step less' },
       without: {
-        'exact line search': { where: { s_t: 'p_t' }, reason: 'steps of length 1' },
+        'exact line search': { where: { s_t: 'p_t' }, reason: 'with unit steps, the directions are not conjugate' },
         'an update': { where: { 'H_{t+1}': 'H_t' }, reason: 'steepest descent zigzags' },
       },
     },

@@ -53,7 +53,7 @@ export default theorem({
         'a perfect fit': {
           where: { r: 'A*x + c*(B*x)^2/2 + (I - A*pinv(A))*1_n' },
           counterexample: on({ A: rows('1; 0'), B: rows('0; 1'), c: [0, 1], x: [0.1], lambda: 0 }),
-          reason: 'what is left over bends, too',
+          reason: 'a nonzero residual adds a Hessian term that Gauss-Newton ignores, so the rate is only linear',
         },
       },
     },

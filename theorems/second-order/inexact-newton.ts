@@ -41,13 +41,13 @@ export default theorem({
     },
   },
   without: {
-    'strongly-convex': { counterexample: on(exact(0.1), { mu: 4 }), reason: 'four times the convexity there is' },
+    'strongly-convex': { counterexample: on(exact(0.1), { mu: 4 }), reason: 'the assumed mu is four times the true one' },
     'hessian-lipschitz': {
       counterexample: on(holderHessian({ mu: 1, p: 0.5, start: 1e-3 }), relativeError({ eps: 0, kind: 'short' }), {
         T: 1,
         M: 1,
       }),
-      reason: 'a curvature that changes infinitely fast at the minimizer',
+      reason: 'the Hessian is only Hölder continuous at the minimizer',
     },
   },
 });

@@ -48,8 +48,8 @@ export default theorem({
       scale: '|z|',
       mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
       without: {
-        memory: { where: { p_t: '-A*x_t' }, reason: 'without any it is steepest descent' },
-        'exact line search': { where: { s_t: 'p_t' }, reason: 'unit steps' },
+        memory: { where: { p_t: '-A*x_t' }, reason: 'L-BFGS without memory is steepest descent' },
+        'exact line search': { where: { s_t: 'p_t' }, reason: 'with unit steps, the directions are not conjugate' },
       },
     },
     end: { claim: 'x_n = 0', standing: 'kolda1998', scale: '|z|', mutants: { 'x_{n-1} = 0': 'a step less' } },

@@ -29,7 +29,7 @@ export default theorem({
   without: {
     'self-concordant': {
       counterexample: on(barrier(1.3), { s: 16 }),
-      reason: 'a barrier sixteen times as soft as claimed',
+      reason: 'assumes that f/16 is self-concordant, but only f is',
     },
   },
 });

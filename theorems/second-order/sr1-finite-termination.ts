@@ -40,7 +40,7 @@ export default theorem({
   without: {
     'the SR1 update': {
       where: { 'H_{t+1}': "H_t + (u_t*s_t' + s_t*u_t' - <u_t, y_t>*s_t*s_t'/<s_t, y_t>)/<s_t, y_t>" },
-      reason: 'BFGS wants a line search',
+      reason: 'BFGS with unit steps has no finite termination',
     },
   },
 });

@@ -67,5 +67,5 @@ export default theorem({
       },
     },
   },
-  without: { interpolation: { counterexample: apart, reason: 'two minimizers: the noise stays' } },
+  without: { interpolation: { counterexample: apart, reason: 'the components have different minimizers, which leaves a noise floor' } },
 });

@@ -26,7 +26,7 @@ export default theorem({
   without: {
     'bounded-moment': {
       counterexample: on(slope, symmetricSpikes({ m: 2, size: 10, p: 2 }), { T: 30, G: 0.05 }),
-      reason: 'noise far larger than told',
+      reason: 'the noise is far above the assumed moment bound',
     },
   },
 });

@@ -80,11 +80,11 @@ export default theorem({
   without: {
     'expected-smoothness': {
       counterexample: on(pair(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }),
-      reason: 'a tenth of what there is',
+      reason: 'the expected smoothness constant is ten times the assumed L',
     },
     'strongly-convex': {
       counterexample: on(pair(0.1, 0.1, 0, 1), { h: 0.1, T: 20, L: 1, mu: 1 }),
-      reason: 'less curvature than told',
+      reason: 'the assumed mu is ten times the true one',
     },
   },
 });

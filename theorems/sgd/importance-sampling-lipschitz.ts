@@ -44,10 +44,10 @@ export default theorem({
     'start + noise/4': { counterexample: steepOne([0, 1, 0], 0, 0.05, 60), reason: 'a quarter of the floor' },
   },
   without: {
-    'draws by curvature': {
+    'sampling proportional to the smoothness constants': {
       method: stochasticGradientDescent,
       counterexample: on(steepOne([0, 0, 0], 1, 0.95, 4), uniformSampling({})),
-      reason: 'the steep example overshoots when drawn as often as the others',
+      reason: 'with uniform sampling, steps on the component of largest curvature overshoot',
     },
   },
 });

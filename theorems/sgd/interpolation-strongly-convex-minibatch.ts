@@ -88,7 +88,7 @@ export default theorem({
           T: 6,
         },
       ),
-      reason: 'two minimizers: the noise stays',
+      reason: 'the components have different minimizers, which leaves a noise floor',
     },
   },
 });

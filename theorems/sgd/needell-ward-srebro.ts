@@ -65,7 +65,7 @@ export default theorem({
   without: {
     'variance-at-minimizer': {
       counterexample: on(parabolas([1, 0.1], 0, 0.5, 12), { sigma2: 0.01 }),
-      reason: 'less than there is',
+      reason: 'the variance at the minimizer is larger than assumed',
     },
   },
 });

@@ -22,7 +22,7 @@ export default theorem({
   without: {
     isotropic: {
       counterexample: on(run, { h: 2 }),
-      reason: 'four times the true curvature: steps too short to forget',
+      reason: 'the assumed curvature is four times the true one, so the step sizes are too small',
     },
   },
 });

@@ -22,7 +22,7 @@ export default theorem({
     'the loss at the solution': {
       method: aimingAt('(f_i(x*) - 100*G*D)'),
       counterexample: on(tugOfWar({ points: [-1, 1], start: 0.01 }), { T: 3 }),
-      reason: 'a lower loss in its place',
+      reason: 'a target far below the optimal loss makes the steps too large',
     },
   },
 });

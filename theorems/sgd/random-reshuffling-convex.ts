@@ -29,7 +29,7 @@ export default theorem({
   without: {
     'variance-at-minimizer': {
       counterexample: on(apart, { h: 1, T: 4, sigma2: 0.01 }),
-      reason: 'components that disagree more than told',
+      reason: 'the variance at the minimizer is larger than assumed',
     },
     h: { counterexample: on(oneCurved, { h: 12, T: 20 }), reason: 'steps beyond 2/L diverge' },
   },

@@ -40,10 +40,10 @@ export default theorem({
     '(1 - 1/(kappa^2 - 1))^k*|e|^2': 'the least singular value left out of the norm',
   },
   without: {
-    'longer rows more often': {
+    'sampling proportional to the squared row norms': {
       where: { p_i: '1/n' },
       counterexample: on({ A: rows('1 0; 1 0; 1 0; 0 1.9'), e: [0, 1], k: 3 }),
-      reason: 'drawn alike, the long row comes too rarely',
+      reason: 'uniform sampling selects the row with the largest norm too rarely',
     },
   },
 });

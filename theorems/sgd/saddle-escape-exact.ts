@@ -33,7 +33,7 @@ export default theorem({
   without: {
     'additive-noise': {
       counterexample: on(top, noNoise({ sigma2: 0 }), { q: 0.5, T: 6, sigma2: 1 }),
-      reason: 'without noise it stays on top',
+      reason: 'without noise, the iterate stays at the stationary point',
     },
   },
 });

@@ -42,6 +42,6 @@ export default theorem({
     },
   },
   without: {
-    'component-minima': { counterexample: on(apart, { S: 0.1 }), reason: 'components that disagree more than told' },
+    'component-minima': { counterexample: on(apart, { S: 0.1 }), reason: 'the interpolation error S is larger than assumed' },
   },
 });

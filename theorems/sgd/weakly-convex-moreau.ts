@@ -42,11 +42,11 @@ export default theorem({
   without: {
     'weakly-convex': {
       counterexample: on(wells(1, 0.05), { eta: 0.01, T: 120, rho: 1.05 }),
-      reason: 'a hill twice as sharp',
+      reason: 'the negative curvature is almost twice the assumed rho',
     },
     'bounded-second-moment': {
       counterexample: on(wells(2, 0.3), { eta: 0.2, T: 400, G: 0.5 }),
-      reason: 'slopes up to eight times as steep',
+      reason: 'the gradients are up to eight times the assumed bound',
     },
   },
 });

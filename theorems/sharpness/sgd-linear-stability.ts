@@ -54,7 +54,7 @@ export default theorem({
         'no example twice in a batch': {
           where: { p_t: '~ (1..n)^n' },
           counterexample: uneven(2),
-          reason: 'more noise',
+          reason: 'sampling with replacement has a larger variance',
         },
       },
     },

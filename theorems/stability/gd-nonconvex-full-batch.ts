@@ -37,7 +37,7 @@ export default theorem({
   without: {
     smooth: {
       counterexample: on(hill([1, 0, -1], 0.1, 5), { L: 0.1 }),
-      reason: 'a hill ten times as sharp as claimed',
+      reason: 'the negative curvature is ten times the assumed L',
     },
   },
 });

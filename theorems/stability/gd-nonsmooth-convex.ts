@@ -49,7 +49,7 @@ export default theorem({
             'v_{t+1}': 'v_t - eta*((n - 1)*exp(v_t)/|exp(v_t)|_1 + a)/n',
           },
           counterexample: many,
-          reason: 'a soft maximum',
+          reason: 'with log-sum-exp in place of the maximum, the two runs stay close',
         },
       },
     },

@@ -58,12 +58,12 @@ export default theorem({
   without: {
     'losses that are not negative': {
       where: { 'l(w, z)': '-L*a_z*sum_{j<=d} cos(w_j - x_{z,j})' },
-      reason: 'the same losses, lowered',
+      reason: 'subtracting a constant from the losses lowers the bound but not the gap',
     },
     'smooth losses': {
       where: { 'l(w, z)': 'L*|w - x_z|' },
       counterexample: apart(1, [1, -1], 1),
-      reason: 'a kink',
+      reason: 'for the absolute loss, the gap is linear in the distance of the models',
     },
   },
 });

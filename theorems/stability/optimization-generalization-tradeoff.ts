@@ -57,7 +57,7 @@ export default theorem({
   without: {
     convex: {
       counterexample: on(cosines({ rows: [[1]], minimizer: [0], start: [Math.PI] }), { m: 100, h: 0.1, T: 60 }),
-      reason: 'a flat hilltop at the start',
+      reason: 'SGD does not leave a local maximum',
     },
     'independent examples': {
       variant: { copies: true },

@@ -56,7 +56,7 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(parabola(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),
-      reason: 'ten times the convexity there is',
+      reason: 'the assumed mu is ten times the true one',
     },
   },
 });

@@ -63,6 +63,6 @@ export default theorem({
   },
   examples: oneSteep,
   without: {
-    smooth: { counterexample: on(oneSteep, { L: 0.1, mu: 0.1 }), reason: 'ten times the curvature that is assumed' },
+    smooth: { counterexample: on(oneSteep, { L: 0.1, mu: 0.1 }), reason: 'the curvature is ten times the assumed L' },
   },
 });

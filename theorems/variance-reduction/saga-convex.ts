@@ -39,6 +39,6 @@ export default theorem({
     '(3*L*D^2 + 4*n*Delta/3)/k^3': { counterexample: on(alike(4), { T: 8 }), reason: 'a rate 1/k^3' },
   },
   without: {
-    smooth: { counterexample: on(alike(4), { T: 8, L: 0.1 }), reason: 'ten times the curvature that is assumed' },
+    smooth: { counterexample: on(alike(4), { T: 8, L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
   },
 });

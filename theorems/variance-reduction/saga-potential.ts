@@ -64,12 +64,12 @@ export default theorem({
   without: {
     'strongly-convex': {
       counterexample: on(forgotten([1, 0]), { mu: 0.5 }),
-      reason: 'five times the true strong convexity',
+      reason: 'the assumed mu is five times the true one',
     },
-    smooth: { counterexample: on(forgotten([0, 1]), { L: 0.1 }), reason: 'the step overshoots tenfold' },
+    smooth: { counterexample: on(forgotten([0, 1]), { L: 0.1 }), reason: 'the curvature is ten times the assumed L, so the step overshoots' },
     'the weight of the distance': {
       parameters: { c: '1/(8*eta*(1 - eta*mu)*n)' },
-      reason: 'at a quarter of it the new entry of the table outweighs the step',
+      reason: 'with a quarter of the weight, the table term grows by more than the distance term decreases',
     },
   },
 });
