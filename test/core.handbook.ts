@@ -9,6 +9,7 @@ import { citation } from '../src/simulation/reference.js';
 import { TestRunner } from '../src/simulation/testRunner.js';
 import type { Claim, Theorem } from '../src/simulation/theorem.js';
 import { testClaim } from '../src/testing/testClaim.js';
+import { specOf } from '../src/theorem/theorem.js';
 import { library } from './support/library.js';
 import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from './support/trivialBound.js';
 
@@ -32,6 +33,30 @@ it('can typeset the formulas of every summary', () => {
     const parts = theorems[id].summary!.split('$');
     expect(parts.length % 2, `${id}: a dollar sign is missing`).toBe(1);
     for (const latex of parts.filter((_, i) => i % 2 === 1)) expect(() => mathml(latex), id).not.toThrow();
+  }
+});
+
+it('states each core theorem before its evidence', () => {
+  const statement = ['assumes', 'method', 'experiment', 'parameters', 'where', 'when', 'claim', 'claims'];
+  const evidence = [
+    'testRanges',
+    'proof',
+    'proofSketch',
+    'attainedAt',
+    'tightness',
+    'examples',
+    'mutants',
+    'without',
+    'demo',
+  ];
+  for (const id of core) {
+    const spec = specOf(theorems[id])!;
+    for (const part of [spec, ...Object.values(spec.claims ?? {})]) {
+      const fields = Object.keys(part);
+      const statementEnd = fields.findLastIndex((field) => statement.includes(field));
+      const misplaced = fields.slice(0, statementEnd).filter((field) => evidence.includes(field));
+      expect(misplaced, `${id}: move these fields below the statement`).toEqual([]);
+    }
   }
 });
 

@@ -1,17 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** Gradients that grow by the factor beta2/beta1 per iteration. With eta lambda = 1, the weight is the last update. */
-const growing = on({
-  w: 0,
-  lambda: 1,
-  g: tabulate(40, (t) => (0.5 / 0.9) ** (39 - t)),
-  beta1: 0.5,
-  beta2: 0.9,
-  eta: 1,
-});
-const steady = on({ w: 0, lambda: 1, g: tabulate(40, () => 1), beta1: 0.5, beta2: 0.5, eta: 0.5 });
-
 export default theorem({
   title: 'AdamW: bounded weights',
   summary:
@@ -34,15 +23,6 @@ export default theorem({
     beta1: '[0, beta2]',
     lambda: '(0, 1]',
   },
-  testRanges: {
-    T: '1..40',
-    g: '[-1, 1]^T',
-    w: '[-3, 3]',
-    eta: '[0.001, 1]',
-    lambda: '[0.1, 1]',
-    beta2: '[0.5, 0.999]',
-  },
-  when: 'g_1 != 0',
   where: {
     m_0: '0',
     v_0: '0',
@@ -54,6 +34,7 @@ export default theorem({
     U: '(1 - beta1)/sqrt((1 - beta2)*(1 - beta1^2/beta2))',
     r: '(1 - eta*lambda)^T',
   },
+  when: 'g_1 != 0',
   symbols: {
     T: 'number of iterations',
     g: 'gradients of one weight',
@@ -71,17 +52,45 @@ export default theorem({
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
       standing: 'derived: docs/derivations.md#the-box-of-adamw',
-      attainedAt: steady,
+      attainedAt: steady(),
       mutants: {
-        'r*|x_0| + 1/lambda': { counterexample: growing, reason: 'claims the radius 1/lambda of sign descent, which large step sizes exceed' },
+        'r*|x_0| + 1/lambda': {
+          counterexample: growing(),
+          reason: 'claims the radius 1/lambda of sign descent, which large step sizes exceed',
+        },
       },
     },
     any: {
       claim: '|x_T| <= r*|x_0| + (1 - r)*U/lambda',
+      summary: 'a larger box for every step size',
       standing:
         'derived: By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
-      summary: 'a larger box for every step size',
-      attainedAt: growing,
+      attainedAt: growing(),
     },
   },
+
+  testRanges: {
+    T: '1..40',
+    g: '[-1, 1]^T',
+    w: '[-3, 3]',
+    eta: '[0.001, 1]',
+    lambda: '[0.1, 1]',
+    beta2: '[0.5, 0.999]',
+  },
 });
+
+/** Gradients that grow by the factor beta2/beta1 per iteration. With eta lambda = 1, the weight is the last update. */
+function growing() {
+  return on({
+    w: 0,
+    lambda: 1,
+    g: tabulate(40, (t) => (0.5 / 0.9) ** (39 - t)),
+    beta1: 0.5,
+    beta2: 0.9,
+    eta: 1,
+  });
+}
+
+function steady() {
+  return on({ w: 0, lambda: 1, g: tabulate(40, () => 1), beta1: 0.5, beta2: 0.5, eta: 0.5 });
+}

@@ -15,9 +15,8 @@ export default theorem({
 
   method: ['m+ = beta1*m + (1 - beta1)*g(x)', 'x+ = (1 - eta*lambda)*x - eta*m+'],
   parameters: { eta: '(0, 1]', lambda: '(0, 1]', beta1: '[0, 1)', x0: '0' },
-  testRanges: { eta: '[0.0001, 0.1]', lambda: '[0.01, 1]', beta1: '[0, 0.95]' },
-  symbols: { lambda: '$\\lambda$ weight decay', a: 'decay factor of one step' },
   where: { a: '(1 - eta*lambda)' },
+  symbols: { lambda: '$\\lambda$ weight decay', a: 'decay factor of one step' },
   claims: {
     exact: {
       claim: 'Var[x] = eta/(lambda*(2 - eta*lambda)) * (1 - beta1)/(1 + beta1) * (1 + a*beta1)/(1 - a*beta1)',
@@ -30,11 +29,13 @@ export default theorem({
     },
     simple: {
       claim: 'abs(Var[x]/(eta/(2*lambda)) - 1) <= eta*lambda/(1 - beta1)',
+      summary: 'the approximation of the source, with its error',
       standing:
         'derived: With u = eta lambda, the ratio is the product of 2/(2 - u), (1 + a beta1)/(1 + beta1) and (1 - beta1)/(1 - a beta1). The first factor is 1/(1 - u/2) <= 1 + u, the second lies in [1 - u/2, 1], and the third in [1 - u/(1 - beta1), 1].',
-      summary: 'the approximation of the source, with its error',
       mutants: { 'eta*lambda': 'claims that the error does not depend on the momentum' },
     },
   },
+
+  testRanges: { eta: '[0.0001, 0.1]', lambda: '[0.01, 1]', beta1: '[0, 0.95]' },
   examples: on({ eta: 0.001, lambda: 0.1, beta1: 0.9 }),
 });

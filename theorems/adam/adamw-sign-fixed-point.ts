@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 
-const parabola = quadratic({ spectrum: [1], start: [1] });
-
 export default theorem({
   title: 'Sign descent with decoupled weight decay: KKT points on a box',
   summary:
@@ -19,7 +17,6 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below'],
   method: 'x+ = (1 - eta*lambda)*x - eta*sign(∇f(x))',
   where: ['lambda > 0', '0 < eta <= 1/lambda', 'inside = (lambda*|x0|_inf <= 1)'],
-  testRanges: { T: '1..40', lambda: '[0.01*sqrt(L/Delta), 10*sqrt(L/Delta)]', eta: '[0.0001/lambda, 1/lambda]' },
   when: 'Delta > 0',
   symbols: {
     eta: 'learning rate [X]',
@@ -31,19 +28,25 @@ export default theorem({
       claim: 'mean_{j<k} (|∇f(x_j)|_1 + lambda*<∇f(x_j), x_j>) <= Delta/(eta*k) + 2*eta*d*L when k >= 1 and inside',
       standing:
         'derived: Inside the box, each coordinate moves by at most 2 eta. By the descent lemma, f decreases by at least eta times the residual minus 2 eta^2 d L. Sum over the iterations.',
-      tightness: { 0.95: on(parabola, { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
+      tightness: { 0.95: on(parabola(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
       mutants: {
         'Delta/(eta*k)': {
-          counterexample: on(parabola, { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),
+          counterexample: on(parabola(), { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),
           reason: 'omits the error floor',
         },
       },
     },
     box: {
       claim: '|x|_inf <= 1/lambda when inside',
-      standing: 'derived: The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
       summary: 'the iterates stay in the box',
+      standing: 'derived: The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
       mutants: { '1/(2*lambda)': 'half the radius of the box' },
     },
   },
+
+  testRanges: { T: '1..40', lambda: '[0.01*sqrt(L/Delta), 10*sqrt(L/Delta)]', eta: '[0.0001/lambda, 1/lambda]' },
 });
+
+function parabola() {
+  return quadratic({ spectrum: [1], start: [1] });
+}

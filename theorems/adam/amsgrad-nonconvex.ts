@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { amsGrad } from 'boundlab/methods';
 import { huber, noNoise } from 'boundlab/scenarios';
 
-const slope = on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
-
 // Proof idea: with b = beta1/(1 - beta1), the point z = x + b (x - x_-) moves by -W g + b (W_- - W) m. The diagonal
 // preconditioner W decreases from 1/eps and stays above 1/(Ginf + eps), so the terms with W_- - W telescope.
 export default theorem({
@@ -28,13 +26,7 @@ export default theorem({
     'noise = alpha*L*d*Ginf^2/((1 - beta1)*eps^2)',
     'changes = d*Ginf^2*(1/(1 - beta1) + alpha*L*b^2/eps)/(eps*k)',
   ],
-  testRanges: {
-    T: '1..20',
-    beta1: '{0, 0.5, 0.9}',
-    beta2: '{0.9, 0.5, 0.999}',
-    alpha: '[0.01*G/L, 10*G/L]',
-    eps: '[0.1*G, 10*G]',
-  },
+  when: 'G > 0',
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -44,11 +36,17 @@ export default theorem({
     noise: 'term of the noise',
     changes: 'term of the changes of the preconditioner',
   },
-  when: 'G > 0',
   claim: 'E[meanGradSquared] <= (Ginf + eps)*(start + noise + changes) when k >= 1',
   standing: 'conjectured: the constants',
 
-  tightness: { 0.8: on(slope, { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
+  testRanges: {
+    T: '1..20',
+    beta1: '{0, 0.5, 0.9}',
+    beta2: '{0.9, 0.5, 0.999}',
+    alpha: '[0.01*G/L, 10*G/L]',
+    eps: '[0.1*G, 10*G]',
+  },
+  tightness: { 0.8: on(slope(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
   examples: on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), {
     beta1: 0.5,
     beta2: 0.9,
@@ -70,3 +68,7 @@ export default theorem({
     },
   },
 });
+
+function slope() {
+  return on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }));
+}

@@ -7,7 +7,6 @@ const amsGrad = (kept: string) => [
   `v+ = ${kept}`,
   'x+ = proj(x - alpha/sqrt(k + 1)*m+/sqrt(v+))',
 ];
-const corner = on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1, q: 0 });
 
 export default theorem({
   title: 'AMSGrad: regret bound',
@@ -20,17 +19,11 @@ export default theorem({
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
   tier: 'core',
   survey: { method: 'adam', setting: 'convex', order: 'regret √T', note: 'AMSGrad, since Adam can diverge' },
+
   assumes: ['online-losses', 'box(Dinf)'],
   method: amsGrad('max(v, s+)'),
   parameters: { beta2: '(0, 1)', q: '[0, 1)', beta1: 'sqrt(q*beta2)' },
   where: ['alpha > 0'],
-  testRanges: {
-    T: '1..60',
-    beta2: '{0.75, 0.1, 0.99}',
-    q: '[0, 0.9]',
-    alpha: '[0.05*Dinf*sqrt(1 - beta2), 20*Dinf*sqrt(1 - beta2)]',
-  },
-
   symbols: {
     q: '$\\gamma$ the ratio beta1^2/beta2',
   },
@@ -39,7 +32,7 @@ export default theorem({
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q when k >= 1 and Q > 0',
       standing: 'alacaoglu2020, Theorem 1',
-      tightness: { 0.7: on(corner, { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
+      tightness: { 0.7: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
         'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the second term',
         'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q': 'omits the first term',
@@ -56,7 +49,7 @@ export default theorem({
           reason: 'Adam forgets the rare large gradient, so its regret grows linearly',
         },
         box: {
-          counterexample: on(corner, { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, Dinf: 1 }),
+          counterexample: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, Dinf: 1 }),
           reason: 'the box is twice as wide as assumed',
         },
       },
@@ -64,9 +57,20 @@ export default theorem({
     plain: {
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and q == 0',
-      standing: 'conjectured',
       summary: 'without momentum, half of the second term suffices',
-      attainedAt: on(corner, { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
+      standing: 'conjectured',
+      attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
     },
   },
+
+  testRanges: {
+    T: '1..60',
+    beta2: '{0.75, 0.1, 0.99}',
+    q: '[0, 0.9]',
+    alpha: '[0.05*Dinf*sqrt(1 - beta2), 20*Dinf*sqrt(1 - beta2)]',
+  },
 });
+
+function corner() {
+  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1, q: 0 });
+}

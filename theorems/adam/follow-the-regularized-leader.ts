@@ -37,5 +37,7 @@ export default theorem({
   mutants: {
     'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i g_i*u + penalty*u^2/2': 'old gradients as important as new ones',
   },
-  without: { beta2: { parameters: { beta2: 'beta' }, reason: 'beta2 = beta instead of beta^2 gives another regularizer' } },
+  without: {
+    beta2: { parameters: { beta2: 'beta' }, reason: 'beta2 = beta instead of beta^2 gives another regularizer' },
+  },
 });

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { huber, noNoise, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number) => huber({ L: 1, kink: 1, start });
-const exact = on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps: '100*G', eta: '(1 - beta1)*eps/L' });
-
 export default theorem({
   title: 'Adam with a fixed epsilon, smooth non-convex: O(1/√T) rate',
   summary:
@@ -31,19 +28,18 @@ export default theorem({
   ],
   parameters: { beta1: '[0, 1)', beta2: '[0, 1)' },
   where: ['eps > 0', '0 < eta <= (1 - beta1)*eps/L'],
-  testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
-
+  when: 'G > 0',
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     eps: '$\\varepsilon$ constant added to the denominator [F/X]',
     eta: 'step size [X]',
   },
-  when: 'G > 0',
   claim:
     'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
   standing: 'derived: docs/derivations.md#adam-with-a-fixed-epsilon',
 
-  tightness: { 0.98: on(exact, { beta1: 0, T: 1 }) },
+  testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
+  tightness: { 0.98: on(exact(), { beta1: 0, T: 1 }) },
   examples: on(parabola(2), noNoise({ sigma2: 0 }), {
     beta1: 0.5,
     beta2: 0.9,
@@ -63,14 +59,22 @@ export default theorem({
       reason: 'half the noise term',
     },
     '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
-      counterexample: on(exact, { eps: '0.01*G', beta1: 0, T: 20 }),
+      counterexample: on(exact(), { eps: '0.01*G', beta1: 0, T: 20 }),
       reason: 'replaces the denominator Ginf + eps by eps',
     },
   },
   without: {
     eta: {
-      counterexample: on(exact, { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
+      counterexample: on(exact(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
       reason: 'the step size is three times the largest admissible one',
     },
   },
 });
+
+function parabola(start: number) {
+  return huber({ L: 1, kink: 1, start });
+}
+
+function exact() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps: '100*G', eta: '(1 - beta1)*eps/L' });
+}

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { coordinateSigns, huber, noNoise, spectralDented } from 'boundlab/scenarios';
 
-/** A Huber function, started far out on its linear part, where the gradient norm is largest. */
-const slope = huber({ L: 1, kink: 0.1, start: 10 });
-
 export default theorem({
   title: 'Adam, smooth non-convex: O(log T/√T) rate',
   summary:
@@ -38,13 +35,7 @@ export default theorem({
     'S = G + sqrt(eps)',
     'K = (alpha*S*L*(1 - beta1) + 12*S^2*sqrt((1 - beta1)*(1 - beta2)/(1 - beta1/beta2)) + 2*alpha^2*L^2*beta1/sqrt(1 - beta2))/((1 - beta1/beta2)*(1 - beta2))',
   ],
-  testRanges: {
-    T: '1..20',
-    beta2: '{0.9, 0.5, 0.999}',
-    beta1: '[0, 0.99]',
-    alpha: '[0.01*G/L, 10*G/L]',
-    eps: '[(0.001*G)^2, G^2]',
-  },
+  when: ['G > 0', 'beta1 < beta2'],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -59,14 +50,13 @@ export default theorem({
     S: 'R for the Euclidean norm',
     K: 'factor of the logarithm for the Euclidean norm',
   },
-  when: ['G > 0', 'beta1 < beta2'],
   claims: {
     published: {
       claim:
         'E[(sum_{j<k} (1 - beta1^(T - j))*|∇f(x_j)|^2)/N] <= (start + steps + noise + lag)/(T - beta1/(1 - beta1)) when k == T and T > beta1/(1 - beta1)',
       standing: 'defossez2022, Theorem 4',
       tightness: {
-        0.1: on(slope, noNoise({ sigma2: 0 }), {
+        0.1: on(slope(), noNoise({ sigma2: 0 }), {
           beta2: 0.99,
           beta1: 0.495,
           alpha: '0.09*G/L',
@@ -103,14 +93,21 @@ export default theorem({
       },
     },
   },
-  informativeFrom: on(slope, noNoise({ sigma2: 0 }), {
+
+  testRanges: {
+    T: '1..20',
+    beta2: '{0.9, 0.5, 0.999}',
+    beta1: '[0, 0.99]',
+    alpha: '[0.01*G/L, 10*G/L]',
+    eps: '[(0.001*G)^2, G^2]',
+  },
+  informativeFrom: on(slope(), noNoise({ sigma2: 0 }), {
     beta2: 0.99999,
     beta1: 0,
     alpha: '0.05*G/L',
     eps: '(0.1*G)^2',
     T: 187925,
   }),
-
   demo: {
     on: ({ T }) =>
       on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
@@ -124,3 +121,8 @@ export default theorem({
     yLabel: 'weighted average squared gradient norm',
   },
 });
+
+/** A Huber function, started far out on its linear part, where the gradient norm is largest. */
+function slope() {
+  return huber({ L: 1, kink: 0.1, start: 10 });
+}

@@ -45,7 +45,12 @@ export default theorem({
       standing: 'conjectured',
       tolerance: 1e-9,
       mutants: { 'x+ = x when A == D': 'a point that stays' },
-      without: { eta: { parameters: { eta: '2*(A + eps/h)' }, reason: 'without the momentum factor in the step size, the cycle has another amplitude' } },
+      without: {
+        eta: {
+          parameters: { eta: '2*(A + eps/h)' },
+          reason: 'without the momentum factor in the step size, the cycle has another amplitude',
+        },
+      },
     },
     repels: {
       claim: '|x| >= (1 + 2*(A - R)/(R + eps/h))^k*D when k >= 1 and R <= A',

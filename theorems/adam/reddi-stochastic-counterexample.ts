@@ -12,7 +12,6 @@ export default theorem({
   source: 'reddi2018, Theorem 3',
   tier: 'core',
 
-  where: { 'f(x)': 'x', c: '(1 - 1/m)/sqrt(1 + 4*beta2*(m - 1)) - 1/(m*sqrt(1 - beta2))' },
   method: [
     'i ~ 1..m',
     'g = (2*m - 1)*∇f(x) if i = 1 else -∇f(x)',
@@ -20,7 +19,7 @@ export default theorem({
     'x+ = x - g/sqrt(v+)',
   ],
   parameters: { m: '2..inf', beta2: '[0, 1)', x0: '0' },
-  testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
+  where: { 'f(x)': 'x', c: '(1 - 1/m)/sqrt(1 + 4*beta2*(m - 1)) - 1/(m*sqrt(1 - beta2))' },
   symbols: { m: 'inverse probability of the large gradient', c: 'lower bound on the mean step' },
   claims: {
     climbs: {
@@ -38,11 +37,13 @@ export default theorem({
     },
     rare: {
       claim: 'c >= 1/(12*sqrt(m)) when m >= 8/(1 - beta2)',
+      summary: 'the drift is positive if the large gradient is rare enough',
       standing:
         'derived: For such m, the first term of c is at least 7/(16 sqrt(m)) and the second is at most 1/sqrt(8m).',
-      summary: 'the drift is positive if the large gradient is rare enough',
       mutants: { 'when m >= 2': 'omits the condition that the large gradient is rare' },
     },
   },
+
+  testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
   examples: on({ m: 16, beta2: 0.5, T: 2 }),
 });

@@ -38,6 +38,9 @@ export default theorem({
   examples: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.001, rho: 0.9, q: 0.01, T: 5 }),
   mutants: { '|y - x0| = c*|x - x0|': 'steps that grow with the loss' },
   without: {
-    'an epsilon that is scaled': { method: adadelta('b^2'), reason: 'a fixed epsilon shortens the steps when the loss is scaled down' },
+    'an epsilon that is scaled': {
+      method: adadelta('b^2'),
+      reason: 'a fixed epsilon shortens the steps when the loss is scaled down',
+    },
   },
 });

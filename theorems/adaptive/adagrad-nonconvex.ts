@@ -14,22 +14,22 @@ export default theorem({
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: ['v+ = v + g(x)^2', 'x+ = x - alpha*g(x)/sqrt(eps + v+)'],
   where: ['alpha > 0', 'eps > 0', 'R = Ginf + sqrt(eps)'],
-  testRanges: { T: '1..20', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
+  when: 'G > 0',
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
     eps: '$\\varepsilon$ constant under the square root [F^2/X^2]',
     R: 'gradient bound plus the square root of epsilon',
   },
-  when: 'G > 0',
   claim: 'E[meanGradSquared] <= (2*R*Delta/alpha + (4*d*R^2 + alpha*d*R*L)*log(1 + k*R^2/eps))/sqrt(k) when k >= 1',
   standing: 'defossez2022, Theorem 1',
+
+  testRanges: { T: '1..20', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
   informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }), {
     alpha: '0.3*G/L',
     eps: '(0.1*G)^2',
     T: 5300,
   }),
-
   tightness: {
     0.02: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] }), noNoise({ sigma2: 0 }), {
       alpha: '0.01*G/L',

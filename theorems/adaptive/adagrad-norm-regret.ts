@@ -24,5 +24,7 @@ export default theorem({
     '0.7*R*sqrt(s)': 'half the bound',
     'sqrt(2)*R*sqrt(s/k)': 'a regret that does not grow',
   },
-  without: { 'bounded-set': { counterexample: on(corner, { R: 0.2 }), reason: 'the diameter is ten times the assumed one' } },
+  without: {
+    'bounded-set': { counterexample: on(corner, { R: 0.2 }), reason: 'the diameter is ten times the assumed one' },
+  },
 });

@@ -29,5 +29,10 @@ export default theorem({
 
   examples: on({ X: rows('1 0.5 -1 0.2; 0.3 1 0.4 -1'), S: rows('1 0 -0.5 1; 0.2 1 1 0') }),
   mutants: { '|x|/sqrt(n)': 'the same at every width', 'n*(|x|/sqrt(n))': 'growth with the width itself, as for Adam' },
-  without: { 'the factor of the width': { where: { U: "G*(G'*G)^(-1/2)" }, reason: 'the unscaled polar factor is smaller by sqrt(max(m, n))' } },
+  without: {
+    'the factor of the width': {
+      where: { U: "G*(G'*G)^(-1/2)" },
+      reason: 'the unscaled polar factor is smaller by sqrt(max(m, n))',
+    },
+  },
 });

@@ -33,14 +33,21 @@ export default theorem({
       claim: '|U|_F/sqrt(A*B) = 1/sqrt(max(A, B))',
       standing: 'liu2025',
       mutants: { '1/sqrt(min(A, B))': 'the shorter side' },
-      without: { 'full rank': { where: { U: "1_A*G_1'/(sqrt(A)*|G_1|)" }, reason: 'a gradient of rank 1 gives a smaller update' } },
+      without: {
+        'full rank': {
+          where: { U: "1_A*G_1'/(sqrt(A)*|G_1|)" },
+          reason: 'a gradient of rank 1 gives a smaller update',
+        },
+      },
     },
     adam: {
       claim: 'E[m^2/v] = (1 - beta1)/(1 + beta1)*(1 + beta1^k)/(1 - beta1^k)',
       standing: 'conjectured',
       summary: 'the mean square of Adam’s step',
       mutants: { '1': 'steps as long as the rate', '(1 - beta1)/(1 + beta1)': 'the limit, from the first step on' },
-      without: { 'gradients of mean 0': { where: { g: '1_k' }, reason: 'with constant gradients, the update has size 1' } },
+      without: {
+        'gradients of mean 0': { where: { g: '1_k' }, reason: 'with constant gradients, the update has size 1' },
+      },
     },
   },
   examples: on({ G: rows('1 2; 2 1; 0 1'), k: 6, beta1: 0.9, beta2: 0.99 }),

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { huber, noNoise, sumOfCosines } from 'boundlab/scenarios';
 
-const hills = sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] });
-const exact = noNoise({ sigma2: 0 });
-
 export default theorem({
   title: 'RMSProp, smooth non-convex: O(log T/√T) rate',
   summary:
@@ -21,7 +18,7 @@ export default theorem({
   method: ['v+ = beta2*v + g(x)^2', 'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*g(x)/sqrt(eps + v+)'],
   parameters: { beta2: '(0, 1)' },
   where: ['alpha > 0', 'eps > 0', 'R = Ginf + sqrt(eps)', 'C = 4*d*R^2/sqrt(1 - beta2) + alpha*d*R*L/(1 - beta2)'],
-  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
+  when: 'G > 0',
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -29,23 +26,23 @@ export default theorem({
     R: 'gradient bound plus the square root of epsilon',
     C: 'factor of the noise and the step size',
   },
-  when: 'G > 0',
   claim: 'E[meanGradSquared] <= 2*R*Delta/(alpha*k) + C*(log(1 + R^2/((1 - beta2)*eps))/k - log(beta2)) when k >= 1',
   standing: 'defossez2022, Theorem 2',
-  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), exact, {
+
+  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
+  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), exact(), {
     beta2: 0.999,
     alpha: '0.1*G/L',
     eps: '(0.1*G)^2',
     T: 4194,
   }),
-
-  tightness: { 0.02: on(hills, exact, { beta2: 0.5, alpha: '2*G/L', eps: '(0.1*G)^2', T: 400 }) },
+  tightness: { 0.02: on(hills(), exact(), { beta2: 0.5, alpha: '2*G/L', eps: '(0.1*G)^2', T: 400 }) },
   mutants: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'omits the error floor' },
   without: {
     'surely-bounded-gradient': {
       claim:
         '4*G*Delta/(alpha*k) + 2*d*G*(8*G + alpha*L)/(1 - beta2)*(log(1 + 4*G^2/((1 - beta2)*eps))/k - log(beta2))',
-      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exact, {
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exact(), {
         beta2: 0.9,
         alpha: 'G/L',
         eps: '(0.1*G)^2',
@@ -56,3 +53,11 @@ export default theorem({
     },
   },
 });
+
+function hills() {
+  return sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}

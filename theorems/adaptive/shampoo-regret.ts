@@ -1,15 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** A single weight whose gradients alternate in sign. */
-const turns = on({ G: tabulate(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });
-
-/** Pseudorandom 4 by 3 matrices. Each is followed by its negative, so the preceding step increases the loss. */
-const alternating = (k: number) =>
-  tabulate(k, (t) =>
-    tabulate(4, (i) => tabulate(3, (j) => (-1) ** t * Math.sin((12 * Math.floor(t / 2) + 3 * i + j + 1) ** 2))),
-  );
-
 export default theorem({
   title: 'Shampoo: regret bound',
   summary:
@@ -29,7 +20,6 @@ export default theorem({
     U: '(-inf, inf)^(m x n)',
     eta: '(0, inf)',
   },
-  testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)' },
   where: {
     L_0: '0_{m,m}',
     L_t: "L_{t-1} + G_t*G_t'",
@@ -53,7 +43,8 @@ export default theorem({
   claim: 'sum_{t<=k} <G_t, W_t - U> <= (D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))',
   standing: 'gupta2018, proof of Theorem 7',
 
-  tightness: { 0.8: turns },
+  testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)' },
+  tightness: { 0.8: turns() },
   mutants: {
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
     'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'omits the term proportional to the step size',
@@ -68,3 +59,15 @@ export default theorem({
     note: 'The gradients are 4 by 3 matrices, and every second one is the negative of the one before.',
   },
 });
+
+/** A single weight whose gradients alternate in sign. */
+function turns() {
+  return on({ G: tabulate(20, (t) => [[(-1) ** t]]), U: [[-0.5]], eta: 1 });
+}
+
+/** Pseudorandom 4 by 3 matrices. Each is followed by its negative, so the preceding step increases the loss. */
+function alternating(k: number) {
+  return tabulate(k, (t) =>
+    tabulate(4, (i) => tabulate(3, (j) => (-1) ** t * Math.sin((12 * Math.floor(t / 2) + 3 * i + j + 1) ** 2))),
+  );
+}

@@ -2,22 +2,6 @@ import { on, theorem } from 'boundlab';
 import { fista, fistaWithMomentum } from 'boundlab/methods';
 import { lasso, linearOnHalfLine } from 'boundlab/scenarios';
 
-/**
- * The function c x on x >= 0. In T iterations FISTA moves by s_T c = D/2, where s_{k+1} = s_k + beta_k (s_k - s_{k-1})
- * + 1.
- */
-function slowest(T: number) {
-  let [t, before, travelled] = [1, 0, 1];
-  for (let k = 1; k < T; k++) {
-    const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
-    [before, travelled] = [travelled, travelled + ((t - 1) / next) * (travelled - before) + 1];
-    t = next;
-  }
-  return on(linearOnHalfLine({ slope: 1 / (2 * travelled), L: 1, start: 1 }), { T });
-}
-
-const steep = on(lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual: [0], start: [9] }), { T: 9, L: 0.2 });
-
 export default theorem({
   title: 'FISTA: O(1/k²) rate of accelerated proximal gradient',
   summary:
@@ -34,7 +18,10 @@ export default theorem({
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
       standing: 'beck2009, Theorem 4.4',
       tightness: { 0.8: slowest(40) },
-      mutants: { 'L*D^2 / (k + 1)^2': 'half the constant', '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3' },
+      mutants: {
+        'L*D^2 / (k + 1)^2': 'half the constant',
+        '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
+      },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -70,9 +57,31 @@ export default theorem({
       },
     },
   },
+
   without: {
-    smooth: { counterexample: steep, reason: 'the curvature is five times the assumed L' },
-    'the step size 1/L': { method: fista({ eta: '0.25/L' }), reason: 'a quarter of the step size is too slow for the bound' },
+    smooth: { counterexample: steep(), reason: 'the curvature is five times the assumed L' },
+    'the step size 1/L': {
+      method: fista({ eta: '0.25/L' }),
+      reason: 'a quarter of the step size is too slow for the bound',
+    },
     momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },
   },
 });
+
+/**
+ * The function c x on x >= 0. In T iterations FISTA moves by s_T c = D/2, where s_{k+1} = s_k + beta_k (s_k - s_{k-1})
+ * + 1.
+ */
+function slowest(T: number) {
+  let [t, before, travelled] = [1, 0, 1];
+  for (let k = 1; k < T; k++) {
+    const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
+    [before, travelled] = [travelled, travelled + ((t - 1) / next) * (travelled - before) + 1];
+    t = next;
+  }
+  return on(linearOnHalfLine({ slope: 1 / (2 * travelled), L: 1, start: 1 }), { T });
+}
+
+function steep() {
+  return on(lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual: [0], start: [9] }), { T: 9, L: 0.2 });
+}

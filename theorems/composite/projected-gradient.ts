@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { linearOnHalfLine } from 'boundlab/scenarios';
 
-/** A linear function on which T steps cover half of the distance to the constraint. */
-const slope = (T: number) => on(linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }), { T });
-
 export default theorem({
   title: 'Projected gradient descent: O(1/k) and linear rates',
   summary:
@@ -16,7 +13,6 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'constrained'],
   method: 'x+ = proj(x - ∇f(x)/L)',
-  testRanges: { T: '1..20' },
   claims: {
     convex: {
       claim: 'gap <= L*D^2/(2*k) when k >= 1',
@@ -37,6 +33,7 @@ export default theorem({
     },
     stronglyConvex: {
       claim: 'dist <= (1 - mu/L)^k*D',
+      assumes: ['strongly-convex(mu)'],
       standing: 'taylor2018, Theorem 3.1',
       proof: {
         assuming: ['mu < L'],
@@ -49,9 +46,15 @@ export default theorem({
           'convex@h(x*, x+)': '2/L',
         },
       },
-      assumes: ['strongly-convex(mu)'],
       mutants: { '(1 - mu/L)^(2*k)*D': 'uses the contraction factor of the squared distance' },
     },
   },
+
+  testRanges: { T: '1..20' },
   examples: on(linearOnHalfLine({ slope: 0.5, L: 1, start: 1 }), { T: 10 }),
 });
+
+/** A linear function on which T steps cover half of the distance to the constraint. */
+function slope(T: number) {
+  return on(linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }), { T });
+}

@@ -18,6 +18,7 @@ export default theorem({
   parameters: { eta: '1/L' },
   claim: 'gap <= L*D^2 / (4*k) when k >= 1',
   standing: 'teboulle2023',
+
   // s is the subgradient of the regularizer that the last proximal step produced.
   proof: {
     from: 1,
@@ -34,7 +35,6 @@ export default theorem({
     },
     conclusion: { scale: '4*k', 'interpolation(x, x*)': '2*k', 'convex@h(x, x*)': '2*k' },
   },
-
   // A linear function on which T iterations cover half of the distance to the constraint.
   attainedAt: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
   mutants: {

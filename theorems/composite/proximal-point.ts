@@ -13,9 +13,10 @@ export default theorem({
   assumes: ['convex', 'minimizer'],
   method: proximalPoint,
   where: ['eta > 0'],
-  testRanges: { eta: '[1e-4, 1e4]' },
   claim: 'gap <= D^2 / (4*eta*k) when k >= 1',
   standing: 'taylor2017composite, Theorem 4.1',
+
+  testRanges: { eta: '[1e-4, 1e4]' },
   proof: {
     from: 1,
     history: 1,
@@ -23,7 +24,6 @@ export default theorem({
     step: { 'convex(x, x*)': '2*eta', 'convex(x, x+)': '2*eta*k^2', 'convex(x+, x)': '2*eta*k*(k + 1)' },
     conclusion: { scale: '4*eta*k', 'convex(x, x*)': '2*eta*(k + 1)' },
   },
-
   // On |x|, these step sizes cover half of the distance to the minimizer in T iterations.
   attainedAt: [1, 5, 20].map((T) =>
     on(absoluteValues({ weights: [1], center: [0], start: [1] }), { eta: 1 / (2 * T), T }),

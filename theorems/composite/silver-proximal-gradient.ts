@@ -39,6 +39,10 @@ export default theorem({
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }),
       reason: 'the iterates are trapped near a local minimum that is not global',
     },
-    'long steps': { method: proximalGradient({ eta: '1/L' }), counterexample: half(15), reason: 'the constant step size 1/L gives only the rate O(1/k)' },
+    'long steps': {
+      method: proximalGradient({ eta: '1/L' }),
+      counterexample: half(15),
+      reason: 'the constant step size 1/L gives only the rate O(1/k)',
+    },
   },
 });

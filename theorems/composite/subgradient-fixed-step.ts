@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
-/** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */
-const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });
-const kink = absoluteValues({ weights: [1], center: [0], start: [0.5] });
-
 export default theorem({
   title: 'Subgradient method: O(1/√T) rate',
   summary:
@@ -18,10 +14,9 @@ export default theorem({
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent,
   parameters: { scale: '(0, inf)', eta: 'scale * D / (G*sqrt(T))' },
-  testRanges: { scale: '[0.1, 10]' },
-  symbols: { scale: '$s$ step size divided by the optimal one' },
-  when: 'D > 0',
   where: { bound: '(D^2 + k*eta^2*G^2) / (2*k*eta)' },
+  when: 'D > 0',
+  symbols: { scale: '$s$ step size divided by the optimal one' },
   claims: {
     best: {
       claim: 'bestGap <= bound when k >= 1',
@@ -55,6 +50,7 @@ export default theorem({
     },
     tuned: {
       claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
+      summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
       proof: {
         invariant: '|x - x*|^2 + 2*eta*k*bestGap <= D^2 + k*eta^2*G^2',
         step: {
@@ -65,11 +61,13 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', D: '1' },
       },
-      summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
       attainedAt: resisting(9),
       mutants: {
         'G*D/T * (scale + 1/scale)/2': 'claims the rate O(1/T) of smooth functions',
-        'G*D/sqrt(T)': { counterexample: on(kink, { scale: 4, T: 4 }), reason: 'omits the penalty for a mistuned step size' },
+        'G*D/sqrt(T)': {
+          counterexample: on(kink(), { scale: 4, T: 4 }),
+          reason: 'omits the penalty for a mistuned step size',
+        },
       },
     },
     tunedAverage: {
@@ -82,10 +80,12 @@ export default theorem({
       mutants: { 'G*D/(2*sqrt(T)) * (scale + 1/scale)/2': 'half the bound' },
     },
   },
-  examples: on(kink, { scale: 1, T: 40 }),
+
+  testRanges: { scale: '[0.1, 10]' },
+  examples: on(kink(), { scale: 1, T: 40 }),
   without: {
     lipschitz: {
-      counterexample: on(kink, { scale: 7, T: 49, G: 0.5 }),
+      counterexample: on(kink(), { scale: 7, T: 49, G: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed G',
     },
     convex: {
@@ -94,3 +94,12 @@ export default theorem({
     },
   },
 });
+
+/** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */
+function resisting(T: number) {
+  return on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });
+}
+
+function kink() {
+  return absoluteValues({ weights: [1], center: [0], start: [0.5] });
+}

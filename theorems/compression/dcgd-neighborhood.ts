@@ -67,7 +67,10 @@ export default theorem({
     '(1 - 4*eta*mu)^k*D^2 + floor': 'four times the rate',
   },
   without: {
-    h: { counterexample: alike(3, 2.7, 10), reason: 'the step size is stable with exact gradients, but too large with compression' },
+    h: {
+      counterexample: alike(3, 2.7, 10),
+      reason: 'the step size is stable with exact gradients, but too large with compression',
+    },
     'unbiased-compressor': {
       counterexample: on(three, topK({ entries: 1 }), { h: 1, omega: 0.01, T: 12 }),
       reason: 'top-1 compression is biased, so the messages do not cancel at the minimizer',

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { diana } from 'boundlab/methods';
 import { apart } from './workers.js';
 
-const two = (T: number) => on(apart(1), { eta: '1/(L*(1 + 6*omega/n))', alpha: '1/(1 + omega)', T });
-
 export default theorem({
   title: 'DIANA, strongly convex: linear rate',
   summary:
@@ -32,7 +30,6 @@ export default theorem({
     'weight = 4*omega*eta^2/(n*alpha)',
     'start = D^2 + weight*shiftError0',
   ],
-  testRanges: { T: '1..20' },
   symbols: {
     omega: '$\\omega$ relative variance of the compressor',
     alpha: '$\\alpha$ step size of the shifts [1]',
@@ -40,6 +37,8 @@ export default theorem({
   },
   claim: 'E[distSquared + weight*shiftError] <= max(1 - eta*mu, 1 - alpha/2)^k*start',
   standing: 'gorbunov2020',
+
+  testRanges: { T: '1..20' },
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 + weight*shiftError <= max(1 - eta*mu, 1 - alpha/2)^k*start',
@@ -51,7 +50,6 @@ export default theorem({
       'square(v_i - ∇f_i(x*))': 'weight*(max(1 - eta*mu, 1 - alpha/2) - (1 - alpha/2))',
     },
   },
-
   tightness: { 0.9: two(1) },
   mutants: {
     'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'twice the rate',
@@ -59,7 +57,17 @@ export default theorem({
     'max(1 - eta*mu, 1 - alpha/2)^k*D^2': 'omits the initial shift error',
   },
   without: {
-    eta: { counterexample: on(two(12), { eta: '1.9/L' }), reason: 'the step size 1.9/L is stable with exact gradients, but too large with compression' },
-    alpha: { counterexample: on(two(12), { alpha: '2.2/(1 + omega)' }), reason: 'alpha is 2.2 times its limit, so the shifts overshoot' },
+    eta: {
+      counterexample: on(two(12), { eta: '1.9/L' }),
+      reason: 'the step size 1.9/L is stable with exact gradients, but too large with compression',
+    },
+    alpha: {
+      counterexample: on(two(12), { alpha: '2.2/(1 + omega)' }),
+      reason: 'alpha is 2.2 times its limit, so the shifts overshoot',
+    },
   },
 });
+
+function two(T: number) {
+  return on(apart(1), { eta: '1/(L*(1 + 6*omega/n))', alpha: '1/(1 + omega)', T });
+}

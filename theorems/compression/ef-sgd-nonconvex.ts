@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { errorFeedback } from 'boundlab/methods';
 import { huber, identity, noNoise, rademacher, shrink } from 'boundlab/scenarios';
 
-/** A quadratic, started where the gradient norm equals its bound. */
-const parabola = on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
-
 export default theorem({
   title: 'SGD with error feedback (EF-SGD), non-convex',
   summary:
@@ -19,7 +16,6 @@ export default theorem({
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'bounded-second-moment(G)', 'contraction(delta)'],
   method: errorFeedback,
   where: ['eta > 0', 'r = sqrt(1 - delta)', 'plain = (Delta/(eta*k) + eta*L*G^2/2)', 'late = eta*L*G*r/(1 - r)'],
-  testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
   symbols: {
     G: 'bound on the root mean square of a stochastic gradient [F/X]',
     r: 'relative compression error',
@@ -29,6 +25,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*G^2 + 4*(eta*L*G)^2*(1 - delta)/delta^2 when k >= 1',
+      standing: 'derived: docs/derivations.md#error-feedback',
       proof: {
         lemmas: {
           memory: {
@@ -50,19 +47,18 @@ export default theorem({
         },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x - e)': '1' },
       },
-      standing: 'derived: docs/derivations.md#error-feedback',
-      tightness: { 0.49: on(parabola, identity({}), { eta: '1/L', T: 1 }) },
+      tightness: { 0.49: on(parabola(), identity({}), { eta: '1/L', T: 1 }) },
       mutants: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
-      standing: 'derived: docs/derivations.md#error-feedback',
       summary: 'a sharper bound, which implies the first',
-      attainedAt: on(parabola, identity({}), { eta: '1/L', T: 1 }),
-      tightness: { 0.9: on(parabola, shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
+      standing: 'derived: docs/derivations.md#error-feedback',
+      attainedAt: on(parabola(), identity({}), { eta: '1/L', T: 1 }),
+      tightness: { 0.9: on(parabola(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
       mutants: {
         plain: {
-          counterexample: on(parabola, shrink({ relativeError: 0.875 }), { eta: '0.25/L', T: 7 }),
+          counterexample: on(parabola(), shrink({ relativeError: 0.875 }), { eta: '0.25/L', T: 7 }),
           reason: 'no compression term',
         },
         '(late/2 + sqrt(plain/2 + late^2/4))^2': 'half the bound of SGD',
@@ -76,10 +72,17 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
   without: {
     'bounded-second-moment': {
-      counterexample: on(parabola, identity({}), { eta: '1/L', T: 1, G: 0.5 }),
+      counterexample: on(parabola(), identity({}), { eta: '1/L', T: 1, G: 0.5 }),
       reason: 'the gradient norm is twice the assumed G',
     },
   },
 });
+
+/** A quadratic, started where the gradient norm equals its bound. */
+function parabola() {
+  return on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
+}

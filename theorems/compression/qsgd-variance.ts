@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const ones = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
-
 export default theorem({
   title: 'QSGD: variance of stochastic quantization',
   summary:
@@ -15,9 +13,8 @@ export default theorem({
   tier: 'core',
 
   parameters: { d: '1..inf', x: '(-inf, inf)^d', s: '1..inf' },
-  testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
-  when: '|x| > 0',
   where: { p_i: 'mod(s*|x_i|/|x|, 1)', variance: 'sum_i p_i*(1 - p_i)/s^2' },
+  when: '|x| > 0',
   symbols: {
     d: 'number of entries',
     x: 'any vector',
@@ -33,14 +30,22 @@ export default theorem({
     },
     sharp: {
       claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
+      summary: 'the first term improves by a factor 4',
       standing:
         'derived: Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
-      summary: 'the first term improves by a factor 4',
       attainedAt: ones(4, 1),
       tightness: { 0.92: ones(200, 1) },
-      mutants: { 'min(d/(8*s^2), sqrt(d)/s)': 'bounds p (1 - p) by 1/8 instead of 1/4', 'sqrt(d)/s^2': 'divides sqrt(d) by s^2 instead of s' },
+      mutants: {
+        'min(d/(8*s^2), sqrt(d)/s)': 'bounds p (1 - p) by 1/8 instead of 1/4',
+        'sqrt(d)/s^2': 'divides sqrt(d) by s^2 instead of s',
+      },
     },
   },
 
+  testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
   examples: ones(9, 6),
 });
+
+function ones(d: number, s: number) {
+  return on({ x: tabulate(d, () => 1), s });
+}

@@ -1,12 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { cosines, pair } from 'boundlab/scenarios';
 
-/** Two nodes with the same cosine loss, started near its maximum. */
-const nearMaximum = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pair({ weight: 0.5 }), {
-  eta: '0.05/L',
-  T: 240,
-});
-
 export default theorem({
   title: 'Asynchronous decentralized SGD (AD-PSGD), non-convex',
   summary:
@@ -28,16 +22,16 @@ export default theorem({
     'x+ = mean_j x_j+',
   ],
   where: ['eta > 0'],
-  testRanges: { T: '1..8', eta: '[0.01/L, 2/L]' },
   when: 'rho < 1',
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2 when k >= 1',
   standing:
     'derived: In mean square, one mixing step contracts the deviation of the nodes from their mean x by 1 - (1 - rho)/n, and a gradient step adds at most eta G to its norm. So E sum_i |x_i - x|^2 <= (2 n eta G/(1 - rho))^2. The mean x takes SGD steps of size eta/n whose squared bias is at most L^2/n times that sum. Sum the descent lemma over the iterations.',
 
-  tightness: { 0.4: nearMaximum },
+  testRanges: { T: '1..8', eta: '[0.01/L, 2/L]' },
+  tightness: { 0.4: nearMaximum() },
   mutants: {
     '2*Delta/(3*eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2': {
-      counterexample: nearMaximum,
+      counterexample: nearMaximum(),
       reason: 'replaces the factor n of the first term by 1/3',
     },
   },
@@ -46,3 +40,11 @@ export default theorem({
     T: 240,
   }),
 });
+
+/** Two nodes with the same cosine loss, started near its maximum. */
+function nearMaximum() {
+  return on(cosines({ rows: [[1], [1]], minimizer: [0], start: [2.8] }), pair({ weight: 0.5 }), {
+    eta: '0.05/L',
+    T: 240,
+  });
+}

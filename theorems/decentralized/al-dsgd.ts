@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { adjacentLeaderSgd } from 'boundlab/methods';
 import { noNoise, pair, shiftedQuadratics, splitQuadratic, star } from 'boundlab/scenarios';
 
-/** Two nodes with the losses x^2/2 + tilt x and x^2/2 - tilt x. */
-const two = (start: number, tilt: number) =>
-  on(shiftedQuadratics({ spectrum: [1], shifts: [[tilt]], start: [start] }), pair({ weight: 0.5 }));
-const exact = noNoise({ sigma2: 0 });
-const descending = on(two(3, 0), exact, { omega1: 0.1, omega2: 0.05, eta: 0.25, T: 20 });
-/** The node with the smaller loss draws the average away from the minimizer, however small the step size is. */
-const biased = on(two(0.01, 1), exact, { omega1: 0.3, omega2: 0, eta: 0.02, T: 150 });
-
 export default theorem({
   title: 'Adjacent leader decentralized SGD (AL-DSGD): non-convex, convex, PL',
   summary:
@@ -68,7 +60,6 @@ export default theorem({
     'shift = omega*sqrt(n)*r',
     'B = 2*eta*L*sigma2/n + (L*r + shift/eta)^2',
   ],
-  testRanges: { T: '1..6' },
   symbols: {
     omega1: '$\\omega_1$ weight of the neighbor with the smallest loss',
     omega2: '$\\omega_2$ weight of the neighbor with the largest degree',
@@ -84,10 +75,10 @@ export default theorem({
       standing: 'derived: docs/derivations.md#adjacent-leaders',
       mutants: {
         '2*Delta/(eta*k) + 2*eta*L*sigma2/n + (L*r)^2': {
-          counterexample: biased,
+          counterexample: biased(),
           reason: 'omits the bias that the leaders cause',
         },
-        'Delta/(eta*k) + B': { counterexample: descending, reason: 'half the first term' },
+        'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     convex: {
@@ -96,7 +87,10 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#adjacent-leaders',
       mutants: {
-        'D^2/(2*eta*k) + (eta*sigma2/n + L*r^2)/2': { counterexample: biased, reason: 'omits the bias that the leaders cause' },
+        'D^2/(2*eta*k) + (eta*sigma2/n + L*r^2)/2': {
+          counterexample: biased(),
+          reason: 'omits the bias that the leaders cause',
+        },
       },
     },
     pl: {
@@ -105,15 +99,17 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#adjacent-leaders',
       mutants: {
-        '(1 - eta*mu)^k*Delta + B/(20*mu)': { counterexample: biased, reason: 'a tenth of the floor' },
+        '(1 - eta*mu)^k*Delta + B/(20*mu)': { counterexample: biased(), reason: 'a tenth of the floor' },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..6' },
+  examples: descending(),
   demo: {
     claim: 'pl',
     on: ({ omega2 }) =>
-      on(splitQuadratic({ n: 4, d: 20, spread: 2, start: 0, pull: 1 }), star({ nodes: 4, laziness: 0 }), exact, {
+      on(splitQuadratic({ n: 4, d: 20, spread: 2, start: 0, pull: 1 }), star({ nodes: 4, laziness: 0 }), exact(), {
         omega1: 0,
         eta: omega2,
         T: Math.ceil(5 / omega2),
@@ -122,3 +118,21 @@ export default theorem({
     note: 'The gradients are exact, so the floor comes only from the extra weight of the hub. The step size equals that weight.',
   },
 });
+
+/** Two nodes with the losses x^2/2 + tilt x and x^2/2 - tilt x. */
+function two(start: number, tilt: number) {
+  return on(shiftedQuadratics({ spectrum: [1], shifts: [[tilt]], start: [start] }), pair({ weight: 0.5 }));
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function descending() {
+  return on(two(3, 0), exact(), { omega1: 0.1, omega2: 0.05, eta: 0.25, T: 20 });
+}
+
+/** The node with the smaller loss draws the average away from the minimizer, however small the step size is. */
+function biased() {
+  return on(two(0.01, 1), exact(), { omega1: 0.3, omega2: 0, eta: 0.02, T: 150 });
+}

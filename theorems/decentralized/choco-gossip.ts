@@ -46,5 +46,10 @@ export default theorem({
     '(1 - s*delta/2)^k*V0': { counterexample: on(six, { T: 60 }), reason: 'the rate of exact gossip, in part' },
     '(1 - s^2*delta)^k*V0': { counterexample: on(six, { T: 200 }), reason: 'no constant' },
   },
-  without: { gamma: { parameters: { gamma: '1' }, reason: 'the consensus step size 1 is too large for the stale compressed estimates' } },
+  without: {
+    gamma: {
+      parameters: { gamma: '1' },
+      reason: 'the consensus step size 1 is too large for the stale compressed estimates',
+    },
+  },
 });

@@ -2,11 +2,6 @@ import { on, theorem } from 'boundlab';
 import { decentralizedSgd } from 'boundlab/methods';
 import { noNoise, pair, rademacher, shiftedQuadratics } from 'boundlab/scenarios';
 
-const two = (start: number) =>
-  on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }), { eta: 0.25, T: 4 });
-const descending = on(two(3), noNoise({ sigma2: 0 }));
-const noisy = on(two(0), rademacher({ B: 1 }));
-
 export default theorem({
   title: 'Decentralized SGD (D-PSGD) under the PL inequality',
   summary:
@@ -35,7 +30,6 @@ export default theorem({
     'V = 8*eta^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2)',
     'B = eta*L*sigma2/n + L^2*V',
   ],
-  testRanges: { T: '1..8' },
   symbols: {
     V: 'bound on the squared consensus error',
     B: 'floor of the squared gradient norm',
@@ -44,6 +38,8 @@ export default theorem({
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
   standing:
     'derived: The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/derivations.md#gradients-at-nearby-points.',
+
+  testRanges: { T: '1..8' },
   proof: {
     assuming: ['mu <= L'],
     state: ['x = mean_i x_i'],
@@ -70,8 +66,23 @@ export default theorem({
     },
   },
   mutants: {
-    '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
-    '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': { counterexample: descending, reason: 'three times the rate' },
+    '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
+    '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': { counterexample: descending(), reason: 'three times the rate' },
   },
-  examples: descending,
+  examples: descending(),
 });
+
+function two(start: number) {
+  return on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }), {
+    eta: 0.25,
+    T: 4,
+  });
+}
+
+function descending() {
+  return on(two(3), noNoise({ sigma2: 0 }));
+}
+
+function noisy() {
+  return on(two(0), rademacher({ B: 1 }));
+}

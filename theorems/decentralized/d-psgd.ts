@@ -3,31 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { decentralizedSgd } from 'boundlab/methods';
 import { gaussian, noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
-/** Two nodes with the same quadratic, which average exactly in every round. */
-const identicalNodes = (start: number, a: number, T: number) =>
-  on(
-    tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: tabulate(2, () => [0]) }),
-    pair({ weight: 0.5 }),
-    {
-      eta: `${a}*(1 - rho)/L`,
-      T,
-    },
-  );
-const noiseless = on(identicalNodes(3, 0.25, 80), noNoise({ sigma2: 0 }));
-/** Heterogeneous cosine losses on which the local gradients cancel, so that the average iterate does not move. */
-const heterogeneous = (weight: number) =>
-  on(
-    tiltedCopies({
-      shape: 'waves',
-      curvature: 0.1,
-      start: [Math.PI / 2],
-      linearTerms: [[2 * weight * Math.PI], [-2 * weight * Math.PI]],
-    }),
-    pair({ weight }),
-    noNoise({ sigma2: 0 }),
-    { eta: '0.05*(1 - rho)/L', T: 100 },
-  );
-
 export default theorem({
   title: 'Decentralized SGD (D-PSGD), smooth non-convex',
   summary:
@@ -61,7 +36,6 @@ export default theorem({
     'D2 = 1 - 18*n*(eta*L/(1 - rho))^2',
     'D1 = 1/2 - 9*n*(eta*L/(1 - rho))^2/D2',
   ],
-  testRanges: { T: '1..12' },
   when: 'rho < 1',
   symbols: {
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
@@ -74,11 +48,12 @@ export default theorem({
       claim:
         'E[D1*meanGradSquared + (1 - eta*L)/2*mean_{j<k} nodeGradSquared_j] <= Delta/(eta*k) + eta*L*sigma2/(2*n) + n*(eta*L)^2/D2*(sigma2/(1 - rho^2) + 9*zeta2/(1 - rho)^2) when k >= 1 and D2 > 0 and D1 >= 0',
       standing: 'lian2017, Theorem 1',
-      tightness: { 0.85: on(noiseless, { eta: '0.03*(1 - rho)/L', T: 100 }) },
+      tightness: { 0.85: on(noiseless(), { eta: '0.03*(1 - rho)/L', T: 100 }) },
     },
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2) when k >= 1 and eta*L <= (1 - rho)/2',
+      summary: 'the same rate without the factor n, for step sizes up to (1 - rho)/(2 L)',
       proof: {
         state: ['x = mean_i x_i'],
         lemmas: {
@@ -105,7 +80,7 @@ export default theorem({
       },
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2)': {
-          counterexample: noiseless,
+          counterexample: noiseless(),
           reason: 'a quarter of the first term',
         },
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
@@ -113,14 +88,13 @@ export default theorem({
           reason: 'no heterogeneity term',
         },
       },
-      summary: 'the same rate without the factor n, for step sizes up to (1 - rho)/(2 L)',
     },
     sharp: {
       claim:
         'E[meanGradSquared + (1 - eta*L)*mean_{j<k} nodeGradSquared_j] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
-      standing: 'derived: docs/derivations.md#decentralized-sgd',
       summary: 'a sharper bound, for step sizes up to (1 - rho)/L',
-      attainedAt: noiseless,
+      standing: 'derived: docs/derivations.md#decentralized-sgd',
+      attainedAt: noiseless(),
       tightness: { 0.3: heterogeneous(0.5) },
       mutants: {
         'Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2': 'half of the first term',
@@ -132,7 +106,43 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..12' },
   without: {
-    mixing: { counterexample: on(heterogeneous(0.1), { rho: 0 }), reason: 'assumes rho = 0 for a network that mixes slowly' },
+    mixing: {
+      counterexample: on(heterogeneous(0.1), { rho: 0 }),
+      reason: 'assumes rho = 0 for a network that mixes slowly',
+    },
   },
 });
+
+/** Two nodes with the same quadratic, which average exactly in every round. */
+function identicalNodes(start: number, a: number, T: number) {
+  return on(
+    tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: tabulate(2, () => [0]) }),
+    pair({ weight: 0.5 }),
+    {
+      eta: `${a}*(1 - rho)/L`,
+      T,
+    },
+  );
+}
+
+function noiseless() {
+  return on(identicalNodes(3, 0.25, 80), noNoise({ sigma2: 0 }));
+}
+
+/** Heterogeneous cosine losses on which the local gradients cancel, so that the average iterate does not move. */
+function heterogeneous(weight: number) {
+  return on(
+    tiltedCopies({
+      shape: 'waves',
+      curvature: 0.1,
+      start: [Math.PI / 2],
+      linearTerms: [[2 * weight * Math.PI], [-2 * weight * Math.PI]],
+    }),
+    pair({ weight }),
+    noNoise({ sigma2: 0 }),
+    { eta: '0.05*(1 - rho)/L', T: 100 },
+  );
+}

@@ -2,13 +2,6 @@ import { on, theorem } from 'boundlab';
 import { dSquared } from 'boundlab/methods';
 import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
-const nodes = (pull: number, weight: number, c: number, T: number) =>
-  on(
-    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[pull], [-pull]], minimizer: [0], start: [pull ? 0 : 1] }),
-    pair({ weight }),
-    { eta: `2*${c}/(mu + L)`, T },
-  );
-
 export default theorem({
   title: 'D2, strongly convex: linear rate',
   summary:
@@ -32,7 +25,6 @@ export default theorem({
   ],
   method: dSquared,
   where: ['0 < eta <= 2/(mu + L)', 'rate = max((1 - eta*mu)^2, rho)'],
-  testRanges: { T: '1..40' },
   when: ['rho < 1', 'lambdaMin >= 0'],
   symbols: {
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the mixing matrix',
@@ -43,6 +35,7 @@ export default theorem({
   standing:
     'derived: Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of I - W with eigenvalue b > 0, an iteration is x+ = (1 - b)(w - u), u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= rho. For b = 0, x+ = w. Finally |w| <= (1 - eta mu)|x|, and u starts at eta times the local gradients at x*.',
 
+  testRanges: { T: '1..40' },
   attainedAt: nodes(0, 0.4, 0.1, 20),
   mutants: {
     '(1 - eta*mu)^(2*k)*(D^2 + eta^2*rho/(1 - rho)*sigma2)': {
@@ -52,6 +45,17 @@ export default theorem({
     'rate^k*D^2': { counterexample: nodes(1, 0.1, 0.5, 4), reason: 'no heterogeneity term' },
   },
   without: {
-    'lambdaMin >= 0': { counterexample: nodes(1, 0.9, 0.1, 40), reason: 'the mixing matrix has the eigenvalue -0.8, and the iterates diverge' },
+    'lambdaMin >= 0': {
+      counterexample: nodes(1, 0.9, 0.1, 40),
+      reason: 'the mixing matrix has the eigenvalue -0.8, and the iterates diverge',
+    },
   },
 });
+
+function nodes(pull: number, weight: number, c: number, T: number) {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[pull], [-pull]], minimizer: [0], start: [pull ? 0 : 1] }),
+    pair({ weight }),
+    { eta: `2*${c}/(mu + L)`, T },
+  );
+}

@@ -3,9 +3,6 @@ import { dSquared } from 'boundlab/methods';
 import { pair } from 'boundlab/scenarios';
 import { nodes } from './nodes.js';
 
-/** Two nodes with this weight between them: the smallest eigenvalue is 1 - 2 w. */
-const twoNodes = (weight: number, c: number) => on(nodes(2), pair({ weight }), { eta: `${c}/h` });
-
 export default theorem({
   title: 'D2 on quadratics: stability region',
   summary:
@@ -19,10 +16,9 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
-  when: 'rho < 1',
   method: dSquared,
   where: ['eta > 0', 'c = eta*h'],
-  testRanges: { eta: '[0.01/h, 3/h]' },
+  when: 'rho < 1',
   symbols: {
     c: 'step size times curvature',
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the mixing matrix',
@@ -31,6 +27,7 @@ export default theorem({
   standing:
     'derived: In an eigendirection of W with eigenvalue l, the error has the characteristic polynomial p(z) = z^2 - l (2 - c) z + l (1 - c), where c = eta h. For l = 1 only the root 1 - c is excited, which requires c < 2. For |l| < 1, p(1) > 0 and |p(0)| < 1 then hold, so both roots are in the unit disk exactly if p(-1) = 1 + l (3 - 2 c) > 0.',
 
+  testRanges: { eta: '[0.01/h, 3/h]' },
   examples: [twoNodes(0.66, 0.01), twoNodes(0.675, 0.01), twoNodes(0.725, 0.5)],
   mutants: {
     'eta*h < 2': 'omits the condition on the network',
@@ -38,3 +35,8 @@ export default theorem({
     'eta*h < 2 and lambdaMin > -1/3': 'uses the condition for small step sizes at every step size',
   },
 });
+
+/** Two nodes with this weight between them: the smallest eigenvalue is 1 - 2 w. */
+function twoNodes(weight: number, c: number) {
+  return on(nodes(2), pair({ weight }), { eta: `${c}/h` });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { decentralizedGradientDescent } from 'boundlab/methods';
 import { absoluteDeviations, pair, tugOfWar } from 'boundlab/scenarios';
 
-/** Two nodes with the loss |x|, which average exactly in every round. */
-const slope = (T: number) =>
-  on(absoluteDeviations({ rows: [[1], [1]], minimizer: [0], start: [1] }), pair({ weight: 0.5 }), { c: 1, T });
-
 export default theorem({
   title: 'Distributed subgradient method, convex',
   summary:
@@ -21,12 +17,13 @@ export default theorem({
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer', 'doubly-stochastic', 'mixing(rho)'],
   method: decentralizedGradientDescent,
   parameters: { c: '(0, inf)', eta: 'c*D/(G*sqrt(T))' },
-  testRanges: { T: '1..30', c: '[0.01, 10]' },
+  where: { network: '2*eta*G^2/(1 - rho)' },
   when: 'rho < 1',
   symbols: { c: 'step size in units of D/(G sqrt(T))', network: 'error term of the network' },
-  where: { network: '2*eta*G^2/(1 - rho)' },
   claim: 'meanGap <= D^2/(2*eta*k) + eta*G^2/2 + network when k >= 1',
   standing: 'derived: See the proof. The source has another network term.',
+
+  testRanges: { T: '1..30', c: '[0.01, 10]' },
   proof: {
     assuming: ['rho > 0', 'D > 0'],
     state: ['x = mean_i x_i'],
@@ -41,7 +38,6 @@ export default theorem({
     },
     conclusion: { scale: 'k' },
   },
-
   tightness: { 0.3: slope(20) },
   mutants: {
     'D^2/(8*eta*k) + eta*G^2/2 + network': 'a quarter of the first term',
@@ -51,3 +47,8 @@ export default theorem({
     },
   },
 });
+
+/** Two nodes with the loss |x|, which average exactly in every round. */
+function slope(T: number) {
+  return on(absoluteDeviations({ rows: [[1], [1]], minimizer: [0], start: [1] }), pair({ weight: 0.5 }), { c: 1, T });
+}

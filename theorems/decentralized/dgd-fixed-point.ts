@@ -49,5 +49,7 @@ export default theorem({
     '(1 - eta*mu)^k*(D + b)': 'the optimum itself',
     '(1 - 2*eta*mu)^k*(D + b) + b': 'twice the rate',
   },
-  without: { c: { counterexample: two(1, 2.2, 40), reason: 'the step size is stable for a single node, but not on the network' } },
+  without: {
+    c: { counterexample: two(1, 2.2, 40), reason: 'the step size is stable for a single node, but not on the network' },
+  },
 });

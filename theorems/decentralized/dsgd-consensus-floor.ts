@@ -65,7 +65,11 @@ export default theorem({
     '(eta*rho)^2*zeta2/(1 - q)^2': { counterexample: shaken, reason: 'no noise term' },
   },
   without: {
-    'mixing after the step': { method: decentralizedSgd, counterexample: pulled, reason: 'mixing before the gradient step loses the factor rho' },
+    'mixing after the step': {
+      method: decentralizedSgd,
+      counterexample: pulled,
+      reason: 'mixing before the gradient step loses the factor rho',
+    },
   },
   demo: {
     on: ({ n }) => {

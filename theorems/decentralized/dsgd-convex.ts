@@ -1,24 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, pair, rademacher, tiltedQuadratics } from 'boundlab/scenarios';
 
-const identical = (start: number) =>
-  on(
-    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] }),
-    pair({ weight: 0.5 }),
-  );
-
-const noiseless = on(identical(1), noNoise({ sigma2: 0 }), { eta: 'p/(12*L)', T: 40 });
-
-const noisy = on(identical(0), rademacher({ B: 1 }), { eta: 'p/(12*L)', T: 3 });
-
-/** Two quadratics with different curvatures and minimizers, started at the optimum. */
-const heterogeneous = on(
-  tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
-  pair({ weight: 0.1 }),
-  noNoise({ sigma2: 0 }),
-  { eta: 'p/(12*L)', T: 20 },
-);
-
 export default theorem({
   title: 'Decentralized SGD, convex and strongly convex',
   summary:
@@ -30,6 +12,7 @@ export default theorem({
   source: 'koloskova2020',
   tier: 'core',
   survey: { method: 'd-psgd', setting: 'convex', order: '1/√T' },
+
   assumes: [
     'finite-sum(n)',
     'convex@each',
@@ -43,7 +26,6 @@ export default theorem({
   ],
   method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
   where: ['0 < eta <= p/(12*L)', 'p = 1 - rho^2', 'floor = eta*sigma2/n + 4*eta^2*L*(sigma2/p + 6*zeta2/p^2)'],
-  testRanges: { T: '1..6' },
   when: 'rho < 1',
   symbols: {
     p: 'fraction of the squared consensus error that a round removes',
@@ -67,21 +49,48 @@ export default theorem({
         },
         conclusion: { scale: 'eta*k' },
       },
-      tightness: { 0.25: noiseless },
+      tightness: { 0.25: noiseless() },
       mutants: {
-        'D^2/(5*eta*k) + floor': { counterexample: noiseless, reason: 'a fifth of the first term' },
-        'D^2/(eta*k) + eta*sigma2/n': { counterexample: heterogeneous, reason: 'no network term' },
+        'D^2/(5*eta*k) + floor': { counterexample: noiseless(), reason: 'a fifth of the first term' },
+        'D^2/(eta*k) + eta*sigma2/n': { counterexample: heterogeneous(), reason: 'no network term' },
       },
     },
     'strongly convex': {
       claim: 'E[distSquared] <= (1 - eta*mu)^k*D^2 + floor/mu',
-      standing: 'derived: docs/derivations.md#convex-losses-on-a-network',
       assumes: ['strongly-convex(mu)@each'],
       summary: 'a linear rate to the same floor',
+      standing: 'derived: docs/derivations.md#convex-losses-on-a-network',
       mutants: {
-        '(1 - eta*mu)^(3*k)*D^2 + floor/mu': { counterexample: noiseless, reason: 'three times the rate' },
-        '(1 - eta*mu)^k*D^2': { counterexample: noisy, reason: 'omits the error floor' },
+        '(1 - eta*mu)^(3*k)*D^2 + floor/mu': { counterexample: noiseless(), reason: 'three times the rate' },
+        '(1 - eta*mu)^k*D^2': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
   },
+
+  testRanges: { T: '1..6' },
 });
+
+function identical(start: number) {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] }),
+    pair({ weight: 0.5 }),
+  );
+}
+
+function noiseless() {
+  return on(identical(1), noNoise({ sigma2: 0 }), { eta: 'p/(12*L)', T: 40 });
+}
+
+function noisy() {
+  return on(identical(0), rademacher({ B: 1 }), { eta: 'p/(12*L)', T: 3 });
+}
+
+/** Two quadratics with different curvatures and minimizers, started at the optimum. */
+function heterogeneous() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
+    pair({ weight: 0.1 }),
+    noNoise({ sigma2: 0 }),
+    { eta: 'p/(12*L)', T: 20 },
+  );
+}

@@ -2,17 +2,6 @@ import { on, theorem } from 'boundlab';
 import { extra } from 'boundlab/methods';
 import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Two nodes with the same quadratic. */
-const identical = on(
-  tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
-  pair({ weight: 0.5 }),
-);
-/** Two nodes with different minimizers, started at the optimum. */
-const heterogeneous = on(
-  tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
-  pair({ weight: 0.1 }),
-);
-
 export default theorem({
   title: 'EXTRA, smooth convex: O(1/k) rate',
   summary:
@@ -41,7 +30,6 @@ export default theorem({
     'V = D^2 + 2*eta^2*sigma2/(1 - rho)',
     'errors = mean_{j<k} mean_i |∇f_i(x_{i,j}) - ∇f_i(x*)|^2',
   ],
-  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     c: 'step size as a fraction of the limit of Shi et al.',
@@ -60,46 +48,64 @@ export default theorem({
     },
     gap: {
       claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
+      summary: 'the optimality gap of the average iterate',
       standing:
         'derived: By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
-      summary: 'the optimality gap of the average iterate',
-      tightness: { 0.47: on(identical, { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
+      tightness: { 0.47: on(identical(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
       claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
-      standing: 'derived: Keep only the term <x, B x> in the decrease of the potential of the first claim.',
       summary: 'the consensus error',
+      standing: 'derived: Keep only the term <x, B x> in the decrease of the potential of the first claim.',
       mutants: {
         '2*D^2/((1 - rho)*k)': {
-          counterexample: on(heterogeneous, { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
+          counterexample: on(heterogeneous(), { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
           reason: 'no heterogeneity term',
         },
       },
     },
     'larger steps': {
       claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
-      standing: 'conjectured: the constants',
       summary: 'the local gradients converge for all step sizes below the stability limit',
-      tightness: { 0.9: on(identical, pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
+      standing: 'conjectured: the constants',
+      tightness: { 0.9: on(identical(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
       mutants: {
         'L*D^2/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k)': {
-          counterexample: on(heterogeneous, { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
+          counterexample: on(heterogeneous(), { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
           reason: 'no heterogeneity term',
         },
         'L*V/(2*eta*(1 - eta*L/2)*k)': {
-          counterexample: on(heterogeneous, pair({ weight: 0.5 }), { eta: '0.99*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+          counterexample: on(heterogeneous(), pair({ weight: 0.5 }), { eta: '0.99*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
           reason: 'uses the stability limit 2/L of a single node',
         },
       },
       without: {
         eta: {
-          counterexample: on(heterogeneous, pair({ weight: 0.5 }), { eta: '1.02*(5 + 3*lambdaMin)/(4*L)', T: 200 }),
+          counterexample: on(heterogeneous(), pair({ weight: 0.5 }), { eta: '1.02*(5 + 3*lambdaMin)/(4*L)', T: 200 }),
           claim: 'errors <= 100*sigma2 when k >= 1',
           reason: 'the method diverges 2% beyond the limit',
         },
       },
     },
   },
-  examples: on(identical, { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+
+  testRanges: { T: '1..40' },
+  examples: on(identical(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
 });
+
+/** Two nodes with the same quadratic. */
+function identical() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
+    pair({ weight: 0.5 }),
+  );
+}
+
+/** Two nodes with different minimizers, started at the optimum. */
+function heterogeneous() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
+    pair({ weight: 0.1 }),
+  );
+}

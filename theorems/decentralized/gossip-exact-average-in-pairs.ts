@@ -34,5 +34,10 @@ export default theorem({
 
   examples: on({ z: [0, 0, 1] }),
   mutants: { 'x_{2*m} = (mean_i z_i)*1_n': 'one round fewer' },
-  without: { 'these weights': { where: { w_ti: '1/2' }, reason: 'the weight 1/2 in every exchange does not give the exact average for every n' } },
+  without: {
+    'these weights': {
+      where: { w_ti: '1/2' },
+      reason: 'the weight 1/2 in every exchange does not give the exact average for every n',
+    },
+  },
 });

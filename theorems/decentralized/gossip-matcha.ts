@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** A ring of five nodes, decomposed into three matchings. */
-const ringOfFive = (p: number) => on({ p: [p, p, p], alpha: 0.5, u: rows('1 1 2 2 3; 3 1 1 2 2; 1 2 3 4 1') });
-
 export default theorem({
   title: 'MATCHA: spectral norm of random matchings',
   summary:
@@ -18,7 +15,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { n: '2..inf', m: '1..inf', u: '1..4^(m x n)', p: '[0, 1]^m', alpha: '(0, inf)' },
-  testRanges: { n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
   where: {
     'L_{l,i<=n,j<=n}': '(1 if i = j else -1) if u_li = u_lj and sum_{m<=n} (1 if u_lm = u_li else 0) = 2 else 0',
     M: 'sum_{s=0}^{2^m - 1} (prod_{l<=m} (p_l if B_sl = 1 else 1 - p_l))*(I - alpha*sum_{l<=m} B_sl*L_l)^2',
@@ -52,9 +48,9 @@ export default theorem({
     },
     exact: {
       claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
+      summary: 'the exact second moment',
       standing:
         'derived: The B_l are independent with variance p_l (1 - p_l), and the Laplacian of a matching satisfies L_l^2 = 2 L_l.',
-      summary: 'the exact second moment',
       mutants: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half the variance term' },
       without: {
         'independent matchings': {
@@ -65,5 +61,12 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
   examples: [ringOfFive(0.5), ringOfFive(0.2)],
 });
+
+/** A ring of five nodes, decomposed into three matchings. */
+function ringOfFive(p: number) {
+  return on({ p: [p, p, p], alpha: 0.5, u: rows('1 1 2 2 3; 3 1 1 2 2; 1 2 3 4 1') });
+}

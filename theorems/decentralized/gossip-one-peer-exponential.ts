@@ -30,5 +30,10 @@ export default theorem({
     'x_{m-1} = (mean_i z_i)*1_n when n == 2^m': 'one round fewer',
     'when n <= 2^m': { counterexample: one(7, 3), reason: 'seven nodes only come near' },
   },
-  without: { 'changing peers': { where: { h_t: '1' }, reason: 'averaging with the same ring neighbor does not reach consensus in m rounds' } },
+  without: {
+    'changing peers': {
+      where: { h_t: '1' },
+      reason: 'averaging with the same ring neighbor does not reach consensus in m rounds',
+    },
+  },
 });

@@ -39,7 +39,10 @@ export default theorem({
         'when n >= 3': { counterexample: exponential({ n: 5 }), reason: 'odd numbers mix faster' },
       },
       without: {
-        'links of doubling length': { variant: { next: (hop) => hop + 1 }, reason: 'the same number of links to the nearest neighbors mixes more slowly' },
+        'links of doubling length': {
+          variant: { next: (hop) => hop + 1 },
+          reason: 'the same number of links to the nearest neighbors mixes more slowly',
+        },
       },
     },
     all: {

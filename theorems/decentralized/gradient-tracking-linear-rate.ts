@@ -16,7 +16,6 @@ export default theorem({
   assumes: ['finite-sum(n)', 'strongly-convex(mu)', 'smooth(L)@each', 'minimizer', 'doubly-stochastic', 'mixing(rho)'],
   method: gradientTracking,
   where: ['0 < eta <= (1 - rho)^2*sqrt(mu/L)/(5*L)', 'zeta = sqrt(mean_i |∇f_i(x0) - ∇f(x0)|^2)'],
-  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     zeta: '$\\zeta$ heterogeneity of the gradients at the initial point [F/X]',
@@ -25,6 +24,7 @@ export default theorem({
   standing:
     'derived: Let X and Y be the root mean square deviations of the iterates and of the gradient estimates from their means, and d = |x - x*|. Then X+ <= rho X + eta Y, d+ <= (1 - eta mu) d + eta L X, and Y+ <= (rho + eta L) Y + L (2 + eta L) X + eta L^2 d. Comparing coefficients shows that d + p X + q Y, with p = 5 (mu/L + eta L)/(4 (1 - rho)) and q = mu/(2 L^2), contracts by 1 - eta mu/2. Initially X = 0 and Y = zeta.',
 
+  testRanges: { T: '1..40' },
   tightness: {
     0.85: on(
       tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),

@@ -1,27 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
 
-/** Heterogeneous cosine losses on which the local gradients cancel. */
-const heterogeneous = (weight: number) =>
-  on(
-    tiltedCopies({
-      shape: 'waves',
-      curvature: 0.1,
-      start: [Math.PI / 2],
-      linearTerms: [[2 * weight * Math.PI], [-2 * weight * Math.PI]],
-    }),
-    pair({ weight }),
-    noNoise({ sigma2: 0 }),
-    { m: 1, a: 0.05, T: 100 },
-  );
-/** Two nodes with the same quadratic. */
-const noiseless = on(
-  tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: [[0], [0]] }),
-  pair({ weight: 0.5 }),
-  noNoise({ sigma2: 0 }),
-  { m: 1, a: 0.25, T: 80 },
-);
-
 export default theorem({
   title: 'Decentralized SGD with random communication (MATCHA), non-convex',
   summary:
@@ -48,7 +27,11 @@ export default theorem({
   ],
   method: ['c ~ 1..m', 'y_i = sum_j W_ij*x_j if c = 1 else x_i', 'x_i+ = y_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'],
   parameters: { m: '1..inf', a: '(0, 1)', eta: 'a*(1 - q)/L' },
-  testRanges: { T: '1..8', m: '1..4' },
+  where: {
+    p: '(1 - rho^2)/m',
+    q: 'sqrt(1 - p)',
+    R: 'eta*(sqrt(sigma2*(1 - q)/(1 + q)) + sqrt(zeta2))/(1 - q - eta*L)',
+  },
   when: 'rho < 1',
   symbols: {
     m: 'expected number of iterations per communication round',
@@ -57,11 +40,6 @@ export default theorem({
     p: 'expected fraction of the squared consensus error that an iteration removes',
     q: 'contraction factor in root mean square',
     R: 'bound on the root mean square consensus error [X]',
-  },
-  where: {
-    p: '(1 - rho^2)/m',
-    q: 'sqrt(1 - p)',
-    R: 'eta*(sqrt(sigma2*(1 - q)/(1 + q)) + sqrt(zeta2))/(1 - q - eta*L)',
   },
   claims: {
     rate: {
@@ -101,11 +79,38 @@ export default theorem({
     },
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
+      summary: 'a sharper bound, for step sizes up to (1 - q)/L',
       standing:
         'derived: The argument of docs/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
-      summary: 'a sharper bound, for step sizes up to (1 - q)/L',
-      tightness: { 0.5: noiseless },
+      tightness: { 0.5: noiseless() },
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
   },
+
+  testRanges: { T: '1..8', m: '1..4' },
 });
+
+/** Heterogeneous cosine losses on which the local gradients cancel. */
+function heterogeneous(weight: number) {
+  return on(
+    tiltedCopies({
+      shape: 'waves',
+      curvature: 0.1,
+      start: [Math.PI / 2],
+      linearTerms: [[2 * weight * Math.PI], [-2 * weight * Math.PI]],
+    }),
+    pair({ weight }),
+    noNoise({ sigma2: 0 }),
+    { m: 1, a: 0.05, T: 100 },
+  );
+}
+
+/** Two nodes with the same quadratic. */
+function noiseless() {
+  return on(
+    tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: [[0], [0]] }),
+    pair({ weight: 0.5 }),
+    noNoise({ sigma2: 0 }),
+    { m: 1, a: 0.25, T: 80 },
+  );
+}

@@ -2,22 +2,6 @@ import { on, theorem } from 'boundlab';
 import { matcha } from 'boundlab/methods';
 import { noNoise, pair, rademacher, shiftedQuadratics, tiltedCopies } from 'boundlab/scenarios';
 
-/** Two nodes with the loss x^2/2. */
-const two = (start: number) =>
-  on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }));
-const exact = noNoise({ sigma2: 0 });
-const links = { alpha: 0.5, m: 1, eta: 0.12 };
-const descending = on(two(3), exact, links, { T: 30 });
-const noisy = on(two(0), rademacher({ B: 1 }), links, { T: 4 });
-/** Cosine losses on which the local gradients cancel once the nodes have moved apart. */
-const heterogeneous = on(
-  tiltedCopies({ shape: 'waves', curvature: 0.1, start: [Math.PI / 2], linearTerms: [[Math.PI / 2], [-Math.PI / 2]] }),
-  pair({ weight: 0.5 }),
-  exact,
-  links,
-  { eta: 1, T: 200 },
-);
-
 export default theorem({
   title: 'MATCHA with random matchings: non-convex, convex and PL',
   summary:
@@ -55,7 +39,6 @@ export default theorem({
     '0 < eta <= p/(4*L)',
     'B = eta*L*sigma2/n + 4*(eta*L)^2*(sigma2/p + 4*zeta2/p^2)',
   ],
-  testRanges: { T: '1..6', m: '1..3' },
   symbols: {
     m: 'inverse of the probability that a matching is active',
     alpha: '$\\alpha$ factor of the link weights [1]',
@@ -68,8 +51,8 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
       standing: 'derived: docs/derivations.md#random-matchings',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2/n': { counterexample: heterogeneous, reason: 'no network term' },
-        'Delta/(eta*k) + B': { counterexample: descending, reason: 'half the first term' },
+        '2*Delta/(eta*k) + eta*L*sigma2/n': { counterexample: heterogeneous(), reason: 'no network term' },
+        'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     convex: {
@@ -78,7 +61,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#random-matchings',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
     pl: {
@@ -87,9 +70,48 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#random-matchings',
       mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
+        '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..6', m: '1..3' },
+  examples: descending(),
 });
+
+/** Two nodes with the loss x^2/2. */
+function two(start: number) {
+  return on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }));
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function links() {
+  return { alpha: 0.5, m: 1, eta: 0.12 };
+}
+
+function descending() {
+  return on(two(3), exact(), links(), { T: 30 });
+}
+
+function noisy() {
+  return on(two(0), rademacher({ B: 1 }), links(), { T: 4 });
+}
+
+/** Cosine losses on which the local gradients cancel once the nodes have moved apart. */
+function heterogeneous() {
+  return on(
+    tiltedCopies({
+      shape: 'waves',
+      curvature: 0.1,
+      start: [Math.PI / 2],
+      linearTerms: [[Math.PI / 2], [-Math.PI / 2]],
+    }),
+    pair({ weight: 0.5 }),
+    exact(),
+    links(),
+    { eta: 1, T: 200 },
+  );
+}

@@ -2,18 +2,6 @@ import { on, theorem } from 'boundlab';
 import { dSquared, exactDiffusion } from 'boundlab/methods';
 import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
-const identical = on(
-  tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
-  pair({ weight: 0.5 }),
-  { eta: '0.1/L', T: 20 },
-);
-
-const heterogeneous = on(
-  tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }),
-  pair({ weight: 0.1 }),
-  { eta: '0.9/L', T: 10 },
-);
-
 export default theorem({
   title: 'NIDS (exact diffusion): linear rate with network-independent step size',
   summary:
@@ -42,7 +30,6 @@ export default theorem({
     'V = D^2 + eta^2*(1 + rho)/(1 - rho)*sigma2',
     'gradientError = mean_{j<k} mean_i |∇f_i(x_{i,j}) - ∇f_i(x*)|^2',
   ],
-  testRanges: { T: '1..40' },
   when: 'rho < 1',
   symbols: {
     sigma2: '$\\sigma_\\star^2$ mean squared gradient of the nodes at x* [F^2/X^2]',
@@ -56,18 +43,21 @@ export default theorem({
       assumes: ['strongly-convex(mu)@each'],
       standing:
         'derived: Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
-      attainedAt: identical,
+      attainedAt: identical(),
     },
     sharp: {
       claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
-      standing: 'derived: As the first claim, with the exact contraction factor of a gradient step.',
-      summary: 'with the exact contraction factor of a gradient step',
       assumes: ['strongly-convex(mu)@each'],
-      attainedAt: identical,
+      summary: 'with the exact contraction factor of a gradient step',
+      standing: 'derived: As the first claim, with the exact contraction factor of a gradient step.',
+      attainedAt: identical(),
       mutants: {
-        '(1 - eta*mu)^(2*k)*V': { counterexample: heterogeneous, reason: 'claims the rate of a single node, regardless of the network' },
+        '(1 - eta*mu)^(2*k)*V': {
+          counterexample: heterogeneous(),
+          reason: 'claims the rate of a single node, regardless of the network',
+        },
         'max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*D^2': {
-          counterexample: heterogeneous,
+          counterexample: heterogeneous(),
           reason: 'no heterogeneity term',
         },
         '((1 + rho)/2)^k*V': 'claims the rate of gossip averaging, regardless of the condition number',
@@ -75,13 +65,13 @@ export default theorem({
     },
     convex: {
       claim: 'gradientError <= V/(eta*(2/L - eta)*k) when k >= 1',
+      summary: 'the rate O(1/k) without strong convexity',
       standing:
         'derived: By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
-      summary: 'the rate O(1/k) without strong convexity',
-      tightness: { 0.9: on(identical, { eta: '1.9/L', T: 40 }) },
+      tightness: { 0.9: on(identical(), { eta: '1.9/L', T: 40 }) },
       mutants: {
         'D^2/(eta*(2/L - eta)*k)': {
-          counterexample: on(heterogeneous, { eta: '1/L', T: 4 }),
+          counterexample: on(heterogeneous(), { eta: '1/L', T: 4 }),
           reason: 'no heterogeneity term',
         },
         'V/(2*eta/L*k)': 'no penalty for large step sizes',
@@ -89,10 +79,28 @@ export default theorem({
       without: {
         'the lazy mixing matrix': {
           method: dSquared,
-          counterexample: on(heterogeneous, pair({ weight: 0.9 }), { eta: '0.05/L', T: 40 }),
+          counterexample: on(heterogeneous(), pair({ weight: 0.9 }), { eta: '0.05/L', T: 40 }),
           reason: 'with W in place of (I + W)/2, a negative eigenvalue makes the iterates diverge',
         },
       },
     },
   },
+
+  testRanges: { T: '1..40' },
 });
+
+function identical() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
+    pair({ weight: 0.5 }),
+    { eta: '0.1/L', T: 20 },
+  );
+}
+
+function heterogeneous() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }),
+    pair({ weight: 0.1 }),
+    { eta: '0.9/L', T: 10 },
+  );
+}

@@ -36,5 +36,10 @@ export default theorem({
 
   examples: on({ y: [3, 0, 0], w: [1, 1, 1] }),
   mutants: { '|y - m*w|^2/2': 'the limit of many nodes', '(1/2 - 1/(2*n))*|y - m*w|^2': 'twice the correction' },
-  without: { weights: { where: { v: 'w' }, reason: 'if the weights are not updated, nodes that receive many messages are biased' } },
+  without: {
+    weights: {
+      where: { v: 'w' },
+      reason: 'if the weights are not updated, nodes that receive many messages are biased',
+    },
+  },
 });

@@ -24,17 +24,6 @@ const steps = experiment({
   },
 });
 
-/** Four nodes with constant gradients. */
-const steady = (slopes: readonly number[], network: ReturnType<typeof circulant>) =>
-  steps({ ...network, n: 4, g: tabulate(12, (i) => [slopes[i % 4], 0]), eta: 1 });
-/** An undirected ring, with gradients along its slowest eigenvector. */
-const wave = steady([1, 0, -1, 0], circulant(1, [0, 3, 0]));
-/** A complete graph on which the first node receives the largest weights. */
-const uneven = steady([1, 1, 1, 1], {
-  ...circulant(1, [0, 0, 0]),
-  strengths: tabulate(4, (i) => tabulate(4, () => (i === 0 ? 1 : 0.2))),
-});
-
 export default theorem({
   title: 'Gradient push: consensus error on directed graphs',
   summary:
@@ -62,13 +51,34 @@ export default theorem({
     'derived: In the norm sqrt(sum_i w_i |z_i - mean(x)|^2), every round is nonexpansive and B consecutive rounds contract by rho. A gradient step adds at most eta G sqrt(n/delta), of which the fraction rho^floor(j/B) remains after j >= 1 rounds. These fractions sum to B/(1 - rho) - 1, and removing the weights costs 1/sqrt(delta).',
   scale: 'eta*G',
 
-  attainedAt: wave,
-  mutants: { 'eta*G*rho/delta': 'counts only the error of the last iteration', 'eta*G*(B/(1 - rho) - 1)': 'assumes that the push-sum weights stay 1' },
+  attainedAt: wave(),
+  mutants: {
+    'eta*G*rho/delta': 'counts only the error of the last iteration',
+    'eta*G*(B/(1 - rho) - 1)': 'assumes that the push-sum weights stay 1',
+  },
   without: {
     'division by the weights': {
       variant: { divides: false },
-      counterexample: uneven,
+      counterexample: uneven(),
       reason: 'on an unbalanced graph, the uncorrected iterates are biased',
     },
   },
 });
+
+/** Four nodes with constant gradients. */
+function steady(slopes: readonly number[], network: ReturnType<typeof circulant>) {
+  return steps({ ...network, n: 4, g: tabulate(12, (i) => [slopes[i % 4], 0]), eta: 1 });
+}
+
+/** An undirected ring, with gradients along its slowest eigenvector. */
+function wave() {
+  return steady([1, 0, -1, 0], circulant(1, [0, 3, 0]));
+}
+
+/** A complete graph on which the first node receives the largest weights. */
+function uneven() {
+  return steady([1, 1, 1, 1], {
+    ...circulant(1, [0, 0, 0]),
+    strengths: tabulate(4, (i) => tabulate(4, () => (i === 0 ? 1 : 0.2))),
+  });
+}

@@ -37,24 +37,6 @@ const push = experiment({
   },
 });
 
-/** Two nodes with the same cosine loss, which average exactly in every round. */
-const identical = (start: number, h: number, r: number, T: number) =>
-  on(cosines({ rows: [[1], [1]], minimizer: [0], start: [start] }), push(circulant(1, [0, 0, 0])), {
-    M: 2,
-    eta: `${h}/L`,
-    sigma: `${r}*G`,
-    T,
-  });
-/** Two heterogeneous nodes on an unbalanced graph, started at the optimum. */
-const heterogeneous = on(
-  contradictingLabels({ rows: [[2]], minimizer: [0], start: [0] }),
-  push({
-    ...circulant(1, [0, 0, 0]),
-    strengths: tabulate(4, (i) => tabulate(4, (j) => (i === 1 && j === 0 ? 0.1 : 1))),
-  }),
-  { M: 2, eta: '1/L', sigma: 0, T: 4 },
-);
-
 export default theorem({
   title: 'Stochastic gradient push (SGP), non-convex',
   summary:
@@ -67,11 +49,11 @@ export default theorem({
     'gradients instead of their norm, and allows delays.',
   source: 'assran2019',
   tier: 'core',
+
   assumes: ['finite-sum', 'smooth(L)@each', 'lipschitz(G)@each', 'bounded-below'],
   experiment: push,
   parameters: { M: '1..inf' },
   where: ['0 < eta <= 1/L', 'sigma >= 0', 'S = B/(1 - rho) - 1'],
-  testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
   symbols: {
     ...NETWORK,
     M: 'number of nodes',
@@ -84,6 +66,8 @@ export default theorem({
   standing:
     'derived: The average of x takes SGD steps with variance sigma^2/M, whose squared bias is at most L^2 times the consensus error. By decentralized/sgp-mean-dynamics and the Minkowski inequality, that error is at most (eta S/delta)^2 (G^2 + sigma^2) in expectation. Sum the descent lemma with eta <= 1/L.',
   samplingBound: '0 <= squared <= G^2',
+
+  testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
   tightness: { 0.4: identical(1.5, 0.2, 0, 10) },
   mutants: {
     'Delta/(2*eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
@@ -92,8 +76,30 @@ export default theorem({
       reason: 'omits the error floor',
     },
     '2*Delta/(eta*T) + eta*L*sigma^2/M': {
-      counterexample: heterogeneous,
+      counterexample: heterogeneous(),
       reason: 'no heterogeneity term',
     },
   },
 });
+
+/** Two nodes with the same cosine loss, which average exactly in every round. */
+function identical(start: number, h: number, r: number, T: number) {
+  return on(cosines({ rows: [[1], [1]], minimizer: [0], start: [start] }), push(circulant(1, [0, 0, 0])), {
+    M: 2,
+    eta: `${h}/L`,
+    sigma: `${r}*G`,
+    T,
+  });
+}
+
+/** Two heterogeneous nodes on an unbalanced graph, started at the optimum. */
+function heterogeneous() {
+  return on(
+    contradictingLabels({ rows: [[2]], minimizer: [0], start: [0] }),
+    push({
+      ...circulant(1, [0, 0, 0]),
+      strengths: tabulate(4, (i) => tabulate(4, (j) => (i === 1 && j === 0 ? 0.1 : 1))),
+    }),
+    { M: 2, eta: '1/L', sigma: 0, T: 4 },
+  );
+}

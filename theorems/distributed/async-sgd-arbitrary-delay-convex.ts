@@ -3,16 +3,6 @@ import { orderedAsynchronousSgd } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, noNoise, rademacher } from 'boundlab/scenarios';
 import { anyOf } from './orders.js';
 
-const absoluteValue = (start: number, c: number, T: number) =>
-  on(absoluteValues({ weights: [1], center: [0], start: [start] }), noNoise({ sigma2: 0 }), {
-    M: 1,
-    o: 0,
-    eta: `${c}*D/G`,
-    T,
-  });
-/** Six workers in round-robin order: 0.012345012345... in base 6. */
-const roundRobin = { M: 6, o: 1865 / (6 ** 6 - 1) };
-
 export default theorem({
   title: 'Asynchronous SGD with arbitrary delays, convex',
   summary:
@@ -25,11 +15,11 @@ export default theorem({
   source: 'mishchenko2022asgd',
   tier: 'core',
   survey: { method: 'downpour', setting: 'convex', order: '1/√T' },
+
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: orderedAsynchronousSgd({ m: anyOf('M') }),
   parameters: { M: '1..inf', o: '[0, 1)' },
   where: ['eta > 0'],
-  testRanges: { T: '1..18', M: '1..6', eta: '[0.02*D/G, 5*D/G]' },
   when: 'D > 0',
   symbols: {
     M: 'number of workers',
@@ -39,10 +29,12 @@ export default theorem({
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2 when k >= 1',
   standing:
     'derived: Let y_k be x_k after also applying the M - 1 pending gradients at earlier models. Then y_{k+1} = y_k - eta g(x_k), E|y_k - x_k| <= (M - 1) eta G, and E|y_0 - x*|^2 <= D^2 + ((M - 1) eta G)^2 by convexity. Each iteration therefore decreases E|y - x*|^2 by at least 2 eta E[gap] - (2 M - 1)(eta G)^2. Sum over the iterations.',
+
+  testRanges: { T: '1..18', M: '1..6', eta: '[0.02*D/G, 5*D/G]' },
   tightness: { 0.9: absoluteValue(1, 0.1, 10) },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': {
-      counterexample: on(absoluteValue(0.5, 2, 18), roundRobin),
+      counterexample: on(absoluteValue(0.5, 2, 18), roundRobin()),
       reason: 'claims the bound of a single worker for any number of workers',
     },
     'D^2/(4*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2': 'half of the first term',
@@ -58,3 +50,17 @@ export default theorem({
     },
   },
 });
+
+function absoluteValue(start: number, c: number, T: number) {
+  return on(absoluteValues({ weights: [1], center: [0], start: [start] }), noNoise({ sigma2: 0 }), {
+    M: 1,
+    o: 0,
+    eta: `${c}*D/G`,
+    T,
+  });
+}
+
+/** Six workers in round-robin order: 0.012345012345... in base 6. */
+function roundRobin() {
+  return { M: 6, o: 1865 / (6 ** 6 - 1) };
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { delayedGradientDescent } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
 
-const parabola = (start: number, tau: number, h: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [start] }), { tau, eta: `${h}/(L*(tau + 1))`, T });
-const exact = noNoise({ sigma2: 0 });
-
 export default theorem({
   title: 'SGD with delayed gradients, non-convex',
   summary:
@@ -22,29 +18,43 @@ export default theorem({
   method: delayedGradientDescent,
   parameters: { tau: '0..inf' },
   where: ['0 < eta <= 1/(L*(tau + 1))'],
-  testRanges: { T: '1..40', tau: '0..6' },
   symbols: { tau: '$\\tau$ delay in steps' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau) when k >= 1',
   standing:
     'derived: Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/2 (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2) + eta^2 L sigma^2/2. The gradients of the last tau steps do not depend on their noise, so E|x_k - x_{k-tau}|^2 <= eta^2 tau (a_{k-tau} + ... + a_{k-1} + sigma^2). In the sum over k the a_k drop out, because (eta L tau)^2 <= 1 - eta L.',
 
-  attainedAt: on(parabola(1, 0, 1, 1), exact),
+  testRanges: { T: '1..40', tau: '0..6' },
+  attainedAt: on(parabola(1, 0, 1, 1), exact()),
   mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau)': 'half of the first term',
     '2*Delta/(eta*k) + eta*L*sigma2': {
       counterexample: on(parabola(0.001, 6, 1, 300), gaussian({ sigma2: 1 })),
       reason: 'omits the effect of the delay on the noise term',
     },
-    '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })), reason: 'omits the error floor' },
+    '2*Delta/(eta*k)': {
+      counterexample: on(parabola(0.001, 0, 1, 20), gaussian({ sigma2: 1 })),
+      reason: 'omits the error floor',
+    },
   },
-  examples: on(parabola(1, 3, 0.5, 40), exact),
+  examples: on(parabola(1, 3, 0.5, 40), exact()),
   without: {
-    eta: { counterexample: on(parabola(1, 3, 1.9, 100), exact), reason: 'with 1.9 times the largest admissible step size, the delayed updates diverge' },
+    eta: {
+      counterexample: on(parabola(1, 3, 1.9, 100), exact()),
+      reason: 'with 1.9 times the largest admissible step size, the delayed updates diverge',
+    },
   },
   demo: {
-    on: on(spectralDented({ d: 8, spread: 4, start: 1 }), exact, { eta: '1/(L*(tau + 1))', T: 50_000 }),
+    on: on(spectralDented({ d: 8, spread: 4, start: 1 }), exact(), { eta: '1/(L*(tau + 1))', T: 50_000 }),
     sweep: { tau: [4, 400] },
     xLabel: 'tau (delay)',
     note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
   },
 });
+
+function parabola(start: number, tau: number, h: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), { tau, eta: `${h}/(L*(tau + 1))`, T });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}

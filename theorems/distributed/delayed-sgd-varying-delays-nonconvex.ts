@@ -31,5 +31,7 @@ export default theorem({
     'Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*tau)': 'half of the first term',
     '2*Delta/(eta*k)': { counterexample: on(parabola(0.001, 1, 0, 18), gaussian({ sigma2: 1 })), reason: 'no floor' },
   },
-  without: { h: { counterexample: parabola(1, 10, 5, 18), reason: 'a step size near 1/L is too large for delayed gradients' } },
+  without: {
+    h: { counterexample: parabola(1, 10, 5, 18), reason: 'a step size near 1/L is too large for delayed gradients' },
+  },
 });

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { roundRobinSgd } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number, M: number, h: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { M, eta: `${h}/((2*M - 1)*L)`, T });
-const noisy = (M: number, T: number) => on(parabola(0, M, 1, T), gaussian({ sigma2: 1 }));
-
 export default theorem({
   title: 'Downpour SGD in round-robin order, PL condition',
   summary:
@@ -18,20 +14,36 @@ export default theorem({
   source: ['dean2012, for the method', 'stich2020'],
   tier: 'core',
   survey: { method: 'downpour', setting: 'pl', order: 'linear + floor' },
+
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: roundRobinSgd,
   parameters: { M: '1..inf' },
   where: ['0 < eta <= 1/((2*M - 1)*L)'],
-  testRanges: { T: '1..6', M: '1..4' },
   symbols: { M: 'number of workers' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)',
   standing:
     'derived: Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
+
+  testRanges: { T: '1..6', M: '1..4' },
   attainedAt: noisy(1, 1),
   mutants: {
     '(1 - eta*mu)^k*Delta': 'omits the error floor',
-    '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)': 'claims the rate of a single worker with the step size 1/L',
+    '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)':
+      'claims the rate of a single worker with the step size 1/L',
   },
   examples: parabola(1, 3, 1, 12),
-  without: { eta: { counterexample: parabola(1, 4, 7, 20), reason: 'the step size 1/L of a single worker diverges with four workers' } },
+  without: {
+    eta: {
+      counterexample: parabola(1, 4, 7, 20),
+      reason: 'the step size 1/L of a single worker diverges with four workers',
+    },
+  },
 });
+
+function parabola(start: number, M: number, h: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { M, eta: `${h}/((2*M - 1)*L)`, T });
+}
+
+function noisy(M: number, T: number) {
+  return on(parabola(0, M, 1, T), gaussian({ sigma2: 1 }));
+}

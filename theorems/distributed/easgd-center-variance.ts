@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const bowl = isotropicQuadratic({ curvature: 1, start: [1] });
-
 export default theorem({
   title: 'EASGD on a quadratic: stationary variance of the center',
   summary:
@@ -19,7 +17,6 @@ export default theorem({
   method: easgd({ al: 'alpha', be: 'beta' }),
   parameters: { p: '1..inf', alpha: '(0, inf)', beta: '(0, inf)' },
   where: ['0 < eta < 2/h', 'c = eta*h', 'r = (1 - c)*(1 - beta) - alpha'],
-  testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
   when: 'beta*(2 - c) < 4 - 2*c - 2*alpha',
   symbols: {
     p: 'number of workers',
@@ -40,15 +37,21 @@ export default theorem({
     },
     steadier: {
       claim: 'Var[x] <= Var[x_i] when beta <= 1',
-      standing: 'conjectured',
       summary: 'for beta <= 1, the center has a smaller variance than each worker',
+      standing: 'conjectured',
       mutants: {
         'Var[x_i]/p': {
-          counterexample: on(bowl, { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),
+          counterexample: on(bowl(), { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),
           reason: 'treats the center as the mean of p independent workers',
         },
       },
     },
   },
-  examples: on(bowl, { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),
+
+  testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
+  examples: on(bowl(), { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),
 });
+
+function bowl() {
+  return isotropicQuadratic({ curvature: 1, start: [1] });
+}

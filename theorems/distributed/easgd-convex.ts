@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const descending = on(parabola(1), noNoise({ sigma2: 0 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 12 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 8 });
-
 export default theorem({
   title: 'Elastic averaging SGD (EASGD), smooth convex',
   summary:
@@ -19,7 +15,6 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
   where: ['0 < alpha < 1', '0 < beta <= 1', '0 < eta <= (1 - alpha)/L', 'p ∈ ℕ'],
-  testRanges: { T: '1..10', p: '1..3' },
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate of a worker [1]',
@@ -28,15 +23,29 @@ export default theorem({
   claim: 'E[meanGap] <= (1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2 when k >= 1',
   standing:
     'derived: A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
+
+  testRanges: { T: '1..10', p: '1..3' },
   mutants: {
     'D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2': {
-      counterexample: on(descending, { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),
+      counterexample: on(descending(), { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),
       reason: 'omits the slowdown 1 + alpha/beta that the center causes',
     },
     '(1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/4': {
-      counterexample: noisy,
+      counterexample: noisy(),
       reason: 'half the floor',
     },
   },
-  examples: descending,
+  examples: descending(),
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function descending() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 12 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 8 });
+}

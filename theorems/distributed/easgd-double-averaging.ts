@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
 import { gaussian, quadratic } from 'boundlab/scenarios';
 
-const long = on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
-  p: 4,
-  alpha: 0.1,
-  beta: 1,
-  eta: '(1 - alpha)/L',
-  T: 150,
-});
-
 export default theorem({
   title: 'EASGD on a quadratic: double averaging is asymptotically optimal',
   summary:
@@ -26,7 +18,6 @@ export default theorem({
   method: easgd({ al: 'alpha', be: 'beta' }),
   parameters: { p: '1..inf', alpha: '(0, 1)', beta: '(0, 1]' },
   where: ['0 < eta <= (1 - alpha)/L', 'R = sqrt(D^2 + eta*sigma2/(p*mu))', 'C = (1 + (alpha + eta*L)/beta)*R/eta'],
-  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate of a worker [1]',
@@ -37,9 +28,10 @@ export default theorem({
   claim: 'E[|∇f(mean_{j<k} x_j)|^2] <= (sqrt(sigma2/(p*k)) + C/k)^2 when k >= 1',
   standing: 'conjectured: the bound for every k',
 
-  tightness: { 0.7: long },
+  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
+  tightness: { 0.7: long() },
   mutants: {
-    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long, reason: 'claims a variance of order 1/p^2 instead of 1/p' },
+    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long(), reason: 'claims a variance of order 1/p^2 instead of 1/p' },
     'sigma2/(p*k)': 'omits the transient term',
   },
   examples: on(quadratic({ spectrum: [1], start: [10] }), gaussian({ sigma2: 0.01 }), {
@@ -50,3 +42,13 @@ export default theorem({
     T: 20,
   }),
 });
+
+function long() {
+  return on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
+    p: 4,
+    alpha: 0.1,
+    beta: 1,
+    eta: '(1 - alpha)/L',
+    T: 150,
+  });
+}

@@ -1,11 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [start] }), { p: 2, alpha: '2*0.75/(p + 1)', eta: '0.1*(1 - zeta)/L', T });
-
-const noiseless = on(parabola(1, 100), noNoise({ sigma2: 0 }));
-
 export default theorem({
   title: 'Elastic averaging SGD (EASGD), non-convex',
   summary:
@@ -16,6 +11,7 @@ export default theorem({
   source: ['wang2021cooperative', 'zhang2015, for the method'],
   tier: 'core',
   survey: { method: 'easgd', setting: 'non-convex', order: '1/√T' },
+
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
     'i = 1..p',
@@ -32,12 +28,6 @@ export default theorem({
     'zeta = max(abs(1 - alpha), abs(1 - (p + 1)*alpha))',
     'etaEff = p/(p + 1)*eta',
   ],
-  testRanges: {
-    T: '1..6',
-    p: '1..3',
-    alpha: '[2*0.05/(p + 1), 2*0.95/(p + 1)]',
-    eta: '[0.01*(1 - zeta)/L, 0.4*(1 - zeta)/L]',
-  },
   when: 'etaEff*L + 5*(eta*L/(1 - zeta))^2 <= 1',
   symbols: {
     p: 'number of workers',
@@ -48,12 +38,32 @@ export default theorem({
   claim:
     'E[meanGradSquared] <= 2*Delta/(etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2) when k >= 1',
   standing: 'wang2021cooperative',
-  tightness: { 0.45: noiseless },
+
+  testRanges: {
+    T: '1..6',
+    p: '1..3',
+    alpha: '[2*0.05/(p + 1), 2*0.95/(p + 1)]',
+    eta: '[0.01*(1 - zeta)/L, 0.4*(1 - zeta)/L]',
+  },
+  tightness: { 0.45: noiseless() },
   mutants: {
     'Delta/(2*etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2)': {
-      counterexample: noiseless,
+      counterexample: noiseless(),
       reason: 'a quarter of the first term',
     },
     '2*Delta/(etaEff*k)': { counterexample: on(parabola(0, 3), rademacher({ B: 1 })), reason: 'no noise floor' },
   },
 });
+
+function parabola(start: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), {
+    p: 2,
+    alpha: '2*0.75/(p + 1)',
+    eta: '0.1*(1 - zeta)/L',
+    T,
+  });
+}
+
+function noiseless() {
+  return on(parabola(1, 100), noNoise({ sigma2: 0 }));
+}

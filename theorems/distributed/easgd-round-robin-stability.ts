@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { roundRobinEasgd } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const at = (p: number, c: number, a: number) =>
-  on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, eta: `${c}/h`, alpha: `${a}*limit` });
-
 // An eigenvalue z of a round solves z = phi(z)^p, with phi(z) = 1 - alpha + alpha^2/(z - 1 + c + alpha). Beyond the limit, phi falls below -1
 // somewhere on z <= -1, to the left of its pole. For every odd p, z - phi(z)^p therefore has a root below -1.
 export default theorem({
@@ -22,7 +19,6 @@ export default theorem({
   method: roundRobinEasgd({ al: 'alpha' }),
   parameters: { p: '1..inf' },
   where: ['0 < eta < 2/h', 'alpha > 0', 'limit = (4 - 2*eta*h)/(4 - eta*h)'],
-  testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate [1]',
@@ -40,8 +36,8 @@ export default theorem({
     },
     needed: {
       claim: 'x -> x* <=> alpha < limit when mod(p, 2) == 1',
-      standing: 'conjectured',
       summary: 'for an odd number of workers the condition is also necessary',
+      standing: 'conjectured',
       mutants: {
         'when mod(p, 2) == 0': {
           counterexample: at(2, 1, 1.02),
@@ -50,5 +46,11 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
   examples: [at(3, 1, 0.999), at(3, 1, 1.003)],
 });
+
+function at(p: number, c: number, a: number) {
+  return on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, eta: `${c}/h`, alpha: `${a}*limit` });
+}

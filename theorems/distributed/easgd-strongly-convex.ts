@@ -2,16 +2,6 @@ import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const exact = on(parabola(1), noNoise({ sigma2: 0 }), { p: 1 });
-const noisy = on(parabola(0), gaussian({ sigma2: 1 }), {
-  p: 1,
-  alpha: 0.01,
-  beta: 1,
-  eta: '2*0.5*(1 - alpha)/(mu + L)',
-  T: 20,
-});
-
 export default theorem({
   title: 'Elastic averaging SGD (EASGD), strongly convex',
   summary:
@@ -36,7 +26,6 @@ export default theorem({
     'start = (1 + eta*mu/(alpha + beta))*(1 - beta*eta*mu/(alpha + beta + eta*mu))^k*D^2',
     'floor = eta*sigma2/(mu*(2 - eta*mu))',
   ],
-  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.5]' },
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate of a worker [1]',
@@ -52,22 +41,45 @@ export default theorem({
         'E[distSquared] <= (1 + gamma1/(alpha + beta))*(1 - beta*gamma1/(alpha + beta + gamma1))^k*D^2 + eta^2*sigma2/gamma1*(gamma2 + (gamma1 + alpha)/p)/(gamma1 + gamma2 + alpha) when gamma1 + gamma2 + alpha <= 1',
       standing:
         'derived: Let a, b and c be the mean squared errors of the mean worker, of a worker and of the center. The source shows a+ <= (1 - gamma1 - gamma2 - alpha) a + gamma2 b + alpha c + eta^2 sigma^2/p, b+ <= (1 - gamma1 - alpha) b + alpha c + eta^2 sigma^2 and c+ <= (1 - beta) c + beta a. All coefficients are nonnegative. The second term is the fixed point, and the matrix maps (1, 1, 1 + gamma1/(alpha + beta)) to at most 1 - beta gamma1/(alpha + beta + gamma1) times itself.',
-      tightness: { 0.85: on(noisy, rademacher({ B: 1 }), { p: 2, eta: '2*0.95*(1 - alpha)/(mu + L)', T: 3 }) },
+      tightness: { 0.85: on(noisy(), rademacher({ B: 1 }), { p: 2, eta: '2*0.95*(1 - alpha)/(mu + L)', T: 3 }) },
     },
     'all steps': {
       claim: 'E[distSquared] <= start + floor',
+      summary: 'for all admissible step sizes, the noise floor is at most that of SGD',
       standing:
         'derived: The gradient step contracts by 1 - eta mu/(1 - alpha). With b and c as in the first claim, Jensen’s inequality gives b+ <= (1 - eta mu)((1 - alpha - eta mu) b + alpha c) + eta^2 sigma^2 and c+ <= (1 - beta) c + beta b. Solve this as there, with eta mu in place of gamma1.',
-      summary: 'for all admissible step sizes, the noise floor is at most that of SGD',
-      tightness: { 0.98: on(exact, { alpha: 0.1, beta: 0.5, eta: '2*0.005*(1 - alpha)/(mu + L)', T: 1 }), 0.95: noisy },
+      tightness: {
+        0.98: on(exact(), { alpha: 0.1, beta: 0.5, eta: '2*0.005*(1 - alpha)/(mu + L)', T: 1 }),
+        0.95: noisy(),
+      },
       mutants: {
         '(1 - eta*mu)^k*D^2 + floor': {
-          counterexample: on(exact, { alpha: 0.1, beta: 0.1, eta: '2*0.5*(1 - alpha)/(mu + L)', T: 10 }),
+          counterexample: on(exact(), { alpha: 0.1, beta: 0.1, eta: '2*0.5*(1 - alpha)/(mu + L)', T: 10 }),
           reason: 'claims that the center converges as fast as a single SGD worker',
         },
-        'start + floor/2': { counterexample: noisy, reason: 'half the floor' },
+        'start + floor/2': { counterexample: noisy(), reason: 'half the floor' },
       },
     },
   },
-  examples: on(exact, { alpha: 0.1, beta: 0.5, eta: '2*0.5*(1 - alpha)/(mu + L)', T: 10 }),
+
+  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.5]' },
+  examples: on(exact(), { alpha: 0.1, beta: 0.5, eta: '2*0.5*(1 - alpha)/(mu + L)', T: 10 }),
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function exact() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { p: 1 });
+}
+
+function noisy() {
+  return on(parabola(0), gaussian({ sigma2: 1 }), {
+    p: 1,
+    alpha: 0.01,
+    beta: 1,
+    eta: '2*0.5*(1 - alpha)/(mu + L)',
+    T: 20,
+  });
+}

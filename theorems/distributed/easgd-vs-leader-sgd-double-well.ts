@@ -15,7 +15,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { rho: '(0, inf)', u: '(-inf, inf)', v: '(-inf, inf)', c: '(-inf, inf)' },
-  testRanges: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
   where: { F: '((u^2 - 1)^2 + (v^2 - 1)^2)/4 + rho/2*((u - c)^2 + (v - c)^2)', g: 'v*(v^2 - 1) + rho*(v - 1)' },
   symbols: {
     rho: '$\\rho$ coupling strength',
@@ -40,10 +39,17 @@ export default theorem({
     },
     free: {
       claim: 'g*(v - 1) >= (rho - 1/4)*(v - 1)^2',
-      standing: 'derived: g (v - 1) = (v - 1)^2 (v (v + 1) + rho), and v (v + 1) >= -1/4.',
       summary: 'for rho > 1/4, a leader at a minimum attracts the other worker from everywhere',
+      standing: 'derived: g (v - 1) = (v - 1)^2 (v (v + 1) + rho), and v (v + 1) >= -1/4.',
       attainedAt: on({ rho: 0.5, u: 1, v: -0.5, c: 0 }),
-      mutants: { '0': { counterexample: on({ rho: 0.2, u: 1, v: -0.5, c: 0 }), reason: 'claims that the leader attracts the worker for every coupling strength' } },
+      mutants: {
+        '0': {
+          counterexample: on({ rho: 0.2, u: 1, v: -0.5, c: 0 }),
+          reason: 'claims that the leader attracts the worker for every coupling strength',
+        },
+      },
     },
   },
+
+  testRanges: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
 });

@@ -1,18 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, rademacher, tiltedQuadratics } from 'boundlab/scenarios';
 
-const identical = (start: number) =>
-  tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] });
-
-const noiseless = on(identical(1), noNoise({ sigma2: 0 }), { H: 1, T: 8 });
-
-/** Two quadratics with different curvatures and minimizers, started at the optimum. */
-const heterogeneous = on(
-  tiltedQuadratics({ curvatures: [[1], [0.5]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
-  noNoise({ sigma2: 0 }),
-  { H: 4, T: 8 },
-);
-
 export default theorem({
   title: 'FedAvg, strongly convex: O(1/T) rate',
   summary:
@@ -24,6 +12,7 @@ export default theorem({
   source: 'li2020fedavg',
   tier: 'core',
   survey: { method: 'local-sgd', setting: 'strongly-convex', order: '1/k' },
+
   assumes: [
     'finite-sum(n)',
     'strongly-convex(mu)@each',
@@ -39,7 +28,6 @@ export default theorem({
     'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
   ],
   parameters: { H: '1..inf', gamma: 'max(8*kappa, H)' },
-  testRanges: { T: '1..6', H: '1..4' },
   where: {
     G2: 'sigma2 + max_{j<=k} max_i |∇f_i(x_{i,j})|^2',
     B: 'sigma2/n + 6*L*Gamma + 8*(H - 1)^2*G2',
@@ -53,12 +41,31 @@ export default theorem({
   },
   claim: 'E[gap] <= kappa/(gamma + k)*(2*E[B]/mu + mu*gamma/2*D^2)',
   standing: 'li2020fedavg',
-  attainedAt: noiseless,
+
+  testRanges: { T: '1..6', H: '1..4' },
+  attainedAt: noiseless(),
   mutants: {
-    'kappa/(gamma + k)*mu*gamma/2*D^2': { counterexample: heterogeneous, reason: 'no client drift' },
+    'kappa/(gamma + k)*mu*gamma/2*D^2': { counterexample: heterogeneous(), reason: 'no client drift' },
     'kappa/(gamma + k)*(12*L*Gamma/mu + mu*gamma/2*D^2)': {
       counterexample: on(identical(0), rademacher({ B: 1 }), { H: 1, T: 3 }),
       reason: 'no noise term',
     },
   },
 });
+
+function identical(start: number) {
+  return tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] });
+}
+
+function noiseless() {
+  return on(identical(1), noNoise({ sigma2: 0 }), { H: 1, T: 8 });
+}
+
+/** Two quadratics with different curvatures and minimizers, started at the optimum. */
+function heterogeneous() {
+  return on(
+    tiltedQuadratics({ curvatures: [[1], [0.5]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
+    noNoise({ sigma2: 0 }),
+    { H: 4, T: 8 },
+  );
+}

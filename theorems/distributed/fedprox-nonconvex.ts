@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tiltedCopies } from 'boundlab/scenarios';
 
-const bowls = (start: number, pulls: readonly number[]) =>
-  tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });
-
 export default theorem({
   title: 'FedProx, smooth non-convex',
   summary:
@@ -22,7 +19,6 @@ export default theorem({
   method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i) + rho*(y_i - x))', 'x+ = mean_i y_i'],
   parameters: { H: '1..inf' },
   where: ['rho >= 3*L', '0 < eta <= 1/rho', 'r = L/(rho - L)', 's = (1 - (1 - eta*rho)^H)/rho'],
-  testRanges: { T: '1..20', H: '1..20', rho: '[3*L, 20*L]' },
   symbols: {
     H: 'number of local steps per round',
     rho: '$\\rho$ proximal weight [F/X^2]',
@@ -34,8 +30,13 @@ export default theorem({
   standing:
     'derived: By induction, worker i stays within |∇f_i(x)|/(rho - L) of x. A round is therefore a gradient step of size s <= 1/L whose squared gradient error is at most r^2 (|∇f(x)|^2 + zeta^2). Sum the descent lemma over the rounds.',
 
+  testRanges: { T: '1..20', H: '1..20', rho: '[3*L, 20*L]' },
   tightness: { 0.45: on(bowls(3, [0, 0]), { eta: '0.1/rho', H: 1, rho: '20*L', T: 600 }) },
   mutants: {
     '(Delta/(2*s*k) + 2*r^2*zeta2)/(1 - 2*r^2)': 'a quarter of the first term',
   },
 });
+
+function bowls(start: number, pulls: readonly number[]) {
+  return tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });
+}

@@ -1,10 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, quadratic, rademacher, ridgedHuber } from 'boundlab/scenarios';
 
-const parabola = on(quadratic({ spectrum: [1], start: [1] }), { p: 3, alpha: 0.1, eta: '0.55*(1 - alpha)/L', T: 2 });
-const noiseless = on(parabola, noNoise({ sigma2: 0 }));
-const noisy = on(parabola, rademacher({ B: 0.3 }));
-
 export default theorem({
   title: 'GRAWA on a quadratic: linear rate to a noise floor',
   summary:
@@ -15,8 +11,8 @@ export default theorem({
     'the bound is ours, and shows no gain from several workers.',
   source: 'dimlioglu2024, for the method',
   tier: 'core',
+
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
-  when: 'D > 0',
   method: [
     'i = 1..p',
     'x_i+ = x_i - eta*g_i(x_i) - alpha*(x_i - x)',
@@ -24,7 +20,7 @@ export default theorem({
   ],
   parameters: { p: '1..inf', alpha: '[0, 1)' },
   where: ['0 < eta < (1 - alpha)/L'],
-  testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
+  when: 'D > 0',
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate of a worker [1]',
@@ -34,22 +30,38 @@ export default theorem({
       claim: 'E[gradSquared] <= (1 - eta*mu)^(2*k)*gradSquared0 + eta*L^2*sigma2/(mu*(2 - eta*mu))',
       standing:
         'derived: Let b bound the mean squared gradient of each worker. By the second claim it also bounds that of the center. Gradients are linear in x, so b+ <= ((1 - alpha - eta mu) + alpha)^2 b + (eta L sigma)^2. Unroll the recursion.',
-      attainedAt: noiseless,
-      mutants: { '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy, { p: 1 }), reason: 'omits the error floor' } },
+      attainedAt: noiseless(),
+      mutants: {
+        '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy(), { p: 1 }), reason: 'omits the error floor' },
+      },
     },
     center: {
       claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
+      summary: 'the gradient norm of the center is at most the harmonic mean of those of the workers',
       standing:
         'derived: The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
-      summary: 'the gradient norm of the center is at most the harmonic mean of those of the workers',
-      attainedAt: noiseless,
-      mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy, reason: 'replaces the harmonic mean by the minimum' } },
+      attainedAt: noiseless(),
+      mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy(), reason: 'replaces the harmonic mean by the minimum' } },
       without: {
         quadratic: {
-          counterexample: on(parabola, ridgedHuber({ kink: 0.1, L: 1, mu: 0.05, start: 1 }), rademacher({ B: 1.8 })),
+          counterexample: on(parabola(), ridgedHuber({ kink: 0.1, L: 1, mu: 0.05, start: 1 }), rademacher({ B: 1.8 })),
           reason: 'the gradient is not linear, so averaging the workers does not average their gradients',
         },
       },
     },
   },
+
+  testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
 });
+
+function parabola() {
+  return on(quadratic({ spectrum: [1], start: [1] }), { p: 3, alpha: 0.1, eta: '0.55*(1 - alpha)/L', T: 2 });
+}
+
+function noiseless() {
+  return on(parabola(), noNoise({ sigma2: 0 }));
+}
+
+function noisy() {
+  return on(parabola(), rademacher({ B: 0.3 }));
+}

@@ -9,11 +9,6 @@ import {
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const exact = noNoise({ sigma2: 0 });
-const descending = on(parabola(1), exact, { eta: 0.5, alpha: 1, p: 3, T: 8 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { eta: 0.25, alpha: 0.5, p: 2, T: 4 });
-
 export default theorem({
   title: 'GRAWA: non-convex, convex and PL',
   summary:
@@ -60,7 +55,6 @@ export default theorem({
     'shift = alpha*sqrt(p - 1)*r',
     'B = eta*L*sigma2/p + (L*r + shift/eta)^2',
   ],
-  testRanges: { T: '1..6', p: '1..3' },
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ pull toward the center [1]',
@@ -73,8 +67,8 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        '2*Delta/(eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
-        'Delta/(eta*k) + B': { counterexample: descending, reason: 'half the first term' },
+        '2*Delta/(eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
+        'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     convex: {
@@ -83,7 +77,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
     pl: {
@@ -92,11 +86,13 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy, reason: 'omits the error floor' },
+        '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..6', p: '1..3' },
+  examples: descending(),
   demo: [
     {
       claim: 'pl',
@@ -123,3 +119,19 @@ export default theorem({
     },
   ],
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function descending() {
+  return on(parabola(1), exact(), { eta: 0.5, alpha: 1, p: 3, T: 8 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { eta: 0.25, alpha: 0.5, p: 2, T: 4 });
+}

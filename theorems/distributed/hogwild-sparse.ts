@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { coordinateQuadratic } from 'boundlab/scenarios';
 
-const bowl = on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }));
-
 export default theorem({
   title: 'Delayed random coordinate descent (Hogwild!), non-convex',
   summary:
@@ -20,7 +18,6 @@ export default theorem({
   method: ['i ~ 1..n', 'j = 1..M', 'x+ = x - eta*∇_i f(y_M)', 'y_j+ = x+ if j = 1 else y_{j-1}'],
   parameters: { tau: '0..inf', M: 'tau + 1' },
   where: ['0 < eta <= 1/(L*(1 + sqrt(tau/n) + tau/n))'],
-  testRanges: { T: '1..8', tau: '0..6' },
   symbols: {
     n: 'number of coordinates',
     tau: '$\\tau$ delay',
@@ -30,17 +27,22 @@ export default theorem({
   standing:
     'derived: Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/(2 n) (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2). Splitting the updates into mean and noise bounds the last expectation by eta^2 (tau/n^2 + 1/n)(a_{k-tau} + ... + a_{k-1}). In the sum over k the a_k drop out, because (eta L)^2 (tau^2/n^2 + tau/n) <= 1 - eta L.',
 
-  tightness: { 0.99: on(bowl, { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
+  testRanges: { T: '1..8', tau: '0..6' },
+  tightness: { 0.99: on(bowl(), { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
   mutants: {
     '2*n*L*Delta/k': {
-      counterexample: on(bowl, { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
+      counterexample: on(bowl(), { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
       reason: 'claims the bound of the method without delay',
     },
   },
   without: {
     eta: {
-      counterexample: on(bowl, { tau: 6, eta: '5.7/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
+      counterexample: on(bowl(), { tau: 6, eta: '5.7/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
       reason: 'the step size is about 1/L, which is too large for the delay 6',
     },
   },
 });
+
+function bowl() {
+  return on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }));
+}

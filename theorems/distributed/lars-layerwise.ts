@@ -3,18 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { layerwiseDescent } from 'boundlab/methods';
 import { coupledLayers, noNoise, spike } from 'boundlab/scenarios';
 
-/** Layers with one weight and curvature 1 each. All start at x and move by eta per iteration, since s = 1. */
-const identicalLayers = (layers: number, x: number, eta: number, T: number) =>
-  on(
-    coupledLayers({
-      curvatures: tabulate(layers, () => 1),
-      start: tabulate(layers, () => [x]),
-      coupling: tabulate(layers, () => [0]),
-    }),
-    noNoise({ sigma2: 0 }),
-    { eta, s: `${Math.SQRT2 / x}*sqrt(Delta/C)`, R: 1, T },
-  );
-
 export default theorem({
   title: 'LARS, smooth non-convex',
   summary:
@@ -32,18 +20,18 @@ export default theorem({
   method: layerwiseDescent({ S: 'R*s' }),
   parameters: { eta: '(0, inf)', R: '[1, inf)' },
   where: ['s > 0', 'noise = 2*R*rho*sqrt(sigma2)'],
-  testRanges: { T: '1..40', eta: '[0.001, 1]', R: '[1, 3]', s: '[0.1*sqrt(Delta/C), 30*sqrt(Delta/C)]' },
+  when: 'Delta > 0',
   symbols: {
     eta: 'step size [1]',
     s: 'lower clipping threshold of a layer norm [X]',
     R: 'ratio of the upper to the lower threshold',
     noise: 'noise term, which only a larger batch reduces [F/X]',
   },
-  when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*s*k) + eta*s*R^2*C/2 + noise when k >= 1',
   standing:
     'derived: For the normalized stochastic gradient u_l of layer l, <∇_l f, u_l> >= |∇_l f| - 2 |g_l - ∇_l f|. By smoothness a step therefore decreases f by at least eta s |∇f|_* - 2 eta R s |g - ∇f|_* - C (eta R s)^2/2, and E|g - ∇f|_* <= rho sigma. Sum over the iterations.',
 
+  testRanges: { T: '1..40', eta: '[0.001, 1]', R: '[1, 3]', s: '[0.1*sqrt(Delta/C), 30*sqrt(Delta/C)]' },
   tightness: { 0.99: [identicalLayers(4, 0.05, 0.1, 120), identicalLayers(1, 2.05, 0.1, 20)] },
   mutants: {
     'Delta/(eta*s*k) + eta*s*R^2*C/8 + noise': 'a quarter of the second term',
@@ -61,3 +49,16 @@ export default theorem({
     },
   },
 });
+
+/** Layers with one weight and curvature 1 each. All start at x and move by eta per iteration, since s = 1. */
+function identicalLayers(layers: number, x: number, eta: number, T: number) {
+  return on(
+    coupledLayers({
+      curvatures: tabulate(layers, () => 1),
+      start: tabulate(layers, () => [x]),
+      coupling: tabulate(layers, () => [0]),
+    }),
+    noNoise({ sigma2: 0 }),
+    { eta, s: `${Math.SQRT2 / x}*sqrt(Delta/C)`, R: 1, T },
+  );
+}

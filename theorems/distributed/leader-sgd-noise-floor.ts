@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { leaderSgd } from 'boundlab/methods';
 import { gaussian, quadratic } from 'boundlab/scenarios';
 
-const singleWorker = (h: number, T: number, start = 0) =>
-  on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), {
-    eta: `${h}/(2*L)`,
-    lambda: '1/(2*kappa*eta)',
-    p: 1,
-    T,
-  });
-
 export default theorem({
   title: 'Leader SGD, strongly convex: linear rate to a noise floor',
   summary:
@@ -26,7 +18,6 @@ export default theorem({
   method: leaderSgd,
   parameters: { p: '1..inf' },
   where: ['0 < eta <= 1/(2*L)', '0 < lambda <= 1/(2*kappa*eta)'],
-  testRanges: { T: '1..8', p: '1..4' },
   symbols: {
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -35,8 +26,21 @@ export default theorem({
   standing:
     'derived: The leader z satisfies f(z) <= f(x), so the first claim of distributed/leader-sgd-one-step gives E[gap+] <= (1 - eta mu) E[gap] + eta^2 L sigma^2/2. Unroll the recursion.',
 
+  testRanges: { T: '1..8', p: '1..4' },
   tightness: { 0.6: singleWorker(1, 12) },
-  mutants: { '(1 - eta*mu)^k*Delta': 'omits the error floor', '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half the noise floor' },
+  mutants: {
+    '(1 - eta*mu)^k*Delta': 'omits the error floor',
+    '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half the noise floor',
+  },
   examples: on(singleWorker(1, 8, 10), { p: 3 }),
   without: { eta: { counterexample: singleWorker(3.9, 12, 1), reason: 'a step size near 2/L amplifies the noise' } },
 });
+
+function singleWorker(h: number, T: number, start = 0) {
+  return on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2: 1 }), {
+    eta: `${h}/(2*L)`,
+    lambda: '1/(2*kappa*eta)',
+    p: 1,
+    T,
+  });
+}

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 
 import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-
 export default theorem({
   title: 'Leader SGD, smooth non-convex',
   summary:
@@ -26,7 +24,6 @@ export default theorem({
   ],
   parameters: { p: '1..inf' },
   where: ['0 < eta <= 1/L', 'lambda >= 0'],
-  testRanges: { T: '1..20', p: '1..4', lambda: '[0, 3*L]' },
   symbols: {
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -35,6 +32,7 @@ export default theorem({
   standing:
     'derived: The leader feels no pull, so it takes a plain SGD step, and the next leader is at least as good. Hence E f(x+) <= f(x) - eta/2 |∇f(x)|^2 + eta^2 L sigma^2/2. Sum over the iterations.',
 
+  testRanges: { T: '1..20', p: '1..4', lambda: '[0, 3*L]' },
   attainedAt: on(parabola(1), noNoise({ sigma2: 0 }), { p: 3, eta: '1/L', lambda: 'L', T: 1 }),
   mutants: {
     '2*Delta/(eta*k)': {
@@ -44,3 +42,7 @@ export default theorem({
   },
   examples: on(parabola(1), noNoise({ sigma2: 0 }), { p: 2, eta: '0.5/L', lambda: 'L', T: 8 }),
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}

@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (b: number, h: number, c: number) =>
-  on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
-    b,
-    eta: `${h}/(2*L)`,
-    lambda: `${c}*mu/(2*L*eta)`,
-    T: 4,
-  });
-
 export default theorem({
   title: 'Leader SGD, strongly convex: one-step descent',
   summary:
@@ -25,7 +17,6 @@ export default theorem({
   method: ['z0 = x0 - b/L*∇f(x0)', 'z+ = z', 'x+ = x - eta*(g(x) + lambda*(x - z))'],
   parameters: { b: '(-inf, inf)' },
   where: ['0 < eta <= 1/(2*L)', '0 <= lambda <= mu/(2*L*eta)', 'q = 1 - eta*(mu + lambda)'],
-  testRanges: { T: '1..4', b: '[-2, 4]' },
   symbols: {
     b: 'position of the leader, in gradient steps from the initial point',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -49,8 +40,8 @@ export default theorem({
     },
     unrolled: {
       claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
-      standing: 'derived: Unroll the first claim for a fixed leader.',
       summary: 'a fixed leader improves the rate, and adds its own gap to the floor',
+      standing: 'derived: Unroll the first claim for a fixed leader.',
       tightness: { 0.97: parabola(0, 0.02, 1) },
       mutants: {
         'q^k*Delta + (1 - q^k)*eta*L*sigma2/(2*(mu + lambda))': {
@@ -65,5 +56,20 @@ export default theorem({
     },
   },
 
-  without: { lambda: { counterexample: parabola(1, 0.2, 4), reason: 'the pull is four times its limit, so the worker overshoots the leader' } },
+  testRanges: { T: '1..4', b: '[-2, 4]' },
+  without: {
+    lambda: {
+      counterexample: parabola(1, 0.2, 4),
+      reason: 'the pull is four times its limit, so the worker overshoots the leader',
+    },
+  },
 });
+
+function parabola(b: number, h: number, c: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
+    b,
+    eta: `${h}/(2*L)`,
+    lambda: `${c}*mu/(2*L*eta)`,
+    T: 4,
+  });
+}

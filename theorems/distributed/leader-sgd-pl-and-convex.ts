@@ -8,10 +8,6 @@ import {
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const descending = on(parabola(1), noNoise({ sigma2: 0 }), { eta: 0.5, lambda: 1, p: 2, T: 12 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { eta: 0.5, lambda: 1, p: 2, T: 4 });
-
 export default theorem({
   title: 'Leader SGD under the PL inequality and on convex losses',
   summary:
@@ -37,7 +33,6 @@ export default theorem({
   ],
   parameters: { p: '1..inf', eta: '(0, 1/L]', lambda: '(0, inf)' },
   where: { r: 'sqrt(eta*sigma2/lambda)' },
-  testRanges: { T: '1..8', p: '1..3', lambda: '[0.01*L, 3*L]' },
   symbols: {
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -49,10 +44,10 @@ export default theorem({
       assumes: ['pl(mu)'],
       standing:
         'derived: The leader takes a plain SGD step, and the next leader is at least as good. Hence E f(x+) <= f(x) - eta/2 |∇f(x)|^2 + eta^2 L sigma^2/2. Apply the PL inequality, and unroll the recursion.',
-      attainedAt: on(noisy, { eta: 1, T: 1 }),
+      attainedAt: on(noisy(), { eta: 1, T: 1 }),
       mutants: {
         '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu*p)': {
-          counterexample: on(noisy, { eta: 1 }),
+          counterexample: on(noisy(), { eta: 1 }),
           reason: 'claims a noise floor that decreases like 1/p',
         },
       },
@@ -64,11 +59,13 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy, reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..8', p: '1..3', lambda: '[0.01*L, 3*L]' },
+  examples: descending(),
   demo: [
     {
       on: ({ eta }) =>
@@ -94,3 +91,15 @@ export default theorem({
     },
   ],
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function descending() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { eta: 0.5, lambda: 1, p: 2, T: 12 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { eta: 0.5, lambda: 1, p: 2, T: 4 });
+}

@@ -2,20 +2,6 @@ import { on, theorem } from 'boundlab';
 import { localGradientDescent } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Two quadratics with curvatures 1 and 1/10 and different minimizers, started at the optimum. */
-const heterogeneous = (T: number, H: number) =>
-  on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }), {
-    eta: '1/(L*H)',
-    H,
-    T,
-  });
-const identical = (h: number) =>
-  on(tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }), {
-    eta: `${h}/(L*H)`,
-    H: 1,
-    T: 1,
-  });
-
 export default theorem({
   title: 'Local gradient descent, heterogeneous convex',
   summary:
@@ -31,7 +17,6 @@ export default theorem({
   method: localGradientDescent,
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/(L*H)', 'drift = eta^2*L*(H - 1)*(2*H - 1)*sigma2/6'],
-  testRanges: { T: '1..60', H: '1..8' },
   symbols: { H: 'number of local steps per round', drift: 'client drift term [F]' },
   claims: {
     published: {
@@ -43,8 +28,8 @@ export default theorem({
     },
     sharp: {
       claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
-      standing: 'conjectured: the constants',
       summary: 'smaller constants, for step sizes up to 1/(L H); the drift vanishes for H = 1',
+      standing: 'conjectured: the constants',
       attainedAt: identical(1),
       mutants: {
         'D^2/(2*eta*k)': { counterexample: heterogeneous(60, 6), reason: 'no client drift' },
@@ -53,13 +38,34 @@ export default theorem({
       },
     },
   },
-  examples: on(identical(0.25), { T: 40 }),
 
+  testRanges: { T: '1..60', H: '1..8' },
+  examples: on(identical(0.25), { T: 40 }),
   without: {
-    eta: { counterexample: identical(1.1), reason: 'a step size above 1/L makes the bound smaller than the initial gap' },
+    eta: {
+      counterexample: identical(1.1),
+      reason: 'a step size above 1/L makes the bound smaller than the initial gap',
+    },
     'variance-at-minimizer': {
       counterexample: on(heterogeneous(60, 6), { sigma2: 0 }),
       reason: 'assumes that the local gradients vanish at the minimizer, which removes the drift term',
     },
   },
 });
+
+/** Two quadratics with curvatures 1 and 1/10 and different minimizers, started at the optimum. */
+function heterogeneous(T: number, H: number) {
+  return on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }), {
+    eta: '1/(L*H)',
+    H,
+    T,
+  });
+}
+
+function identical(h: number) {
+  return on(tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }), {
+    eta: `${h}/(L*H)`,
+    H: 1,
+    T: 1,
+  });
+}

@@ -1,18 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gaussian, noNoise, scenarios, tiltedCopies } from 'boundlab/scenarios';
 
-const bowls = (start: number, pulls: readonly number[]) =>
-  tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });
-const noiseless = noNoise({ sigma2: 0 });
-/** The curvature differs on the two sides of the minimizer, so the drifts of the workers do not cancel. */
-const lopsided = {
-  scenario: scenarios['products/dent-tilted-free'],
-  instance: {
-    ...{ d: 2, scale: 1, flattest: 1, kappa: 1e16, D: 1e-9, startRatio: 1 },
-    ...{ asymmetry: 4, knot: 0.5, tail: 0.7, n: 2, share: 0.5, tilt: 2 },
-  },
-};
-
 export default theorem({
   title: 'Local SGD (FedAvg), heterogeneous non-convex',
   summary:
@@ -37,7 +25,6 @@ export default theorem({
   method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/L', 'drift = ((eta*L*sqrt((H - 1)*sigma2) + sqrt(zeta2))*(1 + eta*L)^(H - 1) - sqrt(zeta2))^2'],
-  testRanges: { T: '1..20', H: '1..8' },
   symbols: {
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     H: 'number of local steps per round',
@@ -56,10 +43,10 @@ export default theorem({
     },
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + drift when k >= 1',
+      summary: 'a sharper bound, for any number of local steps',
       standing:
         'derived: Let a_t be the root mean square distance of the workers from their mean, t steps after a round. Then a_t <= eta sqrt(H - 1) sigma + eta sum_{s<t} (L a_s + zeta), so (L a_t)^2 <= drift by Gronwall’s inequality. The mean takes SGD steps with variance sigma^2/n and squared bias at most (L a_t)^2. Sum the descent lemma.',
-      summary: 'a sharper bound, for any number of local steps',
-      tightness: { 0.45: on(bowls(3, [0, 0]), noiseless, { eta: '0.5/L', H: 1, T: 2 }) },
+      tightness: { 0.45: on(bowls(3, [0, 0]), noiseless(), { eta: '0.5/L', H: 1, T: 2 }) },
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + drift': 'a quarter of the first term',
         '2*Delta/(eta*k) + eta*L*sigma2/(4*n) + drift': {
@@ -74,7 +61,7 @@ export default theorem({
               start: [Math.PI / 2],
               linearTerms: [[Math.PI], [-Math.PI]],
             }),
-            noiseless,
+            noiseless(),
             { eta: '0.1/L', H: 8, T: 400 },
           ),
           reason: 'no heterogeneity term',
@@ -82,12 +69,33 @@ export default theorem({
       },
     },
   },
-  examples: on(bowls(3, [1, -1]), noiseless, { eta: '0.1/L', H: 2, T: 40 }),
+
+  testRanges: { T: '1..20', H: '1..8' },
+  examples: on(bowls(3, [1, -1]), noiseless(), { eta: '0.1/L', H: 2, T: 40 }),
   demo: {
-    on: ({ eta }) => on(lopsided, gaussian({ sigma2: 1e-6 }), { H: 4, T: Math.ceil(50 / eta) }),
+    on: ({ eta }) => on(lopsided(), gaussian({ sigma2: 1e-6 }), { H: 4, T: Math.ceil(50 / eta) }),
     sweep: { eta: [0.1, 0.001] },
     xLabel: 'eta (step size)',
     yLabel: 'floor of the squared gradient norm',
     note: 'The runs start next to the minimizer and have little noise, so they measure only the client drift.',
   },
 });
+
+function bowls(start: number, pulls: readonly number[]) {
+  return tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });
+}
+
+function noiseless() {
+  return noNoise({ sigma2: 0 });
+}
+
+/** The curvature differs on the two sides of the minimizer, so the drifts of the workers do not cancel. */
+function lopsided() {
+  return {
+    scenario: scenarios['products/dent-tilted-free'],
+    instance: {
+      ...{ d: 2, scale: 1, flattest: 1, kappa: 1e16, D: 1e-9, startRatio: 1 },
+      ...{ asymmetry: 4, knot: 0.5, tail: 0.7, n: 2, share: 0.5, tilt: 2 },
+    },
+  };
+}

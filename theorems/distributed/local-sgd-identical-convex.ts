@@ -10,9 +10,6 @@ import {
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
 
-const parabola = (start: number, h: number, T: number, sigma2: number) =>
-  on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, H: 1, M: 2, T });
-
 export default theorem({
   title: 'Local SGD, identical data, convex',
   summary:
@@ -29,7 +26,6 @@ export default theorem({
   method: localSgd,
   parameters: { H: '1..inf', M: '1..inf' },
   where: ['0 < eta <= 1/L', 'drift = L*eta^2*(H - 1)*(1 - 1/M)*sigma2/4'],
-  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
   symbols: { M: 'number of workers', H: 'number of local steps per round', drift: 'client drift term [F]' },
   claims: {
     published: {
@@ -40,9 +36,9 @@ export default theorem({
     },
     sharp: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
+      summary: 'smaller constants, for step sizes up to 1/L',
       standing:
         'derived: Let V be the mean squared distance of the workers from their mean x, and m their mean gradient. Smooth convexity gives mean_i <∇f(x_i), x - x*> >= gap + |m|^2/(2 L) - L V/2, so a step decreases E|x - x*|^2 by at least 2 eta gap - eta L V - eta^2 sigma^2/M. Gradient steps are nonexpansive, so j steps after a round E[V] <= (1 - 1/M) eta^2 sigma^2 j, and j is at most (H - 1)/2 on average.',
-      summary: 'smaller constants, for step sizes up to 1/L',
       attainedAt: parabola(10, 1, 1, 0.001),
       tightness: { 0.97: parabola(0.001, 1, 60, 1) },
       mutants: {
@@ -57,14 +53,18 @@ export default theorem({
       },
     },
   },
-  examples: parabola(10, 0.25, 30, 0.001),
 
+  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
+  examples: parabola(10, 0.25, 30, 0.001),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', H: 1, M: 1, T: 400 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
-    eta: { counterexample: parabola(10, 1.1, 1, 0.001), reason: 'a step size above 1/L makes the bound smaller than the initial gap' },
+    eta: {
+      counterexample: parabola(10, 1.1, 1, 0.001),
+      reason: 'a step size above 1/L makes the bound smaller than the initial gap',
+    },
   },
   demo: {
     on: on(spectralSoftAbsolute({ d: 32, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
@@ -79,3 +79,7 @@ export default theorem({
     note: 'The runs start at the minimizer, so they measure only the noise floor.',
   },
 });
+
+function parabola(start: number, h: number, T: number, sigma2: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, H: 1, M: 2, T });
+}

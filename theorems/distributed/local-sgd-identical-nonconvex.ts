@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { coordinateSigns, hilltop, huber, noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
 
-const hill = on(hilltop({ curvature: 1, start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 4, M: 2, T: 3 });
-
 export default theorem({
   title: 'Local SGD, identical data, non-convex',
   summary:
@@ -14,11 +12,11 @@ export default theorem({
     'With a step size of order sqrt(M/T), up to sqrt(T)/M^(3/2) local steps keep the rate O(1/sqrt(M T)).',
   source: ['wang2021cooperative', 'yu2019'],
   tier: 'core',
+
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
   parameters: { H: '1..inf', M: '1..inf' },
   where: ['0 < eta <= 1/(L*H)', 'drift = (eta*L)^2*(H - 1)*(1 - 1/M)*sigma2', 'q = (1 + eta*L)^2'],
-  testRanges: { T: '1..4', H: '1..8', M: '1..3' },
   symbols: {
     M: 'number of workers',
     H: 'number of local steps per round',
@@ -28,8 +26,8 @@ export default theorem({
   claims: {
     published: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
-      standing: 'wang2021cooperative',
       assumes: ['bounded-below'],
+      standing: 'wang2021cooperative',
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
         eta: '1/(L*H)',
         H: 1,
@@ -39,10 +37,10 @@ export default theorem({
     },
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
+      assumes: ['bounded-below'],
+      summary: 'the last term has a factor 1 - 1/M',
       standing:
         'derived: By the descent lemma, E f(x+) <= E f(x) - eta/2 (|∇f(x)|^2 + (1 - eta L) a - L^2 V) + eta^2 L sigma^2/(2 M), where a is the mean squared gradient of the workers and V their mean squared distance from x. After j local steps, V <= 2 eta^2 j ((1 - 1/M) sigma^2 + the sum of a over these steps). In the sum over a round the a drop out, because (eta L)^2 H (H - 1) <= 1 - eta L.',
-      summary: 'the last term has a factor 1 - 1/M',
-      assumes: ['bounded-below'],
       tightness: {
         0.45: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: '1/(L*H)', H: 1, M: 1, T: 95 }),
         0.74: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 1, M: 2, T: 4 }),
@@ -66,13 +64,20 @@ export default theorem({
     },
     apart: {
       claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*(q^mod(k, H) - 1)/(q - 1) when M >= 2 and mod(k, H) >= 1',
+      summary: 'the dispersion of the workers within a round',
       standing:
         'derived: A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
-      summary: 'the dispersion of the workers within a round',
-      attainedAt: hill,
-      mutants: { '(1 - 1/M)*eta^2*sigma2*mod(k, H)': { counterexample: hill, reason: 'claims the linear growth that holds for convex losses' } },
+      attainedAt: hill(),
+      mutants: {
+        '(1 - 1/M)*eta^2*sigma2*mod(k, H)': {
+          counterexample: hill(),
+          reason: 'claims the linear growth that holds for convex losses',
+        },
+      },
     },
   },
+
+  testRanges: { T: '1..4', H: '1..8', M: '1..3' },
   demo: {
     on: on(spectralDented({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 0.1 }), {
       H: 1,
@@ -85,3 +90,7 @@ export default theorem({
     note: 'With H = 1 this is minibatch SGD. The runs start at the minimizer, so they measure only the noise floor.',
   },
 });
+
+function hill() {
+  return on(hilltop({ curvature: 1, start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 4, M: 2, T: 3 });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { coordinateSigns, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const descending = on(parabola(1), noNoise({ sigma2: 0 }), { H: 2, M: 2, eta: 0.25, T: 12 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { H: 2, M: 2, eta: 0.25, T: 4 });
-
 export default theorem({
   title: 'Local SGD under the PL inequality, identical data',
   summary:
@@ -19,22 +15,23 @@ export default theorem({
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
   where: ['H ∈ ℕ', 'M ∈ ℕ', '0 < eta <= 1/(2*L*H)'],
-  testRanges: { T: '1..8', H: '1..4', M: '1..3' },
   symbols: { M: 'number of workers', H: 'number of local steps per round' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))',
   standing:
     'derived: The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/derivations.md#gradients-at-nearby-points.',
+
+  testRanges: { T: '1..8', H: '1..4', M: '1..3' },
   mutants: {
     '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M^2 + 3*eta*L*(H - 1))': {
-      counterexample: on(noisy, { H: 1, eta: 0.5 }),
+      counterexample: on(noisy(), { H: 1, eta: 0.5 }),
       reason: 'claims a noise term of order 1/M^2 instead of 1/M',
     },
     '(1 - eta*mu)^(3*k)*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))': {
-      counterexample: descending,
+      counterexample: descending(),
       reason: 'three times the rate',
     },
   },
-  examples: descending,
+  examples: descending(),
   demo: {
     on: ({ eta }) =>
       on(spectralQuadratic({ d: 100, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
@@ -47,3 +44,15 @@ export default theorem({
     points: 5,
   },
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function descending() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { H: 2, M: 2, eta: 0.25, T: 12 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { H: 2, M: 2, eta: 0.25, T: 4 });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
 import { gaussian, gaussianDip, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number, h: number, T: number, sigma2: number, M = 1) =>
-  on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
-
 export default theorem({
   title: 'Data-parallel SGD, smooth convex',
   summary:
@@ -21,10 +18,11 @@ export default theorem({
   // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
   parameters: { M: '1..4', b: '1..4' },
   where: ['0 < eta < 2/L'],
-  testRanges: { T: '1..40', eta: '(0, 1.9/L]' },
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
   standing: 'derived: See the proof. The source has the same rate for tuned step sizes.',
+
+  testRanges: { T: '1..40', eta: '(0, 1.9/L]' },
   proof: [
     {
       when: 'eta <= 1/L',
@@ -42,7 +40,6 @@ export default theorem({
       conclusion: { scale: '2*eta*(2 - eta*L)*k' },
     },
   ],
-
   attainedAt: parabola(10, 1, 1, 0.001),
   tightness: { 0.97: [parabola(1e-3, 1, 60, 1), parabola(1e-3, 1, 60, 1, 4)] },
   mutants: {
@@ -66,3 +63,7 @@ export default theorem({
     },
   },
 });
+
+function parabola(start: number, h: number, T: number, sigma2: number, M = 1) {
+  return on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
 import { absoluteValues, constantBias, gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (h: number, T: number, sigma2: number, M = 2) =>
-  on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
-
 export default theorem({
   title: 'Data-parallel SGD, smooth non-convex',
   summary:
@@ -18,22 +15,25 @@ export default theorem({
   // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
   parameters: { M: '1..4', b: '1..4' },
   where: ['0 < eta < 2/L', 'noise = eta*L*sigma2/(M*b)'],
-  testRanges: { T: '1..12', eta: '(0, 1.9/L]' },
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGradSquared] <= (2*Delta/(eta*k) + noise)/(2 - eta*L) when k >= 1',
   standing: 'ghadimi2013, Theorem 2.1',
+
+  testRanges: { T: '1..12', eta: '(0, 1.9/L]' },
   proof: {
     invariant: 'gap + eta*(1 - eta*L/2)*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta*noise/2',
     step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/(2*M*b)' },
     conclusion: { scale: 'eta*(1 - eta*L/2)*k', 'bounded-below(x)': '1' },
   },
-
   tightness: { 0.98: [parabola(1, 120, 1), parabola(1, 1, 0.001)] },
   mutants: {
     '(Delta/(eta*k) + noise)/(2 - eta*L)': 'half the first term',
     '(2*Delta/(eta*k) + noise/2)/(2 - eta*L)': 'half the noise term',
     '(2*Delta/(eta*k) + noise/M)/(2 - eta*L)': 'claims a noise term of order 1/M^2 instead of 1/M',
-    '2*Delta/(eta*k) + noise': { counterexample: parabola(1.9, 40, 0.001), reason: 'uses the bound for step sizes up to 1/L at larger step sizes' },
+    '2*Delta/(eta*k) + noise': {
+      counterexample: parabola(1.9, 40, 0.001),
+      reason: 'uses the bound for step sizes up to 1/L at larger step sizes',
+    },
   },
   without: {
     smooth: {
@@ -52,3 +52,7 @@ export default theorem({
     },
   },
 });
+
+function parabola(h: number, T: number, sigma2: number, M = 2) {
+  return on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { fedAvg } from 'boundlab/methods';
 import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 
-const bowls = (pulls: readonly number[]) =>
-  tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: pulls.map((pull) => [pull]) });
-const noiseless = noNoise({ sigma2: 0 });
-
 export default theorem({
   title: 'SCAFFOLD, smooth non-convex',
   summary:
@@ -24,7 +20,6 @@ export default theorem({
   method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i; ξ_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/(L*H)', 'q = 3/4*eta*L*(H - 1)', 'N = sqrt(sigma2)*(sqrt(eta*L/n) + eta*L*sqrt(H - 1))'],
-  testRanges: { T: '1..8', H: '1..10' },
   symbols: {
     H: 'number of local steps per round',
     q: 'relative gradient error of a round, below 3/4',
@@ -33,7 +28,8 @@ export default theorem({
   claim: 'E[meanGradSquared] <= 2*Delta/((1 - q)*eta*H*k) + N^2/(1 - q)^2 when k >= 1',
   standing: 'conjectured: the constants',
 
-  tightness: { 0.5: on(bowls([0, 0]), noiseless, { eta: '0.1/(L*H)', H: 1, T: 60 }) },
+  testRanges: { T: '1..8', H: '1..10' },
+  tightness: { 0.5: on(bowls([0, 0]), noiseless(), { eta: '0.1/(L*H)', H: 1, T: 60 }) },
   mutants: {
     'Delta/(2*(1 - q)*eta*H*k) + N^2/(1 - q)^2': 'a quarter of the first term',
     '2*Delta/((1 - q)*eta*H*k)': {
@@ -46,7 +42,7 @@ export default theorem({
       method: fedAvg,
       counterexample: on(
         tiltedCopies({ shape: 'waves', curvature: 1, start: [0.5], linearTerms: [[2], [-1], [-1]] }),
-        noiseless,
+        noiseless(),
         {
           eta: '1/(L*H)',
           H: 10,
@@ -57,3 +53,11 @@ export default theorem({
     },
   },
 });
+
+function bowls(pulls: readonly number[]) {
+  return tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: pulls.map((pull) => [pull]) });
+}
+
+function noiseless() {
+  return noNoise({ sigma2: 0 });
+}

@@ -57,5 +57,11 @@ export default theorem({
       reason: 'the rate of as many steps on the mean loss',
     },
   },
-  without: { corrections: { method: fedAvg, counterexample: two(0.5, 0.3, 4, 6), reason: 'without control variates, client drift biases the limit' } },
+  without: {
+    corrections: {
+      method: fedAvg,
+      counterexample: two(0.5, 0.3, 4, 6),
+      reason: 'without control variates, client drift biases the limit',
+    },
+  },
 });

@@ -2,12 +2,6 @@ import { on, theorem } from 'boundlab';
 import { backtrackingGradientDescent } from 'boundlab/methods';
 import { huber, power, quadratic, slope } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
-/** On x^2/2 the Armijo condition accepts step sizes up to 2 (1 - c). The first trial is slightly larger. */
-const justRejected = (c: number, b = 0.5) => on(bowl, { s: 2 * (1 - c) * (1 + 1e-6), b, c, T: 3 });
-/** On the linear part of a Huber function, each step decreases f by exactly its first-order prediction. */
-const straight = on(huber({ L: 1, kink: 0.01, start: 0.01 * (1 + 200 * 0.09) }), { s: 0.09, b: 0.9, c: 0.95, T: 200 });
-
 export default theorem({
   title: 'Armijo backtracking line search',
   summary:
@@ -22,21 +16,20 @@ export default theorem({
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
   method: backtrackingGradientDescent,
   parameters: { s: '(0, inf)', b: '(0, 1)', c: '(0, 1)' },
-  testRanges: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
+  where: { shortest: 'min(s, 2*b*(1 - c)/L)' },
   symbols: {
     s: 'first trial step size [X^2/F]',
     b: 'backtracking factor',
     c: 'constant of the sufficient decrease condition',
     shortest: '$m$ lower bound on the accepted step size',
   },
-  where: { shortest: 'min(s, 2*b*(1 - c)/L)' },
   claims: {
     gradient: {
       claim: 'meanGradSquared <= Delta / (c*shortest*k) when k >= 1',
+      summary: 'the mean squared gradient norm',
       standing:
         'derived: By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
-      summary: 'the mean squared gradient norm',
-      tightness: { 0.9: straight },
+      tightness: { 0.9: straight() },
       mutants: {
         'Delta / (c*s*k)': 'uses the first trial step size in place of the accepted one',
         'Delta / (c*shortest*k^2)': 'claims the rate O(1/k^2)',
@@ -44,10 +37,10 @@ export default theorem({
     },
     accepted: {
       claim: 'step >= shortest when k >= 1 and stepGradSquared > 0',
+      summary: 'a lower bound on the accepted step size',
       standing:
         'derived: By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
-      summary: 'a lower bound on the accepted step size',
-      attainedAt: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight],
+      attainedAt: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight()],
       mutants: {
         'min(s, 2*(1 - c)/L)': 'omits the backtracking factor b',
         'min(s, 2*b*c/L)': 'replaces 1 - c by c',
@@ -56,6 +49,8 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
   without: {
     'sublevel-smooth': {
       counterexample: on(power({ power: 1.5, start: 1e-8 }), { s: 1, b: 0.5, c: 0.5, T: 1, L: 1 }),
@@ -67,3 +62,17 @@ export default theorem({
     },
   },
 });
+
+function bowl() {
+  return quadratic({ spectrum: [1], start: [1] });
+}
+
+/** On x^2/2 the Armijo condition accepts step sizes up to 2 (1 - c). The first trial is slightly larger. */
+function justRejected(c: number, b = 0.5) {
+  return on(bowl(), { s: 2 * (1 - c) * (1 + 1e-6), b, c, T: 3 });
+}
+
+/** On the linear part of a Huber function, each step decreases f by exactly its first-order prediction. */
+function straight() {
+  return on(huber({ L: 1, kink: 0.01, start: 0.01 * (1 + 200 * 0.09) }), { s: 0.09, b: 0.9, c: 0.95, T: 200 });
+}

@@ -57,7 +57,15 @@ export default theorem({
   tightness: { 0.97: against },
   mutants: { '(1 + eta*gamma)^k*shift': { counterexample: against, reason: 'the rate of the quadratic part alone' } },
   without: {
-    'an offset along the negative curvature': { variant: { along: 1 }, counterexample: against, reason: 'along a direction of positive curvature, the two runs approach each other' },
-    g: { counterexample: on(against, { g: 0.5 }), claim: 'shift', reason: 'the curvature of f exceeds gamma, so the point is not a saddle' },
+    'an offset along the negative curvature': {
+      variant: { along: 1 },
+      counterexample: against,
+      reason: 'along a direction of positive curvature, the two runs approach each other',
+    },
+    g: {
+      counterexample: on(against, { g: 0.5 }),
+      claim: 'shift',
+      reason: 'the curvature of f exceeds gamma, so the point is not a saddle',
+    },
   },
 });

@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const four = (k: number) => on({ a: [1, 0.7, 0.3, 0.05], z: [1, 1, 1, 1], c: 0, k });
-
 export default theorem({
   title: 'Barzilai-Borwein method on quadratics: R-linear rate',
   summary:
@@ -14,8 +12,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { d: '2..inf', a: '(0, inf)^d', z: '(0, inf)^d', c: '[0, 1]', k: '0..inf' },
-  testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
-  when: 'h_d > h_1',
   where: {
     h: 'sort(a)',
     g_t: 'h*x_t',
@@ -28,6 +24,7 @@ export default theorem({
     C_i: 'max(h_i/h_1 - 1, 1 - h_i/h_d)',
     'F_{i<=d}': 'max(|g_{0,i}|, |g_{1,i}|/theta, C_i^2/theta^2*sqrt(sum_{j<i} F_j^2))',
   },
+  when: 'h_d > h_1',
   symbols: {
     d: 'dimension',
     k: 'number of iterations',
@@ -46,8 +43,8 @@ export default theorem({
   claims: {
     directions: {
       claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
-      standing: 'li2021',
       summary: 'each eigenvector has its own constant',
+      standing: 'li2021',
       attainedAt: four(1),
       mutants: { 'theta^(2*k)': { counterexample: four(1), reason: 'twice the rate' } },
     },
@@ -57,10 +54,15 @@ export default theorem({
       standing: 'conjectured',
       mutants: {
         '(1 - 1/kappa)^k*|g_0|': { counterexample: on(four(1), { c: 1 }), reason: 'omits the constant factor' },
-        'max_{t<=k+1} (|g_t| - |g_{t-1}|) <= 0': { counterexample: four(20), reason: 'claims that the gradient norm never increases' },
+        'max_{t<=k+1} (|g_t| - |g_{t-1}|) <= 0': {
+          counterexample: four(20),
+          reason: 'claims that the gradient norm never increases',
+        },
       },
     },
   },
+
+  testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
   without: {
     'a quadratic': {
       where: { g_t: 'h_1*x_t + (h_d - h_1)*max(min(x_t, 1), -1)' },
@@ -69,3 +71,7 @@ export default theorem({
     },
   },
 });
+
+function four(k: number) {
+  return on({ a: [1, 0.7, 0.3, 0.05], z: [1, 1, 1, 1], c: 0, k });
+}

@@ -39,6 +39,9 @@ export default theorem({
   attainedAt: [on(bowl, { T: 3 }), on(slope, { T: 3 })],
   mutants: { 'when k >= 2': 'the same a step earlier' },
   without: {
-    'unequal steps': { method: gradientDescent({ eta: '1.67/L' }), reason: 'the best constant step size has a larger worst case' },
+    'unequal steps': {
+      method: gradientDescent({ eta: '1.67/L' }),
+      reason: 'the best constant step size has a larger worst case',
+    },
   },
 });

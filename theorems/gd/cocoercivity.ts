@@ -17,9 +17,9 @@ export default theorem({
     },
     values: {
       claim: 'f(x) + <∇f(x), y - x> + |∇f(x) - ∇f(y)|^2/(2*L) <= f(y)',
+      summary: 'the inequality with function values, from which it follows',
       standing: 'nesterov2018, Theorem 2.1.5',
       proof: { conclusion: { 'interpolation(x, y)': '1' } },
-      summary: 'the inequality with function values, from which it follows',
       mutants: { 'f(x) + <∇f(x), y - x> + |∇f(x) - ∇f(y)|^2/L <= f(y)': 'twice the quadratic term' },
     },
   },

@@ -2,17 +2,6 @@ import { on, theorem } from 'boundlab';
 import { randomCoordinateDescent } from 'boundlab/methods';
 import { coordinateQuadratic } from 'boundlab/scenarios';
 
-/** Gives a Hessian with the diagonal entries L = 1 and the eigenvalue mu = 1/10 along the initial point (1, 1). */
-const normal = [Math.cos(Math.PI / 8), Math.sin(Math.PI / 8)];
-const diagonal = on(coordinateQuadratic({ spectrum: [0.1, 1.9], normal, start: [1, 1] }), { T: 1 });
-/** The function (L/2) |x|^2 in the plane: one step minimizes a coordinate exactly. */
-const separable = on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }), { T: 4 });
-/** Four strongly coupled coordinates, started along the eigenvector of the largest eigenvalue. */
-const together = on(
-  coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
-  { T: 4 },
-);
-
 export default theorem({
   title: 'Randomized coordinate descent',
   summary:
@@ -27,26 +16,25 @@ export default theorem({
   assumes: ['convex', 'coordinate-smooth(L, n)', 'minimizer'],
   method: randomCoordinateDescent,
   parameters: { eta: '1/L' },
-  testRanges: { T: '1..4' },
   claims: {
     linear: {
       claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',
+      assumes: ['strongly-convex(mu)'],
       standing: 'nesterov2012',
       proof: {
         assuming: ['mu <= L'],
         invariant: 'gap <= (1 - mu/(n*L))^k*Delta',
         step: { invariant: '1 - mu/(n*L)', 'coordinate-descent(x, eta)': '1', 'strongly-convex(x, x*)': 'mu/(n*L)' },
       },
-      assumes: ['strongly-convex(mu)'],
-      attainedAt: diagonal,
+      attainedAt: diagonal(),
       mutants: { '(1 - 0.9*mu/L)^k*Delta': 'omits the factor 1/n from the rate' },
       without: {
         'strongly-convex': {
-          counterexample: on(diagonal, { mu: 0.5 }),
+          counterexample: on(diagonal(), { mu: 0.5 }),
           reason: 'the assumed mu is five times the true one',
         },
         'coordinate-smooth': {
-          counterexample: on(separable, { L: 0.4 }),
+          counterexample: on(separable(), { L: 0.4 }),
           reason: 'the curvature is 2.5 times the assumed L, so the iterates diverge',
         },
       },
@@ -59,15 +47,39 @@ export default theorem({
         step: { 'coordinate-descent(x, eta)': '1 + (k + 1)/n', 'convex(x, x*)': '1/n' },
         conclusion: { scale: '1 + k/n' },
       },
-      tightness: { 0.75: together },
+      tightness: { 0.75: together() },
       mutants: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
     },
     level: {
       claim: 'E[gap] <= 2*n*L*R^2/(k + 4)',
-      standing: 'nesterov2012',
       assumes: ['sublevel-radius(R)'],
       summary: 'in terms of the radius of the initial sublevel set',
-      tightness: { 0.49: on(separable, { T: 6 }) },
+      standing: 'nesterov2012',
+      tightness: { 0.49: on(separable(), { T: 6 }) },
     },
   },
+
+  testRanges: { T: '1..4' },
 });
+
+/** Gives a Hessian with the diagonal entries L = 1 and the eigenvalue mu = 1/10 along the initial point (1, 1). */
+function normal() {
+  return [Math.cos(Math.PI / 8), Math.sin(Math.PI / 8)];
+}
+
+function diagonal() {
+  return on(coordinateQuadratic({ spectrum: [0.1, 1.9], normal: normal(), start: [1, 1] }), { T: 1 });
+}
+
+/** The function (L/2) |x|^2 in the plane: one step minimizes a coordinate exactly. */
+function separable() {
+  return on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }), { T: 4 });
+}
+
+/** Four strongly coupled coordinates, started along the eigenvector of the largest eigenvalue. */
+function together() {
+  return on(
+    coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
+    { T: 4 },
+  );
+}

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { power, quadratic } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
-
 export default theorem({
   title: 'Descent lemma for a gradient step',
   summary:
@@ -18,17 +16,17 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below'],
   method: gradientDescent,
   where: ['eta > 0'],
-  testRanges: { eta: '(0, 4/L]' },
   claims: {
     step: {
       claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
+      summary: 'sufficient decrease',
       standing: 'nesterov2018, Section 1.2.3',
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      summary: 'sufficient decrease',
-      attainedAt: [on(bowl, { eta: '1/L', T: 1 }), on(bowl, { eta: '3/L', T: 2 })],
+      attainedAt: [on(bowl(), { eta: '1/L', T: 1 }), on(bowl(), { eta: '3/L', T: 2 })],
       mutants: {
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/4*gradNorm_{k-1}^2': 'half the curvature term',
-        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2': 'a curvature term that is 2% smaller',
+        'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2':
+          'a curvature term that is 2% smaller',
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1}': 'omits the curvature term',
       },
     },
@@ -36,15 +34,17 @@ export default theorem({
       claim: 'gap <= gap_{k-1} when k >= 1 and eta <= 2/L',
       standing: 'nesterov2018, Section 1.2.3',
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      attainedAt: on(bowl, { eta: '2/L', T: 3 }),
+      attainedAt: on(bowl(), { eta: '2/L', T: 3 }),
       mutants: {
         'when k >= 1 and eta <= 2.05/L': {
-          counterexample: on(bowl, { eta: '2.05/L', T: 1 }),
+          counterexample: on(bowl(), { eta: '2.05/L', T: 1 }),
           reason: 'allows step sizes slightly above 2/L',
         },
       },
     },
   },
+
+  testRanges: { eta: '(0, 4/L]' },
   without: {
     smooth: {
       counterexample: on(power({ power: 1.5, start: 0.1 }), { eta: '1/L', T: 1, L: 1 }),
@@ -52,3 +52,7 @@ export default theorem({
     },
   },
 });
+
+function bowl() {
+  return quadratic({ spectrum: [1], start: [1] });
+}

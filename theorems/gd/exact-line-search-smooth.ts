@@ -40,7 +40,10 @@ export default theorem({
     '((sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu)))^(2*k) * Delta': 'an accelerated rate',
   },
   without: {
-    'strongly-convex': { counterexample: on(zigzag(5), { mu: 0.5 }), reason: 'the assumed mu is five times the true one' },
+    'strongly-convex': {
+      counterexample: on(zigzag(5), { mu: 0.5 }),
+      reason: 'the assumed mu is five times the true one',
+    },
     smooth: { counterexample: on(zigzag(5), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     'the exact search': { method: gradientDescent({ eta: '0.1/L' }), reason: 'the constant step size 0.1/L is slower' },
   },

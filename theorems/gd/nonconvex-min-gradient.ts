@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { quadratic, sawtooth, slope, spectralDented } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
-const endless = on(slope({ slope: [-1], L: 1, start: [0] }), { eta: '1/L', T: 10, Delta: 1 });
-
-/** Functions with a sawtooth derivative, on which every iterate has the gradient 1. */
-const teeth = [on({ eta: 1, T: 1 }), on({ eta: 1, T: 30 }), on({ eta: 0.5, T: 10 }), on({ eta: 0.2, T: 10 })].map(
-  (at) => on(at, sawtooth({ L: 1, u: 1, h: at.values.eta, teeth: at.values.T, start: at.values.T * at.values.eta })),
-);
-
 export default theorem({
   title: 'Gradient descent, smooth non-convex: O(1/k) squared gradient norm',
   summary:
@@ -26,8 +18,8 @@ export default theorem({
   claims: {
     classic: {
       claim: 'leastGradSquared <= 2*Delta / (eta*(2 - eta*L)*(k + 1))',
-      standing: 'nesterov2018, Section 1.2.3',
       summary: 'with the k + 1 gradients up to x_k',
+      standing: 'nesterov2018, Section 1.2.3',
       proof: {
         lemmas: { descends: { invariant: 'f(x) <= f(x0)', step: { 'sublevel-descent(x, eta)': '1' } } },
         invariant: 'gap + eta*(2 - eta*L)/2*k*leastGradSquared <= Delta',
@@ -47,18 +39,18 @@ export default theorem({
         '2*L*Delta / (k + 1)': 'uses the constant for eta = 1/L at every step size',
       },
       without: {
-        'bounded-below': { counterexample: endless, reason: 'on f(x) = -x the gradient norm is always 1' },
+        'bounded-below': { counterexample: endless(), reason: 'on f(x) = -x the gradient norm is always 1' },
         'sublevel-smooth': {
-          counterexample: on(bowl, { eta: '1.1/L', T: 10, L: 0.5 }),
+          counterexample: on(bowl(), { eta: '1.1/L', T: 10, L: 0.5 }),
           reason: 'the curvature is twice the assumed L',
         },
       },
     },
     short: {
       claim: 'leastGradSquared <= 4*L*Delta / (eta*L*(4 - eta*L)*k + 2) when eta <= 1/L',
-      standing: 'abbaszadehpeivasti2022',
-      summary: 'the tight bound for step sizes up to 1/L',
       assumes: ['smooth(L)'],
+      summary: 'the tight bound for step sizes up to 1/L',
+      standing: 'abbaszadehpeivasti2022',
       proof: {
         invariant: '4*L*gap + eta*L*(4 - eta*L)*k*leastGradSquared <= 4*L*Delta',
         step: {
@@ -73,30 +65,31 @@ export default theorem({
           'minimum(leastGradSquared, k)': '2',
         },
       },
-      attainedAt: teeth,
+      attainedAt: teeth(),
       mutants: {
         '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
-        'when k >= 0': { counterexample: on(bowl, { eta: '1.9/L', T: 1 }), reason: 'omits the condition eta <= 1/L' },
+        'when k >= 0': { counterexample: on(bowl(), { eta: '1.9/L', T: 1 }), reason: 'omits the condition eta <= 1/L' },
       },
     },
     exact: {
       claim: 'leastGradSquared <= 4*L*Delta / (eta*L*(4 - max(eta*L, (eta*L)^2))*k + 2) when eta <= sqrt(3)/L',
-      standing: 'abbaszadehpeivasti2022',
-      summary: 'an extension to step sizes up to sqrt(3)/L, which is tight up to 1/L',
       assumes: ['smooth(L)'],
-      attainedAt: teeth,
+      summary: 'an extension to step sizes up to sqrt(3)/L, which is tight up to 1/L',
+      standing: 'abbaszadehpeivasti2022',
+      attainedAt: teeth(),
       mutants: {
         '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
         '4*L*Delta / (4*eta*L*k + 2)': 'uses the denominator of the bound for convex functions',
         '2*L*Delta / (k + 1)^2': 'claims the rate O(1/k^2)',
         'when k >= 0': {
-          counterexample: on(bowl, { eta: '1.9/L', T: 1 }),
+          counterexample: on(bowl(), { eta: '1.9/L', T: 1 }),
           reason: 'omits the condition eta <= sqrt(3)/L',
         },
       },
     },
   },
-  examples: on(bowl, { eta: '0.5/L', T: 10 }),
+
+  examples: on(bowl(), { eta: '0.5/L', T: 10 }),
   demo: {
     on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { eta: '1/L' }),
     claim: 'exact',
@@ -104,3 +97,18 @@ export default theorem({
     note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
   },
 });
+
+function bowl() {
+  return quadratic({ spectrum: [1], start: [1] });
+}
+
+function endless() {
+  return on(slope({ slope: [-1], L: 1, start: [0] }), { eta: '1/L', T: 10, Delta: 1 });
+}
+
+/** Functions with a sawtooth derivative, on which every iterate has the gradient 1. */
+function teeth() {
+  return [on({ eta: 1, T: 1 }), on({ eta: 1, T: 30 }), on({ eta: 0.5, T: 10 }), on({ eta: 0.2, T: 10 })].map((at) =>
+    on(at, sawtooth({ L: 1, u: 1, h: at.values.eta, teeth: at.values.T, start: at.values.T * at.values.eta })),
+  );
+}

@@ -54,5 +54,11 @@ export default theorem({
   },
 
   examples: [saddle, on(saddle, cosineWaves({ weights: [1, 0.9, 0.5, 1], start: [3.1, 3, 1, 0] }), { c: 0.1, T: 10 })],
-  without: { 'the random perturbation': { method: kicked('0'), counterexample: saddle, reason: 'gradient descent does not leave an exact saddle point' } },
+  without: {
+    'the random perturbation': {
+      method: kicked('0'),
+      counterexample: saddle,
+      reason: 'gradient descent does not leave an exact saddle point',
+    },
+  },
 });

@@ -45,7 +45,10 @@ export default theorem({
           counterexample: on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 20, mu: 0.5 }),
           reason: 'on the linear part of a Huber function, the step almost reflects the iterate about the minimizer',
         },
-        'the doubled step': { parameters: { c: '1' }, reason: 'for mu = L the bound is 0, but the plain Polyak step only halves the distance' },
+        'the doubled step': {
+          parameters: { c: '1' },
+          reason: 'for mu = L the bound is 0, but the plain Polyak step only halves the distance',
+        },
       },
     },
     oneStep: {

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { polyakGradientDescent } from 'boundlab/methods';
 import { absoluteValues, minimaxConcavePenalty, quadratic, resistingMax } from 'boundlab/scenarios';
 
-const resisting = (n: number) => on(resistingMax({ n, G: 1, s: 1 }), { T: n });
-
 export default theorem({
   title: 'Polyak step size, convex Lipschitz: O(1/√k) rate',
   summary:
@@ -44,12 +42,13 @@ export default theorem({
     },
     distance: {
       claim: 'distSquared <= distSquared_{k-1} - taken*gap_{k-1} when k >= 1',
+      summary: 'the distance to a minimizer decreases',
       standing:
         'derived: By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
-      summary: 'the distance to a minimizer decreases',
       mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'twice the decrease' },
     },
   },
+
   examples: on(absoluteValues({ weights: [1, 2], center: [0, 0], start: [1, 1] }), { T: 8 }),
   without: {
     convex: {
@@ -62,3 +61,7 @@ export default theorem({
     },
   },
 });
+
+function resisting(n: number) {
+  return on(resistingMax({ n, G: 1, s: 1 }), { T: n });
+}

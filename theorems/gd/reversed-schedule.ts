@@ -37,7 +37,10 @@ export default theorem({
     },
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'the gradient norm increases along the path' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }),
+      reason: 'the gradient norm increases along the path',
+    },
     'the reverse order': {
       method: [
         'r0 = 1',

@@ -49,6 +49,9 @@ export default theorem({
     },
   },
   without: {
-    curvature: { counterexample: on(even, { C: 1 }), reason: 'uses the Euclidean smoothness constant, which is too small for this norm' },
+    curvature: {
+      counterexample: on(even, { C: 1 }),
+      reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
+    },
   },
 });

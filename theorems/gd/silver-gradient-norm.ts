@@ -32,7 +32,10 @@ export default theorem({
     },
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }), reason: 'the gradient norm increases along the path' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }),
+      reason: 'the gradient norm increases along the path',
+    },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
       reason: 'with twice the curvature that is assumed the long steps overshoot',

@@ -4,9 +4,6 @@ import { gradientDescent } from 'boundlab/methods';
 import { gaussianDip, huber, isotropicQuadratic, quadratic } from 'boundlab/scenarios';
 import { end, silver } from './silverSteps.js';
 
-const square = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
-const isotropic = on(isotropicQuadratic({ curvature: 1, start: [1] }), { T: 8 });
-
 export default theorem({
   title: 'Silver step sizes, smooth convex: O(1/k^1.27) rate',
   summary:
@@ -25,14 +22,13 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent({ eta: `${silver}/L` }),
-  testRanges: { T: '1..32' },
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'one plus the sum of the step sizes, in units of 1/L', end: 'k + 1 is a power of 2' },
   claims: {
     published: {
       claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
-      standing: 'altschuler2023, Theorem 1.1',
       summary: 'the rate O(1/k^1.27), without momentum',
+      standing: 'altschuler2023, Theorem 1.1',
       mutants: {
         'L*D^2 / (2*k^2)': 'claims the accelerated rate O(1/k^2)',
         'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'claims the bound of iteration 2k + 1',
@@ -59,8 +55,8 @@ export default theorem({
     },
     exact: {
       claim: 'gap <= L*D^2 / (4*S - 2) when end',
-      standing: 'grimmer2024composing',
       summary: 'the tight bound',
+      standing: 'grimmer2024composing',
       // The Huber function whose linear part contains all iterates, and ends at 1/(2 S - 1).
       attainedAt: [1, 3, 7, 15].map((T) =>
         on(huber({ L: 1, kink: 1 / (2 * (1 + Math.SQRT2) ** Math.log2(T + 1) - 1), start: 1 }), { T }),
@@ -69,8 +65,8 @@ export default theorem({
     },
     stoppedEarly: {
       claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
-      standing: 'conjectured',
       summary: 'one step after the end of a pattern, the tight bound does not decrease with k',
+      standing: 'conjectured',
       attainedAt: [2, 4, 8].map(square),
       mutants: {
         'L*D^2/(4*k + 2)': 'the bound for the step size 1/L',
@@ -79,16 +75,26 @@ export default theorem({
     },
     quadratic: {
       claim: 'dist = (sqrt(2) - 1)*D when k >= 2 and k == 2^nu2(k)',
-      standing: 'conjectured',
       assumes: ['isotropic(L)'],
       summary: 'on a quadratic, this happens after patterns of every length',
+      standing: 'conjectured',
       mutants: {
         'D/k': {
           reason: 'claims that the distance tends to 0',
-          counterexample: isotropic,
+          counterexample: isotropic(),
         },
       },
     },
   },
-  examples: [...tabulate(5, (m) => square(2 ** (m + 1))), isotropic],
+
+  testRanges: { T: '1..32' },
+  examples: [...tabulate(5, (m) => square(2 ** (m + 1))), isotropic()],
 });
+
+function square(T: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), { T });
+}
+
+function isotropic() {
+  return on(isotropicQuadratic({ curvature: 1, start: [1] }), { T: 8 });
+}

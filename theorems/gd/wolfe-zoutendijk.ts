@@ -22,6 +22,7 @@ export default theorem({
   },
   claim: `f(x) - f(y) >= c1*(1 - c2)/L*slope^2/|y - x|^2 when ${WOLFE}`,
   standing: 'nocedal2006, Theorem 3.2',
+
   mutants: {
     'when slope < 0 and f(y) <= f(x) + c1*slope': 'no curvature condition, so the step may be too short',
     'when slope < 0 and <∇f(y), y - x> >= c2*slope': 'no sufficient decrease condition, so the step may be too long',

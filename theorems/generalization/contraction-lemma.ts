@@ -38,6 +38,10 @@ export default theorem({
     },
   },
   without: {
-    'a Lipschitz function': { where: { 'phi(t)': '2*sign(t)' }, counterexample: linear, reason: 'the sign function is discontinuous, and amplifies small differences' },
+    'a Lipschitz function': {
+      where: { 'phi(t)': '2*sign(t)' },
+      counterexample: linear,
+      reason: 'the sign function is discontinuous, and amplifies small differences',
+    },
   },
 });

@@ -37,6 +37,9 @@ export default theorem({
       variant: { allSets: true },
       reason: 'the class of all finite sets contains the sample, whose deviation is 1',
     },
-    'independent examples': { variant: { copies: true }, reason: 'with copies of one example, the deviation is at least 1/2' },
+    'independent examples': {
+      variant: { copies: true },
+      reason: 'with copies of one example, the deviation is at least 1/2',
+    },
   },
 });

@@ -55,6 +55,10 @@ export default theorem({
   tightness: { 0.9: opposite(1, 0.15) },
   mutants: { 'd/2*log(1 + eta^2*G^2/(d*s^2))': { counterexample: opposite(6, 0.3), reason: 'one step for all' } },
   without: {
-    'the stated noise level': { variant: { quiet: 1 / 3 }, counterexample: opposite(1, 0.15), reason: 'with a third of the noise, the iterates reveal more about the sample' },
+    'the stated noise level': {
+      variant: { quiet: 1 / 3 },
+      counterexample: opposite(1, 0.15),
+      reason: 'with a third of the noise, the iterates reveal more about the sample',
+    },
   },
 });

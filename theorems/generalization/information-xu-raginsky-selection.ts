@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-/** Two hypotheses that each fit one outcome, and a rule that slightly prefers the better one. */
-const slight = on({ N: 5, p: 0.5, l: rows('0 1; 1 0'), a: tabulate(5, (j) => [j / 100, -j / 100]) });
-
 export default theorem({
   title: 'Mutual information bound (Xu and Raginsky)',
   summary:
@@ -24,7 +21,6 @@ export default theorem({
     a: '(-inf, inf)^(N x m)',
     sigma: '1/2',
   },
-  testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
   where: {
     b_0: '(1 - p)^n',
     'b_{j+1}': 'b_j*(n - j)/(j + 1)*p/(1 - p)',
@@ -51,13 +47,22 @@ export default theorem({
   standing: 'xu2017, Theorem 1',
   scale: '1e-3',
 
-  attainedAt: slight,
+  testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
+  attainedAt: slight(),
   mutants: { 'sigma^2*I/n': 'half the bound', '2*sigma^2*I/n^2': 'claims the rate O(1/n)' },
   without: {
-    'losses in [0, 1]': { where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" }, reason: 'losses in [0, 2] double the generalization gap' },
+    'losses in [0, 1]': {
+      where: { G: "sum_{j=0}^{n} b_j*Q_j'*(2*l)*[p - j/n, j/n - p]" },
+      reason: 'losses in [0, 2] double the generalization gap',
+    },
     'independent examples': {
       where: { b_0: '1 - p', 'b_{j+1}': 'p if j + 1 = n else 0' },
       reason: 'with n copies of one example, the gap does not decrease with n',
     },
   },
 });
+
+/** Two hypotheses that each fit one outcome, and a rule that slightly prefers the better one. */
+function slight() {
+  return on({ N: 5, p: 0.5, l: rows('0 1; 1 0'), a: tabulate(5, (j) => [j / 100, -j / 100]) });
+}

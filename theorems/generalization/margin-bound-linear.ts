@@ -21,7 +21,6 @@ const learned = experiment({
     }));
   },
 });
-const at = (inputs: number, n: number, margin: number) => on(learned({ inputs }), { n, margin, delta: 0.1 });
 
 export default theorem({
   title: 'Margin bound for linear classifiers',
@@ -37,7 +36,6 @@ export default theorem({
 
   experiment: learned,
   parameters: { n: '1..inf', margin: '(0, 1]', delta: '(0, 1)' },
-  testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
   symbols: {
     n: 'number of examples',
     margin: '$\\gamma$ margin, fixed before the data',
@@ -48,6 +46,7 @@ export default theorem({
   claim: 'P[for all model: risk <= ramp + 2/(margin*sqrt(n)) + sqrt(log(1/delta)/(2*n))] >= 1 - delta',
   standing: 'mohri2018',
 
+  testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
   examples: at(400, 100, 0.1),
   mutants: {
     'ramp + sqrt(log(1/delta)/(2*n))': 'omits the Rademacher complexity term',
@@ -67,3 +66,7 @@ export default theorem({
     },
   },
 });
+
+function at(inputs: number, n: number, margin: number) {
+  return on(learned({ inputs }), { n, margin, delta: 0.1 });
+}

@@ -1,19 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const coin = on({ n: 1, m: 2, q: [[1, 1]], F: [0, 1], t: 0.499, lambda: 0.1 });
-const heads = on({
-  n: 3,
-  m: 2,
-  q: [
-    [1, 1],
-    [1, 1],
-    [1, 1],
-  ],
-  F: [0, 1, 1, 2, 1, 2, 2, 3].map((j) => j / 3),
-  t: 0.499,
-  lambda: 1,
-});
-
 export default theorem({
   title: 'McDiarmid’s bounded differences inequality',
   summary:
@@ -23,6 +9,7 @@ export default theorem({
     'bounded terms this is Hoeffding’s inequality.',
   source: 'mcdiarmid1989',
   tier: 'core',
+
   parameters: {
     n: '1..inf',
     m: '2..inf',
@@ -32,22 +19,13 @@ export default theorem({
     t: '(0, inf)',
     lambda: '(0, inf)',
   },
-  testRanges: {
-    n: '1..3',
-    m: '2..3',
-    N: '2..9',
-    q: '[0.1, 1]^(n x m)',
-    F: '[0, 1]^N',
-    t: '[0.01, 0.8]',
-    lambda: '[0.1, 5]',
-  },
-  when: ['N = m^n', '|c| > 0'],
   where: {
     Z_si: '1 + mod(floor((s - 1)/m^(i - 1)), m)',
     'p_{s<=N}': 'prod_{i<=n} (q_{i,Z_si}/|q_i|_1)',
     'c_{i<=n}': 'max_{s<=N} max_{v=1}^{m} |F_s - F_{s + (v - Z_si)*m^(i - 1)}|',
     mu: '<p, F>',
   },
+  when: ['N = m^n', '|c| > 0'],
   symbols: {
     n: 'number of variables',
     m: 'number of values of each variable',
@@ -65,19 +43,48 @@ export default theorem({
     tail: {
       claim: 'sum_s (p_s if F_s - mu >= t else 0) <= exp(-2*t^2/|c|^2)',
       standing: 'mcdiarmid1989',
-      tightness: { 0.82: coin },
+      tightness: { 0.82: coin() },
       mutants: {
-        'exp(-3*t^2/|c|^2)': { counterexample: coin, reason: 'a larger exponent' },
-        'exp(-2*t^2/|c|_inf^2)': { counterexample: heads, reason: 'the largest difference in place of the sum' },
+        'exp(-3*t^2/|c|^2)': { counterexample: coin(), reason: 'a larger exponent' },
+        'exp(-2*t^2/|c|_inf^2)': { counterexample: heads(), reason: 'the largest difference in place of the sum' },
       },
     },
     moments: {
       claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
+      summary: 'F is sub-Gaussian',
       standing:
         'derived: Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
-      summary: 'F is sub-Gaussian',
       scale: '1',
-      attainedAt: coin,
+      attainedAt: coin(),
     },
   },
+
+  testRanges: {
+    n: '1..3',
+    m: '2..3',
+    N: '2..9',
+    q: '[0.1, 1]^(n x m)',
+    F: '[0, 1]^N',
+    t: '[0.01, 0.8]',
+    lambda: '[0.1, 5]',
+  },
 });
+
+function coin() {
+  return on({ n: 1, m: 2, q: [[1, 1]], F: [0, 1], t: 0.499, lambda: 0.1 });
+}
+
+function heads() {
+  return on({
+    n: 3,
+    m: 2,
+    q: [
+      [1, 1],
+      [1, 1],
+      [1, 1],
+    ],
+    F: [0, 1, 1, 2, 1, 2, 2, 3].map((j) => j / 3),
+    t: 0.499,
+    lambda: 1,
+  });
+}

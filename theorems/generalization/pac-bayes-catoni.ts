@@ -11,8 +11,6 @@ const posteriors = experiment({
     return all.map(({ r, R, KL }, i) => ({ i, r: range * r, R: range * R, KL: fitted ? 0 : KL }));
   },
 });
-const coins = (p: number, m: number, C: number) =>
-  on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n: 60, delta: 0.05, C });
 
 export default theorem({
   title: 'Catoni’s PAC-Bayes bound',
@@ -25,7 +23,6 @@ export default theorem({
 
   experiment: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)', C: '(0, inf)' },
-  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
   symbols: {
     m: 'number of hypotheses',
     n: 'number of examples',
@@ -37,13 +34,25 @@ export default theorem({
   claim: 'P[for all Q: R <= (1 - exp(-C*r - (KL + log(1/delta))/n))/(1 - exp(-C))] >= 1 - delta',
   standing: 'catoni2007',
 
+  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
   examples: [coins(0.5, 1, 4), coins(0.5, 200, 1)],
   mutants: {
-    '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))': 'omits the KL term, which accounts for selecting among the hypotheses',
+    '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))':
+      'omits the KL term, which accounts for selecting among the hypotheses',
     '(1 - exp(-C*r - (KL + log(1/delta))/n))/C': 'replaces 1 - exp(-C) by C, which is accurate only for small C',
   },
   without: {
-    'a prior fixed before the data': { variant: { fitted: true }, reason: 'a prior equal to the posterior removes the KL term' },
-    'losses in [0, 1]': { variant: { range: 2 }, reason: 'losses in [0, 2] double the risk, which can then exceed the bound' },
+    'a prior fixed before the data': {
+      variant: { fitted: true },
+      reason: 'a prior equal to the posterior removes the KL term',
+    },
+    'losses in [0, 1]': {
+      variant: { range: 2 },
+      reason: 'losses in [0, 2] double the risk, which can then exceed the bound',
+    },
   },
 });
+
+function coins(p: number, m: number, C: number) {
+  return on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n: 60, delta: 0.05, C });
+}

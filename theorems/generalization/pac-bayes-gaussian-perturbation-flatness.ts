@@ -41,7 +41,6 @@ const lines = experiment({
     });
   },
 });
-const at = (n: number, rho: number) => on(lines({ data: 'iris' }), { n, rho, k: 2, delta: 0.05 });
 
 export default theorem({
   title: 'PAC-Bayes bound for sharpness-aware minimization',
@@ -58,7 +57,6 @@ export default theorem({
 
   experiment: lines,
   parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },
-  testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   where: { KL: 'length^2*(sqrt(k) + sqrt(log(n)))^2/(2*rho^2)' },
   symbols: {
     n: 'number of examples',
@@ -68,13 +66,13 @@ export default theorem({
     KL: 'KL divergence of the Gaussian centered at w from the one centered at 0',
     perturbed: '$\\mathbb{E}[R_{w + \\xi}]$ risk with noise in the weights',
     trained: 'training error',
-    ballMax:
-      '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
+    ballMax: '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
   },
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
   standing:
     'derived: Apply the square-root form of Maurer’s bound to the prior N(0, s^2 I) and the posterior N(w, s^2 I), with s = rho/(sqrt(k) + sqrt(log n)). By Gaussian concentration the noise leaves the ball with probability at most 1/sqrt(n), so the empirical risk of the posterior is at most the maximum over the ball plus 1/sqrt(n).',
 
+  testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   mutants: {
     'trained + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))': {
       counterexample: at(1000, 12),
@@ -82,3 +80,7 @@ export default theorem({
     },
   },
 });
+
+function at(n: number, rho: number) {
+  return on(lines({ data: 'iris' }), { n, rho, k: 2, delta: 0.05 });
+}

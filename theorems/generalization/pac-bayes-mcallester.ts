@@ -11,9 +11,6 @@ const posteriors = experiment({
   },
 });
 
-const coins = (p: number, m: number, n: number) =>
-  on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n, delta: 0.2 });
-
 export default theorem({
   title: 'McAllester’s PAC-Bayes bound',
   summary:
@@ -23,9 +20,9 @@ export default theorem({
     'Gaussian posteriors on linear classifiers. generalization/pac-bayes-seeger-maurer-kl is sharper.',
   source: 'mcallester2003',
   tier: 'core',
+
   experiment: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)' },
-  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
   symbols: {
     m: 'number of hypotheses',
     n: 'number of examples',
@@ -35,9 +32,15 @@ export default theorem({
   },
   claim: 'P[for all Q: R <= r + sqrt((KL + log(n/delta) + 2)/(2*n - 1))] >= 1 - delta',
   standing: 'mcallester2003',
+
+  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
   examples: coins(0.5, 200, 60),
   mutants: {
     'r + sqrt((log(n/delta) + 2)/(2*n - 1))': { counterexample: coins(0.72, 2000, 6), reason: 'no KL term' },
     'r + (KL + log(n/delta) + 2)/(2*n - 1)': { counterexample: coins(0.5, 200, 60), reason: 'claims the rate O(1/n)' },
   },
 });
+
+function coins(p: number, m: number, n: number) {
+  return on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n, delta: 0.2 });
+}

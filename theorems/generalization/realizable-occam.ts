@@ -38,7 +38,11 @@ export default theorem({
     },
   },
   without: {
-    'a perfect fit': { variant: { forgiven: 3 }, counterexample: at(0.15, 20, 100), reason: 'allowing three training errors admits hypotheses with a larger risk' },
+    'a perfect fit': {
+      variant: { forgiven: 3 },
+      counterexample: at(0.15, 20, 100),
+      reason: 'allowing three training errors admits hypotheses with a larger risk',
+    },
     'independent examples': {
       variant: { copies: true },
       counterexample: at(0.5, 20, 100),

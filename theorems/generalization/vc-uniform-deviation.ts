@@ -41,7 +41,6 @@ export default theorem({
 
   experiment: sample,
   parameters: { n: '4..inf', d: '1..inf', delta: '(0, 1)' },
-  testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
   when: 'd <= n',
   symbols: {
     n: 'number of examples',
@@ -51,9 +50,15 @@ export default theorem({
   claim: 'P[deviation <= sqrt(8*(d*log(2*exp(1)*n/d) + log(4/delta))/n)] >= 1 - delta',
   standing: 'anthony1999',
 
+  testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
   examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
   mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'claims the rate O(log(n)/n) of the realizable case' },
-  without: { 'a finite VC dimension': { variant: { allSets: true }, reason: 'the class of all finite sets contains the sample, whose deviation is 1' } },
+  without: {
+    'a finite VC dimension': {
+      variant: { allSets: true },
+      reason: 'the class of all finite sets contains the sample, whose deviation is 1',
+    },
+  },
   demo: {
     on: on(sample({}), { d: 4, delta: 0.1 }),
     sweep: { n: [20, 2e4] },

@@ -13,8 +13,6 @@ const network = experiment({
     return { dead: Number(last.flat().every((h) => h === 0)) };
   },
 });
-const opposite = on(network({ inputs: rows('1; -1') }), { m: 1, N: 2 });
-const alone = on(network({ inputs: [[1]] }), { m: 2, N: 4 });
 
 export default theorem({
   title: 'Dying ReLU at initialization',
@@ -29,7 +27,6 @@ export default theorem({
 
   experiment: network,
   parameters: { m: '1..inf', N: '2..inf' },
-  testRanges: { m: '1..3', N: '2..8' },
   symbols: {
     m: 'width',
     N: 'number of ReLU layers',
@@ -42,24 +39,36 @@ export default theorem({
       standing:
         'derived: The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: opposite },
-      mutants: { '1 - (1 - 2^(-m))^N': { counterexample: opposite, reason: 'uses the probability for a single example' } },
+      tightness: { 0.9: opposite() },
+      mutants: {
+        '1 - (1 - 2^(-m))^N': { counterexample: opposite(), reason: 'uses the probability for a single example' },
+      },
       without: {
         'inactive units that output 0': {
           variant: { leak: 0.01 },
-          counterexample: opposite,
+          counterexample: opposite(),
           reason: 'leaky ReLU units never die',
         },
       },
     },
     wide: {
       claim: 'E[dead] <= 1 - (1 - 2^(-m))^N',
+      summary: 'an upper bound on that probability',
       standing:
         'derived: On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
-      summary: 'an upper bound on that probability',
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: alone },
-      mutants: { '2^(-m)': { counterexample: alone, reason: 'omits the dependence on the depth' } },
+      tightness: { 0.9: alone() },
+      mutants: { '2^(-m)': { counterexample: alone(), reason: 'omits the dependence on the depth' } },
     },
   },
+
+  testRanges: { m: '1..3', N: '2..8' },
 });
+
+function opposite() {
+  return on(network({ inputs: rows('1; -1') }), { m: 1, N: 2 });
+}
+
+function alone() {
+  return on(network({ inputs: [[1]] }), { m: 2, N: 4 });
+}

@@ -64,18 +64,6 @@ const network = experiment({
   },
 });
 
-const even = (N: number, gain: number, turn = 0) =>
-  network({
-    N,
-    values: [1, 1],
-    gains: [gain, gain],
-    left: [
-      [0, -turn],
-      [turn, 0],
-    ],
-    right: diagonal([0, 0]),
-  });
-
 export default theorem({
   title: 'Deep linear networks: linear convergence of gradient flow',
   summary:
@@ -114,3 +102,16 @@ export default theorem({
     },
   },
 });
+
+function even(N: number, gain: number, turn = 0) {
+  return network({
+    N,
+    values: [1, 1],
+    gains: [gain, gain],
+    left: [
+      [0, -turn],
+      [turn, 0],
+    ],
+    right: diagonal([0, 0]),
+  });
+}

@@ -62,9 +62,6 @@ const networks = experiment({
     };
   },
 });
-/** Both networks output 0: one has zero output weights, the other zero input weights. */
-const weights = [tabulate(48, (j) => Number(j < 6)), tabulate(48, (j) => (j < 6 ? 0 : 1))];
-const at = networks({ data: 'penguins', n: 5, depth: 1, half: 1, weights });
 
 export default theorem({
   title: 'Mode connectivity of dropout-stable networks',
@@ -92,12 +89,12 @@ export default theorem({
   claim: 'path <= halves',
   standing: 'kuditipudi2019, Theorem 1',
 
-  attainedAt: at,
+  attainedAt: at(),
   mutants: { ends: 'claims that dropout does not increase the loss' },
   without: {
     'a path that changes only unused hidden weights': {
       variant: { careless: true },
-      counterexample: at,
+      counterexample: at(),
       reason: 'the straight line between consecutive dropout networks crosses a loss barrier',
     },
   },
@@ -121,3 +118,12 @@ export default theorem({
       ' The loss is the cross-entropy on 100 images.',
   },
 });
+
+/** Both networks output 0: one has zero output weights, the other zero input weights. */
+function weights() {
+  return [tabulate(48, (j) => Number(j < 6)), tabulate(48, (j) => (j < 6 ? 0 : 1))];
+}
+
+function at() {
+  return networks({ data: 'penguins', n: 5, depth: 1, half: 1, weights: weights() });
+}

@@ -1,8 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-/** Two examples whose residuals cancel in the derivative with respect to a. */
-const two = on({ X: [[1], [0]], e: [1, -1], w: [0], v: [1], b: 0, a: 0.1, lambda: 0.1 });
-
 export default theorem({
   title: 'One exponential neuron eliminates all bad local minima',
   summary:
@@ -19,17 +16,6 @@ export default theorem({
   parameters: {
     ...{ n: '2..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', e: '(-inf, inf)^n', lambda: '(0, inf)' },
     ...{ a: '(-inf, inf)', w: '(-inf, inf)^d', b: '(-inf, inf)', v: '(-inf, inf)^d' },
-  },
-  testRanges: {
-    n: '2..4',
-    d: '1..3',
-    lambda: '[0.01, 1]',
-    X: '[-1, 1]^(n x d)',
-    e: '[-2, 2]^n',
-    a: '[-2, 2]',
-    w: '[-1, 1]^d',
-    b: '[-2, 2]',
-    v: '[-1, 1]^d',
   },
   where: {
     'L(a, w, b)': '|e + a*exp(X*w + b)|^2/2 + lambda*a^2/2',
@@ -51,23 +37,43 @@ export default theorem({
   claims: {
     off: {
       claim: 'lambda*a^2 = a*∇_a L(a, w, b) - ∇_b L(a, w, b)',
+      summary: 'at a critical point a = 0',
       standing:
         'derived: The unit depends on a and b only through a exp(b), so its contributions to the two derivatives cancel.',
-      summary: 'at a critical point a = 0',
       scale: '10000',
       mutants: { 'a*∇_a L(a, w, b)': 'omits the derivative with respect to the bias' },
     },
     fitted: {
       claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
+      summary: 'a nonzero residual gives a descent direction nearby',
       standing:
         'derived: The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
-      summary: 'a nonzero residual gives a descent direction nearby',
       scale: '1',
-      tightness: { 0.99: on(two, { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
+      tightness: { 0.99: on(two(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {
-        '|∇_a L(0.0, w, b)| >= K*|e_1|': { counterexample: two, reason: 'claims a descent direction without perturbing w' },
+        '|∇_a L(0.0, w, b)| >= K*|e_1|': {
+          counterexample: two(),
+          reason: 'claims a descent direction without perturbing w',
+        },
         '|e|/2': 'claims a constant that does not depend on the inputs',
       },
     },
   },
+
+  testRanges: {
+    n: '2..4',
+    d: '1..3',
+    lambda: '[0.01, 1]',
+    X: '[-1, 1]^(n x d)',
+    e: '[-2, 2]^n',
+    a: '[-2, 2]',
+    w: '[-1, 1]^d',
+    b: '[-2, 2]',
+    v: '[-1, 1]^d',
+  },
 });
+
+/** Two examples whose residuals cancel in the derivative with respect to a. */
+function two() {
+  return on({ X: [[1], [0]], e: [1, -1], w: [0], v: [1], b: 0, a: 0.1, lambda: 0.1 });
+}

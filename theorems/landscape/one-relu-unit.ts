@@ -16,18 +16,18 @@ export default theorem({
   source: ['yehudai2020', 'tian2017, for the gradient'],
   tier: 'core',
 
+  method: 'x+ = x - eta*∇f(x)',
+  parameters: { x0: '[0.02, 1.9], [0.1, 1]', eta: '(0, 4)' },
   where: {
     'f(x)': '(|x|^2 + 1)/4 - (|x_2| + (pi - acos(x_1/|x|))*x_1)/(2*pi)',
     start: '(x0_1 - 1)^2 + x0_2^2',
   },
-  method: 'x+ = x - eta*∇f(x)',
-  parameters: { x0: '[0.02, 1.9], [0.1, 1]', eta: '(0, 4)' },
-  testRanges: { T: '12', eta: '(0, 3]' },
   when: 'start < 1',
   symbols: { start: 'initial squared distance' },
   claim: '(x_1 - 1)^2 + x_2^2 <= (1 - eta*(4 - eta)/8)^k*start when k >= 1',
   standing: 'conjectured: the constants',
 
+  testRanges: { T: '12', eta: '(0, 3]' },
   tightness: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },
   mutants: { '(1 - eta*(4 - eta)/4)^k*start': 'twice the rate' },
 });

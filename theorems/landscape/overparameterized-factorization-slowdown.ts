@@ -42,5 +42,7 @@ export default theorem({
 
   attainedAt: right,
   mutants: { '1/(1/s^2 + t)': 'half the pace' },
-  without: { 'an overestimated rank': { variant: { spare: 0 }, reason: 'with the rank of the target the rate is linear' } },
+  without: {
+    'an overestimated rank': { variant: { spare: 0 }, reason: 'with the rank of the target the rate is linear' },
+  },
 });

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** Data that no line fits, and a second unit with output weight 0. */
-const bent = on({ X: rows('-1; -0.3; 0.3; 1'), y: [1, 0, 0, 1], U: rows('0; 0'), v: [0, 0], a: [1, 0], c: -0.5 });
-
 export default theorem({
   title: 'Spurious local minima of ReLU networks',
   summary:
@@ -20,18 +17,6 @@ export default theorem({
     ...{ n: '3..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
     ...{ m: '2..inf', U: '(-inf, inf)^(m x d)', v: '(-inf, inf)^m', a: '(-inf, inf)^m', c: '(-inf, inf)' },
   },
-  testRanges: {
-    m: '2..4',
-    X: '[-1, 1]^(n x d)',
-    y: '[-2, 2]^n',
-    U: '[-1, 1]^(m x d)',
-    v: '[-1.5, 1.5]^m',
-    a: '[-2, 2]^m',
-    c: '[-3, 3]',
-    n: '4..6',
-    d: '1..2',
-  },
-  when: 'delta > 0',
   where: {
     C: '(I - 1_{n,n}/n)*X',
     w: 'pinv(C)*y',
@@ -43,6 +28,7 @@ export default theorem({
     delta: 'min_{i<n} (s_{i+1} - s_i)',
     q_j: 'min((x - s_1)/(s_j - s_1), (s_n - x)/(s_n - s_j))',
   },
+  when: 'delta > 0',
   symbols: {
     n: 'number of examples',
     X: 'inputs',
@@ -61,31 +47,48 @@ export default theorem({
     delta: '$\\delta$ smallest distance between two first coordinates',
     q: 'tent function with its peak at s_j',
   },
-  scale: '1',
   claims: {
     local: {
       claim: '|p - y|^2 >= |e|^2 when max_j (|X*U_j + v_j|_inf) <= 1',
+      summary: 'the affine fit is a local minimum',
       standing:
         'derived: Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
-      summary: 'the affine fit is a local minimum',
-      attainedAt: bent,
+      attainedAt: bent(),
       mutants: {
         'when m >= 2': {
-          counterexample: on(bent, { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
+          counterexample: on(bent(), { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
           reason: 'allows perturbations of any size, which claims a global minimum',
         },
       },
     },
     bad: {
       claim: '|e|^2 - min_{j=2}^{n-1} |e - <e, q_j>/|q_j|^2*q_j|^2 >= (delta*|e|_inf/(s_n - s_1))^2/n',
-      standing: 'conjectured',
       summary: 'adding a tent function of two units gives a strictly smaller loss',
+      standing: 'conjectured',
       mutants: {
         '|e|_inf^2': {
-          counterexample: on(bent, { y: [1, -1, 1, -1] }),
+          counterexample: on(bent(), { y: [1, -1, 1, -1] }),
           reason: 'claims that one tent function removes the largest residual',
         },
       },
     },
   },
+  scale: '1',
+
+  testRanges: {
+    m: '2..4',
+    X: '[-1, 1]^(n x d)',
+    y: '[-2, 2]^n',
+    U: '[-1, 1]^(m x d)',
+    v: '[-1.5, 1.5]^m',
+    a: '[-2, 2]^m',
+    c: '[-3, 3]',
+    n: '4..6',
+    d: '1..2',
+  },
 });
+
+/** Data that no line fits, and a second unit with output weight 0. */
+function bent() {
+  return on({ X: rows('-1; -0.3; 0.3; 1'), y: [1, 0, 0, 1], U: rows('0; 0'), v: [0, 0], a: [1, 0], c: -0.5 });
+}

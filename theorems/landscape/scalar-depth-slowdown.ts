@@ -13,16 +13,16 @@ export default theorem({
   tier: 'core',
   survey: { topic: 'vanishing-gradients' },
 
-  where: { 'f(x)': '(prod_i x_i - y)^2/2' },
   method: 'x+ = x - eta*∇f(x)',
   parameters: { d: '3..inf', y: '(0, inf)', x0: '[-1, 1]', eta: '(0, 1]' },
-  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
+  where: { 'f(x)': '(prod_i x_i - y)^2/2' },
   when: '|x0|_inf > 0.1',
   symbols: { d: 'number of layers', y: 'target' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
   standing:
     'derived: While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
 
+  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
   tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {
     '|x0|_inf^(2 - d)': 'omits the term of the current iterate',

@@ -1,10 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-/** Three data points and two units with opposite input weights, close to the best constant fit. */
-const mirrored = (r: number[], w: number) =>
-  on({ z: [-1, 0, 1], r, a: [1, 1], w: [w, -w], b: [0.1, 0.1], c: -2 * Math.tanh(0.1) });
-const flat = mirrored([1, 0, 1], 0.001);
-
 export default theorem({
   title: 'Spurious local minima of wide tanh networks',
   summary:
@@ -26,17 +21,6 @@ export default theorem({
     b: '(0, inf)^m',
     c: '(-inf, inf)',
   },
-  testRanges: {
-    n: '3..6',
-    m: '1..5',
-    z: '[-1, 1]^n',
-    r: '[-2, 2]^n',
-    w: '[-0.5, 0.5]^m',
-    c: '[-6, 4]',
-    a: '[0, 2]^m',
-    b: '[0.1, 2]^m',
-  },
-  when: '|u| > 0.1',
   where: {
     u: 'z - mean_l z_l',
     y: 'r - mean_l r_l - <r, u>/|u|^2*u',
@@ -45,6 +29,7 @@ export default theorem({
     K_j: 'Q*tanh(b_j)/cosh(b_j)^2 - |w_j|*|y*z^3|_1/3',
     h: 'tanh(w_1*z + b_1) - mean_l tanh(w_1*z_l + b_1)',
   },
+  when: '|u| > 0.1',
   symbols: {
     m: 'hidden units',
     z: 'inputs',
@@ -60,23 +45,48 @@ export default theorem({
     K: 'second-order coefficient of a unit',
     h: 'centered outputs of the first unit',
   },
-  scale: '1',
   claims: {
     local: {
       claim: '|p - y|^2 - |y|^2 >= 2*sum_j a_j*w_j^2*K_j',
+      summary: 'the output 0 is a local minimum',
       standing:
         'derived: The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
-      summary: 'the output 0 is a local minimum',
-      tightness: { 0.99: flat },
-      mutants: { '0': { counterexample: mirrored([0, 1, 0], 0.2), reason: 'claims a local minimum even if the correlation Q is negative' } },
+      tightness: { 0.99: flat() },
+      mutants: {
+        '0': {
+          counterexample: mirrored([0, 1, 0], 0.2),
+          reason: 'claims a local minimum even if the correlation Q is negative',
+        },
+      },
     },
     bad: {
       claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
+      summary: 'one unit with a negative output weight has a strictly smaller loss',
       standing:
         'derived: The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
-      summary: 'one unit with a negative output weight has a strictly smaller loss',
-      tightness: { 0.95: flat },
-      mutants: { '|y|^2/2': { counterexample: flat, reason: 'claims that one unit halves the loss' } },
+      tightness: { 0.95: flat() },
+      mutants: { '|y|^2/2': { counterexample: flat(), reason: 'claims that one unit halves the loss' } },
     },
   },
+  scale: '1',
+
+  testRanges: {
+    n: '3..6',
+    m: '1..5',
+    z: '[-1, 1]^n',
+    r: '[-2, 2]^n',
+    w: '[-0.5, 0.5]^m',
+    c: '[-6, 4]',
+    a: '[0, 2]^m',
+    b: '[0.1, 2]^m',
+  },
 });
+
+/** Three data points and two units with opposite input weights, close to the best constant fit. */
+function mirrored(r: number[], w: number) {
+  return on({ z: [-1, 0, 1], r, a: [1, 1], w: [w, -w], b: [0.1, 0.1], c: -2 * Math.tanh(0.1) });
+}
+
+function flat() {
+  return mirrored([1, 0, 1], 0.001);
+}

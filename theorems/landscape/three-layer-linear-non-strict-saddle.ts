@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const small = on({ A: [[0.001]], B: [[0.001]], C: [[0.001]], Y: [[1]], t: 1 });
-
 export default theorem({
   title: 'Deep linear networks have non-strict saddles',
   summary:
@@ -21,7 +19,6 @@ export default theorem({
     C: '(-inf, inf)^(d x d)',
     Y: '(-inf, inf)^(d x d)',
   },
-  testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
   symbols: {
     A: 'last layer',
     B: 'middle layer',
@@ -34,7 +31,7 @@ export default theorem({
       claim: '|Y|_F^2/2 - |A*B*C - Y|_F^2/2 <= |Y|_2*((|A|_F^2 + |B|_F^2 + |C|_F^2)/3)^(3/2)',
       standing:
         'derived: The left side is at most <Y, A B C> <= |Y|_2 |A|_F |B|_F |C|_F. Apply the inequality of arithmetic and geometric means.',
-      attainedAt: small,
+      attainedAt: small(),
       mutants: {
         '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^(3/2)/6': 'the constant 1/6 instead of 1/sqrt(27)',
         '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^2': 'claims a decrease of fourth order',
@@ -42,17 +39,23 @@ export default theorem({
     },
     descent: {
       claim: '|Y|_F^2/2 - |(t*Y)*(t*I_d)*(t*I_d) - Y|_F^2/2 >= t^3*|Y|_F^2/2',
-      standing: 'derived: The left side equals (t^3 - t^6/2) |Y|_F^2, and t <= 1.',
       summary: 'the loss decreases along (A, B, C) = t (Y, I, I), so 0 is not a local minimum unless Y = 0',
-      attainedAt: small,
+      standing: 'derived: The left side equals (t^3 - t^6/2) |Y|_F^2, and t <= 1.',
+      attainedAt: small(),
       mutants: { 't^2*|Y|_F^2/2': 'a quadratic decrease, as at a strict saddle' },
     },
     two: {
       claim: '|Y|_F^2/2 - |A*B - Y|_F^2/2 <= |Y|_2*(|A|_F^2 + |B|_F^2)/2',
-      standing: 'derived: The same argument with two factors.',
       summary: 'with two layers the decrease is quadratic',
-      attainedAt: small,
+      standing: 'derived: The same argument with two factors.',
+      attainedAt: small(),
       mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'claims a cubic decrease, as with three layers' },
     },
   },
+
+  testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
 });
+
+function small() {
+  return on({ A: [[0.001]], B: [[0.001]], C: [[0.001]], Y: [[1]], t: 1 });
+}

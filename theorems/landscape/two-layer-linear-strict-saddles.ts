@@ -52,7 +52,6 @@ const saddle = experiment({
     };
   },
 });
-const one = (learned: (0 | 1)[]) => saddle({ values: [3, 2], learned, C: [[1]], heard: [[0, 0]] });
 
 export default theorem({
   title: 'Two-layer linear networks have only strict saddles',
@@ -90,8 +89,8 @@ export default theorem({
     },
     free: {
       claim: '-lowest >= a^2/(a + N^2) when p < r',
-      standing: 'conjectured: the size of the eigenvalue',
       summary: 'the case of a rank-deficient product',
+      standing: 'conjectured: the size of the eigenvalue',
       attainedAt: one([0, 0]),
       mutants: {
         a: {
@@ -108,3 +107,7 @@ export default theorem({
     },
   },
 });
+
+function one(learned: (0 | 1)[]) {
+  return saddle({ values: [3, 2], learned, C: [[1]], heard: [[0, 0]] });
+}

@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const at = on({ X: rows('1 0; 0 1; 1 1'), y: [1, 1, 0], W: rows('2 0; 0 2; 1 1'), a: [1, 0, -1], s: 0.5 });
-
 export default theorem({
   title: 'Wide networks have no spurious valleys',
   summary:
@@ -20,17 +18,8 @@ export default theorem({
     ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
     ...{ m: '1..inf', W: '(-inf, inf)^(m x d)', a: '(-inf, inf)^m', s: '[0, 1]' },
   },
-  testRanges: {
-    n: '1..4',
-    d: '1..4',
-    m: '1..7',
-    X: '[-2, 2]^(n x d)',
-    y: '[-2, 2]^n',
-    W: '[-2, 2]^(m x d)',
-    a: '[-2, 2]^m',
-  },
-  when: "lambdaMin(H*H') > 0.0001",
   where: { H: "tanh(X*W')", 'L(b)': '|H*b - y|^2/2', v: 'pinv(H)*(y - H*a)' },
+  when: "lambdaMin(H*H') > 0.0001",
   symbols: {
     X: 'inputs',
     y: 'labels',
@@ -46,7 +35,16 @@ export default theorem({
     'derived: H has full row rank, so H v = y - H a, and the residual along the path is 1 - s times the initial one.',
   scale: 'L(a) + |y|^2',
 
-  examples: at,
+  testRanges: {
+    n: '1..4',
+    d: '1..4',
+    m: '1..7',
+    X: '[-2, 2]^(n x d)',
+    y: '[-2, 2]^n',
+    W: '[-2, 2]^(m x d)',
+    a: '[-2, 2]^m',
+  },
+  examples: at(),
   mutants: {
     '(1 - s)*L(a)': 'claims a linear decrease along the path',
     '(1 - s)^3*L(a)': 'claims a cubic decrease along the path',
@@ -55,14 +53,22 @@ export default theorem({
   without: {
     'nonlinear units': {
       where: { H: "X*W'" },
-      counterexample: at,
+      counterexample: at(),
       reason: 'linear features of two inputs have rank 2, and cannot fit three examples',
     },
-    'a unit for each example': { where: { H: "tanh(X*W_1)*1_m'" }, counterexample: at, reason: 'copies of one unit give features of rank 1' },
+    'a unit for each example': {
+      where: { H: "tanh(X*W_1)*1_m'" },
+      counterexample: at(),
+      reason: 'copies of one unit give features of rank 1',
+    },
     'different inputs': {
       where: { H: "1_n*tanh(W*X_1)'" },
-      counterexample: at,
+      counterexample: at(),
       reason: 'no network fits different labels on the same input',
     },
   },
 });
+
+function at() {
+  return on({ X: rows('1 0; 0 1; 1 1'), y: [1, 1, 0], W: rows('2 0; 0 2; 1 1'), a: [1, 0, -1], s: 0.5 });
+}

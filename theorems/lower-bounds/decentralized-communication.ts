@@ -55,7 +55,10 @@ export default theorem({
       attainedAt: [path(3, 4), path(5, 7)],
       mutants: { 'sum_{j=2+floor(k/(2*(n - 1)))}^{12} q^(2*j)': 'half as fast' },
       without: {
-        'neighbours only': { where: { 'y_{t+1,i}': 'mean_{j=1}^{n} x_{t,j}' }, reason: 'on a complete graph, information reaches every node in one round' },
+        'neighbours only': {
+          where: { 'y_{t+1,i}': 'mean_{j=1}^{n} x_{t,j}' },
+          reason: 'on a complete graph, information reaches every node in one round',
+        },
       },
     },
     minimizer: {

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { anyFirstOrder } from 'boundlab/methods';
 import { absoluteValues, resistingMax } from 'boundlab/scenarios';
 
-const worst = (k: number) => on(resistingMax({ n: k + 1, G: 1, s: 1 }), { T: k });
-
 export default theorem({
   title: 'Lower bound, convex Lipschitz: Ω(1/√k)',
   summary:
@@ -17,9 +15,10 @@ export default theorem({
 
   assumes: ['nemirovski-worst(G)', 'minimizer'],
   method: anyFirstOrder,
-  testRanges: { T: '1..29' },
   claim: 'gap >= G*D/sqrt(d) when k < d',
   standing: 'drori2016, Appendix A',
+
+  testRanges: { T: '1..29' },
   proofSketch: [
     {
       statement: '<e_d, x - x0> = 0',
@@ -32,7 +31,6 @@ export default theorem({
       uses: ['nemirovski-worst'],
     },
   ],
-
   attainedAt: [worst(3), worst(24)],
   mutants: {
     'G*D/sqrt(d - 1) when k < d and d > 1': 'uses the dimension d - 1',
@@ -51,3 +49,7 @@ export default theorem({
     },
   },
 });
+
+function worst(k: number) {
+  return on(resistingMax({ n: k + 1, G: 1, s: 1 }), { T: k });
+}

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { greedyFirstOrder } from 'boundlab/methods';
 import { nesterovWorst, quadratic } from 'boundlab/scenarios';
 
-const worst = (k: number) => on(nesterovWorst({ d: 2 * k + 1, L: 1, unit: 1 }), { T: k });
-
 export default theorem({
   title: 'Nesterov’s lower bound, smooth convex: Ω(1/k²)',
   summary:
@@ -17,7 +15,6 @@ export default theorem({
 
   assumes: ['nesterov-worst(L)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
-  testRanges: { T: '1..11' },
   claims: {
     gap: {
       claim: 'gap >= 3*L*D^2 / (32*(k + 1)^2) when d == 2*k + 1',
@@ -44,11 +41,13 @@ export default theorem({
     },
     distance: {
       claim: 'distSquared >= D^2/8 when d == 2*k + 1',
-      standing: 'nesterov2018, Theorem 2.1.7',
       summary: 'the distance to the minimizer stays large',
+      standing: 'nesterov2018, Theorem 2.1.7',
       mutants: { 'D^2/2': 'four times the lower bound' },
     },
   },
+
+  testRanges: { T: '1..11' },
   without: {
     'nesterov-worst': {
       counterexample: on(quadratic({ spectrum: [1, 2, 1, 2, 1], start: [1, 1, 1, 1, 1] }), { T: 2, L: 2 }),
@@ -56,3 +55,7 @@ export default theorem({
     },
   },
 });
+
+function worst(k: number) {
+  return on(nesterovWorst({ d: 2 * k + 1, L: 1, unit: 1 }), { T: k });
+}

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { greedyFirstOrder } from 'boundlab/methods';
 import { nesterovWorstStronglyConvex, quadratic } from 'boundlab/scenarios';
 
-const worst = on(nesterovWorstStronglyConvex({ d: 12, mu: 1, kappa: 30 }), { T: 6 });
-
 export default theorem({
   title: 'Nesterov’s lower bound, smooth strongly convex',
   summary:
@@ -20,15 +18,17 @@ export default theorem({
   assumes: ['nesterov-worst-strongly-convex(L, mu)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
   parameters: { q: '(sqrt(kappa) - 1)/(sqrt(kappa) + 1)' },
-  testRanges: { T: '1..8' },
   symbols: { q: 'optimal contraction factor' },
   claims: {
     distance: {
       claim: 'distSquared >= q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
       standing:
         'derived: The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
-      tightness: { 0.6: worst },
-      mutants: { '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound', 'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate' },
+      tightness: { 0.6: worst() },
+      mutants: {
+        '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound',
+        'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate',
+      },
     },
     gap: {
       claim: 'gap >= mu/2*q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
@@ -36,6 +36,8 @@ export default theorem({
       mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'replaces mu by L' },
     },
   },
+
+  testRanges: { T: '1..8' },
   without: {
     'nesterov-worst-strongly-convex': {
       counterexample: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
@@ -43,3 +45,7 @@ export default theorem({
     },
   },
 });
+
+function worst() {
+  return on(nesterovWorstStronglyConvex({ d: 12, mu: 1, kappa: 30 }), { T: 6 });
+}

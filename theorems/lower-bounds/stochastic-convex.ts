@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** The optimal method takes a majority vote on the signs of the stochastic gradients. */
-const majority = (T: number) => on({ T, G: 1, R: 1, b: 1, a: tabulate(T, (j) => Math.sign(T - 2 * (j + 1))) });
-
 export default theorem({
   title: 'Lower bound, stochastic convex: Ω(1/√T)',
   summary:
@@ -17,7 +14,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { T: '1..inf', G: '(0, inf)', R: '(0, inf)', a: '[-1, 1]^T', b: '[-1, 1]' },
-  testRanges: { T: '1..12', G: '[0.1, 10]', R: '[0.1, 10]' },
   where: {
     delta: '1/(2*sqrt(T))',
     'p(s)': '(1 + s*delta)/2',
@@ -37,6 +33,7 @@ export default theorem({
   standing:
     'derived: The mean of the two risks is at least delta G R (1 - TV), where TV is the total variation distance between the two distributions of the answers. Their Hellinger affinity is (1 - delta^2)^(T/2), so TV <= sqrt(1 - (1 - delta^2)^T) <= delta sqrt(T) = 1/2.',
 
+  testRanges: { T: '1..12', G: '[0.1, 10]', R: '[0.1, 10]' },
   attainedAt: majority(1),
   examples: majority(25),
   mutants: {
@@ -44,3 +41,8 @@ export default theorem({
     'G*R/(3*sqrt(T))': { counterexample: majority(25), reason: 'a larger constant' },
   },
 });
+
+/** The optimal method takes a majority vote on the signs of the stochastic gradients. */
+function majority(T: number) {
+  return on({ T, G: 1, R: 1, b: 1, a: tabulate(T, (j) => Math.sign(T - 2 * (j + 1))) });
+}

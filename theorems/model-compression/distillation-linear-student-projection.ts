@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** Two inputs at almost 50 degrees on either side of the teacher. */
-const symmetric = on({ U: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], k: 4, m: 1, beta: 0.9 });
-
 export default theorem({
   title: 'Distillation of a linear teacher: convergence and transfer risk',
   summary:
@@ -17,7 +14,6 @@ export default theorem({
   survey: { topic: 'distillation' },
 
   parameters: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3', beta: '[0, 1.57]' },
-  when: 'min_i |U_i| > 0.0001',
   where: {
     X_i: 'U_i/|U_i|',
     's(a)': '1/(1 + exp(-a))',
@@ -30,6 +26,7 @@ export default theorem({
     u: 'pinv(Z)*Z*v',
     'p(a)': 'mean_{i<=n} (1 if |<U_i, v>| <= cos(a)*|U_i|*|v| else 0)',
   },
+  when: 'min_i |U_i| > 0.0001',
   symbols: {
     n: 'number of inputs',
     d: 'dimension',
@@ -53,20 +50,28 @@ export default theorem({
       claim: '|w_k - pinv(X)*X*v| <= (1 - mu/cosh(|v|)^2)^k*|v|',
       standing: 'conjectured: the rate',
       scale: '1',
-      tightness: { 0.8: symmetric },
+      tightness: { 0.8: symmetric() },
       mutants: { '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'twice the rate' },
       without: {
         'soft labels': { where: { y_i: '1 if <X_i, v> > 0 else 0' }, reason: 'with hard labels the weights diverge' },
-        'the initial point 0': { where: { w_0: '1_d' }, reason: 'the component orthogonal to the inputs never changes' },
+        'the initial point 0': {
+          where: { w_0: '1_d' },
+          reason: 'the component orthogonal to the inputs never changes',
+        },
       },
     },
     risk: {
       claim:
         'E[mean_{i<=n} (1 if <u, U_i>*<v, U_i> <= 0 else 0)] <= p(beta) + p(pi/2 - beta)^m when min_i |<U_i, v>| > 0.001',
-      standing: 'phuong2019',
       summary: 'the transfer risk after m examples',
-      tightness: { 0.49: symmetric },
+      standing: 'phuong2019',
+      tightness: { 0.49: symmetric() },
       mutants: { 'p(beta)*p(pi/2 - beta)^m': 'the product of the two probabilities instead of their sum' },
     },
   },
 });
+
+/** Two inputs at almost 50 degrees on either side of the teacher. */
+function symmetric() {
+  return on({ U: rows('0.64 0.76 0; 0.64 -0.76 0'), v: [0.2, 0, 0], k: 4, m: 1, beta: 0.9 });
+}

@@ -33,5 +33,7 @@ export default theorem({
   scale: '|w - y|^2',
   attainedAt: line,
   mutants: { '|w - y|^2 - 2*|w - s|^2': 'twice the gain' },
-  without: { b: { counterexample: on(line, { b: -1, w: [0, 0] }), reason: 'the target lies outside the class of the student' } },
+  without: {
+    b: { counterexample: on(line, { b: -1, w: [0, 0] }), reason: 'the target lies outside the class of the student' },
+  },
 });

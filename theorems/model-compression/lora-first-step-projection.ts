@@ -34,7 +34,9 @@ export default theorem({
       claim: 'E[-<G, D>] = eta*c^2*r/d*|G|_F^2',
       standing: 'conjectured',
       mutants: { 'eta*c^2*|G|_F^2': 'as fast as full training', 'eta*c*r/d*|G|_F^2': 'the factor taken once' },
-      without: { 'B = 0': { where: { B_0: '1_{m,r}' }, reason: 'if B is not 0 initially, the first step also changes A' } },
+      without: {
+        'B = 0': { where: { B_0: '1_{m,r}' }, reason: 'if B is not 0 initially, the first step also changes A' },
+      },
     },
     size: {
       claim: 'E[|D|_F^2] = (eta*c^2*r/d)^2*(1 + (d - 1)/r)*|G|_F^2',

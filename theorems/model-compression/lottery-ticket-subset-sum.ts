@@ -26,12 +26,6 @@ const sampling = experiment({
     return { needed, m: given.length };
   },
 });
-const random = on(sampling({ given: [] }), { eps: 0.01, delta: 0.1 });
-/** Four numbers whose subset sums form a grid with spacing 2 eps, centered at -eps. */
-const binary = on(sampling({ given: tabulate(4, (i) => ((i === 3 ? -1 : 1) * 2 ** i) / 15) }), {
-  eps: 1 / 30,
-  delta: 0.1,
-});
 
 export default theorem({
   title: 'Random subset sum (Lueker)',
@@ -44,7 +38,6 @@ export default theorem({
 
   experiment: sampling,
   parameters: { eps: '(0, 0.25]', delta: '(0, 1)' },
-  testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',
     m: 'count of the numbers that are fixed instead of random',
@@ -55,22 +48,36 @@ export default theorem({
       claim: 'P[needed <= ceil(log(2/(eps^2*delta))/log(4/3))] >= 1 - delta when m == 0',
       standing:
         'derived: Let v be the fraction of the targets within eps/2 of a subset sum. A new number covers each other target with probability at least v/2, and we count at most v of new coverage. So the odds (1 - v)/v, initially below 1/eps, shrink by 3/4 in expectation. A target that is missed by eps keeps them above eps/2; apply Markov’s inequality.',
-      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random, reason: 'a quarter of the bound' } },
+      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random(), reason: 'a quarter of the bound' } },
       without: {
         'continuous samples': {
           variant: { draw: () => 0.5 },
-          counterexample: random,
+          counterexample: random(),
           reason: 'if all samples equal 1/2, no subset sum is negative',
         },
       },
     },
     necessary: {
       claim: 'needed >= log2(1/(2*eps))',
-      standing: 'derived: The 2^N subset sums each cover an interval of length 2 eps.',
       summary: 'a logarithmic number is necessary',
-      tightness: { 0.97: binary },
+      standing: 'derived: The 2^N subset sums each cover an interval of length 2 eps.',
+      tightness: { 0.97: binary() },
       mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },
   },
-  examples: random,
+
+  testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
+  examples: random(),
 });
+
+function random() {
+  return on(sampling({ given: [] }), { eps: 0.01, delta: 0.1 });
+}
+
+/** Four numbers whose subset sums form a grid with spacing 2 eps, centered at -eps. */
+function binary() {
+  return on(sampling({ given: tabulate(4, (i) => ((i === 3 ? -1 : 1) * 2 ** i) / 15) }), {
+    eps: 1 / 30,
+    delta: 0.1,
+  });
+}

@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { diagonal, identityMatrix, tabulate } from 'boundlab/math';
 
-/** k identity layers, each multiplied by 1 + share. */
-const chain = (k: number, share: number) =>
-  on({
-    x: [1, 2, 0],
-    w: tabulate(k, () => identityMatrix(3).flat()),
-    u: tabulate(k, () => diagonal([share, share, share]).flat()),
-  });
-
 export default theorem({
   title: 'Perturbation bound for ReLU networks',
   summary:
@@ -45,7 +37,8 @@ export default theorem({
 
   attainedAt: [chain(1, 0.5), chain(4, 0.3)],
   mutants: {
-    '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'keeps only the terms of first order in the perturbations',
+    '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)':
+      'keeps only the terms of first order in the perturbations',
     '|x|*max_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)': 'keeps only the largest error of a single layer',
   },
   without: {
@@ -53,6 +46,18 @@ export default theorem({
       where: { 'phi(v)': 'max(v + 5*1_3, 0)' },
       reason: 'with biases, the activations are not bounded by a multiple of the input norm',
     },
-    '1-Lipschitz activations': { where: { 'phi(v)': '4*max(v, 0)' }, reason: 'a 4-Lipschitz activation amplifies the error in each layer' },
+    '1-Lipschitz activations': {
+      where: { 'phi(v)': '4*max(v, 0)' },
+      reason: 'a 4-Lipschitz activation amplifies the error in each layer',
+    },
   },
 });
+
+/** k identity layers, each multiplied by 1 + share. */
+function chain(k: number, share: number) {
+  return on({
+    x: [1, 2, 0],
+    w: tabulate(k, () => identityMatrix(3).flat()),
+    u: tabulate(k, () => diagonal([share, share, share]).flat()),
+  });
+}

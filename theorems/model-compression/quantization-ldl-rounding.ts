@@ -49,7 +49,11 @@ export default theorem({
       attainedAt: half,
       mutants: { 'tr(D)/12': { counterexample: half, reason: 'the mean over uniform weights' } },
       without: {
-        feedback: { where: { q_j: 'floor(w_j + 1/2)' }, counterexample: correlated, reason: 'rounding each weight to the nearest integer does not compensate for earlier errors' },
+        feedback: {
+          where: { q_j: 'floor(w_j + 1/2)' },
+          counterexample: correlated,
+          reason: 'rounding each weight to the nearest integer does not compensate for earlier errors',
+        },
       },
     },
     traces: {
@@ -67,7 +71,11 @@ export default theorem({
       tightness: { 0.99: correlated },
       mutants: { 'tr(D)/12': { counterexample: correlated, reason: 'the value for continuous weights' } },
       without: {
-        feedback: { where: { r_j: 'floor(v_j + 1/2)' }, counterexample: correlated, reason: 'rounding each weight to the nearest integer does not compensate for earlier errors' },
+        feedback: {
+          where: { r_j: 'floor(v_j + 1/2)' },
+          counterexample: correlated,
+          reason: 'rounding each weight to the nearest integer does not compensate for earlier errors',
+        },
       },
     },
     meanBelow: {

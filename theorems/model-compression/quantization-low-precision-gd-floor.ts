@@ -19,10 +19,6 @@ const rounded = experiment({
     return gaps.map((excess, j) => ({ k: j + 1, excess }));
   },
 });
-const kink = (s: number, c: number, T: number) =>
-  on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s, c, T });
-/** The minimizer lies midway between two grid points. */
-const between = kink(2, 0.02, 5000);
 
 export default theorem({
   title: 'Low-precision gradient descent with stochastic rounding',
@@ -39,7 +35,6 @@ export default theorem({
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   experiment: rounded,
   parameters: { s: '[0.01, 2]', q: 's*D', c: '[0.01, 2]', eta: 'c*D/G' },
-  testRanges: { T: '1..6' },
   // The experiment enumerates all reachable grid points, so the dimension must be small.
   when: ['d <= 3', 'D > 0'],
   symbols: {
@@ -51,10 +46,11 @@ export default theorem({
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
   standing: 'conjectured',
 
-  tightness: { 0.98: between },
+  testRanges: { T: '1..6' },
+  tightness: { 0.98: between() },
   mutants: {
-    'D^2/(2*eta*k) + eta*G^2/2': { counterexample: between, reason: 'the bound without rounding' },
-    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { counterexample: between, reason: 'half the floor' },
+    'D^2/(2*eta*k) + eta*G^2/2': { counterexample: between(), reason: 'the bound without rounding' },
+    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { counterexample: between(), reason: 'half the floor' },
   },
   without: {
     'stochastic rounding': {
@@ -64,3 +60,12 @@ export default theorem({
     },
   },
 });
+
+function kink(s: number, c: number, T: number) {
+  return on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s, c, T });
+}
+
+/** The minimizer lies midway between two grid points. */
+function between() {
+  return kink(2, 0.02, 5000);
+}

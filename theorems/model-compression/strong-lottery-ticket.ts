@@ -41,7 +41,6 @@ const networks = experiment({
     return { error: norm(addScaled(x, -1, y)) };
   },
 });
-const at = on(networks({ angle: 1 }), { d: 2, depth: 1, eps: 0.2, delta: 0.1 });
 
 export default theorem({
   title: 'Strong lottery ticket theorem',
@@ -63,7 +62,6 @@ export default theorem({
     delta: '(0, 1)',
     n: 'ceil(log(64*d^4*depth^3/(eps^2*delta))/log(4/3))',
   },
-  testRanges: { d: '1..2', depth: '1..3', eps: '[0.2, 1]', delta: '{0.2, 0.1}' },
   symbols: {
     d: 'width of the target network',
     depth: '$N$ depth of the target network',
@@ -75,7 +73,12 @@ export default theorem({
   standing:
     'derived: By model-compression/lottery-ticket-subset-sum and a union bound, all 2 d^2 N subset sums approximate their weights to within eps/(2 d N). Each layer then has an error of at most eps/(2 N) times the norm of its input, and (1 + eps/(2 N))^N - 1 <= eps.',
 
-  examples: at,
+  testRanges: { d: '1..2', depth: '1..3', eps: '[0.2, 1]', delta: '{0.2, 0.1}' },
+  examples: at(),
   mutants: { 'eps/10': 'a tenth of the error bound' },
   without: { n: { parameters: { n: '2' }, reason: 'two random weights per target weight have too few subset sums' } },
 });
+
+function at() {
+  return on(networks({ angle: 1 }), { d: 2, depth: 1, eps: 0.2, delta: 0.1 });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { acceleratedSgd } from 'boundlab/methods';
 import { multiplicative, quadratic } from 'boundlab/scenarios';
 
-const bowl = (spectrum: number[], size: number, T: number) =>
-  on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
-
 export default theorem({
   title: 'Accelerated SGD under the strong growth condition',
   summary:
@@ -20,10 +17,11 @@ export default theorem({
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'strong-growth(rho)'],
   method: acceleratedSgd,
   parameters: { eta: '1/(rho*L)', tau: 'sqrt(mu/L)/rho' },
-  testRanges: { T: '1..6' },
   symbols: { tau: '$\\tau$ rate of convergence', rho: 'constant of the strong growth condition' },
   claim: 'E[gap + mu/2*anchorSquared] <= (1 - tau)^k*(Delta + mu/2*D^2)',
   standing: 'derived: See the proof. The source states the bound for the gap alone.',
+
+  testRanges: { T: '1..6' },
   proof: {
     assuming: ['mu < L', 'rho >= 1'],
     invariant: 'gap + mu/2*anchorSquared <= (1 - tau)^k*(Delta + mu/2*D^2)',
@@ -35,7 +33,6 @@ export default theorem({
       'strong-growth': 'L*eta^2/2 + tau^2/(2*mu)',
     },
   },
-
   attainedAt: [bowl([1], 1, 1), bowl([1], 2, 6)],
   mutants: {
     '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'a rate that is 5% faster',
@@ -49,3 +46,7 @@ export default theorem({
     },
   },
 });
+
+function bowl(spectrum: number[], size: number, T: number) {
+  return on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
+}

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gaussian, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = quadratic({ spectrum: [1], start: [1] });
-const slope = on(huber({ L: 1, kink: 0.01, start: 1 }), noNoise({ sigma2: 0 }), { T: 20 });
-
 export default theorem({
   title: 'Accelerated SGD (AC-SA): optimal O(1/T² + σ/√T) rate',
   summary:
@@ -18,12 +15,13 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0', 'y = (k*x + 2*z)/(k + 2)', 'z+ = z - (k + 2)/2*gamma*g(y)', 'x+ = (k*x + 2*z+)/(k + 2)'],
   parameters: { gamma: 'min(1/(2*L), D*sqrt(3/(sigma2*(T + 2)^3)))' },
-  testRanges: { T: '1..16' },
   when: 'D > 0',
   symbols: { gamma: '$\\gamma$ base step size [X^2/F]' },
   claim: 'E[gap] <= 4*L*D^2/(T*(T + 2)) + 4*D*sqrt(sigma2/T) when k == T',
   standing:
     'derived: By convexity and the descent lemma, a step increases the mean of gamma k (k + 2) (f(x) - f*)/4 + |z - x*|^2/2 by at most gamma^2 sigma^2 (k + 2)^2/4. So the expected gap is at most 2 D^2/(gamma T (T + 2)) + gamma sigma^2 (T + 2)^2/(3 T). Insert gamma, and use T + 2 <= 3 T.',
+
+  testRanges: { T: '1..16' },
   proof: {
     each: ['sigma2 <= 0', '1/(2*L) <= D*sqrt(3/(sigma2*(T + 2)^3))'],
     invariant: 'gamma*k*(k + 2)*gap + 2*|z - x*|^2 <= 2*D^2 + gamma^2*sigma2*(k + 2)^3/3',
@@ -36,20 +34,30 @@ export default theorem({
     },
     conclusion: { scale: 'gamma*k*(k + 2)', D: '2 - 4*L*gamma' },
   },
-
-  examples: [on(parabola, noNoise({ sigma2: 0 }), { T: 10 }), slope],
+  examples: [on(parabola(), noNoise({ sigma2: 0 }), { T: 10 }), slope()],
   mutants: {
     '4*L*D^2/(T*(T + 2))': {
-      counterexample: on(parabola, gaussian({ sigma2: 100 }), { T: 16 }),
+      counterexample: on(parabola(), gaussian({ sigma2: 100 }), { T: 16 }),
       reason: 'no term for the noise',
     },
-    '4*L*D^2/(T*(T + 2)^2) + 4*D*sqrt(sigma2/T)': { counterexample: slope, reason: 'claims O(1/T^3) for the first term' },
+    '4*L*D^2/(T*(T + 2)^2) + 4*D*sqrt(sigma2/T)': {
+      counterexample: slope(),
+      reason: 'claims O(1/T^3) for the first term',
+    },
   },
   without: {
     acceleration: {
       method: 'x+ = x - gamma*g(x)',
-      counterexample: on(slope, { T: 60 }),
+      counterexample: on(slope(), { T: 60 }),
       reason: 'plain SGD has the rate 1/T without noise',
     },
   },
 });
+
+function parabola() {
+  return quadratic({ spectrum: [1], start: [1] });
+}
+
+function slope() {
+  return on(huber({ L: 1, kink: 0.01, start: 1 }), noNoise({ sigma2: 0 }), { T: 20 });
+}

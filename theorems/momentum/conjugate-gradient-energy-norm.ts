@@ -3,18 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { conjugateGradient, gradientDescent } from 'boundlab/methods';
 import { quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
-/**
- * Greenbaum's worst start for k steps: the spectrum is where the Chebyshev polynomial of degree k on [mu, L] attains its
- * extrema, and the start weighs it so that no polynomial of degree k does better.
- */
-function extremal(mu: number, L: number, k: number) {
-  const spectrum = tabulate(k + 1, (i) => (L + mu) / 2 + ((L - mu) / 2) * Math.cos((Math.PI * i) / k));
-  const spread = (one: number) =>
-    spectrum.reduce((all, other) => (other === one ? all : all * Math.abs(one - other)), 1);
-  const start = spectrum.map((one) => 1 / (one * Math.sqrt(spread(one))));
-  return on(quadratic({ spectrum, start: start.map((e) => e / Math.max(...start)) }), { T: k });
-}
-
 export default theorem({
   title: 'Conjugate gradient method: Chebyshev bound',
   summary:
@@ -27,16 +15,18 @@ export default theorem({
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: conjugateGradient,
   parameters: { q: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)' },
-  testRanges: { T: '1..12' },
-  symbols: { q: 'contraction factor' },
   when: 'kappa > 1',
+  symbols: { q: 'contraction factor' },
   claims: {
     chebyshev: {
       claim: 'energy <= 2*q^k / (1 + q^(2*k)) * energy0',
-      standing: 'greenbaum1979',
       summary: 'for each k, some quadratic attains this bound',
+      standing: 'greenbaum1979',
       attainedAt: [extremal(1, 4, 3), extremal(0.5, 12.5, 5), extremal(0.1, 10, 7), extremal(0.05, 20, 2)],
-      mutants: { 'q^k * energy0': 'omits the factor 2', '2*q^(2*k) * energy0': 'uses the contraction factor of the optimality gap' },
+      mutants: {
+        'q^k * energy0': 'omits the factor 2',
+        '2*q^(2*k) * energy0': 'uses the contraction factor of the optimality gap',
+      },
       without: {
         'strongly-convex': {
           counterexample: on(extremal(0.5, 12.5, 5), { mu: 2 }),
@@ -55,11 +45,13 @@ export default theorem({
     },
     distance: {
       claim: 'dist <= dist_{k-1}',
-      standing: 'hestenes1952',
       summary: 'the Euclidean error decreases too',
+      standing: 'hestenes1952',
       mutants: { 'gradNorm <= gradNorm_{k-1}': 'the residual norm need not decrease' },
     },
   },
+
+  testRanges: { T: '1..12' },
   demo: {
     on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
     sweep: { kappa: [10, 1e4] },
@@ -67,3 +59,15 @@ export default theorem({
     note: 'The rate needs a dimension that is well above the number of iterations.',
   },
 });
+
+/**
+ * Greenbaum's worst start for k steps: the spectrum is where the Chebyshev polynomial of degree k on [mu, L] attains its
+ * extrema, and the start weighs it so that no polynomial of degree k does better.
+ */
+function extremal(mu: number, L: number, k: number) {
+  const spectrum = tabulate(k + 1, (i) => (L + mu) / 2 + ((L - mu) / 2) * Math.cos((Math.PI * i) / k));
+  const spread = (one: number) =>
+    spectrum.reduce((all, other) => (other === one ? all : all * Math.abs(one - other)), 1);
+  const start = spectrum.map((one) => 1 / (one * Math.sqrt(spread(one))));
+  return on(quadratic({ spectrum, start: start.map((e) => e / Math.max(...start)) }), { T: k });
+}

@@ -27,6 +27,9 @@ export default theorem({
   examples: [turns([1]), turns([1, 4]), turns([1, 4, 7, 10])],
   mutants: { 'when k >= m - 1 and m > 1': 'a step less' },
   without: {
-    'conjugate directions': { method: gradientDescent({ eta: '1/mu' }), reason: 'gradient descent does not terminate after m iterations' },
+    'conjugate directions': {
+      method: gradientDescent({ eta: '1/mu' }),
+      reason: 'gradient descent does not terminate after m iterations',
+    },
   },
 });

@@ -18,7 +18,6 @@ export default theorem({
     eta: '4/(sqrt(kappa) + 1)^2',
     beta: '((sqrt(kappa) - 1)/(sqrt(kappa) + 1))^2',
   },
-  testRanges: { k: '2..7', kappa: '[1.1, 100]' },
   where: {
     c_t: '[cos(2*pi*t/3), sin(2*pi*t/3)]',
     v_j: '((1 + beta - eta)*c_j - beta*c_{j-1} - c_{j+1})/(eta*(kappa - 1))',
@@ -43,6 +42,12 @@ export default theorem({
   standing:
     'derived: The source shows that this function has the cycle if eta^2 - (2 beta + 1 + (2 + beta)/kappa) eta + 3 (1 + beta + beta^2)/kappa <= 0. With s = sqrt(kappa) and these parameters, the left side is a negative multiple of (s^2 - 4s - 1)(3s^2 + 4s - 3), so the condition is s >= 2 + sqrt(5).',
 
+  testRanges: { k: '2..7', kappa: '[1.1, 100]' },
   examples: on({ kappa: 17.95, k: 7 }),
-  mutants: { 'when kappa >= 17.9': { counterexample: on({ kappa: 17.93, k: 7 }), reason: 'lowers the threshold from 17.944 to 17.9' } },
+  mutants: {
+    'when kappa >= 17.9': {
+      counterexample: on({ kappa: 17.93, k: 7 }),
+      reason: 'lowers the threshold from 17.944 to 17.9',
+    },
+  },
 });

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { heavyBall } from 'boundlab/methods';
 import { lessard, quadratic } from 'boundlab/scenarios';
 
-const steep = (L: number, T: number) => on(quadratic({ spectrum: [L, 1], start: [1, 0] }), { T });
-
 export default theorem({
   title: 'Heavy ball on quadratics: accelerated linear rate',
   summary:
@@ -18,15 +16,17 @@ export default theorem({
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: heavyBall,
   parameters: { q: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)', eta: '4 / (sqrt(L) + sqrt(mu))^2', beta: 'q^2' },
-  symbols: { q: 'contraction factor' },
   when: 'kappa > 1',
+  symbols: { q: 'contraction factor' },
   claim: 'dist <= (1 + (1 + q)*k) * q^k * D',
   standing:
     'derived: Along an eigenvector with the eigenvalue lambda, the error is q^k (U_k(c) - q U_{k-1}(c)) times its initial value, where U_k is the Chebyshev polynomial of the second kind and c = (1 + beta - eta lambda)/(2q) lies in [-1, 1]. There |U_k| <= k + 1.',
+
   proofSketch: [
     {
       statement: 'e_{k+1} = (1 + beta - eta*lambda)*e_k - beta*e_{k-1}',
-      reason: '$f$ is quadratic, so the error $e$ along an eigenvector with eigenvalue $\\lambda$ has its own recursion',
+      reason:
+        '$f$ is quadratic, so the error $e$ along an eigenvector with eigenvalue $\\lambda$ has its own recursion',
       uses: ['quadratic'],
     },
     {
@@ -34,9 +34,11 @@ export default theorem({
       reason: '$\\mu \\le \\lambda \\le L$, so both characteristic roots have modulus $q$',
       uses: ['smooth', 'strongly-convex'],
     },
-    { statement: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|', reason: 'the worst case is the double root $-q$, at $\\lambda = L$' },
+    {
+      statement: '|e_k| <= (1 + (1 + q)*k)*q^k*|e_0|',
+      reason: 'the worst case is the double root $-q$, at $\\lambda = L$',
+    },
   ],
-
   attainedAt: [steep(9, 30), steep(20, 3)],
   mutants: {
     'q^k * D': 'omits the transient factor',
@@ -48,6 +50,13 @@ export default theorem({
       counterexample: on(lessard({ mu: 1, kink: 1, start: 3.3 }), { T: 40 }),
       reason: 'the iterates approach a cycle',
     },
-    smooth: { counterexample: on(steep(9, 20), { L: 7.5 }), reason: 'the largest eigenvalue exceeds the L for which the parameters are tuned' },
+    smooth: {
+      counterexample: on(steep(9, 20), { L: 7.5 }),
+      reason: 'the largest eigenvalue exceeds the L for which the parameters are tuned',
+    },
   },
 });
+
+function steep(L: number, T: number) {
+  return on(quadratic({ spectrum: [L, 1], start: [1, 0] }), { T });
+}

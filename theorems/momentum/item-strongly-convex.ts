@@ -43,6 +43,9 @@ export default theorem({
       reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
     smooth: { counterexample: on(steep(10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
-    momentum: { method: gradientDescent({ eta: '2/(mu + L)' }), reason: 'gradient descent does not attain the accelerated rate' },
+    momentum: {
+      method: gradientDescent({ eta: '2/(mu + L)' }),
+      reason: 'gradient descent does not attain the accelerated rate',
+    },
   },
 });

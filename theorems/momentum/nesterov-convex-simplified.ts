@@ -30,7 +30,10 @@ export default theorem({
         '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
       },
       without: {
-        'enough momentum': { method: nesterovWithMomentum({ beta: 'k/(k + 4)' }), reason: 'the momentum k/(k + 4) has a larger worst case' },
+        'enough momentum': {
+          method: nesterovWithMomentum({ beta: 'k/(k + 4)' }),
+          reason: 'the momentum k/(k + 4) has a larger worst case',
+        },
       },
     },
     classic: {
@@ -50,7 +53,10 @@ export default theorem({
     },
   },
   without: {
-    momentum: { method: nesterovWithMomentum({ beta: '0' }), reason: 'gradient descent does not attain the accelerated rate' },
+    momentum: {
+      method: nesterovWithMomentum({ beta: '0' }),
+      reason: 'gradient descent does not attain the accelerated rate',
+    },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 20, L: 0.25 }),
       reason: 'the curvature is four times the assumed L, so the iterates diverge',

@@ -2,20 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, nesterov } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
-/**
- * The worst Huber function for T iterations. Its threshold is 1/(2 s_T + 1), and the iterates move s_T times that far
- * along its linear part.
- */
-function slowest(T: number) {
-  let [t, before, travelled] = [1, 0, 1];
-  for (let k = 1; k < T; k++) {
-    const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
-    [before, travelled] = [travelled, travelled + ((t - 1) / next) * (travelled - before) + 1];
-    t = next;
-  }
-  return on(huber({ L: 1, kink: 1 / (2 * travelled + 1), start: 1 }), { T });
-}
-
 export default theorem({
   title: 'Nesterov’s accelerated gradient, smooth convex: O(1/k²) rate',
   summary:
@@ -78,6 +64,7 @@ export default theorem({
       },
     },
   },
+
   without: {
     momentum: { method: gradientDescent, reason: 'gradient descent has only the rate O(1/k)' },
     smooth: {
@@ -90,3 +77,17 @@ export default theorem({
     },
   },
 });
+
+/**
+ * The worst Huber function for T iterations. Its threshold is 1/(2 s_T + 1), and the iterates move s_T times that far
+ * along its linear part.
+ */
+function slowest(T: number) {
+  let [t, before, travelled] = [1, 0, 1];
+  for (let k = 1; k < T; k++) {
+    const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
+    [before, travelled] = [travelled, travelled + ((t - 1) / next) * (travelled - before) + 1];
+    t = next;
+  }
+  return on(huber({ L: 1, kink: 1 / (2 * travelled + 1), start: 1 }), { T });
+}

@@ -25,7 +25,12 @@ export default theorem({
         'eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - q))': 'the noise of the heavy ball',
         'eta/(2*h*(1 - beta))': 'that of plain SGD with a longer step',
       },
-      without: { 'the gradient at the extrapolated point': { method: stochasticHeavyBall, reason: 'the heavy-ball method has another stationary variance' } },
+      without: {
+        'the gradient at the extrapolated point': {
+          method: stochasticHeavyBall,
+          reason: 'the heavy-ball method has another stationary variance',
+        },
+      },
     },
     stable: {
       claim: 'x -> x* <=> q < 1 + 1/(1 + 2*beta)',

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, nesterovWithMomentum } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-const flat = (mu: number, T: number) => on(quadratic({ spectrum: [mu, 1], start: [1, 0] }), { T });
-
 export default theorem({
   title: 'Nesterov’s accelerated gradient, strongly convex: linear rate',
   summary:
@@ -53,3 +51,7 @@ export default theorem({
     },
   },
 });
+
+function flat(mu: number, T: number) {
+  return on(quadratic({ spectrum: [mu, 1], start: [1, 0] }), { T });
+}

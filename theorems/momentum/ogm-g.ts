@@ -24,7 +24,10 @@ export default theorem({
     'L*Delta / theta^2': 'the factor 2 forgotten',
   },
   without: {
-    convex: { counterexample: on(gaussianDip({ start: 3 }), { T: 6 }), reason: 'the gradient norm increases along the path' },
+    convex: {
+      counterexample: on(gaussianDip({ start: 3 }), { T: 6 }),
+      reason: 'the gradient norm increases along the path',
+    },
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.5] }), { T: 10, L: 1 }),
       reason: 'the gradient of |x| always has norm 1',

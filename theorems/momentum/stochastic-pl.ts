@@ -1,10 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { coordinateSigns, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const descending = on(parabola(1), noNoise({ sigma2: 0 }), { beta: 0.5, alpha: 0.25, T: 12 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { beta: 0.5, alpha: 0.25, T: 6 });
-
 export default theorem({
   title: 'SGD with momentum, strongly convex or PL: linear rate to a floor',
   summary:
@@ -20,11 +16,12 @@ export default theorem({
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - alpha*m+'],
   where: ['0 <= beta < 1', '0 < alpha <= (1 - beta)/(2*L)'],
-  testRanges: { T: '1..12' },
   symbols: { alpha: 'step size [X^2/F]' },
   claim: 'E[gap] <= 2*(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu',
   standing:
     'derived: See the proof. The point x - alpha beta m/(1 - beta) takes plain SGD steps with the gradients at x.',
+
+  testRanges: { T: '1..12' },
   proof: {
     assuming: ['mu <= L'],
     invariant:
@@ -43,13 +40,13 @@ export default theorem({
     },
   },
   mutants: {
-    '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': { counterexample: noisy, reason: 'a sixteenth of the floor' },
+    '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': { counterexample: noisy(), reason: 'a sixteenth of the floor' },
     '(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu': {
-      counterexample: descending,
+      counterexample: descending(),
       reason: 'omits the factor 2, which covers the delay while the momentum builds up',
     },
   },
-  examples: descending,
+  examples: descending(),
   demo: {
     on: ({ alpha }) =>
       on(spectralQuadratic({ d: 150, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
@@ -61,3 +58,15 @@ export default theorem({
     points: 5,
   },
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function descending() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { beta: 0.5, alpha: 0.25, T: 12 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { beta: 0.5, alpha: 0.25, T: 6 });
+}

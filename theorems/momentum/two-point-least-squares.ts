@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const best = on({ kappa: 1000, eta: 0.12, beta: 0.93 });
-
 export default theorem({
   title: 'Stochastic heavy ball: no acceleration on least squares',
   summary:
@@ -15,7 +13,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { kappa: '[4, inf)', eta: '(0, inf)', beta: '[0, 1)' },
-  testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
   where: {
     'm(h)': '1 + beta - eta*h',
     'B(h)': '[[m(h)^2 + (eta*h)^2, -2*beta*m(h), beta^2], [m(h), -beta, 0], [1, 0, 0]]',
@@ -30,15 +27,20 @@ export default theorem({
   claims: {
     'heavy ball': {
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
-      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
       summary: 'for every step size and momentum',
-      tightness: { 0.99: best },
-      mutants: { '1 - (2 + beta)/kappa': { counterexample: best, reason: 'halves the contribution of the momentum to the rate' } },
+      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
+      tightness: { 0.99: best() },
+      mutants: {
+        '1 - (2 + beta)/kappa': {
+          counterexample: best(),
+          reason: 'halves the contribution of the momentum to the rate',
+        },
+      },
     },
     stable: {
       claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
-      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
       summary: 'momentum reduces the largest stable step size',
+      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
       mutants: {
         'eta < 1 + beta': {
           counterexample: on({ kappa: 10, eta: 1, beta: 0.5 }),
@@ -48,4 +50,10 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
 });
+
+function best() {
+  return on({ kappa: 1000, eta: 0.12, beta: 0.93 });
+}

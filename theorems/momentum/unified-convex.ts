@@ -1,10 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { absoluteDeviations, gaussianDip, noNoise } from 'boundlab/scenarios';
 
-/** f(x) = |x|. */
-const slope = (start: number) =>
-  on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [start] }), noNoise({ sigma2: 0 }));
-
 // Proof idea: z = x + beta/(1 - beta)*(x - x_- + s*alpha*g_-) moves by -alpha/(1 - beta)*g. Expand |z - x*|^2.
 export default theorem({
   title: 'SGD with momentum, convex Lipschitz: O(1/√T) rate',
@@ -21,7 +17,10 @@ export default theorem({
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
   parameters: { beta: '[0, 1)', s: '[0, 1/(1 - beta)]', c: '(0, inf)', alpha: 'c*(1 - beta)*D/(G*sqrt(T))' },
-  testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
+  where: {
+    start: '(beta*Delta/(1 - beta) + (1 - beta)*D^2/(2*alpha))/k',
+    noise: 'alpha*(1 + 2*s*beta)*G^2/(2*(1 - beta))',
+  },
   when: 'D > 0',
   symbols: {
     s: 'interpolation between the momentum methods',
@@ -30,12 +29,10 @@ export default theorem({
     start: 'term of the initial point',
     noise: 'term of the step size',
   },
-  where: {
-    start: '(beta*Delta/(1 - beta) + (1 - beta)*D^2/(2*alpha))/k',
-    noise: 'alpha*(1 + 2*s*beta)*G^2/(2*(1 - beta))',
-  },
   claim: 'E[meanGap] <= start + noise when k >= 1',
   standing: 'yang2016',
+
+  testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
   proof: {
     from: 1,
     history: 1,
@@ -50,7 +47,6 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x-)': 'beta/(1 - beta)' },
   },
-
   tightness: { 0.9: on(slope(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
   mutants: {
     '(1 - beta)*D^2/(2*alpha*k) + noise': 'omits the term of the initial gap, which momentum adds',
@@ -63,3 +59,8 @@ export default theorem({
     },
   },
 });
+
+/** f(x) = |x|. */
+function slope(start: number) {
+  return on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [start] }), noNoise({ sigma2: 0 }));
+}

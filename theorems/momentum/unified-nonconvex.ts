@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { coordinateSigns, gaussian, gaussianDip, huber, noNoise, spectralDented } from 'boundlab/scenarios';
 
-const dip = on(gaussianDip({ start: 1 }), noNoise({ sigma2: 0 }));
-
 export default theorem({
   title: 'SGD with momentum, smooth non-convex: O(1/√T) rate',
   summary:
@@ -24,7 +22,6 @@ export default theorem({
     c: '(0, inf)',
     alpha: 'min((1 - beta)/(2*L), c/(L*sqrt(T)))',
   },
-  testRanges: { T: '1..20', beta: '{0, 0.5, 0.9}', c: '[0.01, 10]' },
   where: {
     start: '2*(1 - beta)*Delta/(alpha*k)',
     noise: 'alpha*L*(beta^2*((1 - beta)*s - 1)^2*(G^2 + sigma2) + (1 - beta)^2*sigma2)/(1 - beta)^3',
@@ -38,6 +35,8 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
   standing: 'yan2018',
+
+  testRanges: { T: '1..20', beta: '{0, 0.5, 0.9}', c: '[0.01, 10]' },
   proof: {
     invariant:
       '2*(1 - beta)/alpha*(f(x + beta/(1 - beta)*(x - y)) - f*) + L*beta^2/(alpha*(1 - beta)^2)*|x - y|^2 + sum_{j<k} |∇f(x_j)|^2 <= 2*(1 - beta)*Delta/alpha + k*noise',
@@ -49,12 +48,11 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x + beta/(1 - beta)*(x - y))': '2*(1 - beta)/alpha' },
   },
-
   tightness: {
     0.4: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, c: 10, T: 180 }),
   },
   examples: [
-    on(dip, { beta: 0, s: 0, c: 1, T: 200 }),
+    on(dip(), { beta: 0, s: 0, c: 1, T: 200 }),
     on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, c: 10, T: 100 }),
   ],
   mutants: {
@@ -82,3 +80,7 @@ export default theorem({
     runs: 3,
   },
 });
+
+function dip() {
+  return on(gaussianDip({ start: 1 }), noNoise({ sigma2: 0 }));
+}

@@ -13,9 +13,8 @@ export default theorem({
   survey: { topic: 'normalization' },
 
   parameters: { m: '2..inf', x: '(-inf, inf)^m', g: '(-inf, inf)^m' },
-  testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
-  when: 's(x) > 0.1',
   where: { 'mu(u)': 'mean_i u_i', 's(u)': '|u - mu(u)|/sqrt(m)', 'z(u)': '(u - mu(u))/s(u)', 'f(u)': '<g, z(u)>' },
+  when: 's(x) > 0.1',
   symbols: {
     x: 'inputs of one unit in a batch',
     mu: '$\\mu$ batch mean',
@@ -34,8 +33,8 @@ export default theorem({
     },
     gradient: {
       claim: '∇f(x) = (g - mu(g) - <g, z(x)>*z(x)/m)/s(x)',
-      standing: 'derived: Apply the chain rule, with ∇mu = 1/m and ∇s = z/m.',
       summary: 'the gradient itself',
+      standing: 'derived: Apply the chain rule, with ∇mu = 1/m and ∇s = z/m.',
       scale: '|g|',
       mutants: {
         '∇f(x) = (g - mu(g))/s(x)': 'omits the derivative of the standard deviation',
@@ -43,5 +42,7 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
   examples: on({ g: [1, 2, -1], x: [0, 1, 3] }),
 });

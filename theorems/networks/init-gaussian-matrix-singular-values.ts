@@ -20,7 +20,13 @@ export default theorem({
       samplingBound: 'Var[sigmaMax(A)] <= 1',
       tightness: { 0.9: tall },
       mutants: { 'sqrt(N + n)': { counterexample: tall, reason: 'the root of the sum' } },
-      without: { 'independent entries': { where: { A: '1_{N,n}' }, counterexample: tall, reason: 'a matrix of ones has the norm sqrt(N n)' } },
+      without: {
+        'independent entries': {
+          where: { A: '1_{N,n}' },
+          counterexample: tall,
+          reason: 'a matrix of ones has the norm sqrt(N n)',
+        },
+      },
     },
     tail: {
       claim: 'P[sigmaMax(A) <= sqrt(N) + sqrt(n) + sqrt(2*log(1/delta))] >= 1 - delta',

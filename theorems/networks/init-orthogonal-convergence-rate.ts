@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const scalar = (y: number, m: number) => on({ Y: [[y]], Z: [[0]], N: 12, m, h: 0.5, k: 6 });
-
 export default theorem({
   title: 'Orthogonal initialization of deep linear networks: depth-independent rate',
   summary:
@@ -19,7 +17,6 @@ export default theorem({
     ...{ d: '1..2', Y: '(-inf, inf)^(d x d)', Z: '(-inf, inf)^(d x d)' },
     ...{ N: '2..inf', m: '4..inf', k: '1..inf', h: '(0, 0.5]', eta: 'h/(N*m)' },
   },
-  testRanges: { Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)', N: '2..12', m: '4..10000', k: '1..6' },
   where: {
     'U_{i<=4,j<=d}': 'i == j',
     'S_{i<=d,j<=4}': 'j == i + d',
@@ -51,9 +48,14 @@ export default theorem({
   claim: '|R_k|_F <= (1 - h/2)^k*|R_0|_F when m >= 100*|R_0|_F^2',
   standing: 'conjectured: the constants',
 
+  testRanges: { Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)', N: '2..12', m: '4..10000', k: '1..6' },
   examples: scalar(3, 900),
   mutants: {
     '(1 - 3*h/2)^k*|R_0|_F': 'three times the rate',
     'when m >= 4': { counterexample: scalar(6, 4), reason: 'omits the condition that the network is wide' },
   },
 });
+
+function scalar(y: number, m: number) {
+  return on({ Y: [[y]], Z: [[0]], N: 12, m, h: 0.5, k: 6 });
+}

@@ -25,7 +25,6 @@ const jacobian = experiment({
     return { spread: dot(off, off) / n };
   },
 });
-const at = (N: number, p: number) => on(jacobian({}), { n: 2, N, p });
 
 export default theorem({
   title: 'Dynamical isometry',
@@ -41,7 +40,6 @@ export default theorem({
 
   experiment: jacobian,
   parameters: { n: '2..inf', N: '1..inf', p: '(0, 1]' },
-  testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
   symbols: {
     n: 'units in a layer',
     N: 'number of layers',
@@ -68,8 +66,8 @@ export default theorem({
     },
     linear: {
       claim: 'spread = 0 when p == 1',
-      standing: 'derived: A product of orthogonal matrices is orthogonal.',
       summary: 'linear orthogonal networks are exactly isometric',
+      standing: 'derived: A product of orthogonal matrices is orthogonal.',
       scale: '1',
       without: {
         orthogonality: {
@@ -80,5 +78,11 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
   examples: [at(2, 0.5), at(3, 1)],
 });
+
+function at(N: number, p: number) {
+  return on(jacobian({}), { n: 2, N, p });
+}

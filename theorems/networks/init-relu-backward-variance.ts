@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-const sizes = tabulate(3, () => rows('1 0.3 0.7; 0.2 0.9 0.4; 0.6 0.5 1.1'));
-const at = (N: number, w: number[]) => on({ N, w, x: [0.6, -0.8, 0.3], a: sizes, sigma: Math.SQRT2 });
-
 export default theorem({
   title: 'He (Kaiming) initialization: backward pass',
   summary:
@@ -16,8 +13,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { N: '1..3', w: '[0.6, 3.4]^4', x: '(-inf, inf)^3', a: '(0, inf)^(3 x 3 x 3)', sigma: '(0, inf)' },
-  testRanges: { sigma: '[0.7, 2]', x: '[-1, 1]^3', a: '[0.1, 1.1]^(3 x 3 x 3)' },
-  when: ['sum_{l<=N} n_l*n_{l+1} <= 6', '|x_1| > 0.01'],
   where: {
     n: 'floor(w + 1/2)',
     'S_{l,i,j}': '~ signs',
@@ -30,6 +25,7 @@ export default theorem({
     J_0: 'I_3',
     J_l: 'D_l*W_l*J_{l-1}',
   },
+  when: ['sum_{l<=N} n_l*n_{l+1} <= 6', '|x_1| > 0.01'],
   symbols: {
     N: 'number of layers',
     n: 'widths of the layers, starting with the input',
@@ -49,6 +45,7 @@ export default theorem({
   standing:
     'derived: Flipping the signs of row i of W_l turns unit i on or off and keeps the norm of that row of W_l J_{l-1}, which gives the factor 1/2. The signs are independent, so the expected squared norm of the row is sigma^2 times that of a row of J_{l-1}, which by induction is the same for all rows.',
 
+  testRanges: { sigma: '[0.7, 2]', x: '[-1, 1]^3', a: '[0.1, 1.1]^(3 x 3 x 3)' },
   examples: [at(1, [3, 2, 1, 1]), at(2, [2, 2, 1, 1]), at(2, [1, 2, 1, 1]), at(3, [1, 1, 2, 1])],
   mutants: {
     'sigma^(2*N)': 'omits the factor 1/2 of each ReLU layer',
@@ -66,3 +63,11 @@ export default theorem({
     },
   },
 });
+
+function sizes() {
+  return tabulate(3, () => rows('1 0.3 0.7; 0.2 0.9 0.4; 0.6 0.5 1.1'));
+}
+
+function at(N: number, w: number[]) {
+  return on({ N, w, x: [0.6, -0.8, 0.3], a: sizes(), sigma: Math.SQRT2 });
+}

@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const four = on({ x: [1, 1, 1, 1], N: 4, s: 1 });
-
 export default theorem({
   title: 'Residual networks at initialization: depth scaling',
   summary:
@@ -14,14 +12,13 @@ export default theorem({
   tier: 'core',
 
   parameters: { n: '2..inf', x: '(-inf, inf)^n', N: '1..inf', s: '(0, inf)', a: 's/N' },
-  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
-  when: '|x| > 0.1',
   where: {
     W_l: '~ normal^(n x n)',
     V_l: '~ normal^(n x n)',
     h_0: 'x',
     'h_{l+1}': 'h_l + sqrt(2*a)/n*V_l*max(W_l*h_l, 0)',
   },
+  when: '|x| > 0.1',
   symbols: {
     n: 'width',
     x: 'input',
@@ -37,16 +34,21 @@ export default theorem({
     'derived: V_l has mean 0, so the branch is uncorrelated with h_l. Its expected squared norm is 2 a/n times that of max(W_l h_l, 0), which is n |h_l|^2/2.',
   samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
 
-  examples: four,
+  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
+  examples: four(),
   mutants: {
-    '2^N*|x|^2': { counterexample: four, reason: 'uses the relative variance 1 in place of a' },
-    '|x|^2': { counterexample: four, reason: 'claims that the branches do not change the norm' },
+    '2^N*|x|^2': { counterexample: four(), reason: 'uses the relative variance 1 in place of a' },
+    '|x|^2': { counterexample: four(), reason: 'claims that the branches do not change the norm' },
   },
   without: {
     'branches of mean zero': {
       where: { 'h_{l+1}': 'h_l + sqrt(2*a/n)*max(W_l*h_l, 0)' },
-      counterexample: four,
+      counterexample: four(),
       reason: 'a branch that ends in a ReLU has a positive mean, so the norm grows faster',
     },
   },
 });
+
+function four() {
+  return on({ x: [1, 1, 1, 1], N: 4, s: 1 });
+}

@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { signalByDepth } from './onImages.js';
 
-const two = on({ x: [1, 1], g: [1], s: 1 });
-
 export default theorem({
   title: 'Glorot (Xavier) initialization',
   summary:
@@ -14,7 +12,6 @@ export default theorem({
   survey: { topic: 'initialization' },
 
   parameters: { n: '1..inf', m: '1..inf', x: '(-inf, inf)^n', g: '(-inf, inf)^m', s: '(0, inf)' },
-  testRanges: { n: '1..3', m: '1..3', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
   where: { S: '~ signs^(m x n)', W: 's*S', y: 'W*x' },
   symbols: {
     n: 'fan-in',
@@ -32,11 +29,19 @@ export default theorem({
       standing: 'glorot2010, Section 4.2',
       mutants: { 'm*s^2*mean_j x_j^2': 'uses the fan-out in place of the fan-in' },
       without: {
-        'linear units': { where: { y: 'max(W*x, 0)' }, counterexample: two, reason: 'a ReLU halves the second moment' },
-        'independent weights': { where: { W: 's*S_{1,1}*1_{m,n}' }, counterexample: two, reason: 'if all weights are equal, the cross terms do not cancel' },
+        'linear units': {
+          where: { y: 'max(W*x, 0)' },
+          counterexample: two(),
+          reason: 'a ReLU halves the second moment',
+        },
+        'independent weights': {
+          where: { W: 's*S_{1,1}*1_{m,n}' },
+          counterexample: two(),
+          reason: 'if all weights are equal, the cross terms do not cancel',
+        },
         'weights of mean zero': {
           where: { W: 's*(sqrt(3)*S + 1_{m,n})/2' },
-          counterexample: two,
+          counterexample: two(),
           reason: 'weights with the mean s/2 and the same second moment amplify a positive input',
         },
       },
@@ -47,6 +52,8 @@ export default theorem({
       mutants: { 'n*s^2*mean_i g_i^2': 'uses the fan-in in place of the fan-out' },
     },
   },
+
+  testRanges: { n: '1..3', m: '1..3', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
   demo: {
     observe: (depths, context) => ({
       'Xavier initialization': signalByDepth(depths, 'linear', (fanIn, fanOut) => 2 / (fanIn + fanOut), context),
@@ -60,3 +67,7 @@ export default theorem({
     note: 'Linear layers of 256 units. The theorem predicts a constant for Xavier, and otherwise a factor 1/3 per layer.',
   },
 });
+
+function two() {
+  return on({ x: [1, 1], g: [1], s: 1 });
+}

@@ -22,7 +22,6 @@ const pair = experiment({
     });
   },
 });
-const ordered = pair({ start: 0.1, sw2: 0.8, sb2: 0.05 });
 
 export default theorem({
   title: 'Order-to-chaos transition and the correlation depth scale',
@@ -44,7 +43,8 @@ export default theorem({
     start: '$d_0$ 1 minus the correlation of the inputs',
     apart: '$d_k$ 1 minus the correlation after k layers',
     chi: '$\\chi$ sigma_w^2 times the mean squared derivative of the activation',
-    kappa: '$\\kappa$ sigma_w^2 times the mean squared second derivative of the activation, times the variance of its input [1]',
+    kappa:
+      '$\\kappa$ sigma_w^2 times the mean squared second derivative of the activation, times the variance of its input [1]',
     S: '$\\sum_{j<k} \\chi^j$ a geometric sum',
   },
   claims: {
@@ -52,16 +52,20 @@ export default theorem({
       claim: 'apart <= chi^k*start',
       standing:
         'derived: By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
-      tightness: { 0.99: ordered },
+      tightness: { 0.99: ordered() },
       mutants: { 'chi^(2*k)*start': 'twice the rate' },
     },
     chaos: {
       claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
+      summary: 'a matching lower bound',
       standing:
         'derived: That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
-      summary: 'a matching lower bound',
-      tightness: { 0.99: ordered },
+      tightness: { 0.99: ordered() },
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
 });
+
+function ordered() {
+  return pair({ start: 0.1, sw2: 0.8, sb2: 0.05 });
+}

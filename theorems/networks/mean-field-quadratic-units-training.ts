@@ -36,7 +36,6 @@ const widths = experiment({
     return at.slice(1).map((t, k) => ({ t, d, apart: apart[k + 1], start: apart[0] }));
   },
 });
-const wide = (half: number) => on(widths({ N: 128, half: [[half]] }), { delta: 0.5 });
 
 export default theorem({
   title: 'Mean-field limit of quadratic units',
@@ -52,7 +51,6 @@ export default theorem({
 
   experiment: widths,
   parameters: { delta: '(0, 1)' },
-  testRanges: { delta: '{0.5, 0.2}' },
   where: { eps: '(sqrt(d) + sqrt(2*log(2/delta)))/sqrt(N)' },
   symbols: {
     eps: '$\\epsilon$ sampling error',
@@ -85,9 +83,9 @@ export default theorem({
     },
     ratio: {
       claim: 'apart <= start',
+      summary: 'training never increases the largest output ratio',
       standing:
         'derived: At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
-      summary: 'training never increases the largest output ratio',
       tightness: { 0.95: wide(0.5) },
       mutants: {
         'start^exp(-3*t)': {
@@ -104,4 +102,10 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { delta: '{0.5, 0.2}' },
 });
+
+function wide(half: number) {
+  return on(widths({ N: 128, half: [[half]] }), { delta: 0.5 });
+}

@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { rayleighQuotient } from 'boundlab/scenarios';
 
-const turning = (h: number, T: number, start = [1, 1]) => on(rayleighQuotient({ spectrum: [0, 1], start }), { h, T });
-
 export default theorem({
   title: 'Automatic rate tuning of scale-invariant weights',
   summary:
@@ -19,7 +17,6 @@ export default theorem({
   assumes: ['scale-invariant', 'sphere-smooth(L)'],
   method: gradientDescent,
   parameters: { h: '(0, inf)', eta: 'h*size^2/L', B: 'h^2 + pi^2*h/2' },
-  testRanges: { h: '[0.01, 1000]' },
   when: 'L > 0',
   symbols: {
     L: 'largest curvature on the unit sphere [F]',
@@ -38,15 +35,20 @@ export default theorem({
     },
     norm: {
       claim: '|x|^2 <= (1 + B)*size^2',
+      summary: 'the norm stays bounded',
       standing:
         'derived: Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
-      summary: 'the norm stays bounded',
       tightness: { 0.24: turning(1000, 1) },
       mutants: {
-        '(1 + pi^2*h/2)*size^2': { counterexample: turning(1000, 1), reason: 'omits the term h^2, which dominates for large step sizes' },
+        '(1 + pi^2*h/2)*size^2': {
+          counterexample: turning(1000, 1),
+          reason: 'omits the term h^2, which dominates for large step sizes',
+        },
       },
     },
   },
+
+  testRanges: { h: '[0.01, 1000]' },
   without: {
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
@@ -56,3 +58,7 @@ export default theorem({
   },
   informativeFrom: turning(0.2, 209),
 });
+
+function turning(h: number, T: number, start = [1, 1]) {
+  return on(rayleighQuotient({ spectrum: [0, 1], start }), { h, T });
+}

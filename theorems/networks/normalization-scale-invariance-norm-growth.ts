@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { guardedLinearUnits, normalizedLinearUnits } from 'boundlab/scenarios';
 import { gradientByScale } from './onImages.js';
 
-const data = { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
-const run = on(normalizedLinearUnits(data), { eta: 0.5, c: 3, T: 4 });
-const guarded = on(guardedLinearUnits(data), { eta: 0.5, c: 3, T: 4 });
-
 export default theorem({
   title: 'Scale invariance under normalization: gradients and norm growth',
   summary:
@@ -18,7 +14,6 @@ export default theorem({
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
   where: ['eta > 0', 'c > 0'],
-  testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
   symbols: {
     spread: '$M$ largest loss [F]',
     size: '$r$ initial norm of the weights [X]',
@@ -27,37 +22,40 @@ export default theorem({
   claims: {
     growth: {
       claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
-      standing: 'arora2019',
       summary: 'each step adds its squared length to the squared norm',
+      standing: 'arora2019',
       mutants: {
         '|x0|^2': 'claims a constant norm, which holds only for gradient flow',
         '|x|^2 <= |x0|^2': 'claims that the norm does not increase',
       },
       without: {
-        'scale-invariant': { counterexample: guarded, reason: 'with a constant added to the variance, the gradient has a radial component' },
+        'scale-invariant': {
+          counterexample: guarded(),
+          reason: 'with a constant added to the variance, the gradient has a radial component',
+        },
         'gradient steps': {
           method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x) + 0.9*(x - x-)'],
-          counterexample: run,
+          counterexample: run(),
           reason: 'the momentum term is not orthogonal to the weights',
         },
       },
     },
     orthogonal: {
       claim: '<∇f(x), x> = 0',
-      standing: 'arora2019',
       summary: 'the gradient is orthogonal to the weights',
+      standing: 'arora2019',
       scale: 'spread',
       without: {
         'scale-invariant': {
-          counterexample: guarded,
+          counterexample: guarded(),
           reason: 'with a constant added to the variance, the gradient has a radial component',
         },
       },
     },
     lengths: {
       claim: '|∇f(c*x) - ∇f(x)/c| = 0',
-      standing: 'arora2019',
       summary: 'multiplying the weights by c divides the gradient by c',
+      standing: 'arora2019',
       scale: 'spread/size',
       mutants: {
         '|∇f(c*x) - c*∇f(x)| = 0': 'claims that the gradient is multiplied by c',
@@ -65,6 +63,8 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
   demo: {
     claim: 'lengths',
     observe: (factors, context) => ({
@@ -77,3 +77,15 @@ export default theorem({
     note: 'A random classifier with 256 ReLU units, on batches of 64 images. The theorem predicts the slope -1.',
   },
 });
+
+function data() {
+  return { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
+}
+
+function run() {
+  return on(normalizedLinearUnits(data()), { eta: 0.5, c: 3, T: 4 });
+}
+
+function guarded() {
+  return on(guardedLinearUnits(data()), { eta: 0.5, c: 3, T: 4 });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { movementByWidth } from './onImages.js';
 
-const one = (y: number, q: number) => on({ r: [[1, 0]], y: [y], S: rows('0 0; 0 1'), h: 0.2, q, k: 10 });
-const two = on({ r: rows('1 0; 1 1'), y: [1, -1], S: rows('0 1; 1 0'), h: 1, q: 7, k: 19 });
-
 export default theorem({
   title: 'Lazy training of two-layer networks: linear convergence',
   summary:
@@ -30,17 +27,6 @@ export default theorem({
     },
     ...{ q: '[3, inf)', m: '2*p*ceil(10^q)', h: '(0, 1]', eta: 'h/n', k: '1..inf' },
   },
-  testRanges: {
-    n: '1..4',
-    d: '2..4',
-    p: '2..5',
-    k: '1..19',
-    q: '[3, 11]',
-    r: '[-1, 1]^(n x d)',
-    y: '[-3, 3]^n',
-    S: '[-1.5, 1.5]^(p x d)',
-  },
-  when: ['min_i |r_i| > 0.1', 'lambda > 0.03', '|y| > 0.1'],
   where: {
     x_i: 'r_i/|r_i|',
     'e(A, B)': "sqrt(m)/(2*p)*(tanh(x*A') - tanh(x*B'))*1_p - y",
@@ -52,6 +38,7 @@ export default theorem({
     'H_{i<=n,j<=n}': '<x_i, x_j>*mean_l (cosh(<S_l, x_i>)*cosh(<S_l, x_j>))^-2',
     lambda: 'lambdaMin(H)',
   },
+  when: ['min_i |r_i| > 0.1', 'lambda > 0.03', '|y| > 0.1'],
   symbols: {
     n: 'number of examples',
     r: 'inputs before normalization',
@@ -77,18 +64,32 @@ export default theorem({
         'derived: A step multiplies the residual by I - eta K, where K is within 2 n r of H as long as no unit has moved by more than r. For r = lambda/(4 n) the step contracts by 1 - eta lambda/2. A unit moves by at most eta sqrt(n/m) |e| per step, and at this width the geometric series stays below r.',
       mutants: {
         '(1 - eta*lambda)^k*|y|': { counterexample: one(1, 3), reason: 'claims the rate of the infinite-width limit' },
-        'when m >= 1': { counterexample: on(one(3, 0), { k: 19 }), reason: 'omits the condition that the network is wide' },
+        'when m >= 1': {
+          counterexample: on(one(3, 0), { k: 19 }),
+          reason: 'omits the condition that the network is wide',
+        },
       },
     },
     lazy: {
       claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
-      standing: 'derived: Sum the geometric series in the derivation of the first claim.',
       summary: 'the distance that a unit moves',
+      standing: 'derived: Sum the geometric series in the derivation of the first claim.',
       tightness: { 0.49: on(one(1, 3), { k: 19, h: 0.5 }) },
       mutants: { '2*sqrt(n)/m*|y|/lambda': 'movement of order 1/m' },
     },
   },
-  examples: two,
+
+  testRanges: {
+    n: '1..4',
+    d: '2..4',
+    p: '2..5',
+    k: '1..19',
+    q: '[3, 11]',
+    r: '[-1, 1]^(n x d)',
+    y: '[-3, 3]^n',
+    S: '[-1.5, 1.5]^(p x d)',
+  },
+  examples: two(),
   demo: {
     claim: 'lazy',
     observe: (widths, context) => ({
@@ -105,3 +106,11 @@ export default theorem({
       'They take 50 gradient steps on 24 images. The bound has the slope -1/2.',
   },
 });
+
+function one(y: number, q: number) {
+  return on({ r: [[1, 0]], y: [y], S: rows('0 0; 0 1'), h: 0.2, q, k: 10 });
+}
+
+function two() {
+  return on({ r: rows('1 0; 1 1'), y: [1, -1], S: rows('0 1; 1 0'), h: 1, q: 7, k: 19 });
+}

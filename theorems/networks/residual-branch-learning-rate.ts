@@ -28,7 +28,6 @@ const minimum = experiment({
     return { sharpness, s, R: norm(entries.slice(0, N * d).flat()) };
   },
 });
-const equal = (w: number) => minimum({ N: 8, entries: tabulate(16, () => [w]), a: 0.03 });
 
 export default theorem({
   title: 'Sharpness of deep linear residual networks',
@@ -60,10 +59,14 @@ export default theorem({
     },
     below: {
       claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
-      standing: 'derived: Rescale the lower bound of Mulayoff and Michaeli for the layers I + a W_l by a^2.',
       summary: 'a lower bound at every minimum',
+      standing: 'derived: Rescale the lower bound of Mulayoff and Michaeli for the layers I + a W_l by a^2.',
       attainedAt: equal(1),
       mutants: { 'a*N*s^(2 - 2/N)': 'the factor of the branches not squared' },
     },
   },
 });
+
+function equal(w: number) {
+  return minimum({ N: 8, entries: tabulate(16, () => [w]), a: 0.03 });
+}

@@ -11,10 +11,9 @@ export default theorem({
   source: 'salimans2016, Section 2.1',
   tier: 'core',
 
-  where: { 'f(x)': 'g*<a, x>/|x|' },
   method: 'x+ = x - eta*∇f(x)',
   parameters: { d: '2..inf', g: '(0, inf)', a: '(-inf, inf)^d', x0: '(-inf, inf)', eta: '(0, inf)' },
-  testRanges: { T: '1..5', d: '2..5', g: '[0.1, 3]', eta: '[0.01, 10]', a: '[-3, 3]^d', x0: '[-3, 3]' },
+  where: { 'f(x)': 'g*<a, x>/|x|' },
   when: '|x0| > 0.1',
   symbols: {
     g: 'norm of the weights',
@@ -33,11 +32,15 @@ export default theorem({
     },
     growth: {
       claim: '|x|^2 = |x0|^2 + eta^2*sum_{j<k} |∇f(x_j)|^2',
-      standing: 'salimans2016, Section 2.1',
       summary: 'gradient steps never decrease |x|',
+      standing: 'salimans2016, Section 2.1',
       mutants: { '|x0|^2': 'claims a constant norm' },
-      without: { 'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay shrinks x in every iteration' } },
+      without: {
+        'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay shrinks x in every iteration' },
+      },
     },
   },
+
+  testRanges: { T: '1..5', d: '2..5', g: '[0.1, 3]', eta: '[0.01, 10]', a: '[-3, 3]^d', x0: '[-3, 3]' },
   examples: on({ g: 1, a: [1, 2, 0], x0: [1, 0.5, -0.5], eta: 0.3, T: 3 }),
 });

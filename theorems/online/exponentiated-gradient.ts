@@ -3,12 +3,6 @@ import { rows } from 'boundlab/math';
 import { exponentiatedGradient } from 'boundlab/methods';
 import { linearOnSimplex } from 'boundlab/scenarios';
 
-/** The same one of six experts is best in every round. A small step size is slow to concentrate on it. */
-const leader = (T: number, scale = 1) => on(linearOnSimplex({ slopes: [[-1, 1, 1, 1, 1, 1]] }), { T, scale });
-const inTurn = linearOnSimplex({ slopes: rows('1 -1; -1 1') });
-/** Two experts are best in turn, so each update shifts weight to the expert that loses the next round. */
-const alternating = (T: number, scale = 1) => on(inTurn, { T, scale });
-
 export default theorem({
   title: 'Exponentiated gradient (Hedge): regret bound',
   summary:
@@ -23,19 +17,18 @@ export default theorem({
   assumes: ['online-losses', 'simplex(R)', 'coordinate-lipschitz-losses(G)'],
   method: exponentiatedGradient,
   parameters: { scale: '(0, inf)', eta: 'scale * sqrt(2*log(d)/T) / G' },
-  testRanges: { T: '1..60', scale: '[0.01, 10]' },
+  when: 'G > 0',
   symbols: {
     scale: '$s$ step size divided by the optimal one',
     eta: 'step size [X/F]',
     R: 'total mass, 1 for probabilities [X]',
     G: 'bound on each coordinate of a gradient [F/X]',
   },
-  when: 'G > 0',
   claims: {
     general: {
       claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
-      standing: 'bubeck2015, Theorem 4.2',
       summary: 'for every step size',
+      standing: 'bubeck2015, Theorem 4.2',
       tightness: { 0.98: leader(100, 0.16), 0.88: alternating(100, 3.5) },
       mutants: {
         'R*log(d)/(eta*k)': 'omits the term proportional to the step size',
@@ -46,12 +39,14 @@ export default theorem({
     },
     tuned: {
       claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
-      standing: 'bubeck2015, Theorem 4.2',
       summary: 'with a multiple of the best step size',
+      standing: 'bubeck2015, Theorem 4.2',
       tightness: { 0.45: leader(50) },
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },
+
+  testRanges: { T: '1..60', scale: '[0.01, 10]' },
   without: {
     'coordinate-lipschitz-losses': {
       counterexample: on(alternating(100, 3), { G: 0.5 }),
@@ -59,3 +54,17 @@ export default theorem({
     },
   },
 });
+
+/** The same one of six experts is best in every round. A small step size is slow to concentrate on it. */
+function leader(T: number, scale = 1) {
+  return on(linearOnSimplex({ slopes: [[-1, 1, 1, 1, 1, 1]] }), { T, scale });
+}
+
+function inTurn() {
+  return linearOnSimplex({ slopes: rows('1 -1; -1 1') });
+}
+
+/** Two experts are best in turn, so each update shifts weight to the expert that loses the next round. */
+function alternating(T: number, scale = 1) {
+  return on(inTurn(), { T, scale });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { onlineGradientDescent } from 'boundlab/methods';
 import { linearOnBox } from 'boundlab/scenarios';
 
-/** Linear losses on [-1, 1], started at 1. */
-const interval = (slopes: readonly number[]) =>
-  linearOnBox({ radius: 1, slopes: slopes.map((slope) => [slope]), start: [1] });
-
 export default theorem({
   title: 'Online gradient descent: O(√k) regret',
   summary:
@@ -19,6 +15,8 @@ export default theorem({
   method: onlineGradientDescent({ eta: 'diam/(G*sqrt(k + 1))' }),
   when: 'G > 0',
   claim: 'regret <= 1.5*diam*G*sqrt(k) when k >= 1',
+  standing: 'hazan2016, Theorem 3.1',
+
   proof: {
     feasible: ['x'],
     invariant: 'regret + G*sqrt(k)/(2*diam)*|x - x*|^2 <= 3/2*diam*G*sqrt(k)',
@@ -29,7 +27,6 @@ export default theorem({
       'diameter(x, x*)': 'G*(sqrt(k + 1) - sqrt(k))/(2*diam)',
     },
   },
-  standing: 'hazan2016, Theorem 3.1',
   proofSketch: [
     {
       statement: 'l(x) - l(x*) <= <∇l(x), x - x*>',
@@ -51,7 +48,6 @@ export default theorem({
       reason: 'since $\\sum_{t=1}^{k} 1/\\sqrt t \\le 2\\sqrt k$',
     },
   ],
-
   tightness: { 0.66: on(interval([1]), { T: 1 }) },
   mutants: {
     '0.6*diam*G*sqrt(k)': 'below the worst-case regret of the first round',
@@ -59,10 +55,18 @@ export default theorem({
     'diam*G': { counterexample: on(interval([1, -1]), { T: 10 }), reason: 'claims a bounded regret' },
   },
   without: {
-    'bounded-set': { counterexample: on(interval([1]), { T: 1, diam: 1 }), reason: 'the diameter is twice the assumed one' },
+    'bounded-set': {
+      counterexample: on(interval([1]), { T: 1, diam: 1 }),
+      reason: 'the diameter is twice the assumed one',
+    },
     'lipschitz-losses': {
       counterexample: on(interval([1, -1]), { T: 10, G: 0.1 }),
       reason: 'the gradients are ten times the assumed bound',
     },
   },
 });
+
+/** Linear losses on [-1, 1], started at 1. */
+function interval(slopes: readonly number[]) {
+  return linearOnBox({ radius: 1, slopes: slopes.map((slope) => [slope]), start: [1] });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { onlineGradientDescent } from 'boundlab/methods';
 import { squaredOnInterval } from 'boundlab/scenarios';
 
-/** The same squared loss with the minimizer 1 in every round, started at 0. */
-const oneTarget = squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: 0 });
-
 export default theorem({
   title: 'Online gradient descent, strongly convex: logarithmic regret',
   summary:
@@ -28,8 +25,13 @@ export default theorem({
   },
   without: {
     'strongly-convex-losses': {
-      counterexample: on(oneTarget, { T: 300, mu: 30 }),
+      counterexample: on(oneTarget(), { T: 300, mu: 30 }),
       reason: 'the assumed mu is 30 times the true one, so the step sizes are too small',
     },
   },
 });
+
+/** The same squared loss with the minimizer 1 in every round, started at 0. */
+function oneTarget() {
+  return squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: 0 });
+}

@@ -1,10 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** The perceptron errs on each of d orthogonal examples. */
-const orthogonal = (d: number) =>
-  on({ X: tabulate(d, (i) => tabulate(d, (j) => Number(i === j))), u: tabulate(d, () => 1) });
-
 export default theorem({
   title: 'Perceptron mistake bound (Novikoff)',
   summary:
@@ -14,8 +10,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { T: '1..inf', d: '1..inf', X: '(-inf, inf)^(T x d)', u: '(-inf, inf)^d' },
-  testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
-  when: 'min_{t<=T} |<u, X_t>| > 0',
   where: {
     y_t: 'sign(<u, X_t>)',
     w_0: '0_d',
@@ -24,6 +18,7 @@ export default theorem({
     R: 'max_{t<=T} |X_t|',
     gamma: '(min_{t<=T} y_t*<u, X_t>)/|u|',
   },
+  when: 'min_{t<=T} |<u, X_t>| > 0',
   symbols: {
     T: 'number of rounds',
     X: 'examples',
@@ -37,6 +32,12 @@ export default theorem({
   claim: 'sum_{t=1}^{T} e_t <= R^2/gamma^2',
   standing: 'novikoff1962',
 
+  testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
   attainedAt: [orthogonal(1), orthogonal(4)],
   mutants: { 'R/gamma': 'the square root of the bound' },
 });
+
+/** The perceptron errs on each of d orthogonal examples. */
+function orthogonal(d: number) {
+  return on({ X: tabulate(d, (i) => tabulate(d, (j) => Number(i === j))), u: tabulate(d, () => 1) });
+}

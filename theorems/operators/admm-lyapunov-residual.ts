@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { consensusAdmm } from 'boundlab/methods';
 import { balancedQuadratics } from 'boundlab/scenarios';
 
-/** Two almost linear functions with opposite gradients. */
-const flat = on(
-  balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => ({ log2Curvature: -10, linearTerm: [pull] })) }),
-  {
-    rho: '1000*L',
-  },
-);
-
 export default theorem({
   title: 'ADMM: Lyapunov function and O(1/k) residual',
   summary:
@@ -20,10 +12,10 @@ export default theorem({
     'multipliers v_i start at 0 and converge to -∇f_i(x*)/rho. Smoothness only gives the penalty a unit.',
   source: ['boyd2011, Appendix A', 'he2012'],
   tier: 'core',
+
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'convex@each', 'minimizer'],
   method: consensusAdmm,
   where: ['rho > 0', 'V = |x - x*|^2 + mean_i |v_i + ∇f_i(x*)/rho|^2', 'R = mean_i |x_i - x|^2 + |x - x-|^2'],
-  testRanges: { T: '1..30', rho: '[0.01*L, 1000*L]' },
   symbols: {
     rho: '$\\rho$ penalty [F/X^2]',
     V: 'squared distance to the primal-dual solution [X^2]',
@@ -39,15 +31,27 @@ export default theorem({
         state: ['v_i = v_i - mean_j v_j'],
         conclusion: { 'convex@each(x_i, x*)': '2/rho', 'convex@each(x*, x_i)': '2/rho' },
       },
-      tightness: { 0.99: on(flat, { T: 1 }) },
+      tightness: { 0.99: on(flat(), { T: 1 }) },
       mutants: { 'V+ + 2*R+ <= V': 'twice the decrease' },
     },
     mean: {
       claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
-      standing: 'boyd2011, Appendix A',
       summary: 'the squared primal residuals are summable, so their mean is O(1/k)',
-      tightness: { 0.9: on(flat, { T: 2 }) },
+      standing: 'boyd2011, Appendix A',
+      tightness: { 0.9: on(flat(), { T: 2 }) },
       mutants: { 'D^2': 'omits the initial error of the multipliers' },
     },
   },
+
+  testRanges: { T: '1..30', rho: '[0.01*L, 1000*L]' },
 });
+
+/** Two almost linear functions with opposite gradients. */
+function flat() {
+  return on(
+    balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => ({ log2Curvature: -10, linearTerm: [pull] })) }),
+    {
+      rho: '1000*L',
+    },
+  );
+}

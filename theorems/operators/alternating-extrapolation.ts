@@ -29,5 +29,10 @@ export default theorem({
 
   examples: [game(1.5, 1.5, 0.99), game(1.5, 1.5, 1.01), game(1, 1.5, 1.33), game(1, 3, 0.88), game(1, 3, 0.9)],
   mutants: { 'c < 2': 'the limit without extrapolation', 'c^2 < 4/(gamma*delta)^2': 'each factor counted once' },
-  without: { gamma: { counterexample: game(0.6, 1.5, 1), reason: 'for gamma < 1 the update interpolates, and the stability region differs' } },
+  without: {
+    gamma: {
+      counterexample: game(0.6, 1.5, 1),
+      reason: 'for gamma < 1 the update interpolates, and the stability region differs',
+    },
+  },
 });

@@ -51,7 +51,10 @@ export default theorem({
       summary: 'the players stay on an ellipsoid',
       mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'a sphere' },
       without: {
-        'alternating updates': { where: { 'v_{t+1}': "v_t + eta*B'*u_t" }, reason: 'simultaneous steps spiral outwards' },
+        'alternating updates': {
+          where: { 'v_{t+1}': "v_t + eta*B'*u_t" },
+          reason: 'simultaneous steps spiral outwards',
+        },
       },
     },
     bounded: {

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { extragradient, forwardStep } from 'boundlab/methods';
 import { linearField, rotationField } from 'boundlab/scenarios';
 
-const turning = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
-const circle = (h: number, T: number) => on(turning, { eta: `${h}/L`, T });
-
 export default theorem({
   title: 'Extragradient method, monotone Lipschitz: O(1/k) squared residual',
   summary:
@@ -20,6 +17,7 @@ export default theorem({
   claims: {
     best: {
       claim: 'leastValueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1))',
+      summary: 'the best of the first k + 1 iterates',
       standing:
         'derived: A step lowers |x - x*|^2 by at least eta^2 (1 - eta^2 L^2) |A(x)|^2. Sum over the iterations.',
       proof: {
@@ -36,11 +34,11 @@ export default theorem({
           'lipschitz-operator@A(x, x*)': 'eta^2*(1 - eta^2*L^2)',
         },
       },
-      summary: 'the best of the first k + 1 iterates',
       mutants: { 'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': 'an eighth of the bound' },
     },
     last: {
       claim: 'valueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1)) when eta <= 1/(sqrt(2)*L)',
+      summary: 'the last iterate',
       standing: 'gorbunov2022, Theorem 3.3',
       proof: {
         invariant: '|x - x*|^2 + eta^2*(1 - eta^2*L^2)*k*valueSquared <= D^2',
@@ -52,7 +50,6 @@ export default theorem({
         },
         conclusion: { scale: 'eta^2*(1 - eta^2*L^2)*(k + 1)', 'lipschitz-operator@A(x, x*)': 'eta^2*(1 - eta^2*L^2)' },
       },
-      summary: 'the last iterate',
       mutants: {
         'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': {
           counterexample: circle(0.7, 8),
@@ -69,6 +66,7 @@ export default theorem({
       },
     },
   },
+
   examples: circle(0.7, 30),
   without: {
     monotone: {
@@ -79,8 +77,16 @@ export default theorem({
       reason: 'for the operator -I, the iterates diverge',
     },
     'lipschitz-operator': {
-      counterexample: on(turning, { eta: '0.9/L', T: 30, L: 0.5 }),
+      counterexample: on(turning(), { eta: '0.9/L', T: 30, L: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
 });
+
+function turning() {
+  return rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
+}
+
+function circle(h: number, T: number) {
+  return on(turning(), { eta: `${h}/L`, T });
+}

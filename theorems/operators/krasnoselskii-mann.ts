@@ -34,7 +34,10 @@ export default theorem({
     '2*D/(k + 1)': 'the rate of the Halpern iteration',
   },
   without: {
-    averaging: { method: krasnoselskiiMann({ w: '1' }), reason: 'on a rotation, the plain fixed-point iteration has a constant residual' },
+    averaging: {
+      method: krasnoselskiiMann({ w: '1' }),
+      reason: 'on a rotation, the plain fixed-point iteration has a constant residual',
+    },
     nonexpansive: {
       counterexample: on(expansion({ factor: 2, start: [1] }), { T: 10 }),
       reason: 'the map doubles distances',

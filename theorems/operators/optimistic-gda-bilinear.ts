@@ -33,7 +33,12 @@ export default theorem({
         'c < 0.58': { counterexample: game(0.579), reason: 'half a percent beyond the limit' },
         'c < 1': 'that of extragradient',
       },
-      without: { 'the last gradient': { method: 'x+ = x - eta*A(x)', reason: 'plain descent-ascent diverges for every step size' } },
+      without: {
+        'the last gradient': {
+          method: 'x+ = x - eta*A(x)',
+          reason: 'plain descent-ascent diverges for every step size',
+        },
+      },
     },
   },
   examples: [game(0.3), game(0.57), game(0.6)],

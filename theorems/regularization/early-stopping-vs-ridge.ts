@@ -1,8 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-/** No signal, one eigenvalue 1, and the t that maximizes (1 - exp(-t)) (1 + t)/t. */
-const worst = on({ X: [[1]], b: [0], s: 1, t: 1.7932821 });
-
 export default theorem({
   title: 'Early stopping versus ridge regression',
   summary:
@@ -40,9 +37,9 @@ export default theorem({
   claims: {
     weights: {
       claim: 'R(F) <= 1.6862*R(G)',
-      standing: 'ali2019, Theorem 1',
       summary: 'the estimation risk, for any true weights',
-      attainedAt: worst,
+      standing: 'ali2019, Theorem 1',
+      attainedAt: worst(),
       mutants: {
         '1.6858*R(G)': 'just below the maximum 1.68591 of the ratio',
         '1.2986*R(G)': 'the square root of the constant',
@@ -51,22 +48,36 @@ export default theorem({
     },
     predictions: {
       claim: 'S(F) <= 1.6862*S(G)',
-      standing: 'ali2019, Theorem 1',
       summary: 'the prediction risk on the training inputs',
-      attainedAt: worst,
+      standing: 'ali2019, Theorem 1',
+      attainedAt: worst(),
     },
     bias: {
       claim: '|F*X*b - b| <= |G*X*b - b|',
-      standing: 'conjectured',
       summary: 'the bias alone is never larger',
+      standing: 'conjectured',
       scale: '|b|',
       mutants: { '|F*X*b - b| >= |G*X*b - b|': 'reverses the inequality' },
     },
   },
+
   without: {
     lambda: [
-      { parameters: { lambda: '2/t' }, counterexample: worst, reason: 'the penalty 2/t lowers the variance of ridge regression, so the ratio exceeds the constant' },
-      { parameters: { lambda: '1/t^2' }, counterexample: on(worst, { t: 0.1 }), reason: 'for small t, the penalty 1/t^2 gives ridge regression a much smaller variance' },
+      {
+        parameters: { lambda: '2/t' },
+        counterexample: worst(),
+        reason: 'the penalty 2/t lowers the variance of ridge regression, so the ratio exceeds the constant',
+      },
+      {
+        parameters: { lambda: '1/t^2' },
+        counterexample: on(worst(), { t: 0.1 }),
+        reason: 'for small t, the penalty 1/t^2 gives ridge regression a much smaller variance',
+      },
     ],
   },
 });
+
+/** No signal, one eigenvalue 1, and the t that maximizes (1 - exp(-t)) (1 + t)/t. */
+function worst() {
+  return on({ X: [[1]], b: [0], s: 1, t: 1.7932821 });
+}

@@ -54,8 +54,16 @@ export default theorem({
   examples: disagreeing(1),
   mutants: { '2/3*L*(m*eta)^4*(L^2*G + M*G^2)': { counterexample: steep, reason: 'one more power' } },
   without: {
-    'the penalty': { variant: { c: 0 }, counterexample: disagreeing(0.01), reason: 'the flow on the unmodified loss has an error of order eta^2' },
-    'the coefficient 1/4': { variant: { c: 1 / 2 }, counterexample: disagreeing(0.01), reason: 'twice the penalty leaves an error of order eta^2' },
+    'the penalty': {
+      variant: { c: 0 },
+      counterexample: disagreeing(0.01),
+      reason: 'the flow on the unmodified loss has an error of order eta^2',
+    },
+    'the coefficient 1/4': {
+      variant: { c: 1 / 2 },
+      counterexample: disagreeing(0.01),
+      reason: 'twice the penalty leaves an error of order eta^2',
+    },
     'each batch once': {
       variant: { drawnAnew: true },
       counterexample: disagreeing(0.01),

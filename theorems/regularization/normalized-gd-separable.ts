@@ -38,5 +38,10 @@ export default theorem({
       reason: 'long steps that never overshoot',
     },
   },
-  without: { 'steps of fixed length': { where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' }, reason: 'plain gradient descent converges only sublinearly' } },
+  without: {
+    'steps of fixed length': {
+      where: { 'x_{t+1}': 'x_t - eta*∇f(x_t)' },
+      reason: 'plain gradient descent converges only sublinearly',
+    },
+  },
 });

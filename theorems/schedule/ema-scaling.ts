@@ -36,6 +36,9 @@ export default theorem({
   tightness: { 0.99: straight(0.999, 8000) },
   mutants: { 'eta*G*(B - 1)/3': 'a third' },
   without: {
-    'the power B': { method: averages('rho'), reason: 'with the unscaled factor rho, the average lags about B times as far behind' },
+    'the power B': {
+      method: averages('rho'),
+      reason: 'with the unscaled factor rho, the average lags about B times as far behind',
+    },
   },
 });

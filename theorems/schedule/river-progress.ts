@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const cooldown = on({ h: 1, s: 1, sigma: 1, a: [0, 1], eta: [0.5, 0.5, 0.25, 0.1] });
-
 export default theorem({
   title: 'River valley model: progress along the valley',
   summary:
@@ -13,7 +11,6 @@ export default theorem({
   source: 'wen2024, for the picture',
 
   parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', s: '[0.1, 3]', sigma: '[0.1, 3]', a: '[-1, 1]^2' },
-  testRanges: { T: '1..5' },
   where: {
     'f(u)': 'h*u_2^2/2 - s*u_1',
     z: '~ signs^T',
@@ -35,20 +32,28 @@ export default theorem({
   },
   claim: 'E[f(w_T)] = -s*a_1 - s^2*(sum_t eta_t) + h*V_T/2',
   standing: 'conjectured: the exact loss in a straight valley',
+  scale: 's + s^2 + h*sigma^2',
   // The first coordinate is deterministic, and no step amplifies the second one.
   samplingBound: '-s*a_1 - s^2*(sum_t eta_t) <= f(w_T) <= -s*a_1 - s^2*(sum_t eta_t) + h*(1 + sigma*(sum_t eta_t))^2/2',
-  scale: 's + s^2 + h*sigma^2',
 
-  examples: cooldown,
+  testRanges: { T: '1..5' },
+  examples: cooldown(),
   mutants: {
-    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': { counterexample: cooldown, reason: 'ignores that decreasing the step size slows the progress along the valley' },
-    '-s*a_1 - s^2*(sum_t eta_t)': { counterexample: cooldown, reason: 'omits the loss across the valley' },
+    '-s*a_1 - s^2*T*eta_1 + h*V_T/2': {
+      counterexample: cooldown(),
+      reason: 'ignores that decreasing the step size slows the progress along the valley',
+    },
+    '-s*a_1 - s^2*(sum_t eta_t)': { counterexample: cooldown(), reason: 'omits the loss across the valley' },
   },
   without: {
     'a straight valley': {
       where: { 'f(u)': 'h*(u_2 - sin(u_1))^2/2 - s*u_1' },
-      counterexample: cooldown,
+      counterexample: cooldown(),
       reason: 'in a curved valley, the motions along and across the valley are coupled',
     },
   },
 });
+
+function cooldown() {
+  return on({ h: 1, s: 1, sigma: 1, a: [0, 1], eta: [0.5, 0.5, 0.25, 0.1] });
+}

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const walls = (c: number, e: number, K: number, T: number) =>
-  on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, e, K, T });
-
 export default theorem({
   title: 'River valley model: loss across the valley',
   summary:
@@ -52,3 +49,7 @@ export default theorem({
     },
   },
 });
+
+function walls(c: number, e: number, K: number, T: number) {
+  return on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, e, K, T });
+}

@@ -35,7 +35,13 @@ export default theorem({
   examples: [kink([1], 4), kink([1, 0.7], 3)],
   mutants: { 'q^(2*k/P)*D': 'twice the rate' },
   without: {
-    'a decreasing peak step size': { method: cycles('1'), reason: 'with the same peak in every cycle, as published, the distance stops decreasing' },
-    sharp: { counterexample: on(kink([1, 0.1], 4), { s: 1 }), reason: 'the assumed sharpness is ten times the true one' },
+    'a decreasing peak step size': {
+      method: cycles('1'),
+      reason: 'with the same peak in every cycle, as published, the distance stops decreasing',
+    },
+    sharp: {
+      counterexample: on(kink([1, 0.1], 4), { s: 1 }),
+      reason: 'the assumed sharpness is ten times the true one',
+    },
   },
 });

@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { exactBfgs } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-/** The first step is a steepest descent step, which is slowest from this point. */
-const valley = on(quadratic({ spectrum: [5, 0.1], start: [0.02, 1] }), { T: 1 });
-
 // Proof idea: let L = 1, B = H^-1 and m = s'y/|s|^2, and let cos be the cosine of the angle between gradient and step.
 // The potential tr(B) - log det(B) is at least d, and grows by at most log(cos^2/m) per iteration. So the product of
 // all cos^2/m is at least 1. Each step reduces the gap by the fraction 2*cos^2/(m*kappa*(1 + sqrt(kappa))).
@@ -19,14 +16,21 @@ export default theorem({
   source: 'jin2024',
   tier: 'core',
   survey: { method: 'bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact line search' },
+
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactBfgs,
-  testRanges: { T: '1..6' },
   claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
   standing: 'jin2024',
-  tightness: { 0.9: valley },
-  mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley, reason: 'an accelerated rate' } },
+
+  testRanges: { T: '1..6' },
+  tightness: { 0.9: valley() },
+  mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley(), reason: 'an accelerated rate' } },
   without: {
-    'strongly-convex': { counterexample: on(valley, { mu: 2.5 }), reason: 'the assumed mu is 25 times the true one' },
+    'strongly-convex': { counterexample: on(valley(), { mu: 2.5 }), reason: 'the assumed mu is 25 times the true one' },
   },
 });
+
+/** The first step is a steepest descent step, which is slowest from this point. */
+function valley() {
+  return on(quadratic({ spectrum: [5, 0.1], start: [0.02, 1] }), { T: 1 });
+}

@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const line = (delta: number, eps: number) => on({ b: [[1]], B: [[1]], z: [1], delta, eps, k: 1 });
-
 export default theorem({
   title: 'BFGS: local superlinear rate (Jin and Mokhtari)',
   summary:
@@ -24,17 +22,6 @@ export default theorem({
     eps: '(0, 1/50]',
     delta: '(0, 1/7]',
   },
-  testRanges: {
-    n: '1..4',
-    m: '1..3',
-    k: '1..8',
-    eps: '[0.0001, 1/50]',
-    delta: '[0.01, 1/7]',
-    b: '[-1, 1]^(m x n)',
-    B: '[-1, 1]^(n x n)',
-    z: '[-1, 1]^n',
-  },
-  when: ['|z| > 0', '|b|_F > 0', "|B + B'|_F > 0"],
   where: {
     'f(w)': '|w|^2/2 + (sum_l <b_l, w>^3)/(6*sum_l |b_l|^3)',
     x_0: 'eps*z/|z|',
@@ -45,6 +32,7 @@ export default theorem({
     rho_t: '1/<s_t, y_t> if <s_t, y_t> > 0 else 0',
     'H_{t+1}': "(I - rho_t*s_t*y_t')*H_t*(I - rho_t*y_t*s_t') + rho_t*s_t*s_t'",
   },
+  when: ['|z| > 0', '|b|_F > 0', "|B + B'|_F > 0"],
   symbols: {
     f: 'the loss',
     b: 'linear forms of the cubic term',
@@ -61,12 +49,38 @@ export default theorem({
   claim: '|x_k| <= (1/k)^(k/2)*|x_0|',
   standing: 'jin2023',
 
+  testRanges: {
+    n: '1..4',
+    m: '1..3',
+    k: '1..8',
+    eps: '[0.0001, 1/50]',
+    delta: '[0.01, 1/7]',
+    b: '[-1, 1]^(m x n)',
+    B: '[-1, 1]^(n x n)',
+    z: '[-1, 1]^n',
+  },
   mutants: {
-    '(1/7)^k*|x_0|': { counterexample: line(1 / 7, 0.02), reason: 'claims a contraction by 1/7, the largest initial Hessian error, in every iteration' },
-    '(1/k)^(2*k)*|x_0|/10': { counterexample: line(1 / 7, 0.02), reason: 'a tenth of the bound, with four times the exponent' },
+    '(1/7)^k*|x_0|': {
+      counterexample: line(1 / 7, 0.02),
+      reason: 'claims a contraction by 1/7, the largest initial Hessian error, in every iteration',
+    },
+    '(1/k)^(2*k)*|x_0|/10': {
+      counterexample: line(1 / 7, 0.02),
+      reason: 'a tenth of the bound, with four times the exponent',
+    },
   },
   without: {
-    delta: { counterexample: line(10 / 7, 0.02), reason: 'the error of the initial Hessian estimate is ten times its limit' },
-    eps: { counterexample: line(1 / 7, 10), reason: 'far from the minimizer, the Hessian differs from its initial estimate' },
+    delta: {
+      counterexample: line(10 / 7, 0.02),
+      reason: 'the error of the initial Hessian estimate is ten times its limit',
+    },
+    eps: {
+      counterexample: line(1 / 7, 10),
+      reason: 'far from the minimizer, the Hessian differs from its initial estimate',
+    },
   },
 });
+
+function line(delta: number, eps: number) {
+  return on({ b: [[1]], B: [[1]], z: [1], delta, eps, k: 1 });
+}

@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const wide = (phi: number, k: number) => on({ a: [0.05, 0.136, 0.368, 1], z: [3, 1, 1, 1], phi, k });
-
 export default theorem({
   title: 'BFGS and DFP on quadratics: superlinear rate (Rodomanov and Nesterov)',
   summary:
@@ -15,7 +13,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { n: '2..inf', k: '1..inf', a: '(0, 1]^n', z: '(-inf, inf)^n', phi: '[0, 1]' },
-  testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
   where: {
     A: 'diag(a)',
     kappa: '1/lambdaMin(A)',
@@ -60,19 +57,29 @@ export default theorem({
     },
     dfp: {
       claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
-      standing: 'rodomanov2021',
       summary: 'for DFP and the convex Broyden class',
+      standing: 'rodomanov2021',
       mutants: { '(n/k)^(k/2)*lambda_0': { counterexample: wide(0, 12), reason: 'omits the condition number' } },
     },
     linear: {
       claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
-      standing: 'rodomanov2021',
       summary: 'the linear rate of gradient descent holds from the start',
+      standing: 'rodomanov2021',
       attainedAt: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
       mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'twice the rate' },
       without: {
-        'H_0 = I/L': { where: { H_0: '10*I_n' }, counterexample: wide(1, 1), reason: 'with H_0 = 10 I/L, the first step overshoots' },
+        'H_0 = I/L': {
+          where: { H_0: '10*I_n' },
+          counterexample: wide(1, 1),
+          reason: 'with H_0 = 10 I/L, the first step overshoots',
+        },
       },
     },
   },
+
+  testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
 });
+
+function wide(phi: number, k: number) {
+  return on({ a: [0.05, 0.136, 0.368, 1], z: [3, 1, 1, 1], phi, k });
+}

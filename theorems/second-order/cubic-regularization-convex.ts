@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { cubicNewton } from 'boundlab/methods';
 import { cubicBowl, gaussianDip } from 'boundlab/scenarios';
 
-const cubic = on(cubicBowl({ curvatures: [0.1], M: 10, start: [2] }), { T: 1 });
-
 export default theorem({
   title: 'Cubic regularization of Newton’s method, convex',
   summary:
@@ -15,25 +13,32 @@ export default theorem({
 
   assumes: ['convex', 'hessian-lipschitz(M)', 'regularizable', 'sublevel-radius(R)', 'minimizer'],
   method: cubicNewton,
-  testRanges: { T: '1..20' },
   symbols: { R: 'radius of the initial sublevel set [X]' },
   claim: 'gap <= 9*M*R^3 / (k + 4)^2 when k >= 1',
   standing: 'nesterov2008, Theorem 1',
 
+  testRanges: { T: '1..20' },
   mutants: {
-    'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic, reason: 'an eighteenth of the bound' },
-    '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic, { T: 10 }), reason: 'claims the rate O(1/k^6)' },
+    'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic(), reason: 'an eighteenth of the bound' },
+    '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic(), { T: 10 }), reason: 'claims the rate O(1/k^6)' },
   },
-  examples: on(cubic, { T: 10 }),
+  examples: on(cubic(), { T: 10 }),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 5 }), { T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
-    'sublevel-radius': { counterexample: on(cubic, { R: 0.5 }), reason: 'the initial distance is four times the assumed radius' },
+    'sublevel-radius': {
+      counterexample: on(cubic(), { R: 0.5 }),
+      reason: 'the initial distance is four times the assumed radius',
+    },
     'hessian-lipschitz': {
-      counterexample: on(cubic, { M: 0.5 }),
+      counterexample: on(cubic(), { M: 0.5 }),
       reason: 'the Lipschitz constant of the Hessian is 20 times the assumed M',
     },
   },
 });
+
+function cubic() {
+  return on(cubicBowl({ curvatures: [0.1], M: 10, start: [2] }), { T: 1 });
+}

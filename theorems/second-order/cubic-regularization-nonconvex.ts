@@ -2,11 +2,6 @@ import { on, theorem } from 'boundlab';
 import { cubicNewton } from 'boundlab/methods';
 import { cosineWaves, cubicBowl } from 'boundlab/scenarios';
 
-/** A function of one variable whose curvature decreases toward the minimizer at the largest admissible rate M. */
-const bowl = on(cubicBowl({ curvatures: [0.5], M: 1, start: [2] }), { T: 4 });
-/** From near a maximum, the step is decided by the cubic term alone. */
-const top = on(cosineWaves({ weights: [1], start: [3.14] }), { T: 1 });
-
 export default theorem({
   title: 'Cubic regularization of Newton’s method, non-convex',
   summary:
@@ -17,7 +12,6 @@ export default theorem({
 
   assumes: ['hessian-lipschitz(M)', 'regularizable', 'minimizer'],
   method: cubicNewton,
-  testRanges: { T: '1..10' },
   claims: {
     rate: {
       claim: 'min_{j<=k} |∇f(x_j)| <= M*(12*Delta/(M*k))^(2/3) when k >= 1',
@@ -26,15 +20,15 @@ export default theorem({
     },
     short: {
       claim: 'min_{j<k} |x_{j+1} - x_j| <= (12*Delta/(M*k))^(1/3) when k >= 1',
-      standing: 'conjectured',
       summary: 'one of the steps is short',
-      tightness: { 0.38: top },
+      standing: 'conjectured',
+      tightness: { 0.38: top() },
     },
     stationary: {
       claim: 'max(sqrt(gradNorm/M), -2*lowest/(3*M)) <= moved when k >= 1',
-      standing: 'conjectured',
       summary: 'a short step ends at an approximate second-order stationary point',
-      attainedAt: bowl,
+      standing: 'conjectured',
+      attainedAt: bowl(),
       mutants: {
         '-lowest <= 0': {
           counterexample: on(cosineWaves({ weights: [1, 0.1], start: [3.14, 3.14] }), { T: 1 }),
@@ -43,10 +37,22 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..10' },
   without: {
     'hessian-lipschitz': {
-      counterexample: on(bowl, { M: 0.5 }),
+      counterexample: on(bowl(), { M: 0.5 }),
       reason: 'the Lipschitz constant of the Hessian is twice the assumed M',
     },
   },
 });
+
+/** A function of one variable whose curvature decreases toward the minimizer at the largest admissible rate M. */
+function bowl() {
+  return on(cubicBowl({ curvatures: [0.5], M: 1, start: [2] }), { T: 4 });
+}
+
+/** From near a maximum, the step is decided by the cubic term alone. */
+function top() {
+  return on(cosineWaves({ weights: [1], start: [3.14] }), { T: 1 });
+}

@@ -41,7 +41,10 @@ export default theorem({
     },
   },
   without: {
-    'strongly-convex': { counterexample: on(exact(0.1), { mu: 4 }), reason: 'the assumed mu is four times the true one' },
+    'strongly-convex': {
+      counterexample: on(exact(0.1), { mu: 4 }),
+      reason: 'the assumed mu is four times the true one',
+    },
     'hessian-lipschitz': {
       counterexample: on(holderHessian({ mu: 1, p: 0.5, start: 1e-3 }), relativeError({ eps: 0, kind: 'short' }), {
         T: 1,

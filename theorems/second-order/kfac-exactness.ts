@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-const scalar = (N: number, h: number) =>
-  on({ W: tabulate(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });
-
 export default theorem({
   title: 'K-FAC on deep linear networks: local quadratic convergence',
   summary:
@@ -25,16 +22,6 @@ export default theorem({
     X: '(-inf, inf)^(n x d)',
     R: '(-inf, inf)^(d x d)',
   },
-  testRanges: {
-    N: '1..4',
-    d: '1..3',
-    n: '3..5',
-    h: '[0.05, 1.5]',
-    W: '[-2, 2]^(N x d x d)',
-    X: '[-2, 2]^(n x d)',
-    R: '[-0.3, 0.3]^(d x d)',
-  },
-  when: ['d <= n', 'sigmaMin(X) > 0.15', 'min_{l<=N} sigmaMin(W_l) > 0.15'],
   where: {
     A_0: 'I_d',
     'A_{l+1}': 'W_{l+1}*A_l',
@@ -47,6 +34,7 @@ export default theorem({
     P_0: 'I_d',
     P_l: '(W_l - h/N*S_l^-1*G_l*C_l^-1)*P_{l-1}',
   },
+  when: ['d <= n', 'sigmaMin(X) > 0.15', 'min_{l<=N} sigmaMin(W_l) > 0.15'],
   symbols: {
     N: 'depth',
     W: 'weight matrices',
@@ -62,27 +50,50 @@ export default theorem({
     P: 'product of the first layers after a step',
     h: 'step size times N',
   },
-  scale: '1',
   claims: {
     quadratic: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + (h*|R|_2)^2/s when h*|R|_2 <= s',
       standing: 'derived: In the second claim, (1 + t/N)^N - 1 - t <= exp(t) - 1 - t <= t^2 for t <= 1.',
       tightness: { 0.85: scalar(1, 0.5) },
       mutants: {
-        '|1 - h|*|R|_2': { counterexample: scalar(3, 1), reason: 'omits the quadratic remainder, which vanishes for a single layer' },
+        '|1 - h|*|R|_2': {
+          counterexample: scalar(3, 1),
+          reason: 'omits the quadratic remainder, which vanishes for a single layer',
+        },
         '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': { counterexample: scalar(3, 1), reason: 'cubic convergence' },
       },
     },
     sharp: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + s*((1 + h*|R|_2/(N*s))^N - 1 - h*|R|_2/s)',
+      summary: 'the sharp bound, at any distance from the fit',
       standing:
         'derived: The step replaces W_l by A_l (I - (h/N) A_N^-1 R) A_{l-1}^-1, so the product telescopes to A_N (I - (h/N) A_N^-1 R)^N. Expand the power and bound each term by its norm.',
-      summary: 'the sharp bound, at any distance from the fit',
       attainedAt: [scalar(1, 0.5), scalar(3, 1)],
     },
   },
+  scale: '1',
+
+  testRanges: {
+    N: '1..4',
+    d: '1..3',
+    n: '3..5',
+    h: '[0.05, 1.5]',
+    W: '[-2, 2]^(N x d x d)',
+    X: '[-2, 2]^(n x d)',
+    R: '[-0.3, 0.3]^(d x d)',
+  },
   without: {
-    'the factor of the inputs': { where: { C_l: 'I_d' }, reason: 'without this Kronecker factor, the step depends on the scale of the layer inputs' },
-    'the factor of the gradients': { where: { S_l: 'I_d' }, reason: 'without this Kronecker factor, the step depends on the scale of the later layers' },
+    'the factor of the inputs': {
+      where: { C_l: 'I_d' },
+      reason: 'without this Kronecker factor, the step depends on the scale of the layer inputs',
+    },
+    'the factor of the gradients': {
+      where: { S_l: 'I_d' },
+      reason: 'without this Kronecker factor, the step depends on the scale of the later layers',
+    },
   },
 });
+
+function scalar(N: number, h: number) {
+  return on({ W: tabulate(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });
+}

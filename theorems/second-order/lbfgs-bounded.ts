@@ -1,8 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-/** One step whose gradient difference makes a large angle with it. */
-const slanted = (u: number[]) => on({ s: [[1, 0]], u: [u], kappa: 100 });
-
 export default theorem({
   title: 'L-BFGS: uniformly bounded Hessian approximations',
   summary:
@@ -16,8 +13,6 @@ export default theorem({
   tier: 'core',
 
   parameters: { m: '1..inf', d: '2..inf', s: '(-inf, inf)^(m x d)', u: '(-inf, inf)^(m x d)', kappa: '(1, inf)' },
-  testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)' },
-  when: 'min_i |s_i| > 0',
   where: {
     y_i: '((kappa + 1)*s_i + (kappa - 1)*|s_i|*u_i/max(1, |u_i|))/2',
     V_i: "I - y_i*s_i'/<s_i, y_i>",
@@ -25,6 +20,7 @@ export default theorem({
     H_i: "V_i'*H_{i-1}*V_i + s_i*s_i'/<s_i, y_i>",
     q: '(kappa + 1)^2/(4*kappa)',
   },
+  when: 'min_i |s_i| > 0',
   symbols: {
     m: 'memory',
     kappa: '$\\kappa$ condition number',
@@ -45,10 +41,22 @@ export default theorem({
     },
     above: {
       claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
+      summary: 'the upper bound',
       standing:
         'derived: |V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
-      summary: 'the upper bound',
-      mutants: { '1': { counterexample: slanted([-0.99, 0.14]), reason: 'claims the upper bound 1/mu of the exact inverse Hessian' } },
+      mutants: {
+        '1': {
+          counterexample: slanted([-0.99, 0.14]),
+          reason: 'claims the upper bound 1/mu of the exact inverse Hessian',
+        },
+      },
     },
   },
+
+  testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)' },
 });
+
+/** One step whose gradient difference makes a large angle with it. */
+function slanted(u: number[]) {
+  return on({ s: [[1, 0]], u: [u], kappa: 100 });
+}

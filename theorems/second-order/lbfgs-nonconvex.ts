@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { lbfgs } from 'boundlab/methods';
 import { quadratic, spectralDented, spectralQuadratic } from 'boundlab/scenarios';
 
-const descending = on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, eps: 0.8, T: 30 });
-/** The first step is a gradient step along the flat direction. */
-const valley = on(quadratic({ spectrum: [5, 0.05], start: [0, 1] }), { m: 2, c: 0.1, eps: 0.001, T: 1 });
-
 export default theorem({
   title: 'Cautious L-BFGS with backtracking: non-convex and PL',
   summary:
@@ -35,7 +31,6 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below'],
   method: lbfgs,
   where: ['m ∈ ℕ', '0 < c < 1', '0 < eps <= L', 'q = (L/eps)^2', 'K = (m + 1)^2*q^(m + 1)'],
-  testRanges: { T: '1..12', m: '1..5' },
   symbols: {
     eps: '$\\epsilon$ smallest curvature of a stored pair [F/X^2]',
     m: 'memory',
@@ -49,7 +44,7 @@ export default theorem({
       standing: 'derived: docs/derivations.md#l-bfgs',
       mutants: {
         'K*L*Delta/(c*k)': {
-          counterexample: on(descending, { c: 0.99 }),
+          counterexample: on(descending(), { c: 0.99 }),
           reason: 'omits the factor 1 - c, although c near 1 forces small steps',
         },
       },
@@ -60,11 +55,13 @@ export default theorem({
       summary: 'a linear rate under the PL inequality',
       standing: 'derived: docs/derivations.md#l-bfgs',
       mutants: {
-        '(1 - sqrt(mu/L))^k*Delta': { counterexample: valley, reason: 'an accelerated rate from the first step' },
+        '(1 - sqrt(mu/L))^k*Delta': { counterexample: valley(), reason: 'an accelerated rate from the first step' },
       },
     },
   },
-  examples: [descending, on(descending, { eps: 1, T: 12 })],
+
+  testRanges: { T: '1..12', m: '1..5' },
+  examples: [descending(), on(descending(), { eps: 1, T: 12 })],
   demo: [
     {
       on: on(spectralDented({ d: 200, spread: 1e6, start: 2 }), { m: 1, c: 0.25, eps: 0.001 }),
@@ -80,3 +77,12 @@ export default theorem({
     },
   ],
 });
+
+function descending() {
+  return on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, eps: 0.8, T: 30 });
+}
+
+/** The first step is a gradient step along the flat direction. */
+function valley() {
+  return on(quadratic({ spectrum: [5, 0.05], start: [0, 1] }), { m: 2, c: 0.1, eps: 0.001, T: 1 });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { lbfgs } from 'boundlab/methods';
 import { quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
-const descending = on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, T: 6 });
-/** The first step is a gradient step along the flat direction. */
-const valley = on(quadratic({ spectrum: [5, 0.05], start: [0, 1] }), { m: 2, c: 0.1, T: 1 });
-
 export default theorem({
   title: 'L-BFGS with backtracking, strongly convex: linear rate',
   summary:
@@ -22,7 +18,6 @@ export default theorem({
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),
   where: ['m ∈ ℕ', '0 < c < 1', 'q = (kappa + 1)^2/(4*kappa)', 'K = (m + 1)*kappa*sum_{j=0}^{m} q^j'],
-  testRanges: { T: '1..12', m: '1..5' },
   symbols: {
     m: 'memory',
     c: 'constant of the Armijo condition',
@@ -31,18 +26,29 @@ export default theorem({
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
   standing: 'derived: docs/derivations.md#l-bfgs',
+
+  testRanges: { T: '1..12', m: '1..5' },
   mutants: {
-    '(1 - 1/sqrt(kappa))^k*Delta': { counterexample: valley, reason: 'an accelerated rate from the first step' },
+    '(1 - 1/sqrt(kappa))^k*Delta': { counterexample: valley(), reason: 'an accelerated rate from the first step' },
     '(1 - 2/(kappa*K))^k*Delta': {
-      counterexample: on(descending, { c: 0.99 }),
+      counterexample: on(descending(), { c: 0.99 }),
       reason: 'omits the factor c (1 - c), although c near 1 forces small steps',
     },
   },
+  examples: descending(),
   demo: {
     on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 2, c: 0.25 }),
     sweep: { kappa: [4, 400] },
     stepsTo: 1e-10,
     note: 'The measured growth, about the square root of kappa, is an observation that the theorem does not explain.',
   },
-  examples: descending,
 });
+
+function descending() {
+  return on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, T: 6 });
+}
+
+/** The first step is a gradient step along the flat direction. */
+function valley() {
+  return on(quadratic({ spectrum: [5, 0.05], start: [0, 1] }), { m: 2, c: 0.1, T: 1 });
+}

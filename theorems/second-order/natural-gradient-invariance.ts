@@ -22,18 +22,8 @@ export default theorem({
     b: '(-inf, inf)^d',
     c: '(-inf, inf)^d',
   },
-  testRanges: {
-    n: '3..5',
-    d: '1..3',
-    eta: '[0.01, 1]',
-    S: '[-1, 1]^(n x d)',
-    g: '[-1, 1]^d',
-    A: '[-2, 2]^(d x d)',
-    b: '[-1, 1]^d',
-    c: '[-1, 1]^d',
-  },
-  when: ['d <= n', 'sigmaMin(S) > 0', 'sigmaMin(A) > 0'],
   where: { 'phi(u)': 'A*u + <b, u>^2*c/2', M: '|b|^2*|c|', F: "S'*S/n", w: '-eta*F^-1*g', v: "-eta*(A'*F*A)^-1*A'*g" },
+  when: ['d <= n', 'sigmaMin(S) > 0', 'sigmaMin(A) > 0'],
   symbols: {
     phi: '$\\phi$ change of coordinates',
     A: 'Jacobian of phi at 0',
@@ -52,10 +42,23 @@ export default theorem({
     'derived: The gradient and the Fisher matrix transform with the Jacobian A, so A v = w. The left side is then the Taylor remainder |phi(v) - A v|.',
   scale: '|w|',
 
+  testRanges: {
+    n: '3..5',
+    d: '1..3',
+    eta: '[0.01, 1]',
+    S: '[-1, 1]^(n x d)',
+    g: '[-1, 1]^d',
+    A: '[-2, 2]^(d x d)',
+    b: '[-1, 1]^d',
+    c: '[-1, 1]^d',
+  },
   attainedAt: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }),
   mutants: { 'M/2*|v|^3': 'claims an error of third order' },
   without: {
-    'the Fisher matrix': { where: { w: '-eta*g', v: "-eta*A'*g" }, reason: 'a plain gradient step depends on the coordinates' },
+    'the Fisher matrix': {
+      where: { w: '-eta*g', v: "-eta*A'*g" },
+      reason: 'a plain gradient step depends on the coordinates',
+    },
     'no damping': {
       where: { w: '-eta*(F + I)^-1*g', v: "-eta*(A'*F*A + I)^-1*A'*g" },
       reason: 'damping depends on the coordinates',

@@ -1,13 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const illConditioned = on({
-  A: rows('1 0 0 0 0 0; 0 0.3 0 0 0 0'),
-  B: rows('1 1 0 0 0 0; 0 0 1 1 0 0'),
-  y: [0, 1],
-  k: 10,
-});
-
 export default theorem({
   title: 'Natural gradient descent, overparametrized: linear rate',
   summary:
@@ -31,16 +24,6 @@ export default theorem({
     C: '[0, 0.5)',
     eta: '(0, (1 - 2*C)/(1 + C)^2]',
   },
-  testRanges: {
-    n: '1..3',
-    p: '4..6',
-    k: '0..10',
-    C: '[0, 0.45]',
-    A: '[-1, 1]^(n x p)',
-    B: '[-1, 1]^(n x p)',
-    y: '[-2, 2]^n',
-  },
-  when: ['n <= p', 'sigmaMin(A) > 0.2', '|y| > 0.1', '|B|_F > 0.1'],
   where: {
     'u(v)': 'A*v + c*(B*v)^2/2',
     c: 'C*sigmaMin(A)^2/(9*|y|*sqrt(sum_i |B_i|^4))',
@@ -48,6 +31,7 @@ export default theorem({
     w_0: '0_p',
     'w_{t+1}': "w_t - eta*J_t'*(J_t*J_t')^-1*(u(w_t) - y)",
   },
+  when: ['n <= p', 'sigmaMin(A) > 0.2', '|y| > 0.1', '|B|_F > 0.1'],
   symbols: {
     u: 'outputs of the model',
     y: 'labels',
@@ -79,5 +63,24 @@ export default theorem({
       mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'a rate that is 2% faster' },
     },
   },
-  examples: [on(illConditioned, { C: 0, eta: 0.5 }), on(illConditioned, { C: 0.4, eta: 0.1 })],
+
+  testRanges: {
+    n: '1..3',
+    p: '4..6',
+    k: '0..10',
+    C: '[0, 0.45]',
+    A: '[-1, 1]^(n x p)',
+    B: '[-1, 1]^(n x p)',
+    y: '[-2, 2]^n',
+  },
+  examples: [on(illConditioned(), { C: 0, eta: 0.5 }), on(illConditioned(), { C: 0.4, eta: 0.1 })],
 });
+
+function illConditioned() {
+  return on({
+    A: rows('1 0 0 0 0 0; 0 0.3 0 0 0 0'),
+    B: rows('1 1 0 0 0 0; 0 0 1 1 0 0'),
+    y: [0, 1],
+    k: 10,
+  });
+}

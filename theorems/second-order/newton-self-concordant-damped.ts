@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { dampedNewton, newton } from 'boundlab/methods';
 import { logBarrier } from 'boundlab/scenarios';
 
-const barrier = (start: number) => on(logBarrier({ scale: 1, weights: [1], start: [start] }), { T: 1 });
-
 export default theorem({
   title: 'Damped Newton method on self-concordant functions',
   summary:
@@ -14,13 +12,12 @@ export default theorem({
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: dampedNewton,
-  testRanges: { T: '1..10' },
+  where: { r: 'decrement/sqrt(s)', before: 'decrement_{k-1}/sqrt(s)' },
   symbols: {
     s: 'f/s is self-concordant; 1 in the sources [F]',
     r: '$\\lambda_k$ Newton decrement of f/s',
     before: '$\\lambda_{k-1}$ decrement before the step',
   },
-  where: { r: 'decrement/sqrt(s)', before: 'decrement_{k-1}/sqrt(s)' },
   claims: {
     decrease: {
       claim: 'gap + s*(before - log(1 + before)) <= gap_{k-1} when k >= 1',
@@ -28,23 +25,32 @@ export default theorem({
       attainedAt: barrier(3),
       mutants: { 'gap + s*before^2/2 <= gap_{k-1}': 'claims the decrease of a full Newton step on a quadratic' },
       without: {
-        'self-concordant': { counterexample: on(barrier(3), { s: 2 }), reason: 'assumes that f/2 is self-concordant, but only f is' },
+        'self-concordant': {
+          counterexample: on(barrier(3), { s: 2 }),
+          reason: 'assumes that f/2 is self-concordant, but only f is',
+        },
         'damped steps': { method: newton, counterexample: barrier(1.9), reason: 'a full step overshoots' },
       },
     },
     gap: {
       claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
-      standing: 'nesterov2018, Theorem 5.2.1',
       summary: 'near the minimizer, the decrement bounds the gap',
+      standing: 'nesterov2018, Theorem 5.2.1',
       attainedAt: barrier(0.5),
       mutants: { 'gap <= s*r^2/2': 'claims the value lambda^2/2 of a quadratic' },
     },
     next: {
       claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
-      standing: 'nesterov2018',
       summary: 'the decrement converges quadratically',
+      standing: 'nesterov2018',
       tightness: { 0.9: barrier(0.99) },
       mutants: { 'before^2': 'half the constant' },
     },
   },
+
+  testRanges: { T: '1..10' },
 });
+
+function barrier(start: number) {
+  return on(logBarrier({ scale: 1, weights: [1], start: [start] }), { T: 1 });
+}

@@ -2,14 +2,6 @@ import { on, theorem } from 'boundlab';
 import { inexactSteepestDescent } from 'boundlab/methods';
 import { quadratic, relativeError } from 'boundlab/scenarios';
 
-/** An isotropic quadratic, with the direction rotated as far as the error allows. */
-const round = (eps: number) =>
-  on(quadratic({ spectrum: [1, 1], start: [1, 1] }), relativeError({ eps, kind: 'rotated' }), { T: 1 });
-/** Steepest descent in a narrow valley. */
-const valley = on(quadratic({ spectrum: [1, 0.05], start: [0.05, 1] }), relativeError({ eps: 0, kind: 'short' }), {
-  T: 5,
-});
-
 export default theorem({
   title: 'Line search methods: linear rate under an angle condition',
   summary:
@@ -23,13 +15,14 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'relative-error(eps)'],
   method: inexactSteepestDescent,
-  testRanges: { T: '1..15' },
-  symbols: { eps: '$\\epsilon$ sine of the largest angle', q: 'contraction factor of the gap' },
-  when: 'eps < 1',
   where: { q: '1 - mu/L*(1 - eps^2)' },
+  when: 'eps < 1',
+  symbols: { eps: '$\\epsilon$ sine of the largest angle', q: 'contraction factor of the gap' },
   claim: 'gap <= q^k * Delta',
   standing:
     'derived: By the descent lemma, the line search gains at least (1 - eps^2) |∇f(x)|^2/(2 L). Apply the PL inequality.',
+
+  testRanges: { T: '1..15' },
   proof: {
     assuming: ['mu <= L'],
     invariant: 'gap <= q^k*Delta',
@@ -42,15 +35,32 @@ export default theorem({
       'orthogonal-step': '1',
     },
   },
-
   tightness: { 0.9: round(0.3) },
-  mutants: { '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)', 'q^(2*k) * Delta': 'squares the contraction factor' },
+  mutants: {
+    '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)',
+    'q^(2*k) * Delta': 'squares the contraction factor',
+  },
   without: {
-    'relative-error': { counterexample: on(round(0.9), { eps: 0.1 }), reason: 'the sine of the angle is 0.9 instead of the assumed 0.1' },
-    smooth: { counterexample: on(valley, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
+    'relative-error': {
+      counterexample: on(round(0.9), { eps: 0.1 }),
+      reason: 'the sine of the angle is 0.9 instead of the assumed 0.1',
+    },
+    smooth: { counterexample: on(valley(), { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
     'strongly-convex': {
-      counterexample: on(valley, { mu: 0.9 }),
+      counterexample: on(valley(), { mu: 0.9 }),
       reason: 'the assumed mu is 18 times the true one',
     },
   },
 });
+
+/** An isotropic quadratic, with the direction rotated as far as the error allows. */
+function round(eps: number) {
+  return on(quadratic({ spectrum: [1, 1], start: [1, 1] }), relativeError({ eps, kind: 'rotated' }), { T: 1 });
+}
+
+/** Steepest descent in a narrow valley. */
+function valley() {
+  return on(quadratic({ spectrum: [1, 0.05], start: [0.05, 1] }), relativeError({ eps: 0, kind: 'short' }), {
+    T: 5,
+  });
+}

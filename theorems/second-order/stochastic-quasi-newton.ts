@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (B: number, at: { a: number; eta: string; T: number }) =>
-  on(quadratic({ spectrum: [1], start: [1] }), rademacher({ B }), { ...at, b: 1 });
-
 export default theorem({
   title: 'Stochastic quasi-Newton method, strongly convex',
   summary:
@@ -20,7 +17,6 @@ export default theorem({
   method: ['d = g(x)', 's = x - x-', 'c = (b - a)*<s, d>/|s|^2 if |s| > 0 else 0', 'x+ = x - eta*(a*d + c*s)'],
   parameters: { a: '(0, 1]', b: '[1, inf)' },
   where: ['0 < eta <= a/(L*b^2)', 'floor = eta*L*b^2*sigma2/(2*mu*a)'],
-  testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
   symbols: {
     a: 'lower bound on the eigenvalues',
     b: 'upper bound on the eigenvalues',
@@ -30,6 +26,7 @@ export default theorem({
   standing:
     'derived: The direction H g satisfies <∇f, E[H g]> >= a |∇f|^2 and E|H g|^2 <= b^2 (|∇f|^2 + sigma^2). These are the hypotheses of Theorem 4.6 of Bottou, Curtis and Nocedal.',
 
+  testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
   attainedAt: parabola(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),
   mutants: {
     '(1 - eta*mu*a)^k*Delta': 'omits the error floor',
@@ -47,3 +44,7 @@ export default theorem({
     },
   },
 });
+
+function parabola(B: number, at: { a: number; eta: string; T: number }) {
+  return on(quadratic({ spectrum: [1], start: [1] }), rademacher({ B }), { ...at, b: 1 });
+}

@@ -32,5 +32,7 @@ export default theorem({
 
   attainedAt: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
   mutants: { '|g|*min(R, |g|/|B|_2)': 'the factor 1/2 omitted', '|g|*R/2': 'as if the model did not curve' },
-  without: { 'the best step': { where: { tau: '1' }, reason: 'a step to the boundary can overshoot the minimizer of the model' } },
+  without: {
+    'the best step': { where: { tau: '1' }, reason: 'a step to the boundary can overshoot the minimizer of the model' },
+  },
 });

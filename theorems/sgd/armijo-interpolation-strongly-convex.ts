@@ -67,5 +67,10 @@ export default theorem({
       },
     },
   },
-  without: { interpolation: { counterexample: apart, reason: 'the components have different minimizers, which leaves a noise floor' } },
+  without: {
+    interpolation: {
+      counterexample: apart,
+      reason: 'the components have different minimizers, which leaves a noise floor',
+    },
+  },
 });

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { coordinateSigns, gaussian, noNoise, quadratic, spectralQuadratic } from 'boundlab/scenarios';
 
-const exact = noNoise({ sigma2: 0 });
-const parabola = (sigma2: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { c: 3, s: 2, T });
-
 export default theorem({
   title: 'SGD, strongly convex or PL: O(1/k) rate with diminishing steps',
   summary:
@@ -22,10 +18,11 @@ export default theorem({
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent({ eta: 'c/(mu*(s + k + 1))' }),
   parameters: { c: '(1, inf)', s: '[c*L/mu - 1, inf)' },
-  testRanges: { c: '[1.1, 4]', s: '[c*L/mu - 1, 10*c*L/mu]' },
   symbols: { s: 'offset of the iteration counter in the step size' },
   claim: 'E[gap] <= max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)',
   standing: 'bottou2018, Theorem 4.7',
+
+  testRanges: { c: '[1.1, 4]', s: '[c*L/mu - 1, 10*c*L/mu]' },
   proof: {
     assuming: ['mu < L'],
     invariant: '(s + k + 1)*gap <= max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)',
@@ -38,9 +35,8 @@ export default theorem({
     },
     conclusion: { scale: 's + k + 1' },
   },
-
   tightness: { 0.88: parabola(9, 2) },
-  examples: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 3, s: 2, T: 20 }),
+  examples: on(quadratic({ spectrum: [1], start: [1] }), exact(), { c: 3, s: 2, T: 20 }),
   mutants: {
     'max(c^2*L*sigma2/(4*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)': 'half the noise term',
     'max(c^2*L*sigma2/(2*mu^2*(c - 1)), Delta)/(s + k + 1)': 'omits the factor s + 1 of the initial gap',
@@ -48,12 +44,12 @@ export default theorem({
   },
   without: {
     c: {
-      counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { c: 0.2, s: 1, T: 100 }),
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact(), { c: 0.2, s: 1, T: 100 }),
       claim: '(s + 1)*Delta/(s + k + 1)',
       reason: 'for c = 0.2 the step sizes are too small, and the rate is only k^(-2c)',
     },
     pl: {
-      counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact, { c: 1.5, s: 2, T: 100, mu: 0.5 }),
+      counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact(), { c: 1.5, s: 2, T: 100, mu: 0.5 }),
       reason: 'the assumed mu is five times the true one, so the step sizes are too small',
     },
   },
@@ -63,3 +59,11 @@ export default theorem({
     runs: 8,
   },
 });
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function parabola(sigma2: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { c: 3, s: 2, T });
+}

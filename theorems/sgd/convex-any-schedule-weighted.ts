@@ -3,9 +3,6 @@ import { stochasticGradientDescent } from 'boundlab/methods';
 import { absoluteDeviations, constantBias, gaussianDip, noNoise } from 'boundlab/scenarios';
 
 const step = 'c*D/G*(k + 1)^(-q)*(1 + b*cos(2*k))';
-const slope = absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
-/** T steps of equal size on |x| that end at the minimizer. */
-const descent = (T: number) => on(slope, noNoise({ sigma2: 0 }), { c: 1 / T, q: 0, b: 0, T });
 
 export default theorem({
   title: 'SGD, convex Lipschitz: weighted average for any step sizes',
@@ -21,33 +18,32 @@ export default theorem({
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: stochasticGradientDescent({ eta: step }),
   parameters: { c: '(0, inf)', q: '[0, inf)', b: '[0, 1)' },
-  testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
+  where: { S1: 'sum_{j<k} eta_j', S2: 'sum_{j<k} eta_j^2' },
+  when: 'D > 0',
   symbols: {
     q: 'exponent of the decay',
     b: 'amplitude of the oscillation',
     S1: 'sum of the step sizes [X^2/F]',
     S2: 'sum of the squared step sizes [X^4/F^2]',
   },
-  when: 'D > 0',
-  where: { S1: 'sum_{j<k} eta_j', S2: 'sum_{j<k} eta_j^2' },
   claims: {
     average: {
       claim: 'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
+      standing: 'nemirovski2009, Section 2.2',
       proof: {
         invariant: '|x - x*|^2 + 2*sum_{j<k} eta_j*(f(x_j) - f*) <= D^2 + G^2*S2',
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*S1', 'jensen(sum_{j<k} eta_j*x_j)': '2*S1' },
       },
-      standing: 'nemirovski2009, Section 2.2',
       tightness: { 0.95: descent(20) },
       mutants: { 'D^2/(2*S1)': 'no term for the noise', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
     },
     decaying: {
       claim:
         'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= G*D*(2 + log(k))/(4*(sqrt(k + 1) - 1)) when k >= 1 and c == 1 and q == 0.5 and b == 0',
+      summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
       standing:
         'derived: In the claim `average`, the sum of 1/j up to k is at most 1 + log(k), and the sum of 1/sqrt(j) is at least 2 (sqrt(k + 1) - 1).',
-      summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
       mutants: { 'G*D*(2 + log(k))/(4*(k + 1))': 'claims the rate O(1/k)' },
     },
     gaps: {
@@ -56,6 +52,8 @@ export default theorem({
       attainedAt: descent(20),
     },
   },
+
+  testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
   examples: on(descent(12), { c: 1, q: 0.5 }),
   without: {
     convex: {
@@ -63,8 +61,17 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     unbiased: {
-      counterexample: on(slope, constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
+      counterexample: on(slope(), constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
       reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
 });
+
+function slope() {
+  return absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
+}
+
+/** T steps of equal size on |x| that end at the minimizer. */
+function descent(T: number) {
+  return on(slope(), noNoise({ sigma2: 0 }), { c: 1 / T, q: 0, b: 0, T });
+}

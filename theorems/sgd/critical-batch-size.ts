@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** The noise scale is 2. */
-const at = (B: number) => on({ A: [[1]], G: rows('0; 0; 3'), B, eta: 1 / (1 + 2 / B) });
-
 export default theorem({
   title: 'Critical batch size and the gradient noise scale',
   summary:
@@ -25,8 +22,6 @@ export default theorem({
     B: '1..inf',
     eta: '(0, inf)',
   },
-  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
-  when: "g'*H*g > 0",
   where: {
     H: "A'*A",
     g: 'mean_j G_j',
@@ -35,6 +30,7 @@ export default theorem({
     i_b: '~ 1..n',
     x: '-eta*mean_{b=1}^{B} G_{i_b}',
   },
+  when: "g'*H*g > 0",
   symbols: {
     H: 'the Hessian',
     A: 'a square root of the Hessian',
@@ -56,12 +52,14 @@ export default theorem({
     },
     any: {
       claim: "E[f(0_d) - f(x)] = eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B)",
-      standing: 'mccandlish2018, Section 2.2',
       summary: 'the expected decrease for every step size',
+      standing: 'mccandlish2018, Section 2.2',
       scale: "eta*|g|^2 + eta^2*(g'*H*g + tr(H*Sigma))",
       mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'claims a variance of order 1/B^2 instead of 1/B' },
     },
   },
+
+  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
   without: {
     'independent examples': {
       where: { x: '-eta*mean_{b=1}^{B} G_{1 + mod(i_1 + b, n)}' },
@@ -70,3 +68,8 @@ export default theorem({
     },
   },
 });
+
+/** The noise scale is 2. */
+function at(B: number) {
+  return on({ A: [[1]], G: rows('0; 0; 3'), B, eta: 1 / (1 + 2 / B) });
+}

@@ -3,14 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { interpolatingQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-/** One component is x^2/2 and the others are constant. A step of size 1/L on the first reaches the minimizer. */
-const oneCurved = (n: number, h: number, T: number) =>
-  on(
-    interpolatingQuadratics({ curvatures: tabulate(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
-    uniformSampling({}),
-    { eta: `${h}/L`, T },
-  );
-
 export default theorem({
   title: 'SGD under interpolation, smooth convex: O(1/k) rate',
   summary:
@@ -25,16 +17,16 @@ export default theorem({
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'interpolation', 'minimizer', 'uniform-sampling'],
   method: stochasticGradientDescent,
   where: ['0 < eta <= 1/L'],
-  testRanges: { T: '1..4' },
   when: 'D > 0',
   claim: 'E[meanGap] <= D^2/(2*eta*k) when k >= 1',
   standing: 'derived: See the proof. The sources have other constants.',
+
+  testRanges: { T: '1..4' },
   proof: {
     invariant: '|x - x*|^2 + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2',
     step: { 'interpolation@each(x, x*)': '2*eta' },
     conclusion: { scale: '2*eta*k' },
   },
-
   attainedAt: oneCurved(1, 1, 3),
   tightness: { 0.98: oneCurved(2, 1, 7) },
   mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'divides the bound by the number of components' },
@@ -47,6 +39,18 @@ export default theorem({
       ),
       reason: 'the components have different minimizers, and each step jumps to one of them',
     },
-    eta: { counterexample: oneCurved(1, 1.9, 30), reason: 'with a step size near 2/L, the iterates oscillate and converge slowly' },
+    eta: {
+      counterexample: oneCurved(1, 1.9, 30),
+      reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
+    },
   },
 });
+
+/** One component is x^2/2 and the others are constant. A step of size 1/L on the first reaches the minimizer. */
+function oneCurved(n: number, h: number, T: number) {
+  return on(
+    interpolatingQuadratics({ curvatures: tabulate(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
+    uniformSampling({}),
+    { eta: `${h}/L`, T },
+  );
+}

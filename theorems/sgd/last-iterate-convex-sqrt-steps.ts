@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
 import { absoluteDeviationsOnBox, noNoise } from 'boundlab/scenarios';
 
-const interval = (start: number) => absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [start] });
-const exact = noNoise({ sigma2: 0 });
-
 export default theorem({
   title: 'SGD, convex Lipschitz: O(log k/√k) rate of the last iterate',
   summary:
@@ -16,23 +13,31 @@ export default theorem({
   assumes: ['convex', 'lipschitz(G)@set', 'constrained', 'bounded-set(diam)', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: 'c*diam/(G*sqrt(k + 1))' }),
   parameters: { c: '(0, inf)' },
-  testRanges: { T: '1..20', c: '[0.1, 10]' },
   claim: 'E[gap] <= diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
   standing: 'shamir2013, Theorem 2',
 
-  informativeFrom: on(interval(1), exact, { c: 1, T: 1358 }),
-  tightness: { 0.1: on(interval(1), exact, { c: 1, T: 1 }) },
+  testRanges: { T: '1..20', c: '[0.1, 10]' },
+  informativeFrom: on(interval(1), exact(), { c: 1, T: 1358 }),
+  tightness: { 0.1: on(interval(1), exact(), { c: 1, T: 1 }) },
   mutants: {
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
     'diam*G*c*(2 + log(k + 1))/sqrt(k + 1)': {
-      counterexample: on(interval(1), exact, { c: 0.1, T: 3 }),
+      counterexample: on(interval(1), exact(), { c: 0.1, T: 3 }),
       reason: 'omits the term 1/c, which dominates for small step sizes',
     },
   },
   without: {
     'lipschitz, bounded-second-moment': {
-      counterexample: on(interval(1), exact, { c: 1, T: 100, G: 0.01 }),
+      counterexample: on(interval(1), exact(), { c: 1, T: 100, G: 0.01 }),
       reason: 'gradients above the assumed bound',
     },
   },
 });
+
+function interval(start: number) {
+  return absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [start] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}

@@ -1,8 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const at = on(isotropicQuadratic({ curvature: 1, start: [1] }), { eta: '0.6/h', B: 1, c: 3 });
-
 export default theorem({
   title: 'Linear scaling rule',
   summary:
@@ -18,7 +16,6 @@ export default theorem({
   method: ['i = 1..B', 'j = 1..M', 'x+ = x - eta*mean_i g_i(x)', 'y+ = y - c*eta*mean_j g_j(y)', 'y0 = x0'],
   parameters: { B: '1..inf', c: '2..inf', M: 'c*B' },
   where: ['0 < eta < 1/h'],
-  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
   when: 'c*eta*h < 2',
   symbols: {
     B: 'batch size',
@@ -48,11 +45,17 @@ export default theorem({
             'y+ = y - sqrt(c)*eta*mean_j g_j(y)',
             'y0 = x0',
           ],
-          counterexample: at,
+          counterexample: at(),
           reason: 'scaling the step size by sqrt(c) gives a smaller variance',
         },
       },
     },
   },
-  examples: at,
+
+  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
+  examples: at(),
 });
+
+function at() {
+  return on(isotropicQuadratic({ curvature: 1, start: [1] }), { eta: '0.6/h', B: 1, c: 3 });
+}

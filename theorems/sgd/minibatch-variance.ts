@@ -25,7 +25,12 @@ export default theorem({
       claim: 'E[|mean_{b=1}^{B} g_{i_b} - mu|^2] = sigma2/B',
       standing: 'cochran1977',
       mutants: { 'sigma2/B^2': 'the batch size squared' },
-      without: { 'uniform sampling': { where: { i_b: '1' }, reason: 'a batch that repeats the first example does not reduce the error' } },
+      without: {
+        'uniform sampling': {
+          where: { i_b: '1' },
+          reason: 'a batch that repeats the first example does not reduce the error',
+        },
+      },
     },
     withoutReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{p_b} - mu|^2] = sigma2/B*(n - B)/(n - 1)',

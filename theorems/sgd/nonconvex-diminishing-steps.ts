@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = on(quadratic({ spectrum: [1], start: [1] }), { h: 1, p: 1, b: 0, T: 10 });
-
 export default theorem({
   title: 'SGD, smooth non-convex: diminishing step sizes',
   summary:
@@ -20,7 +18,6 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent({ eta: 'h/L*(k + 1)^(-p)*(1 - b*sin(k)^2)' }),
   parameters: { h: '(0, 1]', p: '[0, 1]', b: '[0, 1)' },
-  testRanges: { T: '1..12' },
   where: { S1: 'sum_{j<k} eta_j', S2: 'sum_{j<k} eta_j^2' },
   symbols: {
     h: 'first step size, in units of 1/L',
@@ -31,14 +28,19 @@ export default theorem({
   },
   claim: 'E[(sum_{j<k} eta_j*|∇f(x_j)|^2)/S1] <= (2*Delta + L*sigma2*S2)/S1 when k >= 1',
   standing: 'bottou2018, Theorem 4.10',
+
+  testRanges: { T: '1..12' },
   proof: {
     invariant: '2*gap + sum_{j<k} eta_j*|∇f(x_j)|^2 <= 2*Delta + L*sigma2*S2',
     step: { 'descent(x, x+)': '2', 'bounded-variance': 'L*eta^2', 'square(∇f(x))': 'eta*(1 - L*eta)' },
     conclusion: { scale: 'S1', 'bounded-below(x)': '2' },
   },
-
-  attainedAt: on(parabola, noNoise({ sigma2: 0 })),
+  attainedAt: on(parabola(), noNoise({ sigma2: 0 })),
   mutants: {
-    '2*Delta/S1': { counterexample: on(parabola, gaussian({ sigma2: 1 })), reason: 'no term for the noise' },
+    '2*Delta/S1': { counterexample: on(parabola(), gaussian({ sigma2: 1 })), reason: 'no term for the noise' },
   },
 });
+
+function parabola() {
+  return on(quadratic({ spectrum: [1], start: [1] }), { h: 1, p: 1, b: 0, T: 10 });
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { coordinateSigns, gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
 
-/** The function (L/2) x^2, on which the descent lemma is an equality. */
-const steepest = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }));
-const noisy = (sigma2: number) => on(steepest, gaussian({ sigma2 }));
-
 export default theorem({
   title: 'SGD, smooth non-convex: O(1/√T) rate',
   summary:
@@ -21,10 +17,9 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
-  when: 'Delta > 0',
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
-  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   where: { start: '2*Delta / (eta*k*(2 - L*eta))', noise: 'L*eta*sigma2 / (2 - L*eta)' },
+  when: 'Delta > 0',
   symbols: {
     c: 'step size divided by the optimal one for the noise level',
     start: 'term of the initial point',
@@ -58,7 +53,7 @@ export default theorem({
         conclusion: { scale: 'eta*(1 - L*eta/2)*k', 'bounded-below(x)': '1' },
       },
 
-      attainedAt: on(steepest, { h: 1.9, c: 1000, T: 40 }),
+      attainedAt: on(steepest(), { h: 1.9, c: 1000, T: 40 }),
       tightness: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
       mutants: {
         start: 'no noise floor',
@@ -77,25 +72,27 @@ export default theorem({
       },
       mutants: {
         'L*Delta/(2*h*T) + sqrt(8*L*Delta*sigma2/T)*(c + 1/c)/2': {
-          counterexample: on(steepest, { h: 1, c: 1, T: 1 }),
+          counterexample: on(steepest(), { h: 1, c: 1, T: 1 }),
           reason: 'a quarter of the first term',
         },
         '2*L*Delta/(h*T)': { counterexample: on(noisy(1), { h: 1, c: 1, T: 60 }), reason: 'no term for the noise' },
       },
     },
   },
+
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   without: {
     'bounded-variance': {
       counterexample: on(noisy(1), { h: 1, c: 1000, T: 100, sigma2: 0.01 }),
       reason: 'the variance is 100 times the assumed one',
     },
     h: {
-      counterexample: on(steepest, { h: 2.1, c: 1000, T: 100 }),
+      counterexample: on(steepest(), { h: 2.1, c: 1000, T: 100 }),
       claim: '2*Delta / (eta*k) + L*eta*sigma2',
       reason: 'the iterates diverge for step sizes above 2/L',
     },
     smooth: {
-      counterexample: on(steepest, { h: 1.5, c: 1000, T: 20, L: 0.5 }),
+      counterexample: on(steepest(), { h: 1.5, c: 1000, T: 20, L: 0.5 }),
       reason: 'the curvature is twice the assumed L',
     },
   },
@@ -105,3 +102,12 @@ export default theorem({
     note: 'The step size is retuned for each T. One constant step size gives 1/k and then a noise floor.',
   },
 });
+
+/** The function (L/2) x^2, on which the descent lemma is an equality. */
+function steepest() {
+  return on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }));
+}
+
+function noisy(sigma2: number) {
+  return on(steepest(), gaussian({ sigma2 }));
+}

@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
-/** Started at the minimizer, the expected gap increases to the noise floor. */
-const steady = (sigma2: number) => on(parabola(0), gaussian({ sigma2 }));
-
 export default theorem({
   title: 'SGD, strongly convex or PL: linear rate to a noise floor',
   summary:
@@ -75,8 +71,8 @@ export default theorem({
     },
     secondMoment: {
       claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
-      standing: 'karimi2016, Theorem 4',
       summary: 'the bound of Karimi et al.',
+      standing: 'karimi2016, Theorem 4',
       proof: {
         each: ['4*mu <= L'],
         lemmas: {
@@ -113,6 +109,7 @@ export default theorem({
     },
     gradients: {
       claim: 'E[gradSquared] <= C2 - sigma2 when mu <= L',
+      summary: 'the second moment of the stochastic gradient is at most C2',
       proof: {
         invariant: 'gap <= (C2 - sigma2)/(2*L)',
         start: { Delta: '1' },
@@ -124,10 +121,10 @@ export default theorem({
         },
         conclusion: { invariant: '2*L', 'gradient-bound(x)': '2*L' },
       },
-      summary: 'the second moment of the stochastic gradient is at most C2',
       tightness: { 0.9: on(steady(1), { eta: 0.25, T: 40 }) },
     },
   },
+
   examples: on(parabola(1), { eta: 0.1, T: 40 }),
   without: {
     pl: {
@@ -140,3 +137,12 @@ export default theorem({
     },
   },
 });
+
+function parabola(start: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
+}
+
+/** Started at the minimizer, the expected gap increases to the noise floor. */
+function steady(sigma2: number) {
+  return on(parabola(0), gaussian({ sigma2 }));
+}

@@ -2,16 +2,6 @@ import { on, theorem } from 'boundlab';
 import { randomReshuffling, stochasticGradientDescent } from 'boundlab/methods';
 import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-const sum = (curvatures: number[], tilts: number[], start: number) =>
-  tiltedQuadratics({
-    curvatures: curvatures.map((c) => [c]),
-    linearTerms: tilts.map((t) => [t]),
-    minimizer: [0],
-    start: [start],
-  });
-/** Two components with different minimizers: a step of size 1/L jumps to the minimizer of its component. */
-const apart = on(sum([1, 1], [1, 0], 1), { eta: '1/L', T: 4 });
-
 export default theorem({
   title: 'Random reshuffling, strongly convex: noise floor of order η²',
   summary:
@@ -32,12 +22,12 @@ export default theorem({
   ],
   method: randomReshuffling,
   where: ['0 < eta <= 1/L', 'start = (1 - eta*mu)^(n*k)*D^2', 'noise = eta^2*L*n*sigma2/(2*mu)'],
-  testRanges: { T: '1..3' },
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
   standing: 'mishchenko2020, Theorem 1 and Proposition 1',
 
-  attainedAt: apart,
+  testRanges: { T: '1..3' },
+  attainedAt: apart(),
   examples: on(sum([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
   mutants: {
     start: 'omits the error floor',
@@ -59,3 +49,17 @@ export default theorem({
     },
   },
 });
+
+function sum(curvatures: number[], tilts: number[], start: number) {
+  return tiltedQuadratics({
+    curvatures: curvatures.map((c) => [c]),
+    linearTerms: tilts.map((t) => [t]),
+    minimizer: [0],
+    start: [start],
+  });
+}
+
+/** Two components with different minimizers: a step of size 1/L jumps to the minimizer of its component. */
+function apart() {
+  return on(sum([1, 1], [1, 0], 1), { eta: '1/L', T: 4 });
+}

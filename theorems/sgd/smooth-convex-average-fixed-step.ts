@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, gaussianDip, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = quadratic({ spectrum: [1], start: [1] });
-const settled = (h: number, T: number, sigma2 = 1) => on(parabola, gaussian({ sigma2 }), { h, c: 1000, T });
-const exact = noNoise({ sigma2: 0 });
-
 export default theorem({
   title: 'SGD, smooth convex: O(1/T + σ/√T) rate of the average',
   summary:
@@ -21,12 +17,12 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*D/sqrt(sigma2*T))' },
-  testRanges: { T: '1..24', c: '[0.1, 1000]' },
-  symbols: { c: 'step size divided by the optimal one for the noise level' },
   when: 'D > 0',
+  symbols: { c: 'step size divided by the optimal one for the noise level' },
   claims: {
     short: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 when k >= 1 and eta*L <= 1',
+      summary: 'for step sizes up to 1/L',
       standing: 'derived: See the proof. The source has larger constants.',
       proof: {
         each: ['sigma2 > 0'],
@@ -34,8 +30,7 @@ export default theorem({
         step: { 'interpolation(x, x*)': '2*eta', 'bounded-variance': 'eta^2' },
         conclusion: { scale: '2*eta*k' },
       },
-      summary: 'for step sizes up to 1/L',
-      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), exact, { h: 1, c: 1000, T: 10 }),
+      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), exact(), { h: 1, c: 1000, T: 10 }),
       mutants: {
         'D^2/(2*eta*k)': { counterexample: settled(1, 40, 100), reason: 'omits the error floor' },
         'D^2/(4*eta*k) + eta*sigma2/2': 'half the first term',
@@ -43,6 +38,7 @@ export default theorem({
     },
     long: {
       claim: 'E[meanGap] <= D^2/(2*eta*(2 - eta*L)*k) + eta*sigma2/(2*(2 - eta*L)) when k >= 1 and eta*L >= 1',
+      summary: 'for step sizes between 1/L and 2/L',
       proof: [
         { when: 'h < 1', each: ['sigma2 > 0'] },
         {
@@ -56,7 +52,6 @@ export default theorem({
           conclusion: { scale: '2*eta*(2 - eta*L)*k' },
         },
       ],
-      summary: 'for step sizes between 1/L and 2/L',
       tightness: { 0.98: settled(1.9, 400) },
       mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
@@ -71,9 +66,11 @@ export default theorem({
       mutants: { 'L*D^2/(8*h*T) + D*sqrt(sigma2/T)*(c + 1/c)/2': 'a quarter of the first term' },
     },
   },
+
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   without: {
     convex: {
-      counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, c: 1000, T: 100 }),
+      counterexample: on(gaussianDip({ start: 6 }), exact(), { h: 1, c: 1000, T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     'bounded-variance': {
@@ -82,3 +79,15 @@ export default theorem({
     },
   },
 });
+
+function parabola() {
+  return quadratic({ spectrum: [1], start: [1] });
+}
+
+function settled(h: number, T: number, sigma2 = 1) {
+  return on(parabola(), gaussian({ sigma2 }), { h, c: 1000, T });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}

@@ -42,6 +42,9 @@ export default theorem({
     },
   },
   without: {
-    'component-minima': { counterexample: on(apart, { S: 0.1 }), reason: 'the interpolation error S is larger than assumed' },
+    'component-minima': {
+      counterexample: on(apart, { S: 0.1 }),
+      reason: 'the interpolation error S is larger than assumed',
+    },
   },
 });

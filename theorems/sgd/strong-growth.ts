@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, multiplicative, quadratic } from 'boundlab/scenarios';
 
-const bowl = (spectrum: number[], size: number, T: number) =>
-  on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
-
 export default theorem({
   title: 'SGD under the strong growth condition',
   summary:
@@ -19,7 +16,6 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'strong-growth(rho)'],
   method: stochasticGradientDescent,
   parameters: { eta: '1/(rho*L)' },
-  testRanges: { T: '1..6' },
   symbols: { rho: 'constant of the strong growth condition' },
   claims: {
     gradients: {
@@ -35,6 +31,7 @@ export default theorem({
     },
     values: {
       claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
+      assumes: ['pl(mu)', 'minimizer'],
       standing: 'vaswani2019, Theorems 3 and 4',
       proof: {
         assuming: ['mu < L'],
@@ -66,11 +63,12 @@ export default theorem({
           },
         ],
       },
-      assumes: ['pl(mu)', 'minimizer'],
       attainedAt: bowl([1], 1, 8),
       mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate that is 10% faster' },
     },
   },
+
+  testRanges: { T: '1..6' },
   without: {
     'strong-growth': {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
@@ -78,3 +76,7 @@ export default theorem({
     },
   },
 });
+
+function bowl(spectrum: number[], size: number, T: number) {
+  return on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
+}

@@ -2,40 +2,6 @@ import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
 import { constantBias, noNoise, rademacher, stronglyConvexOnBox } from 'boundlab/scenarios';
 
-const square = (mu: number, start: number) =>
-  stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [start] });
-/** The first step crosses the minimizer, where the function is not differentiable. */
-const kink = on(
-  stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1, asymmetry: 0, start: [0.01] }),
-  noNoise({ sigma2: 0 }),
-);
-/** Every other iterate is close to -1/k and the others are 0, so the distances sum to a logarithm. */
-const oscillating = on(
-  stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1.01, asymmetry: 0, start: [0.01] }),
-  noNoise({ sigma2: 0 }),
-);
-
-const induction = {
-  from: 1,
-  feasible: ['x'],
-  invariant: '|x - x*|^2 <= G^2/(mu^2*k)',
-  start: {
-    'strongly-convex(x0, x*)': '2/mu',
-    'strongly-convex(x*, x0)': '2/mu',
-    'convex@h(x*, x0)': '2/mu',
-    'convex@h(x, x*)': '2',
-    'bounded-second-moment(0)': '1/mu^2',
-  },
-  step: {
-    invariant: '(k - 1)/(k + 1)',
-    'strongly-convex(x, x*)': '2*eta',
-    'strongly-convex(x*, x)': '2*eta',
-    'convex@h(x*, x)': '2*eta',
-    'convex@h(x+, x*)': '2',
-    'bounded-second-moment': 'eta^2',
-  },
-};
-
 export default theorem({
   title: 'Projected SGD, strongly convex: O(1/k) rate',
   summary:
@@ -51,13 +17,12 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '1/(mu*(k + 1))' }),
-  testRanges: { T: '1..20' },
   claims: {
     published: {
       claim: 'E[distSquared] <= 4*G^2/(mu^2*(k + 1))',
       standing: 'rakhlin2012, Lemma 1',
       proof: {
-        ...induction,
+        ...induction(),
         early: [
           {
             'strongly-convex(x, x*)': '2/mu',
@@ -72,29 +37,34 @@ export default theorem({
     distance: {
       claim: 'E[distSquared] <= G^2/(mu^2*k) when k >= 1',
       summary: 'a smaller constant',
-      proof: induction,
       standing:
         'derived: Let V_j = E|x_j - x*|^2 and c = G^2/mu^2. Strong convexity gives V_{j+1} <= (1 - 2/(j + 1)) V_j + c/(j + 1)^2. So V_1 <= c, and V_j <= c/j follows by induction.',
-      tightness: { 0.24: on(kink, { T: 2 }) },
+      proof: induction(),
+      tightness: { 0.24: on(kink(), { T: 2 }) },
       mutants: {
-        'G^2/(mu^2*k^2)': { counterexample: on(square(1, 1), rademacher({ B: 1 }), { T: 8 }), reason: 'claims the rate O(1/k^2)' },
+        'G^2/(mu^2*k^2)': {
+          counterexample: on(square(1, 1), rademacher({ B: 1 }), { T: 8 }),
+          reason: 'claims the rate O(1/k^2)',
+        },
       },
     },
     last: {
       claim: 'E[gap] <= G^2*(3/2 + log(k))/(mu*(k + 1)) when k >= 1',
-      standing: 'derived: docs/derivations.md#the-last-iterate-strongly-convex',
       summary: 'the gap of the last iterate',
-      tightness: { 0.49: on(kink, { T: 2 }) },
+      standing: 'derived: docs/derivations.md#the-last-iterate-strongly-convex',
+      tightness: { 0.49: on(kink(), { T: 2 }) },
     },
     suffix: {
       claim:
         'E[2/T*sum_{j<k} (f(x_j) - f* if j >= T/2 else 0)] <= (1 + log(2))*G^2/(mu*T) when k == T and mod(T, 2) == 0',
-      standing: 'derived: docs/derivations.md#the-last-iterate-strongly-convex',
       summary: 'the mean gap over the second half of the run, which bounds the gap of the suffix average',
-      tightness: { 0.4: on(kink, { T: 2 }) },
+      standing: 'derived: docs/derivations.md#the-last-iterate-strongly-convex',
+      tightness: { 0.4: on(kink(), { T: 2 }) },
     },
     average: {
       claim: 'E[avgGap] <= G^2*(1 + log(k))/(2*mu*k) when k >= 1',
+      summary: 'the gap of the plain average',
+      standing: 'hazan2007, Theorem 1',
       proof: {
         from: 1,
         feasible: ['x'],
@@ -108,19 +78,17 @@ export default theorem({
         },
         conclusion: { scale: 'k', 'jensen(mean_{j<k} x_j)': 'k' },
       },
-      standing: 'hazan2007, Theorem 1',
-      summary: 'the gap of the plain average',
       attainedAt: on(square(1, 1), noNoise({ sigma2: 0 }), { T: 1 }),
       mutants: {
         'G^2/(2*mu*k)': {
-          counterexample: on(oscillating, { T: 100 }),
+          counterexample: on(oscillating(), { T: 100 }),
           reason: 'omits the logarithm',
         },
         'G^2/(mu*k)': {
-          counterexample: on(oscillating, { T: 3000 }),
+          counterexample: on(oscillating(), { T: 3000 }),
           reason: 'a larger constant instead of the logarithm',
         },
-        'G^2*(1 + log(k))/(2*mu*k^1.5)': { counterexample: on(oscillating, { T: 100 }), reason: 'a faster rate' },
+        'G^2*(1 + log(k))/(2*mu*k^1.5)': { counterexample: on(oscillating(), { T: 100 }), reason: 'a faster rate' },
       },
       without: {
         'strongly-convex': {
@@ -134,6 +102,8 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..20' },
   examples: on(square(1, 1), noNoise({ sigma2: 0 }), { T: 20 }),
   without: {
     'strongly-convex': {
@@ -142,3 +112,40 @@ export default theorem({
     },
   },
 });
+
+function square(mu: number, start: number) {
+  return stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [start] });
+}
+
+/** The first step crosses the minimizer, where the function is not differentiable. */
+function kink() {
+  return on(stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1, asymmetry: 0, start: [0.01] }), noNoise({ sigma2: 0 }));
+}
+
+/** Every other iterate is close to -1/k and the others are 0, so the distances sum to a logarithm. */
+function oscillating() {
+  return on(stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1.01, asymmetry: 0, start: [0.01] }), noNoise({ sigma2: 0 }));
+}
+
+function induction() {
+  return {
+    from: 1,
+    feasible: ['x'],
+    invariant: '|x - x*|^2 <= G^2/(mu^2*k)',
+    start: {
+      'strongly-convex(x0, x*)': '2/mu',
+      'strongly-convex(x*, x0)': '2/mu',
+      'convex@h(x*, x0)': '2/mu',
+      'convex@h(x, x*)': '2',
+      'bounded-second-moment(0)': '1/mu^2',
+    },
+    step: {
+      invariant: '(k - 1)/(k + 1)',
+      'strongly-convex(x, x*)': '2*eta',
+      'strongly-convex(x*, x)': '2*eta',
+      'convex@h(x*, x)': '2*eta',
+      'convex@h(x+, x*)': '2',
+      'bounded-second-moment': 'eta^2',
+    },
+  };
+}

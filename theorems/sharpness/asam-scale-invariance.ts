@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const one = on({ W: [[2]], a: [0.3], c: [4], U: [[[0.2]]], v: [[0.1]], X: [[1]], y: [0] });
-
 export default theorem({
   title: 'Scale invariance of adaptive sharpness (ASAM)',
   summary:
@@ -16,19 +14,6 @@ export default theorem({
     ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
     ...{ m: '1..inf', W: '(-inf, inf)^(m x d)', a: '(-inf, inf)^m', c: '(0, inf)^m' },
     ...{ p: '1..inf', U: '(-inf, inf)^(p x m x d)', v: '(-inf, inf)^(p x m)' },
-  },
-  testRanges: {
-    n: '1..3',
-    d: '1..3',
-    m: '1..4',
-    p: '1..3',
-    X: '[-2, 2]^(n x d)',
-    y: '[-2, 2]^n',
-    W: '[-2, 2]^(m x d)',
-    a: '[-2, 2]^m',
-    U: '[-1, 1]^(p x m x d)',
-    v: '[-1, 1]^(p x m)',
-    c: '[0.1, 10]^m',
   },
   where: {
     'L(W, a)': "|max(X*W', 0)*a - y|^2/2",
@@ -48,13 +33,31 @@ export default theorem({
   claim: 'S(diag(c)*W, a/c) = S(W, a)',
   standing: 'kwon2021',
   scale: '1 + 2*L(W, a) + S(W, a)',
-  examples: one,
+
+  testRanges: {
+    n: '1..3',
+    d: '1..3',
+    m: '1..4',
+    p: '1..3',
+    X: '[-2, 2]^(n x d)',
+    y: '[-2, 2]^n',
+    W: '[-2, 2]^(m x d)',
+    a: '[-2, 2]^m',
+    U: '[-1, 1]^(p x m x d)',
+    v: '[-1, 1]^(p x m)',
+    c: '[0.1, 10]^m',
+  },
+  examples: one(),
   mutants: { '0': 'claims that adaptive sharpness is always 0' },
   without: {
     'perturbations proportional to the weights': {
       where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
-      counterexample: one,
+      counterexample: one(),
       reason: 'ordinary sharpness changes when the units are rescaled',
     },
   },
 });
+
+function one() {
+  return on({ W: [[2]], a: [0.3], c: [4], U: [[[0.2]]], v: [[0.1]], X: [[1]], y: [0] });
+}

@@ -31,7 +31,10 @@ export default theorem({
       standing: 'derived: By induction eta |x|^2 < 4, so the last term of the first claim is not positive.',
       attainedAt: on({ x0: [3, 0.1], eta: 0.38 }),
       without: {
-        'eta*|x_0|^2 < 4': { counterexample: on({ x0: [3, 0.1], eta: 0.5 }), reason: 'above the threshold 4, the iterates diverge' },
+        'eta*|x_0|^2 < 4': {
+          counterexample: on({ x0: [3, 0.1], eta: 0.5 }),
+          reason: 'above the threshold 4, the iterates diverge',
+        },
       },
     },
     total: {

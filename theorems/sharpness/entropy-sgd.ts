@@ -2,13 +2,6 @@ import { on, theorem } from 'boundlab';
 import { entropySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const exact = noNoise({ sigma2: 0 });
-const inner = { eta: 0.5, gamma: 8, tau: 0.125, alpha: 1, M: 2 };
-const descending = on(parabola(1), exact, inner, { eps: 0, T: 12 });
-const thermal = on(parabola(0), exact, inner, { eps: 1, T: 12 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), inner, { eps: 0, T: 12 });
-
 export default theorem({
   title: 'Entropy-SGD: non-convex, convex and PL',
   summary:
@@ -40,7 +33,6 @@ export default theorem({
     'c = (1 - 2*q^2)*(1 - (1 - alpha)^ceil(M/2))*(1 - (1 - tau*gamma)^ceil(M/2))',
     'B = 2*(q^2 + eta*L)*gamma*(tau*sigma2 + eps^2*d)/(1 - 2*q^2)',
   ],
-  testRanges: { T: '1..6', M: '1..4', gamma: '[3*L, 30*L]', eps: '[0, 1]' },
   symbols: {
     gamma: '$\\gamma$ scope [F/X^2]',
     tau: '$\\tau$ step size of the Langevin steps [X^2/F]',
@@ -56,9 +48,9 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(c*eta*k) + B when k >= 1',
       standing: 'derived: docs/derivations.md#entropy-sgd',
       mutants: {
-        '2*Delta/(c*eta*k) + B/5': { counterexample: noisy, reason: 'a fifth of the floor' },
+        '2*Delta/(c*eta*k) + B/5': { counterexample: noisy(), reason: 'a fifth of the floor' },
         '2*Delta/(eta*k) + B': {
-          counterexample: on(descending, { tau: 0.01 }),
+          counterexample: on(descending(), { tau: 0.01 }),
           reason: 'omits the factor c, which accounts for the inexact inner loop',
         },
       },
@@ -69,7 +61,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#entropy-sgd',
       mutants: {
-        'D^2/(4*c*eta*k) + B/(2*L)': { counterexample: descending, reason: 'half the first term' },
+        'D^2/(4*c*eta*k) + B/(2*L)': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     pl: {
@@ -78,15 +70,44 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/derivations.md#entropy-sgd',
       mutants: {
-        '(1 - c*eta*mu)^k*Delta + sigma2/mu': { counterexample: thermal, reason: 'omits the thermal noise from the floor' },
+        '(1 - c*eta*mu)^k*Delta + sigma2/mu': {
+          counterexample: thermal(),
+          reason: 'omits the thermal noise from the floor',
+        },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..6', M: '1..4', gamma: '[3*L, 30*L]', eps: '[0, 1]' },
+  examples: descending(),
   demo: {
     claim: 'pl',
-    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact, inner, { M: 5, alpha: 0.75, T: 100 }),
+    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact(), inner(), { M: 5, alpha: 0.75, T: 100 }),
     sweep: { eps: [1, 0.001] },
     note: 'The gradients are exact, so the floor comes only from the random perturbations.',
   },
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function inner() {
+  return { eta: 0.5, gamma: 8, tau: 0.125, alpha: 1, M: 2 };
+}
+
+function descending() {
+  return on(parabola(1), exact(), inner(), { eps: 0, T: 12 });
+}
+
+function thermal() {
+  return on(parabola(0), exact(), inner(), { eps: 1, T: 12 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), inner(), { eps: 0, T: 12 });
+}

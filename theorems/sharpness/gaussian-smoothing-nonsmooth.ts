@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { absoluteValues } from 'boundlab/scenarios';
 
-/** |x|, with two points on both sides of the kink. */
-const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s: '2*D', r: 's' });
-
 export default theorem({
   title: 'Gaussian smoothing of a Lipschitz function',
   summary:
@@ -14,11 +11,11 @@ export default theorem({
     'r. Duchi et al. have the smoothness constant G/s.',
   source: ['nesterov2017, Theorem 1', 'duchi2012'],
   tier: 'core',
+
   assumes: ['lipschitz(G)', 'minimizer'],
   method: ['y0 = x0 - r*∇f(x0)/|∇f(x0)|', 'u ~ normal', 'x+ = x + s*u', 'y+ = y + s*u'],
   parameters: { T: '1..1' },
   where: ['s > 0', 'r > 0'],
-  testRanges: { s: '[0.05*D, 3*D]', r: '[0.5*s, 2*s]' },
   when: 'D > 0',
   symbols: {
     s: 'smoothing width [X]',
@@ -29,14 +26,21 @@ export default theorem({
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
       standing:
         'derived: The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
-      tightness: { 0.9: kink },
-      mutants: { 'G/(2*s)*r^2': { counterexample: kink, reason: 'the constant 1/2 instead of sqrt(2/pi)' } },
+      tightness: { 0.9: kink() },
+      mutants: { 'G/(2*s)*r^2': { counterexample: kink(), reason: 'the constant 1/2 instead of sqrt(2/pi)' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
       standing: 'nesterov2017, Theorem 1',
-      tightness: { 0.75: on(kink, { s: '0.1*D' }) },
-      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink, { s: '0.1*D' }), reason: 'half the bound' } },
+      tightness: { 0.75: on(kink(), { s: '0.1*D' }) },
+      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink(), { s: '0.1*D' }), reason: 'half the bound' } },
     },
   },
+
+  testRanges: { s: '[0.05*D, 3*D]', r: '[0.5*s, 2*s]' },
 });
+
+/** |x|, with two points on both sides of the kink. */
+function kink() {
+  return on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s: '2*D', r: 's' });
+}

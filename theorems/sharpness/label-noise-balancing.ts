@@ -45,5 +45,11 @@ export default theorem({
     'sum_j (1 - eta*s^2*mean_m X_mj^2)*|u_j^2 - v_j^2|': 'the first power of the step',
     'when eta <= 1': { counterexample: on(fitted, { y: [-2], eta: 0.5 }), reason: 'steps of any length' },
   },
-  without: { 'the noise': { where: { xi: '0' }, counterexample: fitted, reason: 'without label noise, the gradient vanishes at an unbalanced minimum' } },
+  without: {
+    'the noise': {
+      where: { xi: '0' },
+      counterexample: fitted,
+      reason: 'without label noise, the gradient vanishes at an unbalanced minimum',
+    },
+  },
 });

@@ -33,10 +33,6 @@ const smoothed = experiment({
     };
   },
 });
-const parabola = (h: number) => smoothed({ half: [[h / 2]], t: [0], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
-
-const tilted = (h: number) => smoothed({ half: [[h / 2]], t: [0.3], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
-const bowl = smoothed({ half: rows('0.5 0; 0 0.5'), t: [0, 0], c: 0, b: [0, 0], p: 0, q: 0.5, B: 1 });
 
 export default theorem({
   title: 'Local entropy (Entropy-SGD): curvature and Moreau envelope',
@@ -73,8 +69,8 @@ export default theorem({
     },
     hilltops: {
       claim: '-bend <= L*gamma/(gamma - L)',
-      standing: 'derived: By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).',
       summary: 'negative curvature can increase',
+      standing: 'derived: By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).',
       attainedAt: parabola(-1),
       mutants: {
         'L*gamma/(gamma + L)': 'claims that negative curvature shrinks like positive curvature',
@@ -83,12 +79,12 @@ export default theorem({
     },
     below: {
       claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma)',
+      summary: 'local entropy is the Moreau envelope up to a term of order d/B',
       standing:
         'derived: Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
-      summary: 'local entropy is the Moreau envelope up to a term of order d/B',
       scale: '1/B',
       attainedAt: tilted(1),
-      mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl, reason: 'omits the dimension' } },
+      mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl(), reason: 'omits the dimension' } },
     },
     above: {
       claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma)',
@@ -100,3 +96,15 @@ export default theorem({
     },
   },
 });
+
+function parabola(h: number) {
+  return smoothed({ half: [[h / 2]], t: [0], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
+}
+
+function tilted(h: number) {
+  return smoothed({ half: [[h / 2]], t: [0.3], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
+}
+
+function bowl() {
+  return smoothed({ half: rows('0.5 0; 0 0.5'), t: [0, 0], c: 0, b: [0, 0], p: 0, q: 0.5, B: 1 });
+}

@@ -50,5 +50,11 @@ export default theorem({
     'gamma/2*bowl': 'the Moreau envelope, at temperature 0',
     'gamma/2*bowl + volume/B': 'twice the determinant',
   },
-  without: { 'a quadratic': { variant: { power: 2 }, counterexample: at, reason: 'the formula fails for the square of a quadratic' } },
+  without: {
+    'a quadratic': {
+      variant: { power: 2 },
+      counterexample: at,
+      reason: 'the formula fails for the square of a quadratic',
+    },
+  },
 });

@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
 
-const bowl = (start: number, q: number, M: number, T: number) =>
-  on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { eta: '1/L', s: `${q}*D`, M, T });
-
 export default theorem({
   title: 'Low-pass-filter SGD (LPF-SGD), smooth convex',
   summary:
@@ -19,7 +16,6 @@ export default theorem({
   method: ['y = x', 'M times: u ~ normal, y = y - eta/M*∇f(x + s*u)', 'x+ = y'],
   parameters: { M: '1..inf' },
   where: ['0 < eta <= 1/L', 's > 0', 'noise = eta*L^2*s^2*d/M', 'blur = L*s^2*d/2'],
-  testRanges: { T: '1..12', M: '1..4', s: '[0.01*D, 10*D]' },
   when: 'D > 0',
   symbols: {
     s: 'width of the filter [X]',
@@ -31,6 +27,7 @@ export default theorem({
   standing:
     'derived: The method is SGD on the smoothed loss F, which is convex and L-smooth, with variance at most L^2 s^2 d/M. The standard bound for eta <= 1/L gives a mean of F(x_j) - F(x*) over j = 1, ..., k of at most D^2/(2 eta k) plus eta times that variance. Finally f <= F <= f + L s^2 d/2, and x_0 adds Delta/k.',
 
+  testRanges: { T: '1..12', M: '1..4', s: '[0.01*D, 10*D]' },
   tightness: { 0.45: bowl(1, 0.01, 1, 1) },
   mutants: {
     '(D^2/(2*eta) + Delta)/k': { counterexample: bowl(0.1, 10, 1, 12), reason: 'omits the error floor' },
@@ -46,3 +43,7 @@ export default theorem({
   },
   examples: bowl(1, 0.01, 1, 8),
 });
+
+function bowl(start: number, q: number, M: number, T: number) {
+  return on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { eta: '1/L', s: `${q}*D`, M, T });
+}

@@ -2,12 +2,6 @@ import { on, theorem } from 'boundlab';
 import { lpfSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const exact = noNoise({ sigma2: 0 });
-const descending = on(parabola(1), exact, { eta: 1, s: 0.01, M: 1, T: 8 });
-const perturbed = on(parabola(0), exact, { eta: 1, s: 1, M: 1, T: 20 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { eta: 1, s: 0.01, M: 1, T: 20 });
-
 export default theorem({
   title: 'LPF-SGD with stochastic gradients: non-convex, convex and PL',
   summary:
@@ -27,16 +21,18 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: lpfSgd,
   where: ['0 < eta <= 1/L', 's > 0', 'M ∈ ℕ'],
-  testRanges: { T: '1..8', M: '1..3', s: '[0.001, 1]' },
   symbols: { s: 'width of the filter [X]', M: 'number of gradients per iteration' },
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d when k >= 1',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2/M': { counterexample: perturbed, reason: 'omits the term of the perturbations' },
-        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': { counterexample: noisy, reason: 'half the noise term' },
-        'Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d': { counterexample: descending, reason: 'half the first term' },
+        '2*Delta/(eta*k) + eta*L*sigma2/M': {
+          counterexample: perturbed(),
+          reason: 'omits the term of the perturbations',
+        },
+        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': { counterexample: noisy(), reason: 'half the noise term' },
+        'Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     convex: {
@@ -45,7 +41,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': { counterexample: perturbed, reason: 'half the floor' },
+        'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': { counterexample: perturbed(), reason: 'half the floor' },
       },
     },
     pl: {
@@ -55,17 +51,39 @@ export default theorem({
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
         '(1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(4*mu)': {
-          counterexample: perturbed,
+          counterexample: perturbed(),
           reason: 'half the floor',
         },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..8', M: '1..3', s: '[0.001, 1]' },
+  examples: descending(),
   demo: {
     claim: 'pl',
-    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact, { eta: 0.5, M: 4, T: 100 }),
+    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact(), { eta: 0.5, M: 4, T: 100 }),
     sweep: { s: [1, 0.001] },
     note: 'The gradients are exact, so the floor comes only from the random perturbations.',
   },
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function descending() {
+  return on(parabola(1), exact(), { eta: 1, s: 0.01, M: 1, T: 8 });
+}
+
+function perturbed() {
+  return on(parabola(0), exact(), { eta: 1, s: 1, M: 1, T: 20 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { eta: 1, s: 0.01, M: 1, T: 20 });
+}

@@ -49,5 +49,10 @@ export default theorem({
     'M*s^3*d/6': 'Taylor’s remainder at one standard deviation',
     'abs(rise - s^2*trace) <= M*s^3*d*sqrt(d + 2)/6': 'twice the penalty',
   },
-  without: { 'a second derivative': { variant: { power: 1 }, reason: 'at a nonsmooth point, the loss increases like s instead of s^2' } },
+  without: {
+    'a second derivative': {
+      variant: { power: 1 },
+      reason: 'at a nonsmooth point, the loss increases like s instead of s^2',
+    },
+  },
 });

@@ -1,7 +1,5 @@
 import { on, theorem } from 'boundlab';
 
-const unit = on({ X: [[1]], W: [[1]], v: [1], y: [1], a: 3 });
-
 export default theorem({
   title: 'Sharp minima can generalize: rescaling a ReLU network',
   summary:
@@ -25,16 +23,6 @@ export default theorem({
     v: '(-inf, inf)^m',
     a: '(0, inf)',
   },
-  testRanges: {
-    n: '1..4',
-    d: '1..3',
-    m: '1..4',
-    X: '[-1, 1]^(n x d)',
-    y: '[-1, 1]^n',
-    W: '[-1, 1]^(m x d)',
-    v: '[-1, 1]^m',
-    a: '[0.01, 100]',
-  },
   where: { 'h(U)': "max(X*U', 0)", 'L(u)': '|h(a*W)*u - y|^2/(2*n)' },
   symbols: {
     X: 'inputs',
@@ -51,17 +39,32 @@ export default theorem({
       claim: 'lambdaMax(∇²L(v/a)) >= a^2*|h(W)|_F^2/(n*m)',
       standing:
         'derived: The Hessian is a^2/n times the Gram matrix of the m columns of h(W). Its largest eigenvalue is at least its trace divided by m.',
-      attainedAt: unit,
+      attainedAt: unit(),
       mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'cubic growth' },
     },
     function: {
       claim: 'h(a*W)*(v/a) = h(W)*v',
-      standing: 'dinh2017',
       summary: 'the predictions on any inputs are unchanged',
+      standing: 'dinh2017',
       scale: '|X|_F*|W|_F*|v|',
       without: {
-        'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: unit, reason: 'tanh is not homogeneous' },
+        'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: unit(), reason: 'tanh is not homogeneous' },
       },
     },
   },
+
+  testRanges: {
+    n: '1..4',
+    d: '1..3',
+    m: '1..4',
+    X: '[-1, 1]^(n x d)',
+    y: '[-1, 1]^n',
+    W: '[-1, 1]^(m x d)',
+    v: '[-1, 1]^m',
+    a: '[0.01, 100]',
+  },
 });
+
+function unit() {
+  return on({ X: [[1]], W: [[1]], v: [1], y: [1], a: 3 });
+}

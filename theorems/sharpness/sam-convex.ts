@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticSam } from 'boundlab/methods';
 import { noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-/** After one step the iterates alternate between -rho and rho. */
-const descending = on(parabola(1), noNoise({ sigma2: 0 }), { eta: 1, rho: 0.3, T: 12 });
-
 export default theorem({
   title: 'Stochastic SAM, smooth convex',
   summary:
@@ -21,16 +17,26 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: stochasticSam,
   where: ['0 < eta <= 1/L', 'rho > 0'],
-  testRanges: { T: '1..8', rho: '[0.001, 1]' },
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
   standing:
     'derived: Apply docs/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
+
+  testRanges: { T: '1..8', rho: '[0.001, 1]' },
   mutants: {
     'D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/4': {
-      counterexample: descending,
+      counterexample: descending(),
       reason: 'half the term of the radius',
     },
   },
-  examples: descending,
+  examples: descending(),
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+/** After one step the iterates alternate between -rho and rho. */
+function descending() {
+  return on(parabola(1), noNoise({ sigma2: 0 }), { eta: 1, rho: 0.3, T: 12 });
+}

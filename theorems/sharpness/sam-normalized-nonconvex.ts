@@ -2,10 +2,6 @@ import { on, theorem } from 'boundlab';
 import { sharpnessAwareMinimization } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-/** x^2/2 with eta = 1: after the first step x jumps between rho and -rho. */
-const bouncing = (r: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: `${r}*sqrt(Delta/L)`, T });
-
 export default theorem({
   title: 'Sharpness-aware minimization (SAM), smooth non-convex',
   summary:
@@ -18,19 +14,23 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below'],
   method: sharpnessAwareMinimization,
   where: ['0 < eta <= 1/L', 'rho >= 0', 'start = 2*Delta/(eta*k)', 'floor = L^2*rho^2'],
-  testRanges: { T: '1..50', rho: '[0, 5*sqrt(Delta/L)]' },
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'meanGradSquared <= start + floor when k >= 1',
   standing: 'si2023, for eta = 1/L',
+
+  testRanges: { T: '1..50', rho: '[0, 5*sqrt(Delta/L)]' },
   proof: {
     invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta/2*floor',
     step: { 'descent(x, x+)': '1', 'smooth(x, query(k, 2))': 'eta/2', normalized: 'eta*L^2*rho^2/2' },
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
-
   attainedAt: bouncing(0, 1),
   examples: [bouncing(5, 50), bouncing(0.1, 10)],
-  mutants: { start: 'omits the error floor', 'start + floor/2': 'half the floor', 'start/2 + floor': 'half the first term' },
+  mutants: {
+    start: 'omits the error floor',
+    'start + floor/2': 'half the floor',
+    'start/2 + floor': 'half the first term',
+  },
   without: {
     smooth: {
       counterexample: on(bouncing(0.5, 50), { L: 0.4 }),
@@ -38,3 +38,8 @@ export default theorem({
     },
   },
 });
+
+/** x^2/2 with eta = 1: after the first step x jumps between rho and -rho. */
+function bouncing(r: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: `${r}*sqrt(Delta/L)`, T });
+}

@@ -2,11 +2,6 @@ import { on, theorem } from 'boundlab';
 import { stochasticSam } from 'boundlab/methods';
 import { quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number, B: number, at: { rho: string; eta: string; T: number }) =>
-  on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B }), at);
-/** From near the minimizer, with noise that is larger than the radius. */
-const noisy = parabola(0.01, 1, { rho: '42*sqrt(Delta/L)', eta: '1/L', T: 100 });
-
 export default theorem({
   title: 'Stochastic SAM, smooth non-convex',
   summary:
@@ -30,20 +25,20 @@ export default theorem({
     'radius = L^2*rho^2',
     'noise = 2*L*eta*(sigma2 + L^2*rho^2)',
   ],
-  testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
   standing:
     'derived: The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
 
+  testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
   tightness: { 0.99: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
   mutants: {
-    'start + radius': { counterexample: noisy, reason: 'omits the noise term' },
+    'start + radius': { counterexample: noisy(), reason: 'omits the noise term' },
     'start + 2*L*eta*sigma2': {
       counterexample: parabola(0.01, 0.5, { rho: '70*sqrt(Delta/L)', eta: '1/L', T: 100 }),
       reason: 'omits the terms of the radius',
     },
-    'start + radius + noise/2': { counterexample: noisy, reason: 'half the noise term' },
+    'start + radius + noise/2': { counterexample: noisy(), reason: 'half the noise term' },
   },
   examples: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 6 }),
   without: {
@@ -53,3 +48,12 @@ export default theorem({
     },
   },
 });
+
+function parabola(start: number, B: number, at: { rho: string; eta: string; T: number }) {
+  return on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B }), at);
+}
+
+/** From near the minimizer, with noise that is larger than the radius. */
+function noisy() {
+  return parabola(0.01, 1, { rho: '42*sqrt(Delta/L)', eta: '1/L', T: 100 });
+}

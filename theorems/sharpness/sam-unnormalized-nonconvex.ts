@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { unnormalizedSam } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-const bowl = on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: '0.3/L', T: 50 });
-
 export default theorem({
   title: 'Unnormalized SAM, smooth non-convex: O(1/k) rate',
   summary:
@@ -15,20 +13,30 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below'],
   method: unnormalizedSam,
   where: ['0 < eta <= 1/L', '0 <= rho < 1/L'],
-  testRanges: { T: '1..50', rho: '[0, 0.95/L]' },
   symbols: { rho: 'size of the ascent step [X^2/F]' },
   claim: 'meanGradSquared <= 2*Delta/(eta*k*(1 - rho^2*L^2)) when k >= 1',
   standing:
     'derived: The direction is within L rho |∇f(x)| of the gradient, so a step gains at least eta (1 - L^2 rho^2) |∇f(x)|^2/2. Sum over the iterations.',
+
+  testRanges: { T: '1..50', rho: '[0, 0.95/L]' },
   proof: {
     invariant: 'gap + eta*(1 - rho^2*L^2)/2*sum_{j<k} |∇f(x_j)|^2 <= Delta',
     step: { 'descent(x, x+)': '1', 'smooth(x, x + rho*∇f(x))': 'eta/2' },
     conclusion: { scale: 'eta*(1 - rho^2*L^2)/2*k', 'bounded-below(x)': '1' },
   },
-
-  attainedAt: bowl,
-  mutants: { '2*Delta/(eta*k)': 'omits the factor 1 - rho^2 L^2 that the ascent step causes', 'Delta/(eta*k*(1 - rho^2*L^2))': 'half the bound' },
+  attainedAt: bowl(),
+  mutants: {
+    '2*Delta/(eta*k)': 'omits the factor 1 - rho^2 L^2 that the ascent step causes',
+    'Delta/(eta*k*(1 - rho^2*L^2))': 'half the bound',
+  },
   without: {
-    smooth: { counterexample: on(bowl, { L: 0.4 }), reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit' },
+    smooth: {
+      counterexample: on(bowl(), { L: 0.4 }),
+      reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit',
+    },
   },
 });
+
+function bowl() {
+  return on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: '0.3/L', T: 50 });
+}

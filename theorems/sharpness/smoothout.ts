@@ -2,12 +2,6 @@ import { on, theorem } from 'boundlab';
 import { smoothOut } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => quadratic({ spectrum: [1], start: [start] });
-const exact = noNoise({ sigma2: 0 });
-const descending = on(parabola(1), exact, { eta: 1, a: 0.01, T: 8 });
-const perturbed = on(parabola(0), exact, { eta: 1, a: 1, T: 20 });
-const noisy = on(parabola(0), rademacher({ B: 1 }), { eta: 1, a: 0.01, T: 20 });
-
 export default theorem({
   title: 'SmoothOut: non-convex, convex and PL',
   summary:
@@ -26,16 +20,18 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: smoothOut,
   where: ['0 < eta <= 1/L', 'a > 0'],
-  testRanges: { T: '1..8', a: '[0.001, 1]' },
   symbols: { a: 'largest perturbation of a coordinate [X]' },
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2 + L^2*a^2*d/3 when k >= 1',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2': { counterexample: perturbed, reason: 'omits the term of the perturbations' },
-        '2*Delta/(eta*k) + eta*L*sigma2/2 + L^2*a^2*d/3': { counterexample: noisy, reason: 'half the noise term' },
-        'Delta/(eta*k) + eta*L*sigma2 + L^2*a^2*d/3': { counterexample: descending, reason: 'half the first term' },
+        '2*Delta/(eta*k) + eta*L*sigma2': {
+          counterexample: perturbed(),
+          reason: 'omits the term of the perturbations',
+        },
+        '2*Delta/(eta*k) + eta*L*sigma2/2 + L^2*a^2*d/3': { counterexample: noisy(), reason: 'half the noise term' },
+        'Delta/(eta*k) + eta*L*sigma2 + L^2*a^2*d/3': { counterexample: descending(), reason: 'half the first term' },
       },
     },
     convex: {
@@ -44,7 +40,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
-        'D^2/(2*eta*k) + (eta*sigma2 + L*a^2*d/3)/4': { counterexample: perturbed, reason: 'half the floor' },
+        'D^2/(2*eta*k) + (eta*sigma2 + L*a^2*d/3)/4': { counterexample: perturbed(), reason: 'half the floor' },
       },
     },
     pl: {
@@ -54,24 +50,46 @@ export default theorem({
       standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
       mutants: {
         '(1 - eta*mu)^k*Delta + (eta*L*sigma2 + L^2*a^2*d/3)/(4*mu)': {
-          counterexample: perturbed,
+          counterexample: perturbed(),
           reason: 'half the floor',
         },
       },
     },
   },
-  examples: descending,
+
+  testRanges: { T: '1..8', a: '[0.001, 1]' },
+  examples: descending(),
   without: {
     'removal of the perturbation': {
       method: ['u ~ uniform', 'y = x + a*(2*u - 1)', 'x+ = y - eta*g(y)'],
-      counterexample: on(perturbed, { eta: 0.05, T: 40 }),
+      counterexample: on(perturbed(), { eta: 0.05, T: 40 }),
       reason: 'the perturbations add up to a random walk',
     },
   },
   demo: {
     claim: 'pl',
-    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact, { eta: 0.5, T: 100 }),
+    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact(), { eta: 0.5, T: 100 }),
     sweep: { a: [1, 0.001] },
     note: 'The gradients are exact, so the floor comes only from the random perturbations.',
   },
 });
+
+function parabola(start: number) {
+  return quadratic({ spectrum: [1], start: [start] });
+}
+
+function exact() {
+  return noNoise({ sigma2: 0 });
+}
+
+function descending() {
+  return on(parabola(1), exact(), { eta: 1, a: 0.01, T: 8 });
+}
+
+function perturbed() {
+  return on(parabola(0), exact(), { eta: 1, a: 1, T: 20 });
+}
+
+function noisy() {
+  return on(parabola(0), rademacher({ B: 1 }), { eta: 1, a: 0.01, T: 20 });
+}

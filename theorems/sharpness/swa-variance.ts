@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { quadratic, rademacher } from 'boundlab/scenarios';
 
-const parabola = (start: number, T: number) =>
-  on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B: 1 }), { eta: '0.3/L', c: 2, T });
-
 export default theorem({
   title: 'Stochastic weight averaging (SWA) on a quadratic: O(1/k) error',
   summary:
@@ -19,7 +16,6 @@ export default theorem({
   method: ['y = x', 'c times: y = y - eta*g(y)', 'x+ = y'],
   parameters: { c: '1..inf' },
   where: ['0 < eta <= 1/L', 'r = (1 - eta*mu)^c', 'V = eta*sigma2/(mu*(2 - eta*mu))'],
-  testRanges: { T: '1..4', c: '1..2' },
   symbols: {
     c: 'steps between two snapshots',
     r: 'correlation of consecutive snapshots along the direction of smallest curvature',
@@ -29,6 +25,7 @@ export default theorem({
   standing:
     'derived: The error is linear in the initial error and the noise. Between snapshots it contracts by r and receives uncorrelated noise of variance at most (1 - r^2) V. In the average, the initial error has a weight of at most r (1 - r^k)/((1 - r) k), and each noise term one of at most (1 - r^k)/((1 - r) k).',
 
+  testRanges: { T: '1..4', c: '1..2' },
   attainedAt: parabola(0.1, 1),
   mutants: {
     '(r/(1 - r)*D/k)^2 + V/k': {
@@ -39,3 +36,7 @@ export default theorem({
   },
   examples: parabola(10, 4),
 });
+
+function parabola(start: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B: 1 }), { eta: '0.3/L', c: 2, T });
+}

@@ -23,5 +23,10 @@ export default theorem({
 
   tightness: { 0.98: on(sharp, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
   mutants: { '2': { counterexample: sharp, reason: 'at the edge after one step' } },
-  without: { 'eta*|x0|^2 <= 3': { counterexample: on(sharp, { eta: 4.5, T: 5 }), reason: 'starting at the peak learning rate makes the iterates diverge' } },
+  without: {
+    'eta*|x0|^2 <= 3': {
+      counterexample: on(sharp, { eta: 4.5, T: 5 }),
+      reason: 'starting at the peak learning rate makes the iterates diverge',
+    },
+  },
 });

@@ -13,10 +13,6 @@ const ringWeights: Mixing = (to, from, M, _, number) => {
 const ring = nodes(ringWeights);
 const THIRDS: Readonly<Record<string, number>> = { w: 2 / 3, v: 0.5 };
 const onRing = mixedSgd((to, from, M) => ringWeights(to, from, M, 0, (symbol) => THIRDS[symbol]));
-/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-const signs = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), ring({ sample: rows('0 0; 0 0'), by: 1 }));
-const hill = on(hilltops({ linearTerms: [0, 0.1, -0.1], start: 0 }), ring({ sample: rows('1 0; 0 0'), by: 2 }));
-const flip = (T: number, w: number) => on(signs, { T, eta: '1/L', w, v: 0 });
 
 export default theorem({
   title: 'Stability of decentralized SGD, smooth convex',
@@ -30,11 +26,11 @@ export default theorem({
   source: 'lebars2024',
   tier: 'core',
   survey: { method: 'd-psgd', setting: 'generalization', order: 'ηT/n', note: 'convex losses' },
+
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: ring,
   parameters: { w: '[0, 1]', v: '[0, 1]' },
   where: ['0 < eta <= 2/L'],
-  testRanges: { T: '1..3' },
   symbols: {
     gap: GAP,
     w: 'total weight of the neighbors',
@@ -43,7 +39,8 @@ export default theorem({
     n: 'number of examples per node',
     separation:
       '$\\frac{1}{M} \\sum_i \\mathbb{E}[\\|w_i - v_i\\|]$ distance of the last weights w and v for two samples that differ in one example, on average over nodes and orders [X]',
-    first: '$\\mathbb{E}[\\|w_1 - v_1\\|]$ expected distance of the two runs at the node that holds the replaced example [X]',
+    first:
+      '$\\mathbb{E}[\\|w_1 - v_1\\|]$ expected distance of the two runs at the node that holds the replaced example [X]',
   },
   claims: {
     average: {
@@ -51,31 +48,52 @@ export default theorem({
       standing:
         'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/n, and then adds at most 2 eta G to that sum.',
       attainedAt: [flip(1, 0.5), flip(4, 0.1)],
-      mutants: { 'G*eta*T/(M*n)': 'half the bound', 'first <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node' },
+      mutants: {
+        'G*eta*T/(M*n)': 'half the bound',
+        'first <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node',
+      },
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/(M*n)',
+      summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
-      summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
       tightness: { 0.49: flip(3, 0.5) },
       mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
     node: {
       claim: 'first <= 2*G*eta*T/n',
-      standing: 'derived: One distance is at most the sum that the first claim bounds.',
       summary: 'the node that holds the replaced example',
+      standing: 'derived: One distance is at most the sum that the first claim bounds.',
       attainedAt: flip(4, 0),
       mutants: { '4/3*G*eta*T/n': 'two thirds of the bound' },
     },
   },
+
+  testRanges: { T: '1..3' },
   without: {
     'a doubly stochastic mixing matrix': {
       variant: { mixing: (to, from) => (to === 0 ? Number(from === 0) : 0.5) },
       counterexample: flip(4, 0.5),
       reason: 'the node with the replaced example sends but never receives, so it dominates the average',
     },
-    convex: { counterexample: on(hill, { T: 5, eta: '2/L', w: 0.5, v: 0 }), reason: 'near a local maximum, a common example also drives the runs apart' },
+    convex: {
+      counterexample: on(hill(), { T: 5, eta: '2/L', w: 0.5, v: 0 }),
+      reason: 'near a local maximum, a common example also drives the runs apart',
+    },
   },
   demo: gapDemo(onRing({ eta: 'eta' }), { eta: '0.2/L', T: 200, ...THIRDS }, 4),
 });
+
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), ring({ sample: rows('0 0; 0 0'), by: 1 }));
+}
+
+function hill() {
+  return on(hilltops({ linearTerms: [0, 0.1, -0.1], start: 0 }), ring({ sample: rows('1 0; 0 0'), by: 2 }));
+}
+
+function flip(T: number, w: number) {
+  return on(signs(), { T, eta: '1/L', w, v: 0 });
+}

@@ -6,12 +6,6 @@ import { GAP, gapDemo } from './gapDemo.js';
 
 const method = entropySgd({ eta: 'eta', gamma: 'gamma', tau: 'tau', alpha: 'alpha', eps: 'eps', M: 'K' });
 const runs = neighbouringDatasetRuns(method);
-/** The losses w and -w. */
-const signs = on(
-  linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-  runs({ sample: [0, 0, 0], place: 0, by: 1 }),
-  { eta: 0.25, gamma: 4, tau: 0.2, alpha: 1, eps: 0.1, K: 3, T: 3 },
-);
 
 export default theorem({
   title: 'Generalization of Entropy-SGD, smooth convex',
@@ -30,7 +24,6 @@ export default theorem({
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
   where: ['gamma > 0', '0 < eta <= 1/gamma', '0 < tau <= 1/(gamma + L/2)', '0 < alpha <= 1', 'eps >= 0', 'K ∈ ℕ'],
-  testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
   symbols: {
     gap: GAP,
     gamma: '$\\gamma$ scope [F/X^2]',
@@ -44,9 +37,24 @@ export default theorem({
       claim: 'gap <= 2*G^2*eta*T/n',
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
-      tightness: { 0.49: signs },
+      tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
     },
   },
+
+  testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
   demo: gapDemo(method, { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 60 }),
 });
+
+/** The losses w and -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+    eta: 0.25,
+    gamma: 4,
+    tau: 0.2,
+    alpha: 1,
+    eps: 0.1,
+    K: 3,
+    T: 3,
+  });
+}

@@ -46,13 +46,6 @@ const sampled = experiment({
   },
 });
 
-/** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
-const flip = (n: number) =>
-  on(
-    linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-    neighbours({ sample: tabulate(n, () => 0), by: 1, mu: 0.5 }),
-  );
-
 export default theorem({
   title: 'Uniform stability of regularized empirical risk minimization',
   summary:
@@ -61,9 +54,9 @@ export default theorem({
   notes: 'This is twice the bound of Bousquet and Elisseeff for removing one example.',
   source: ['bousquet2002', 'shalev2010'],
   tier: 'core',
+
   assumes: ['finite-sum', 'convex@each', 'lipschitz(G)@each'],
   experiment: neighbours,
-
   when: 'd <= 3', // The theorem holds in any dimension, but the ellipsoid method that finds the minimizers is slow.
   symbols: {
     n: 'number of examples',
@@ -81,14 +74,24 @@ export default theorem({
     },
     weights: {
       claim: 'moved <= 2*G/(mu*n)',
+      summary: 'the distance of the two minimizers',
       standing:
         'derived: Add the strong convexity inequalities of the two objectives at each other’s minimizers. The common terms cancel, which leaves mu |w - v|^2 <= 2 G |w - v|/n.',
-      summary: 'the distance of the two minimizers',
       attainedAt: [flip(1), flip(8)],
-      mutants: { 'G/(mu*n)': 'uses the constant for removing an example instead of replacing it', '2*G/(mu*(n + 1))': 'replaces n by n + 1' },
+      mutants: {
+        'G/(mu*n)': 'uses the constant for removing an example instead of replacing it',
+        '2*G/(mu*(n + 1))': 'replaces n by n + 1',
+      },
     },
   },
-  without: { 'the penalty': { variant: { penalty: 0.001 }, counterexample: flip(8), reason: 'with a thousandth of the penalty, the minimizer moves 1,000 times as far' } },
+
+  without: {
+    'the penalty': {
+      variant: { penalty: 0.001 },
+      counterexample: flip(8),
+      reason: 'with a thousandth of the penalty, the minimizer moves 1,000 times as far',
+    },
+  },
   demo: {
     experiment: sampled,
     on: ({ n }) => on(plantedClassification({ n: 5000, d: 3 }), sampled({ n, mu: 0.1 })),
@@ -98,3 +101,11 @@ export default theorem({
     yLabel: 'expected distance of the two minimizers',
   },
 });
+
+/** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
+function flip(n: number) {
+  return on(
+    linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
+    neighbours({ sample: tabulate(n, () => 0), by: 1, mu: 0.5 }),
+  );
+}

@@ -40,7 +40,11 @@ export default theorem({
     '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { counterexample: fair, reason: 'a rate 1/n' },
   },
   without: {
-    'independent examples': { where: { Z: '(U_1 < p)*1_n' }, counterexample: fair, reason: 'with copies of one example, the empirical risk does not concentrate' },
+    'independent examples': {
+      where: { Z: '(U_1 < p)*1_n' },
+      counterexample: fair,
+      reason: 'with copies of one example, the empirical risk does not concentrate',
+    },
     'losses in [0, 1]': { where: { 'l(z)': '10*|w - z|' }, counterexample: fair, reason: 'losses up to 10' },
   },
 });

@@ -7,13 +7,6 @@ import { nodes } from './nodes.js';
 
 /** Every H steps all workers take the mean of their weights. */
 const workers = nodes((to, from, M, t, number) => ((t + 1) % number('H') === 0 ? 1 / M : Number(to === from)));
-/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-const signs = on(
-  linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-  workers({ sample: rows('0 0; 0 0'), by: 1 }),
-);
-const hill = on(hilltops({ linearTerms: [0, 0.1, -0.1], start: 0 }), workers({ sample: rows('1 0; 0 0'), by: 2 }));
-const flip = (T: number) => on(signs, { T, eta: '1/L', H: 2 });
 
 export default theorem({
   title: 'Stability of local SGD, smooth convex',
@@ -25,11 +18,11 @@ export default theorem({
   source: 'hardt2016',
   tier: 'core',
   survey: { method: 'local-sgd', setting: 'generalization', order: 'ηT/n', note: 'convex losses' },
+
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: workers,
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 2/L'],
-  testRanges: { T: '1..3', H: '1..3' },
   symbols: {
     gap: GAP,
     M: 'number of workers [1]',
@@ -48,20 +41,38 @@ export default theorem({
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/(M*n)',
+      summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
-      summary: 'the expected generalization gap',
       tightness: { 0.49: flip(3) },
       mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
   },
+
+  testRanges: { T: '1..3', H: '1..3' },
   without: {
     'equal weights in the average': {
       variant: { mixing: (_, from) => (from === 0 ? 0.9 : 0.1) },
       counterexample: flip(2),
       reason: 'the worker with the replaced example has the weight 0.9, so the average moves further',
     },
-    convex: { counterexample: on(hill, { T: 5, eta: '2/L', H: 1 }), reason: 'near a local maximum, a common example also drives the runs apart' },
+    convex: {
+      counterexample: on(hill(), { T: 5, eta: '2/L', H: 1 }),
+      reason: 'near a local maximum, a common example also drives the runs apart',
+    },
   },
   demo: gapDemo(localGradientDescent({ eta: 'eta' }), { eta: '0.2/L', T: 200, H: 10 }, 4),
 });
+
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), workers({ sample: rows('0 0; 0 0'), by: 1 }));
+}
+
+function hill() {
+  return on(hilltops({ linearTerms: [0, 0.1, -0.1], start: 0 }), workers({ sample: rows('1 0; 0 0'), by: 2 }));
+}
+
+function flip(T: number) {
+  return on(signs(), { T, eta: '1/L', H: 2 });
+}

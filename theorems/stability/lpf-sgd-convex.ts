@@ -5,12 +5,6 @@ import { GAP, gapDemo } from './gapDemo.js';
 
 const lpfSgd = method({ title: 'LPF-SGD', steps: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'] })({ eta: 'eta' });
 const runs = neighbouringDatasetRuns(lpfSgd);
-/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-const signs = on(
-  linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-  runs({ sample: [0, 0, 0], place: 0, by: 1 }),
-  { eta: '1/L', s: 1, T: 3 },
-);
 
 export default theorem({
   title: 'Stability of LPF-SGD, smooth convex',
@@ -28,7 +22,6 @@ export default theorem({
   experiment: runs,
   parameters: { s: '[0, inf)' },
   where: ['0 < eta <= 2/L'],
-  testRanges: { T: '1..3', s: '[0, 2]' },
   symbols: {
     s: 'standard deviation of the perturbation of each weight [X]',
     gap: GAP,
@@ -40,18 +33,20 @@ export default theorem({
       claim: 'separation <= 2*G*eta*T/n',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
-      attainedAt: signs,
+      attainedAt: signs(),
       mutants: { 'G*eta*T/n': 'half the bound' },
     },
     gap: {
       claim: 'gap <= 2*G^2*eta*T/n',
+      summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
-      summary: 'the expected generalization gap',
-      tightness: { 0.49: signs },
+      tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
+
+  testRanges: { T: '1..3', s: '[0, 2]' },
   without: {
     convex: {
       counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [0, 1], place: 1, by: 2 }), {
@@ -64,3 +59,12 @@ export default theorem({
   },
   demo: gapDemo(lpfSgd, { eta: '0.4/L', s: 0.1, T: 200 }),
 });
+
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+    eta: '1/L',
+    s: 1,
+    T: 3,
+  });
+}

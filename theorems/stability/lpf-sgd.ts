@@ -24,12 +24,6 @@ const neighbours = experiment({
     return { n, change: Math.max(...changes), curvature: Math.abs(bend(dot(start, all[0]))) };
   },
 });
-/** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
-const stuck = on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9] }), {
-  s: 0.05,
-  T: 1,
-  c: 1,
-});
 
 export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',
@@ -52,7 +46,6 @@ export default theorem({
 
   experiment: neighbours,
   parameters: { c: '(0, inf)', s: '(0, inf)', beta: 'sqrt(2/pi)/s' },
-  testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
   symbols: {
     s: '$\\sigma$ standard deviation of the noise in each weight',
     n: 'number of examples',
@@ -67,20 +60,31 @@ export default theorem({
       claim: 'change <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       standing:
         'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is beta-smooth by the second claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
-      tightness: { 0.5: stuck },
+      tightness: { 0.5: stuck() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
-          counterexample: stuck,
+          counterexample: stuck(),
           reason: 'an extra factor 1/n',
         },
       },
     },
     smooth: {
       claim: 'curvature <= sqrt(2/pi)/s',
-      standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
       summary: 'the curvature of the smoothed loss',
-      attainedAt: on(stuck, neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
+      standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
+      attainedAt: on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
       mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
     },
   },
+
+  testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 });
+
+/** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
+function stuck() {
+  return on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9] }), {
+    s: 0.05,
+    T: 1,
+    c: 1,
+  });
+}

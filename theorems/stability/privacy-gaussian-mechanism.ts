@@ -35,7 +35,10 @@ export default theorem({
       tightness: { 0.2: lax },
       mutants: { 'delta/10': { counterexample: lax, reason: 'a tenth of the probability' } },
       without: {
-        eps: { counterexample: on(strict, { eps: 11 }), reason: 'for eps = 11, the classical noise level is too small' },
+        eps: {
+          counterexample: on(strict, { eps: 11 }),
+          reason: 'for eps = 11, the classical noise level is too small',
+        },
         'the sensitivity': {
           where: { s: 'sqrt(2*log(1.25/delta))/(2*eps)' },
           counterexample: strict,

@@ -33,7 +33,12 @@ export default theorem({
       standing: 'conjectured',
       attainedAt: on({ g: tabulate(40, () => 1) }),
       mutants: { 'log(T)/pi + 1': 'a little less' },
-      without: { 'the square-root factorization': { where: { a_i: '1' }, reason: 'with the prefix-sum matrix as the factor, the product of the norms is T' } },
+      without: {
+        'the square-root factorization': {
+          where: { a_i: '1' },
+          reason: 'with the prefix-sum matrix as the factor, the product of the norms is T',
+        },
+      },
     },
     sums: {
       claim: 'C*(C*g) = A*g',

@@ -6,12 +6,6 @@ import { GAP, gapDemo } from './gapDemo.js';
 
 const sam = stochasticSam({ eta: 'eta' });
 const runs = neighbouringDatasetRuns(sam);
-/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-const signs = on(
-  linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-  runs({ sample: [0, 0, 0], place: 0, by: 1 }),
-  { eta: '1/L', rho: 0, T: 3 },
-);
 
 export default theorem({
   title: 'Stability of SAM, smooth convex',
@@ -29,7 +23,6 @@ export default theorem({
   experiment: runs,
   parameters: { rho: '[0, inf)' },
   where: ['0 < eta <= 2/L'],
-  testRanges: { T: '1..3', rho: '[0, 2]' },
   symbols: {
     rho: 'radius of the ascent step [X]',
     gap: GAP,
@@ -41,18 +34,20 @@ export default theorem({
       claim: 'separation <= eta*T*(2*G + L*rho*(T - 1))/n',
       standing:
         'derived: A step is within eta L rho of the nonexpansive step of SGD. So a common example adds at most 2 eta L rho to the distance, and only if the replaced one was drawn before, which at iteration t has probability at most t/n. The replaced example has probability 1/n and adds at most 2 eta G. Sum over t < T.',
-      attainedAt: signs,
+      attainedAt: signs(),
       mutants: { 'G*eta*T/n': 'half the bound of SGD' },
     },
     gap: {
       claim: 'gap <= G*eta*T*(2*G + L*rho*(T - 1))/n',
+      summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
-      summary: 'the expected generalization gap',
-      tightness: { 0.49: signs },
+      tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
+
+  testRanges: { T: '1..3', rho: '[0, 2]' },
   without: {
     convex: {
       counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [0, 1], place: 1, by: 2 }), {
@@ -65,3 +60,12 @@ export default theorem({
   },
   demo: gapDemo(sam, { eta: '0.2/L', rho: 0.05, T: 500 }),
 });
+
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+    eta: '1/L',
+    rho: 0,
+    T: 3,
+  });
+}

@@ -7,15 +7,6 @@ import { GAP, gapDemo } from './gapDemo.js';
 const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
 const sgd = heavy('mu');
 
-/** Linear losses: both examples have the loss w, and the replacement has the loss -w. */
-const signs = (beta: number) =>
-  on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: [0, 0], place: 0, by: 1 }), {
-    eta: '(1 - beta)/(L + mu)',
-    mu: '10*L',
-    beta,
-    T: 3,
-  });
-
 export default theorem({
   title: 'Stability of SGD with momentum, strongly convex',
   summary:
@@ -29,16 +20,11 @@ export default theorem({
   source: ['ramezani2024', 'attia2021'],
   tier: 'core',
   survey: { method: 'momentum', setting: 'generalization', order: '1/n', note: 'strongly convex losses' },
+
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: sgd,
   parameters: { beta: '[0, 1)' },
   where: ['mu > 0', '0 < eta <= (1 - beta)/(L + mu)', 'theta = (2 + L/mu)*beta*eta*(L + mu)/(1 - beta)^2'],
-  testRanges: {
-    T: '1..3',
-    beta: '[0, 0.95]',
-    mu: '[0.01*L, 10*L]',
-    eta: '[0.00001*(1 - beta)/(L + mu), (1 - beta)/(L + mu)]',
-  },
   when: 'theta < 1',
   symbols: {
     gap: GAP,
@@ -58,11 +44,18 @@ export default theorem({
     },
     gap: {
       claim: 'gap <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
-      standing: 'conjectured: it is G times the first claim',
       summary: 'the expected generalization gap',
+      standing: 'conjectured: it is G times the first claim',
       tightness: { 0.49: signs(0) },
       mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound without momentum' },
     },
+  },
+
+  testRanges: {
+    T: '1..3',
+    beta: '[0, 0.95]',
+    mu: '[0.01*L, 10*L]',
+    eta: '[0.00001*(1 - beta)/(L + mu), (1 - beta)/(L + mu)]',
   },
   without: {
     'strong convexity': {
@@ -78,3 +71,13 @@ export default theorem({
     T: 500,
   }),
 });
+
+/** Linear losses: both examples have the loss w, and the replacement has the loss -w. */
+function signs(beta: number) {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: [0, 0], place: 0, by: 1 }), {
+    eta: '(1 - beta)/(L + mu)',
+    mu: '10*L',
+    beta,
+    T: 3,
+  });
+}

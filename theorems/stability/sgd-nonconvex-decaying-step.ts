@@ -1,9 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
 
-/** Linear losses, of which the last has the opposite slope. */
-const opposed = on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, q: 16, b: 32, T: 1 });
-
 export default theorem({
   title: 'Uniform stability of SGD, smooth non-convex',
   summary:
@@ -14,10 +11,10 @@ export default theorem({
     'losses in [0, B] the minimum on the left has no effect, and B = 1 is the theorem of the source.',
   source: 'hardt2016, Theorem 3.12',
   tier: 'core',
+
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: ['i ~ 1..m', 'x+ = x - c/(k + 1)*∇f_i(x)', 'y0 = x0', 'j = n if i = 1 else i', 'y+ = y - c/(k + 1)*∇f_j(y)'],
   parameters: { m: '2..inf', q: '(0, inf)', c: 'q/L', b: '(0, inf)', B: 'b*G^2/L' },
-  testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
   when: 'm < n',
   symbols: {
     m: 'examples in a sample',
@@ -28,6 +25,13 @@ export default theorem({
   },
   claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
   standing: 'hardt2016, Theorem 3.12',
-  tightness: { 0.45: opposed },
+
+  testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
+  tightness: { 0.45: opposed() },
   mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
 });
+
+/** Linear losses, of which the last has the opposite slope. */
+function opposed() {
+  return on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, q: 16, b: 32, T: 1 });
+}

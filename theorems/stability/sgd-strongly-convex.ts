@@ -7,13 +7,6 @@ import { exactStability, UNIFORM_STABILITY } from './uniformStability.js';
 
 const method = sgdWithWeightDecay({ lambda: 'mu' });
 const sgd = exactStability(method);
-/** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
-const signs = (n: number, q: number, T: number) =>
-  on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: Array(n).fill(0), place: 0, by: 1 }), {
-    eta: '1/(L + mu)',
-    mu: `${q}*L`,
-    T,
-  });
 
 export default theorem({
   title: 'Uniform stability of SGD, strongly convex',
@@ -26,10 +19,10 @@ export default theorem({
     'on a bounded set.',
   source: 'hardt2016, Theorem 3.9',
   tier: 'core',
+
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: sgd,
   where: ['mu > 0', '0 < eta <= 1/(L + mu)'],
-  testRanges: { T: '1..3', mu: '[0.01*L, 10*L]' },
   symbols: {
     stability: UNIFORM_STABILITY,
     gap: GAP,
@@ -44,9 +37,9 @@ export default theorem({
     },
     finite: {
       claim: 'separation <= 2*G/(mu*n)*(1 - (1 - eta*mu)^T)',
+      summary: 'the expected distance of the two runs after T iterations',
       standing:
         'derived: A step on a common example contracts the distance by 1 - eta mu. With probability 1/n the examples differ, which adds at most 2 eta G. Unroll the recursion.',
-      summary: 'the expected distance of the two runs after T iterations',
       attainedAt: [signs(3, 0.1, 3), signs(2, 10, 3)],
       mutants: {
         'G/(mu*n)*(1 - (1 - eta*mu)^T)': 'half the bound',
@@ -55,13 +48,15 @@ export default theorem({
     },
     gap: {
       claim: 'gap <= 2*G^2/(mu*n)',
+      summary: 'the expected generalization gap',
       standing:
         'derived: Uniform stability bounds the expected generalization gap: see stability/replace-one-identity.',
-      summary: 'the expected generalization gap',
       tightness: { 0.49: signs(2, 10, 3) },
       mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound' },
     },
   },
+
+  testRanges: { T: '1..3', mu: '[0.01*L, 10*L]' },
   without: {
     convex: {
       counterexample: on(
@@ -78,3 +73,16 @@ export default theorem({
   },
   demo: gapDemo(method, { eta: '0.2/(L + mu)', mu: '0.02*L', T: 500 }),
 });
+
+/** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
+function signs(n: number, q: number, T: number) {
+  return on(
+    linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
+    sgd({ sample: Array(n).fill(0), place: 0, by: 1 }),
+    {
+      eta: '1/(L + mu)',
+      mu: `${q}*L`,
+      T,
+    },
+  );
+}

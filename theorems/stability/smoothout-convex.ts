@@ -6,12 +6,6 @@ import { GAP, gapDemo } from './gapDemo.js';
 
 const method = smoothOut({ eta: 'eta', a: 'a' });
 const runs = neighbouringDatasetRuns(method);
-/** The losses w and -w. */
-const signs = on(
-  linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-  runs({ sample: [0, 0, 0], place: 0, by: 1 }),
-  { eta: 1, a: 1, T: 3 },
-);
 
 export default theorem({
   title: 'Generalization of SmoothOut, smooth convex',
@@ -28,16 +22,26 @@ export default theorem({
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
   where: ['0 < eta <= 2/L', 'a >= 0'],
-  testRanges: { T: '1..3', a: '[0, 2]' },
   symbols: { gap: GAP, a: 'largest perturbation of a coordinate [X]' },
   claims: {
     gap: {
       claim: 'gap <= 2*G^2*eta*T/n',
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
-      tightness: { 0.49: signs },
+      tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
     },
   },
+
+  testRanges: { T: '1..3', a: '[0, 2]' },
   demo: gapDemo(method, { eta: 0.2, a: 0.2, T: 200 }),
 });
+
+/** The losses w and -w. */
+function signs() {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+    eta: 1,
+    a: 1,
+    T: 3,
+  });
+}

@@ -42,5 +42,10 @@ export default theorem({
 
   tightness: { 0.95: on(two, { m: 1, b: 1, h: 1, T: 40 }) },
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
-  without: { h: { counterexample: on(two, { m: 1, b: 1, h: 1.9, T: 40 }), reason: 'with a step size near 2/L, the iterates oscillate and converge slowly' } },
+  without: {
+    h: {
+      counterexample: on(two, { m: 1, b: 1, h: 1.9, T: 40 }),
+      reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
+    },
+  },
 });

@@ -3,14 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { sag } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const alike = (n: number) =>
-  tiltedQuadratics({
-    curvatures: tabulate(n, () => [1]),
-    linearTerms: tabulate(n, () => [0]),
-    minimizer: [0],
-    start: [1],
-  });
-
 export default theorem({
   title: 'SAG (stochastic average gradient): O(n/k) and linear rates',
   summary:
@@ -23,7 +15,6 @@ export default theorem({
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: sag,
   parameters: { eta: '1/(16*L)' },
-  testRanges: { T: '1..4' },
   where: { start: 'Delta + 4*L*D^2/n + sigma2/(16*L)' },
   symbols: { start: 'constant of the initial point [F]' },
   claims: {
@@ -34,8 +25,8 @@ export default theorem({
     },
     linear: {
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
-      standing: 'schmidt2017, Theorem 1',
       assumes: ['strongly-convex(mu)'],
+      standing: 'schmidt2017, Theorem 1',
       tightness: { 0.3: on(alike(4), { T: 1 }) },
       mutants: {
         '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the bound',
@@ -43,9 +34,20 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1..4' },
   examples: on(alike(2), { T: 40 }),
   informativeFrom: on(alike(2), { T: 321 }),
   without: {
     smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: 'the curvature is 200 times the assumed L' },
   },
 });
+
+function alike(n: number) {
+  return tiltedQuadratics({
+    curvatures: tabulate(n, () => [1]),
+    linearTerms: tabulate(n, () => [0]),
+    minimizer: [0],
+    start: [1],
+  });
+}

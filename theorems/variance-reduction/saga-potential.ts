@@ -66,7 +66,10 @@ export default theorem({
       counterexample: on(forgotten([1, 0]), { mu: 0.5 }),
       reason: 'the assumed mu is five times the true one',
     },
-    smooth: { counterexample: on(forgotten([0, 1]), { L: 0.1 }), reason: 'the curvature is ten times the assumed L, so the step overshoots' },
+    smooth: {
+      counterexample: on(forgotten([0, 1]), { L: 0.1 }),
+      reason: 'the curvature is ten times the assumed L, so the step overshoots',
+    },
     'the weight of the distance': {
       parameters: { c: '1/(8*eta*(1 - eta*mu)*n)' },
       reason: 'with a quarter of the weight, the table term grows by more than the distance term decreases',

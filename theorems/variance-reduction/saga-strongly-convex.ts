@@ -3,19 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { saga } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Quadratic components with the minimizer 0 and one row of eigenvalues each, started at the first unit vector. */
-const quadratics = (curvatures: number[][]) => {
-  const zeros = curvatures[0].map(() => 0);
-  return tiltedQuadratics({
-    curvatures,
-    linearTerms: curvatures.map(() => zeros),
-    minimizer: zeros,
-    start: zeros.with(0, 1),
-  });
-};
-/** Two identical components, started along the eigenvector of the eigenvalue mu. */
-const flat = (mu: number, L: number) => quadratics(tabulate(2, () => [mu, L]));
-
 export default theorem({
   title: 'SAGA, strongly convex: linear rate',
   summary:
@@ -31,13 +18,14 @@ export default theorem({
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: saga,
   parameters: { eta: '1/(3*L)', rate: 'min(1/(4*n), mu/(3*L))', memory: '2*n/(3*L)' },
-  testRanges: { T: '1..8' },
   symbols: {
     rate: '$r$ rate of convergence',
     memory: '$m$ weight of the initial error of the gradient table',
   },
   claim: 'E[distSquared] <= (1 - rate)^k*(D^2 + memory*Delta)',
   standing: 'defazio2014, Section 2',
+
+  testRanges: { T: '1..8' },
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 + eta*(1 - eta*mu)*n/L*mean_i |t_i - ∇f_i(x*)|^2 <= (1 - rate)^k*(D^2 + memory*Delta)',
@@ -50,7 +38,6 @@ export default theorem({
       'square(x - x*)': 'mu/(3*L) - rate',
     },
   },
-
   tightness: { 0.98: on(flat(0.1, 10), { T: 5 }) },
   mutants: {
     '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'two and a half times the rate',
@@ -71,3 +58,19 @@ export default theorem({
     },
   },
 });
+
+/** Quadratic components with the minimizer 0 and one row of eigenvalues each, started at the first unit vector. */
+function quadratics(curvatures: number[][]) {
+  const zeros = curvatures[0].map(() => 0);
+  return tiltedQuadratics({
+    curvatures,
+    linearTerms: curvatures.map(() => zeros),
+    minimizer: zeros,
+    start: zeros.with(0, 1),
+  });
+}
+
+/** Two identical components, started along the eigenvector of the eigenvalue mu. */
+function flat(mu: number, L: number) {
+  return quadratics(tabulate(2, () => [mu, L]));
+}

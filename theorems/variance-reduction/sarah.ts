@@ -3,17 +3,6 @@ import { tabulate } from 'boundlab/math';
 import { sarah } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const parabolas = (curvatures: number[], h: number, m: number) =>
-  on(
-    tiltedQuadratics({
-      curvatures: curvatures.map((c) => [c]),
-      linearTerms: curvatures.map(() => [0]),
-      minimizer: [0],
-      start: [1],
-    }),
-    { eta: `${h}/L`, m, T: 1 },
-  );
-
 export default theorem({
   title: 'SARAH, strongly convex: linear rate',
   summary:
@@ -29,11 +18,11 @@ export default theorem({
   method: sarah,
   parameters: { m: '1..inf' },
   where: ['0 < eta < 1/L'],
-  testRanges: { T: '1', m: '1..6' },
   symbols: { m: 'number of inner iterations' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
   standing: 'nguyen2017',
 
+  testRanges: { T: '1', m: '1..6' },
   tightness: { 0.35: parabolas([1, 1], 0.3, 5) },
   mutants: {
     'eta*L/(2 - eta*L)*gradSquared0': 'omits the first term',
@@ -53,3 +42,15 @@ export default theorem({
     },
   },
 });
+
+function parabolas(curvatures: number[], h: number, m: number) {
+  return on(
+    tiltedQuadratics({
+      curvatures: curvatures.map((c) => [c]),
+      linearTerms: curvatures.map(() => [0]),
+      minimizer: [0],
+      start: [1],
+    }),
+    { eta: `${h}/L`, m, T: 1 },
+  );
+}

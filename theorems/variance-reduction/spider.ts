@@ -2,9 +2,6 @@ import { on, theorem } from 'boundlab';
 import { spider } from 'boundlab/methods';
 import { pulledQuadratics } from 'boundlab/scenarios';
 
-const parabola = { spectrum: [1], rankOne: [0], linearTerm: [0] };
-const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
-
 export default theorem({
   title: 'SPIDER (SpiderBoost), non-convex finite sums: O(1/k) rate',
   summary:
@@ -21,7 +18,6 @@ export default theorem({
   method: spider,
   parameters: { m: '1..inf', b: '1..inf' },
   where: ['0 < eta <= 2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))'],
-  testRanges: { T: '1..5', m: '1..4', b: '1..2' },
   symbols: {
     m: 'steps from one full gradient to the next',
     b: 'size of the batch',
@@ -30,15 +26,24 @@ export default theorem({
   standing:
     'derived: A step decreases f by at least eta/2 |∇f(x)|^2 + (1 - eta L)/(2 eta) |x+ - x|^2 - eta/2 |v - ∇f(x)|^2. Each step adds at most L^2/b |x+ - x|^2 to the mean squared error of v, for at most m - 1 steps. So in the sum over the iterations, the errors are absorbed if eta L + (m - 1) (eta L)^2/b <= 1, which is the condition on eta.',
 
+  testRanges: { T: '1..5', m: '1..4', b: '1..2' },
   tightness: {
-    0.95: on(two, { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
-    0.7: on(two, { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+    0.95: on(two(), { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+    0.7: on(two(), { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
   },
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     eta: {
-      counterexample: on(two, { m: 1, b: 1, eta: '2*1.9/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+      counterexample: on(two(), { m: 1, b: 1, eta: '2*1.9/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },
 });
+
+function parabola() {
+  return { spectrum: [1], rankOne: [0], linearTerm: [0] };
+}
+
+function two() {
+  return pulledQuadratics({ start: [1], workers: [parabola(), parabola()] });
+}

@@ -27,5 +27,10 @@ export default theorem({
     'Delta/(eta*k)': 'half the bound',
     '3*L*Delta/k': { counterexample: on(two, { h: 1, m: 6, T: 6 }), reason: 'long epochs at no price' },
   },
-  without: { h: { counterexample: on(two, { h: 2.8, m: 1, T: 6 }), reason: 'with a step size near 2/L, the iterates oscillate and converge slowly' } },
+  without: {
+    h: {
+      counterexample: on(two, { h: 2.8, m: 1, T: 6 }),
+      reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
+    },
+  },
 });

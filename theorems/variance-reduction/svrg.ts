@@ -2,25 +2,6 @@ import { on, theorem } from 'boundlab';
 import { svrg } from 'boundlab/methods';
 import { pulledQuadratics, tiltedQuadratics } from 'boundlab/scenarios';
 
-/** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */
-const parabolas = (curvatures: readonly number[], at: { eta: string; m: number }) =>
-  on(
-    tiltedQuadratics({
-      curvatures: curvatures.map((c) => [c]),
-      linearTerms: curvatures.map(() => [0]),
-      minimizer: [0],
-      start: [1],
-    }),
-    at,
-    { T: 1 },
-  );
-/** A single component. Only the choice of the snapshot is random, so the expectation is computed exactly for any m. */
-const alone = on(pulledQuadratics({ start: [1], workers: [{ spectrum: [1], rankOne: [0], linearTerm: [0] }] }), {
-  eta: '0.025/L',
-  m: 64,
-  T: 1,
-});
-
 export default theorem({
   title: 'SVRG, strongly convex: linear rate',
   summary:
@@ -36,7 +17,6 @@ export default theorem({
   method: svrg,
   parameters: { m: '2..inf' },
   where: ['0 < eta < 1/(2*L)'],
-  testRanges: { T: '1', m: '2..64' },
   symbols: { m: 'steps in an epoch' },
   claims: {
     epoch: {
@@ -45,7 +25,8 @@ export default theorem({
       proofSketch: [
         {
           statement: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',
-          reason: 'for the variance-reduced gradient $v_t$ at the inner iterate $y_t$, as each $f_i$ is convex and smooth',
+          reason:
+            'for the variance-reduced gradient $v_t$ at the inner iterate $y_t$, as each $f_i$ is convex and smooth',
           uses: ['convex', 'smooth'],
         },
         {
@@ -59,7 +40,7 @@ export default theorem({
         },
         { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
-      tightness: { 0.19: parabolas([1, 1], { eta: '0.2/L', m: 3 }), 0.41: alone },
+      tightness: { 0.19: parabolas([1, 1], { eta: '0.2/L', m: 3 }), 0.41: alone() },
       mutants: {
         '2*L*eta/(1 - 2*L*eta)*Delta': 'omits the first term',
         '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces m by m^2',
@@ -67,6 +48,8 @@ export default theorem({
       },
     },
   },
+
+  testRanges: { T: '1', m: '2..64' },
   examples: parabolas([1, 0.5], { eta: '0.05/L', m: 64 }),
   without: {
     'strongly-convex': {
@@ -75,3 +58,26 @@ export default theorem({
     },
   },
 });
+
+/** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */
+function parabolas(curvatures: readonly number[], at: { eta: string; m: number }) {
+  return on(
+    tiltedQuadratics({
+      curvatures: curvatures.map((c) => [c]),
+      linearTerms: curvatures.map(() => [0]),
+      minimizer: [0],
+      start: [1],
+    }),
+    at,
+    { T: 1 },
+  );
+}
+
+/** A single component. Only the choice of the snapshot is random, so the expectation is computed exactly for any m. */
+function alone() {
+  return on(pulledQuadratics({ start: [1], workers: [{ spectrum: [1], rankOne: [0], linearTerm: [0] }] }), {
+    eta: '0.025/L',
+    m: 64,
+    T: 1,
+  });
+}
