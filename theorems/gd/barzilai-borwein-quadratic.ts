@@ -27,7 +27,7 @@ export default theorem({
   when: 'h_d > h_1',
   symbols: {
     d: 'dimension',
-    k: 'number of iterations',
+    k: 'number of steps',
     a: 'eigenvalues of the Hessian',
     h: 'the eigenvalues in increasing order',
     z: 'initial point',

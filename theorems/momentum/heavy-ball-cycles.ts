@@ -28,7 +28,7 @@ export default theorem({
   },
   symbols: {
     kappa: '$\\kappa$ condition number L/mu',
-    k: 'number of iterations',
+    k: 'number of steps',
     eta: 'step size',
     beta: 'momentum',
     c: 'points of the cycle',

@@ -41,7 +41,7 @@ export default theorem({
     F: 'forward pass',
     R: 'residual',
     B: 'backward pass',
-    k: 'number of iterations',
+    k: 'number of steps',
     eta: 'step size',
     h: 'step size times the initial curvature N m',
   },

@@ -53,7 +53,7 @@ export default theorem({
     L: 'loss',
     H: 'initial tangent kernel',
     lambda: '$\\lambda$ smallest eigenvalue of the initial tangent kernel',
-    k: 'number of iterations',
+    k: 'number of steps',
     eta: 'step size',
     h: 'step size in units of 1/n',
   },
