@@ -5,7 +5,7 @@ import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 /** Curvature L, across which long steps jump. */
 const steep = (T: number, h: number) => on(quadratic({ spectrum: [1], start: [1] }), { h, T });
 
-/** The Huber function whose kink sits where the last step lands. */
+/** The worst-case Huber function, on whose linear part all iterates stay. */
 const kinked = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * h + 1), start: 1 }), { h, T });
 
 export default theorem({
