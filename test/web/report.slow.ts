@@ -229,6 +229,7 @@ describe('prose', () => {
     ['sqrt(1 - beta2), sqrt(d)', '√(1 − β₂), √d'],
     ['a beta version, convex-last-iterate', 'a β version, convex-last-iterate'],
     ['bound 0.123456789012', 'bound 0.123457'],
+    ['<u, v> if a < 1, and 0 if a > 1', '⟨u, v⟩ if a < 1, and 0 if a > 1'],
   ])('writes %s as %s', (text, printed) => expect(prose(text)).toBe(printed));
 });
 

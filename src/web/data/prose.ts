@@ -8,10 +8,13 @@ const SUPERSCRIPTS: Readonly<Record<string, string>> = {
   ...{ '-': '⁻', '.': '·', k: 'ᵏ', n: 'ⁿ' },
 };
 
+/** The brackets touch their contents, unlike the comparisons in 'if a < 1, and if a > 1'. */
+const INNER_PRODUCT = /<(?! )([^<>=]{1,40},[^<>=]{1,40})(?<! )>/g;
+
 /** Converts, for example, 'x_k >= mu' to 'xₖ ≥ μ'. */
 export function prose(text: string): string {
   return text
-    .replace(/<([^<>=]{1,40},[^<>=]{1,40})>/g, '⟨$1⟩')
+    .replace(INNER_PRODUCT, '⟨$1⟩')
     .replaceAll('<=>', '⟺')
     .replaceAll('->', '→')
     .replaceAll('>=', '≥')
