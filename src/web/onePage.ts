@@ -25,9 +25,11 @@ export function onePage(
   // The plain-text statements are needed only by the uncompressed list for browsers without JavaScript.
   const theorems = data.theorems.map((theorem) => ({ ...theorem, statement: undefined, falseStatement: undefined }));
   const texts = [
-    ['lists', JSON.stringify({ ...data, theorems, front: undefined, survey: undefined })],
+    ['lists', JSON.stringify({ ...data, theorems: undefined, front: undefined, survey: undefined })],
+    ['summaries', toColumns(theorems)],
     ...bundles,
-    ['search', JSON.stringify(search)],
+    // The page takes these two texts from the summaries.
+    ['search', toColumns(search.map((findable) => ({ ...findable, title: undefined, summary: undefined })))],
     ['lean', JSON.stringify(lean ?? null)],
     ['engine', engine],
   ];

@@ -76,12 +76,23 @@ export function toColumns(records: readonly object[]): string {
   return [JSON.stringify(fields), ...lines.map(abbreviateTags)].join('\n');
 }
 
-/** Parses one record from the output of {@link toColumns}. */
-export function recordAt(text: string, index: number): object {
+/** Reads the output of {@link toColumns}. A record is parsed only when it is requested. */
+function readColumns(text: string): { readonly count: number; at(index: number): object } {
   const [head, ...lines] = text.split('\n');
   const fields: string[] = JSON.parse(head);
-  const pairs = fields.map((field, i) => [field, lines[(i * lines.length) / fields.length + index]]);
-  return Object.fromEntries(
-    pairs.filter(([, line]) => line !== '').map(([field, line]) => [field, JSON.parse(expandTags(line))]),
-  );
+  const count = lines.length / fields.length;
+  const at = (index: number): object => {
+    const pairs = fields.map((field, i) => [field, lines[i * count + index]]).filter(([, line]) => line !== '');
+    return Object.fromEntries(pairs.map(([field, line]) => [field, JSON.parse(expandTags(line))]));
+  };
+  return { count, at };
+}
+
+/** Parses one record from the output of {@link toColumns}. */
+export const recordAt = (text: string, index: number): object => readColumns(text).at(index);
+
+/** The inverse of {@link toColumns}. */
+export function fromColumns(text: string): object[] {
+  const { count, at } = readColumns(text);
+  return Array.from({ length: count }, (_, index) => at(index));
 }

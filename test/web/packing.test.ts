@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeBase91, encodeBase91, recordAt, toColumns } from '../../src/web/packing.js';
+import { decodeBase91, encodeBase91, fromColumns, recordAt, toColumns } from '../../src/web/packing.js';
 
 describe('base-91 encoding', () => {
   it('gives any bytes back, in signs that end no script element', () => {
@@ -25,5 +25,7 @@ describe('column encoding', () => {
       { b: '<mi>x</mi><mo stretchy="false">(</mo>\u000b' },
     ];
     expect(records.map((_, i) => recordAt(toColumns(records), i))).toEqual(records);
+    expect(fromColumns(toColumns(records))).toEqual(records);
+    expect(fromColumns(toColumns([]))).toEqual([]);
   });
 });

@@ -9,8 +9,8 @@
 import type { Findable } from '../../api/catalog/findable.js';
 import { Finder } from '../../api/catalog/finder.js';
 import { toIndexEntry } from '../../api/catalog/indexed.js';
-import type { FirstData, LeanFiles, ReportData, TheoremEntry } from '../data/data.js';
-import { decodeBase91, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
+import type { FirstData, LeanFiles, ReportData, TheoremEntry, TheoremSummary } from '../data/data.js';
+import { decodeBase91, fromColumns, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
 
 /** Decodes and decompresses an embedded asset. */
 
@@ -56,19 +56,26 @@ export function firstData(): FirstData | undefined {
   return root === undefined ? inlineJson('first') : undefined;
 }
 
+const embeddedSummaries = async () => fromColumns(await readEmbedded('summaries')) as TheoremSummary[];
+
 /** Loads the lists. */
 export async function reportData(): Promise<ReportData> {
   if (root !== undefined) return JSON.parse(await fetchText('data.json'));
-  return { ...inlineJson('first'), ...JSON.parse(await readEmbedded('lists')) };
+  return { ...inlineJson('first'), ...JSON.parse(await readEmbedded('lists')), theorems: await embeddedSummaries() };
+}
+
+async function searchTexts(): Promise<Findable[]> {
+  if (root !== undefined) return JSON.parse(await fetchText('search.json'));
+  const summaries = new Map((await embeddedSummaries()).map(({ id, title, summary }) => [id, { title, summary }]));
+  const findables = fromColumns(await readEmbedded('search')) as Findable[];
+  return findables.map((findable) => ({ ...findable, ...summaries.get(findable.id) }));
 }
 
 let finder: Promise<Finder> | undefined;
 
 /** Builds the search index on first use. */
 export function theoremFinder(): Promise<Finder> {
-  finder ??= (root === undefined ? readEmbedded('search') : fetchText('search.json')).then(
-    (text) => new Finder((JSON.parse(text) as Findable[]).map(toIndexEntry)),
-  );
+  finder ??= searchTexts().then((findables) => new Finder(findables.map(toIndexEntry)));
   return finder;
 }
 

@@ -25,8 +25,8 @@ describe('boundlab report', () => {
     const html = readFileSync(join(folder, 'handbook.html'), 'utf8');
     expect(html).not.toMatch(/\b(?:src|href)\s*=\s*["'](?:https?:)?\/\//i);
     expect(html.length).toBeLessThan(5e6);
-    const lists = gunzipSync(decodeBase91(/id="lists">([^<]*)</.exec(html)![1])).toString();
-    for (const id of few) expect(lists).toContain(id);
+    const summaries = gunzipSync(decodeBase91(/id="summaries">([^<]*)</.exec(html)![1])).toString();
+    for (const id of few) expect(summaries).toContain(id);
   });
 
   it('writes a site with one engine, and a page per theorem that is readable without scripts', async () => {
