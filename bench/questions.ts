@@ -29,7 +29,7 @@ const {
 
 const FRESH = 1e-5;
 const PROOF_SECONDS = 60;
-const PAGE = new URL('../docs/sharper.md', import.meta.url);
+const PAGE = new URL('../docs/reference/sharper.md', import.meta.url);
 
 type Asking = (name: string, of: AskedSeries['of'], proofSeconds?: number) => readonly AskedTheorem[];
 
@@ -166,5 +166,5 @@ export const sharperBench = (): Promise<string> =>
       ask('handbook', { words }, Number(BOUNDLAB_PROVE) || PROOF_SECONDS).map((one) => [one.id, one]),
     );
     writeFileSync(PAGE, sharperPage(all.filter((one) => !fails(one)).map((one) => proved.get(one.id) ?? one)));
-    return 'docs/sharper.md is written.';
+    return 'docs/reference/sharper.md is written.';
   });

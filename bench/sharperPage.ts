@@ -1,4 +1,4 @@
-/** Writes docs/sharper.md, which lists the handbook's bounds that `ask` improves. */
+/** Writes docs/reference/sharper.md, which lists the handbook's bounds that `ask` improves. */
 
 import { shortNumber } from '../src/format/table.js';
 import { rangeText } from '../src/inference/validity.js';
@@ -37,7 +37,7 @@ const LOOKED_UP: Readonly<Record<string, string>> = {
 /** The smallest ratio that counts as an improvement. */
 const BETTER = 1.001;
 
-const linked = (id: string): string => `[${id}](../theorems/${id}.ts)`;
+const linked = (id: string): string => `[${id}](../../theorems/${id}.ts)`;
 
 function entry({
   id,
@@ -81,7 +81,7 @@ export function sharperPage(all: readonly AskedTheorem[]): string {
     '# Published bounds that can be improved',
     `\`npm run bench -- sharper\` generates this page. It tests whether the first bound of each handbook theorem can be improved, as \`boundlab ask ID\` does:
 ${all.length} theorems have a performance estimation problem, and ${slow} of these timed out. "Published" means the claim in the theorem's file, which cites its sources; some
-constants were derived for the handbook. [The tutorial](tutorials/infer-a-bound.md#read-the-evidence) explains certificates and proofs. A formula that is not proved is supported only at the sample points.
+constants were derived for the handbook. [The tutorial](../tutorials/infer-a-bound.md#read-the-evidence) explains certificates and proofs. A formula that is not proved is supported only at the sample points.
 No result on this page is claimed to be new.`,
     '## With a formula',
     ...found.filter(({ where }) => !where).map(entry),

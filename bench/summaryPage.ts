@@ -1,4 +1,4 @@
-/** Writes docs/benchmarks.md: `npm run bench -- summary`. Run it on an idle machine. */
+/** Writes docs/explanation/benchmarks.md: `npm run bench -- summary`. Run it on an idle machine. */
 import { execSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -54,7 +54,7 @@ Single runs can differ by a third. The programs of a comparison ran one after th
 
 ## Performance estimation against PEPit
 
-These are the processor times to pose and solve [the worked examples of PEPit](explanation/from-pepit.md) for which both programs build the same semidefinite program.
+These are the processor times to pose and solve [the worked examples of PEPit](from-pepit.md) for which both programs build the same semidefinite program.
 PEPit uses the solver Clarabel on one thread. Our time includes parsing the theorem, and neither includes the start of the process. The variable \`PYTHON\` names the Python that has PEPit.
 
 ${pepit.totals}
@@ -80,7 +80,7 @@ The examples run in this order in one process, with the parameters that PEPit pu
 
 ${pepit.examples}
 `;
-  writeFileSync(new URL('../docs/benchmarks.md', import.meta.url), page);
-  execSync('npx biome format --write docs/benchmarks.md', { cwd: new URL('..', import.meta.url) });
-  return 'Wrote docs/benchmarks.md.';
+  writeFileSync(new URL('../docs/explanation/benchmarks.md', import.meta.url), page);
+  execSync('npx biome format --write docs/explanation/benchmarks.md', { cwd: new URL('..', import.meta.url) });
+  return 'Wrote docs/explanation/benchmarks.md.';
 }

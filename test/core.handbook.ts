@@ -83,8 +83,8 @@ describe('the standing of a claim', () => {
     }
   });
 
-  it('refers only to sections of docs/derivations.md that exist', () => {
-    const page = readFileSync(new URL('../docs/derivations.md', import.meta.url), 'utf8');
+  it('refers only to sections of docs/explanation/derivations.md that exist', () => {
+    const page = readFileSync(new URL('../docs/explanation/derivations.md', import.meta.url), 'utf8');
     const anchors = page.match(/(?<=^## ).*/gm)!.map((title) => title.toLowerCase().replace(/\W+/g, '-'));
     for (const { id, standing } of standings) {
       if (standing?.kind !== 'derived') continue;

@@ -6,7 +6,7 @@ import { scenario } from '../../src/problems/scenario.js';
  * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has the form
  * `f(x) = max(0, max_i <g_i, x>)`, and the initial point is at distance 1 from the minimizer 0.
  *
- * @see docs/derivations.md, and the theorem schedule/any-schedule-last-iterate-exact.
+ * @see docs/explanation/derivations.md, and the theorem schedule/any-schedule-last-iterate-exact.
  */
 export const againstSchedule = scenario({
   title: 'Worst-case function of a step-size schedule',

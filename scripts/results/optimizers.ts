@@ -11,7 +11,7 @@ import { type OptimizerRecording, optimizer, testRecording } from '../../src/api
 import { optimizersPage } from './optimizersPage.js';
 
 const RECORDINGS = new URL('../../test/diagnostics/optimizers/recordings.jsonl', import.meta.url);
-const PAGE = new URL('../../docs/real-optimizers.md', import.meta.url);
+const PAGE = new URL('../../docs/reference/real-optimizers.md', import.meta.url);
 
 const [interpreter, pattern = ''] = process.argv.slice(2);
 const recordings = readFileSync(RECORDINGS, 'utf8')

@@ -14,7 +14,7 @@ const LIBRARIES: Readonly<Record<string, string>> = {
 
 const INTRODUCTION = `This page compares the optimizers of well-known libraries with the published algorithms. \`boundlab optimizer\` treats each one as a black box: it
 supplies gradients, and edits the published update rule until it reproduces the updates. A difference is not necessarily a bug: many are
-deliberate, and some improve on the paper. You can [test your own optimizer](how-to/test-an-optimizer.md) in the same way.
+deliberate, and some improve on the paper. You can [test your own optimizer](../how-to/test-an-optimizer.md) in the same way.
 
 Names such as \`tfjs.mjs#adam\` are the exports of \`test/diagnostics/optimizers/tfjs/tfjs.mjs\`, which calls \`tf.train.adam\` and the like.`;
 

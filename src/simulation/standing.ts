@@ -15,7 +15,7 @@ export interface Standing {
   readonly text: string;
   /** For a published claim: the key of the bibliography, with the locator if one is known. */
   readonly source?: string;
-  /** For a derived claim: the argument, or the section of docs/derivations.md that has it. */
+  /** For a derived claim: the argument, or the section of docs/explanation/derivations.md that has it. */
   readonly derivation?: string;
 }
 

@@ -48,7 +48,7 @@ const RESOLUTION = 5e-4;
  * @throws {@link InstanceError} if the list is empty, or its rates are negative, not finite or all 0.
  * @example
  * scheduleCost(learningRates('cosine', 1000)).factor;
- * @see docs/derivations.md, and the theorem schedule/any-schedule-last-iterate-exact.
+ * @see docs/explanation/derivations.md, and the theorem schedule/any-schedule-last-iterate-exact.
  */
 export function scheduleCost(rates: ArrayLike<number>): ScheduleCost {
   const peak = validatedPeak(rates);

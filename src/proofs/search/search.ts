@@ -438,7 +438,7 @@ function degenerateCases(statement: ProofStatement): string[] {
 /**
  * Searches for a proof of a statement. Whatever it returns as a proof has been accepted by the checker.
  *
- * @see docs/proofs.md
+ * @see docs/explanation/proofs.md
  */
 export function searchProof(statement: ProofStatement, options: SearchOptions): SearchResult {
   const search = new Search(statement, options);

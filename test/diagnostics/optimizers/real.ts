@@ -129,7 +129,7 @@ describe('TensorFlow.js', () => {
   it('prints the same weights for Adadelta and SGD, as the documentation says', () => {
     const { stdout } = spawnSync(process.execPath, ['adadelta.mjs'], { cwd: join(HERE, 'tfjs'), encoding: 'utf8' });
     expect(stdout).toMatch(/^adadelta (.+)\nsgd \1\n$/);
-    expect(page('docs/real-optimizers.md')).toContain(stdout);
+    expect(page('docs/reference/real-optimizers.md')).toContain(stdout);
   });
 });
 

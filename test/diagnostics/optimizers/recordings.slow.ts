@@ -1,4 +1,4 @@
-/** Compares docs/real-optimizers.md with a sample of the recordings. recordings.nightly.ts compares the whole page. */
+/** Compares docs/reference/real-optimizers.md with a sample of the recordings. recordings.nightly.ts compares the whole page. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { optimizersPage } from '../../../scripts/results/optimizersPage.js';
@@ -17,9 +17,9 @@ function findings(page: string): string[] {
 }
 
 const sample = recordings.filter((_, i) => i % 24 === 0);
-const documented = findings(readFileSync(new URL('../../../docs/real-optimizers.md', import.meta.url), 'utf8'));
+const documented = findings(readFileSync(new URL('../../../docs/reference/real-optimizers.md', import.meta.url), 'utf8'));
 
-it.each(sample)('docs/real-optimizers.md describes $optimizer (npm run optimizers)', (recording) => {
+it.each(sample)('docs/reference/real-optimizers.md describes $optimizer (npm run optimizers)', (recording) => {
   const found = findings(optimizersPage([recording], [examineRecording(recording)]));
   expect(found.join('\n')).toContain(recording.optimizer);
   expect(found.filter((line) => !documented.includes(line))).toEqual([]);

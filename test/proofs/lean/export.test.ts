@@ -19,7 +19,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 describe('the export to Lean', () => {
   it('writes the statement that the documentation shows', () => {
-    const [, documented] = /```lean\n([^`]*)```/.exec(readFileSync('docs/lean.md', 'utf8'))!;
+    const [, documented] = /```lean\n([^`]*)```/.exec(readFileSync('docs/explanation/lean.md', 'utf8'))!;
     expect(documented).toContain(': f (x k) - f x_star ≤ L * D ^ 2 / (4 * (k : R) * h + 2) := by');
     expect(text()).toContain(documented);
   });
