@@ -121,7 +121,7 @@ fc.assert(property('gd/pl-linear'), { seed: 1, numRuns: 10 });
 });
 
 /** The two commands of the guide's CI job. */
-const workflow = page('how-to/continuous-integration.md');
+const workflow = page('how-to/test-suites.md');
 const [install, check] = [...workflow.matchAll(/^ *- \{ run: (.*) \}$/gm)].map(([, line]) => line);
 
 step('used by the CI job of the guide', () => {

@@ -133,9 +133,7 @@ export class ExampleFolder {
       'python3',
       `case "$1" in *adapter.py) ${standIn};; esac\nexec "$(PATH="\${PATH#*:}" command -v python3)" "$@"`,
     );
-    const [, theorem] = /```ts\n(import[^`]*?theorem\([^`]*)```/.exec(read('README.md'))!;
     const rates = Array.from({ length: 50 }, (_, k) => ({ step: k + 1, learning_rate: 0.1 * (1 - k / 50) }));
-    this.write('my-bound.ts', theorem);
     for (const page of PAGES)
       for (const [, name, text] of page.matchAll(/^```(?:[jt]s|latex) ([\w-]+\.(?:ts|mjs|tex))\n([\s\S]*?)^```$/gm))
         this.write(name, text);

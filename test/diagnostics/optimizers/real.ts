@@ -67,8 +67,8 @@ describe('a real optimizer', () => {
     });
   });
 
-  it('identifies the AdamW of the README', async () => {
-    const [, expression] = /boundlab optimizer "(.*)"/.exec(page('README.md'))!;
+  it('identifies the AdamW of the guide', async () => {
+    const [, expression] = /boundlab optimizer "(.*)"/.exec(page('docs/how-to/test-an-optimizer.md'))!;
     expect((await boundlab(['optimizer', expression])).stdout).toContain(
       `${expression} is AdamW\n  lr = 0.01, beta1 = 0.9, beta2 = 0.999, eps = 1e-8, decay = 0.01\n`,
     );
@@ -76,7 +76,7 @@ describe('a real optimizer', () => {
 
   it('is tested by pytest as the guide says', () => {
     const folder = emptyFolder();
-    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/how-to/test-suites.md'))!;
+    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/how-to/test-an-optimizer.md'))!;
     writeText(folder, name, text);
     writeText(folder, 'boundlab', `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`);
     chmodSync(join(folder, 'boundlab'), 0o755);
@@ -169,7 +169,7 @@ describe('a real training step', () => {
     const folder = emptyFolder();
     const [, loop, args, said] =
       /^```python\n(import torch[^`]*)```\n\n```text\n\$ boundlab optimizer (.*)\n([^`]*)```/m.exec(
-        page('docs/how-to/test-a-training-loop.md'),
+        page('docs/how-to/test-an-optimizer.md'),
       )!;
     writeText(folder, 'mine.py', loop);
     const { stdout } = await boundlab(
