@@ -1,4 +1,6 @@
 /** Generates the reference of the TypeScript API from the docstrings, with TypeDoc. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Application, type DeclarationReflection, OptionDefaults, type TypeDocOptions } from 'typedoc';
 import type { PluginOptions } from 'typedoc-plugin-markdown';
@@ -8,7 +10,6 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 const OPTIONS: TypeDocOptions & PluginOptions = {
   entryPoints: [pathOf('../../src/*.ts')],
   tsconfig: pathOf('tsconfig.json'),
-  out: pathOf('../../docs/.vitepress/generated/api'),
   plugin: ['typedoc-plugin-markdown'],
   router: 'module',
   entryFileName: 'modules',
@@ -42,9 +43,32 @@ const OPTIONS: TypeDocOptions & PluginOptions = {
 const isDocumented = (exported: DeclarationReflection): boolean =>
   [exported, ...exported.getAllSignatures()].some((part) => part.hasComment()) || exported.isReference();
 
-/** Writes one page for each entry point. Throws if an export has no docstring, or a docstring has a dead link. */
-export async function writeApiPages(): Promise<void> {
-  const typedoc = await Application.bootstrapWithPlugins(OPTIONS, []);
+/** In a docstring, a single asterisk is a product or the star of x*. GitHub would read two of them as emphasis. */
+const escapeAsterisks = (markdown: string): string =>
+  markdown
+    .split(/(```[\s\S]*?```|`[^`]+`)/)
+    .map((part, i) => (i % 2 === 1 ? part : part.replace(/(?<![*\\])\*(?!\*)/g, '\\*')))
+    .join('');
+
+/** Adds the title and the origin to TypeDoc's text for an entry point. */
+function formatPage(entry: string, text: string): string {
+  const title = entry === 'index' ? 'boundlab' : `boundlab/${entry.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+  const body = text
+    // Links without a target and emphasized keywords become plain text.
+    .replace(/\[`?([^[\]`]+)`?\]\(#\)/g, '`$1`')
+    .replace(/\*(extends|typeof)\*/g, '$1')
+    // This is TypeDoc's name for a destructured parameter.
+    .replaceAll('__namedParameters', '{ ... }');
+  return [
+    `# ${title}`,
+    `\`npm run reference\` generates this page from the docstrings of the exports of [src/${entry}.ts](../../../src/${entry}.ts).`,
+    escapeAsterisks(body),
+  ].join('\n\n');
+}
+
+/** Replaces the folder's contents with one page for each entry point. Throws if an export has no docstring, or a docstring has a dead link. */
+export async function writeApiPages(folder: string): Promise<void> {
+  const typedoc = await Application.bootstrapWithPlugins({ ...OPTIONS, out: folder }, []);
   typedoc.converter.addUnknownSymbolResolver(({ symbolReference }, { project }, commentPart, declaration) => {
     if (!commentPart) return undefined;
     const name = symbolReference?.path?.[0].path ?? '';
@@ -61,4 +85,10 @@ export async function writeApiPages(): Promise<void> {
   if (!project || typedoc.logger.hasErrors() || typedoc.logger.hasWarnings())
     throw new Error('TypeDoc rejected the docstrings; see its messages above.');
   await typedoc.generateOutputs(project);
+  // docs/index.md lists the entry points.
+  rmSync(join(folder, 'modules.md'));
+  for (const { name } of project.children ?? []) {
+    const path = join(folder, `${name}.md`);
+    writeFileSync(path, formatPage(name, readFileSync(path, 'utf8')));
+  }
 }

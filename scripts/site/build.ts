@@ -7,17 +7,13 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, resolveConfig } from 'vitepress';
-import { writeApiPages } from './apiPages.js';
 import { findDeadLinks } from './deadLinks.js';
 import { writeNotebookPages } from './notebookPages.js';
-import { MAIN, writeReferencePages } from './referencePages.js';
+import { MAIN } from './referencePages.js';
 import { SCHEMAS } from './schemaPages.js';
 
 const DOCS = fileURLToPath(new URL('../../docs/', import.meta.url));
 
-console.log('Generating the references');
-await writeApiPages();
-writeReferencePages();
 writeNotebookPages();
 await build(DOCS);
 

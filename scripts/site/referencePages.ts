@@ -1,12 +1,34 @@
-/** Generates the reference of commands, built-in names and JSON Schemas, for the documentation site. */
+/** Generates the reference of commands, built-in names and JSON Schemas. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { schemaSections } from './schemaPages.js';
 import { escapeCell } from './tables.js';
 
 export const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
-const OUTPUT = new URL('../../docs/.vitepress/generated/', import.meta.url);
+
+const CLI_INTRODUCTION = `# Commands
+
+\`npm run reference\` generates this page from the output of \`--help\` for every command. See also [Exit status and errors](exit-status.md).`;
+
+const BUILTINS_INTRODUCTION = `# Built-in names
+
+These are the names that a theorem can use without defining them. \`npm run reference\` generates this page from the output of \`boundlab builtins --json\`.
+Units in brackets are in terms of F (function value) and X (distance).
+
+| Names | Import from |
+| --- | --- |
+| methods and schedules | \`boundlab/methods\` |
+| scenarios | \`boundlab/scenarios\` |
+| assumptions, measures, symbols and functions | No import is needed: write them in strings. |`;
+
+const SCHEMAS_INTRODUCTION = `# JSON Schemas
+
+Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run reference\` generates this page from them.
+The files are in \`dist/schemas\` after \`npm ci\`, and under \`/schemas/\` on the documentation site.
+
+A field with \`?\` may be missing. Ignore fields that you do not know: a later version may add some. Renaming or dropping a field needs a new value of \`schema\`, such as \`boundlab/verdict@3\`.`;
 
 /** A line of `boundlab builtins --json`. */
 interface Builtin {
@@ -16,6 +38,7 @@ interface Builtin {
   readonly unit?: string;
 }
 
+/** The output goes to a pipe, so its width does not depend on the terminal. */
 const boundlab = (...args: string[]): string => execFileSync(process.execPath, [MAIN, ...args], { encoding: 'utf8' });
 
 /** Returns a section with the help of a command, followed by those of its subcommands. */
@@ -48,14 +71,12 @@ function builtinSections(): string[] {
   );
 }
 
-/** Writes the parts that the pages in docs/reference include. */
-export function writeReferencePages(): void {
+/** Writes the three pages into a folder. */
+export function writeReferencePages(folder: string): void {
   const pages = {
-    'cli.md': helpSections([]),
-    'builtins.md': builtinSections(),
-    'schemas.md': schemaSections(),
+    'cli.md': [CLI_INTRODUCTION, ...helpSections([])],
+    'builtins.md': [BUILTINS_INTRODUCTION, ...builtinSections()],
+    'schemas.md': [SCHEMAS_INTRODUCTION, ...schemaSections()],
   };
-  mkdirSync(OUTPUT, { recursive: true });
-  for (const [name, sections] of Object.entries(pages))
-    writeFileSync(new URL(name, OUTPUT), `${sections.join('\n\n')}\n`);
+  for (const [name, sections] of Object.entries(pages)) writeFileSync(join(folder, name), `${sections.join('\n\n')}\n`);
 }

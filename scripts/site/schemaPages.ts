@@ -20,7 +20,7 @@ interface Schema {
 export const SCHEMAS = new URL('../../dist/schemas/', import.meta.url);
 
 const nameOf = (reference: string): string => decodeURIComponent(reference.slice('#/definitions/'.length));
-const anchorOf = (name: string): string => `type-${name.replace(/\W+/g, '-')}`;
+const anchorOf = (name: string): string => `type-${name.replace(/\W+/g, '-').toLowerCase()}`;
 
 function formatType(schema: Schema): string {
   const { $ref, anyOf, items, properties, additionalProperties, type } = schema;
@@ -51,20 +51,24 @@ function typeSection(name: string, schema: Schema): string {
     escapeCell(schema.description ?? ''),
     schema.properties ? '' : `Type: ${formatType(schema)}.`,
     rows.length > 0 ? ['| Field | Type | Description |', '| --- | --- | --- |', ...rows].join('\n') : '',
-  ].join('\n\n');
+  ]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 /** Returns a table of the schema files, followed by a section for each type that they define. */
 export function schemaSections(): string[] {
   const types = new Map<string, Schema>();
-  const files = readdirSync(SCHEMAS).map((file) => {
-    const { $ref, definitions }: Schema = JSON.parse(readFileSync(new URL(file, SCHEMAS), 'utf8'));
-    const { [nameOf($ref!)]: root, ...others } = definitions!;
-    for (const [name, schema] of Object.entries(fieldRows(root).length > 0 ? definitions! : others))
-      types.set(name, schema);
-    const type = formatType(types.has(nameOf($ref!)) ? { $ref } : root);
-    return `| <a href="../schemas/${file}" target="_self">${file}</a> | ${escapeCell(root.description ?? '')} | ${type} |`;
-  });
+  const files = readdirSync(SCHEMAS)
+    .sort()
+    .map((file) => {
+      const { $ref, definitions }: Schema = JSON.parse(readFileSync(new URL(file, SCHEMAS), 'utf8'));
+      const { [nameOf($ref!)]: root, ...others } = definitions!;
+      for (const [name, schema] of Object.entries(fieldRows(root).length > 0 ? definitions! : others))
+        types.set(name, schema);
+      const type = formatType(types.has(nameOf($ref!)) ? { $ref } : root);
+      return `| \`${file}\` | ${escapeCell(root.description ?? '')} | ${type} |`;
+    });
   return [
     ['## Files\n', '| Schema | Describes | Type |', '| --- | --- | --- |', ...files].join('\n'),
     '## Types',

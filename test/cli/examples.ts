@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { COMMANDS } from '../../src/cli/commandTable.js';
-import { read, SITE_PAGES } from '../docs/pages.js';
+import { isGenerated, read, SITE_PAGES } from '../docs/pages.js';
 import { boundlab, type Ended, MAIN } from './boundlab.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read);
+/** The generated reference only repeats the examples of `--help` and of the docstrings. */
+export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read).filter((page) => !isGenerated(page));
 
 /** These commands check the entire handbook, which other tests already do. */
 const ENTIRE_HANDBOOK = /^(check|report)( --random-seeds \d+)?$/;

@@ -18,6 +18,9 @@ export const SITE_PAGES = pagesIn('docs')
   .filter((path) => !path.startsWith('docs/notebooks/'))
   .sort();
 
+/** Tests whether `npm run reference` wrote this text. */
+export const isGenerated = (page: string): boolean => page.includes('`npm run reference` generates this page');
+
 /** Returns the code blocks of the tutorials and how-to guides that have this language and a file name. */
 export const exampleFiles = (language: string): { name: string; text: string }[] =>
   SITE_PAGES.filter((path) => /^docs\/(tutorials|how-to)\//.test(path)).flatMap((path) =>

@@ -1,0 +1,9 @@
+/** `npm run reference [-- FOLDER]`: writes the generated pages of the reference, by default into docs/reference. */
+import { join, resolve } from 'node:path';
+import { writeApiPages } from './apiPages.js';
+import { writeReferencePages } from './referencePages.js';
+
+const folder = resolve(process.argv[2] ?? 'docs/reference');
+
+await writeApiPages(join(folder, 'api'));
+writeReferencePages(folder);

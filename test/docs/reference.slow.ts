@@ -1,0 +1,21 @@
+/** Tests that the committed reference is the one that the program and its docstrings generate. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { emptyFolder } from '../cli/boundlab.js';
+import { isGenerated, ROOT, read, SITE_PAGES } from './pages.js';
+
+const ADVICE = 'Run npm run reference, and commit the result.';
+
+it('has the current generated pages in docs/reference', () => {
+  const folder = emptyFolder();
+  execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT });
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
+  const committed = SITE_PAGES.filter((path) => isGenerated(read(path)));
+  expect(committed, ADVICE).toEqual(names.map((name) => `docs/reference/${name}`).sort());
+  for (const name of names)
+    expect
+      .soft(read(`docs/reference/${name}`), `${name} is out of date. ${ADVICE}`)
+      .toBe(readFileSync(join(folder, name), 'utf8'));
+});
