@@ -60,7 +60,7 @@ function entry({
     `### ${linked(id)}\n`,
     `- In the file: \`${published!.bound}\`, up to ${shortNumber(published!.slack, 3)} times the worst case on the sampled range: ${rangeText(sampledRanges!)}`,
     `- Found: \`${result}\`${where ? ` **for ${rangeText(where)} only**` : ''}`,
-    ...Object.entries(symbols).map(([name, says]) => `  - ${name}: ${says}`),
+    ...Object.entries(symbols).map(([name, says]) => `  - ${name}: ${says.replaceAll('*', '\\*')}`),
     ...(relaxationReason && !checked?.attained ? [`  - The true worst case may be smaller: ${relaxationReason}`] : []),
     `- Certified: ${certified}`,
     `- Proved: ${region ? `for ${region.join(', ')}` : `no: ${unproved}`}`,

@@ -16,8 +16,8 @@ it('stores a result for each theorem in the tables', () => {
   expect(new Set(Object.keys(storedCells)), ADVICE).toEqual(new Set(listSurvey().map(surveyKey)));
 });
 
-it.each(Object.entries(SURVEY_PAGES))('has the current tables in %s', (file, link) => {
-  expect(read(file), ADVICE).toBe(withSurvey(read(file), storedTable(), link));
+it.each(Object.entries(SURVEY_PAGES))('has the current tables in %s', (file, format) => {
+  expect(read(file), ADVICE).toBe(withSurvey(read(file), format(storedTable())));
 });
 
 it('counts no theorem in a column whose class is larger than its assumptions allow', () => {

@@ -36,6 +36,12 @@ export function literalAsterisks(markdown: MarkdownRenderer): void {
 /** Points links to notebooks at their pages. Other links that leave docs/ become text, because the site lacks their targets. */
 export function repositoryLinks(markdown: MarkdownRenderer): void {
   markdown.core.ruler.push('repository-links', ({ tokens, env }) => {
+    // The survey's tables are HTML.
+    for (const block of tokens.filter(({ type }) => type === 'html_block'))
+      block.content = block.content.replace(
+        /<a href="[./]*(theorems\/[^"]*)">(.*?)<\/a>/g,
+        '<span title="$1 in the repository">$2</span>',
+      );
     for (const { children } of tokens)
       children?.forEach((token, index) => {
         const href = token.type === 'link_open' ? token.attrGet('href') : null;

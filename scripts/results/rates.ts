@@ -1,6 +1,6 @@
 /**
  * `npm run rates [-- PATTERN...] [--data]`: measures the given rates, or repeats the stored ones, writes the results in theorems/_data/rates.json,
- * and draws the README's picture from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
+ * and draws the picture of docs/index.md from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

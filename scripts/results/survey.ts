@@ -1,6 +1,6 @@
 /**
  * `npm run survey:store [-- ROW...]`: runs the survey or some of its rows, and stores the results in theorems/_data/survey.json.
- * It then regenerates the tables of the README and the site, and the README's counts. Flags such as --workers are passed on.
+ * It then regenerates the tables and counts of the README and the reference. Flags such as --workers are passed on.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -32,12 +32,13 @@ const keys = [...new Set(listSurvey().map(surveyKey))].filter((key) => key in ce
 const lines = keys.map((key) => `"${key}": ${JSON.stringify(cells[key])}`);
 writeFileSync('theorems/_data/survey.json', `{\n${lines.join(',\n')}\n}\n`);
 
-for (const [file, link] of Object.entries(SURVEY_PAGES))
-  edit(file, (page) => withSurvey(page, storedTable(cells), link));
+for (const [file, format] of Object.entries(SURVEY_PAGES))
+  edit(file, (page) => withSurvey(page, format(storedTable(cells))));
 
 const counts = countEvidence(boundlab<ListEntry>('list')).map(({ count }) => count);
-edit('README.md', (page) =>
-  page
-    .replace(/handbook of \d+ theorems/, `handbook of ${counts[0]} theorems`)
-    .replace(/\d+ also have a PEP, and \d+/, `${counts[1]} also have a PEP, and ${counts.at(-1)}`),
-);
+for (const file of ['README.md', 'docs/reference/handbook.md'])
+  edit(file, (page) =>
+    page
+      .replace(/handbook of \d+ theorems/, `handbook of ${counts[0]} theorems`)
+      .replace(/\d+ also have a PEP, and \d+/, `${counts[1]} also have a PEP, and ${counts.at(-1)}`),
+  );

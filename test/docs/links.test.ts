@@ -5,14 +5,31 @@ import { ROOT, read, SITE_PAGES } from './pages.js';
 
 const withoutCode = (page: string): string => page.replace(/^```[\s\S]*?^```$|`[^`\n]*`|\$[^$\n]*\$/gm, '');
 
-const anchors = (page: string): string[] =>
-  [...page.matchAll(/^#+ (.*)$/gm)].map(([, heading]) => `#${heading.toLowerCase().replace(/\W+/g, '-')}`);
+/** Returns the anchors of a page on GitHub, which numbers repeated headings. */
+function anchors(page: string): string[] {
+  const headings = page.replace(/^```[\s\S]*?^```$/gm, '').match(/(?<=^#+ ).*/gm) ?? [];
+  const slugs = new Set<string>();
+  for (const heading of headings) {
+    const slug = heading
+      .toLowerCase()
+      .replace(/[^\p{L}\w -]/gu, '')
+      .replaceAll(' ', '-');
+    let unique = slug;
+    for (let n = 1; slugs.has(unique); n++) unique = `${slug}-${n}`;
+    slugs.add(unique);
+  }
+  return [...slugs, ...(page.match(/(?<=<a id=")[^"]*/g) ?? [])];
+}
+
+/** A page of the API reference is the target of hundreds of links. */
+const anchorsByPath = new Map<string, string[]>();
 
 function isAlive(link: URL): boolean {
   if (!existsSync(link)) return false;
-  const target = link.hash && readFileSync(link, 'utf8');
-  // The headings of a generated page exist only after the site is built.
-  return !target || target.includes('<!--@include') || anchors(target).includes(link.hash);
+  if (!link.hash) return true;
+  const known = anchorsByPath.get(link.pathname) ?? anchors(readFileSync(link, 'utf8'));
+  anchorsByPath.set(link.pathname, known);
+  return known.includes(link.hash.slice(1));
 }
 
 it.each(['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'CHANGELOG.md', ...SITE_PAGES])(
@@ -23,8 +40,7 @@ it.each(['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'CHANGELOG.md', ...SITE_
   },
 );
 
-it('lists every page in the sidebar', () => {
-  const config = read('docs/.vitepress/config.ts');
-  const names = SITE_PAGES.map((path) => path.slice('docs/'.length, -'.md'.length)).filter((name) => name !== 'index');
-  expect(names.filter((name) => !new RegExp(`^ +'?${name}'?: '`, 'm').test(config))).toEqual([]);
+it('lists every page once in the table of contents', () => {
+  const listed = [...read('docs/index.md').matchAll(/^- \[.*?\]\((.*?)\)/gm)].map(([, path]) => `docs/${path}`);
+  expect(['docs/index.md', ...listed].sort()).toEqual(SITE_PAGES);
 });

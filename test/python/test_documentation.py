@@ -1,4 +1,4 @@
-"""Executes the Python examples of the README, the tutorial and the docstrings, and compares the reference with the package."""
+"""Executes the Python examples of the reference, the tutorial and the docstrings, and compares the reference with the package."""
 
 import doctest
 import inspect
@@ -16,8 +16,8 @@ def read(path):
     return (ROOT / path).read_text("utf-8")
 
 
-def test_readme_prints_what_its_comments_say(capsys):
-    (code,) = re.findall(r"(?s)```python\n(.*?)```", read("README.md"))
+def test_reference_prints_what_its_comments_say(capsys):
+    (code,) = re.findall(r"(?s)```python\n(.*?)```", read("docs/reference/python.md"))
     exec(code, {})
     output = capsys.readouterr().out.splitlines()
     expected = re.findall(r"# ([^,\n]+)", code)

@@ -76,7 +76,9 @@ describe('a real optimizer', () => {
 
   it('is tested by pytest as the guide says', () => {
     const folder = emptyFolder();
-    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(page('docs/how-to/test-an-optimizer.md'))!;
+    const [, name, text] = /^```python (test_optimizer\.py)\n([^`]*)```/m.exec(
+      page('docs/how-to/test-an-optimizer.md'),
+    )!;
     writeText(folder, name, text);
     writeText(folder, 'boundlab', `#!/bin/sh\nexec '${process.execPath}' '${MAIN}' "$@"\n`);
     chmodSync(join(folder, 'boundlab'), 0o755);

@@ -17,7 +17,9 @@ function findings(page: string): string[] {
 }
 
 const sample = recordings.filter((_, i) => i % 24 === 0);
-const documented = findings(readFileSync(new URL('../../../docs/reference/real-optimizers.md', import.meta.url), 'utf8'));
+const documented = findings(
+  readFileSync(new URL('../../../docs/reference/real-optimizers.md', import.meta.url), 'utf8'),
+);
 
 it.each(sample)('docs/reference/real-optimizers.md describes $optimizer (npm run optimizers)', (recording) => {
   const found = findings(optimizersPage([recording], [examineRecording(recording)]));
