@@ -8,9 +8,11 @@ import { isGenerated, ROOT, read, SITE_PAGES } from './pages.js';
 
 const ADVICE = 'Run npm run reference, and commit the result.';
 
-it('has the current generated pages in docs/reference', () => {
+it('has the current generated pages in docs/reference', { timeout: 300_000 }, () => {
   const folder = emptyFolder();
-  execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT });
+  // TypeDoc's anchors depend on the locale, so `npm run reference` sets it too.
+  const env = { ...process.env, LC_ALL: 'C' };
+  execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT, env });
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   const committed = SITE_PAGES.filter((path) => isGenerated(read(path)));
   expect(committed, ADVICE).toEqual(names.map((name) => `docs/reference/${name}`).sort());
