@@ -51,7 +51,7 @@ export default theorem({
   claims: {
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
-      standing: 'derived: docs/derivations.md#the-box-of-adamw',
+      standing: 'derived: docs/explanation/derivations.md#the-box-of-adamw',
       attainedAt: steady(),
       mutants: {
         'r*|x_0| + 1/lambda': {

@@ -36,7 +36,7 @@ export default theorem({
   },
   claim:
     'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
-  standing: 'derived: docs/derivations.md#adam-with-a-fixed-epsilon',
+  standing: 'derived: docs/explanation/derivations.md#adam-with-a-fixed-epsilon',
 
   testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
   tightness: { 0.98: on(exact(), { beta1: 0, T: 1 }) },

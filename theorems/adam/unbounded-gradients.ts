@@ -31,7 +31,7 @@ export default theorem({
     C: 'factor of the lag of the moving averages',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(alpha*k) + C*alpha*d*L + (3 + U)*sqrt(d*sigma2) when k >= 1',
-  standing: 'derived: docs/derivations.md#adam-without-bounded-gradients',
+  standing: 'derived: docs/explanation/derivations.md#adam-without-bounded-gradients',
 
   tightness: { 0.8: on(slope, { c: 0.002, T: 1500 }) },
   mutants: {

@@ -72,7 +72,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
-      standing: 'derived: docs/derivations.md#adjacent-leaders',
+      standing: 'derived: docs/explanation/derivations.md#adjacent-leaders',
       mutants: {
         '2*Delta/(eta*k) + 2*eta*L*sigma2/n + (L*r)^2': {
           counterexample: biased(),
@@ -85,7 +85,7 @@ export default theorem({
       claim: 'E[meanGap] <= (sqrt(D^2 + k*eta*(eta*sigma2/n + L*r^2)) + k*shift)^2/(2*eta*k) when k >= 1',
       assumes: ['convex@each', 'minimizer'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/derivations.md#adjacent-leaders',
+      standing: 'derived: docs/explanation/derivations.md#adjacent-leaders',
       mutants: {
         'D^2/(2*eta*k) + (eta*sigma2/n + L*r^2)/2': {
           counterexample: biased(),
@@ -97,7 +97,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      standing: 'derived: docs/derivations.md#adjacent-leaders',
+      standing: 'derived: docs/explanation/derivations.md#adjacent-leaders',
       mutants: {
         '(1 - eta*mu)^k*Delta + B/(20*mu)': { counterexample: biased(), reason: 'a tenth of the floor' },
       },

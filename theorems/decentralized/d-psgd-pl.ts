@@ -37,7 +37,7 @@ export default theorem({
   },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
   standing:
-    'derived: The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/derivations.md#gradients-at-nearby-points.',
+    'derived: The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
 
   testRanges: { T: '1..8' },
   proof: {

@@ -93,7 +93,7 @@ export default theorem({
       claim:
         'E[meanGradSquared + (1 - eta*L)*mean_{j<k} nodeGradSquared_j] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
       summary: 'a sharper bound, for step sizes up to (1 - rho)/L',
-      standing: 'derived: docs/derivations.md#decentralized-sgd',
+      standing: 'derived: docs/explanation/derivations.md#decentralized-sgd',
       attainedAt: noiseless(),
       tightness: { 0.3: heterogeneous(0.5) },
       mutants: {

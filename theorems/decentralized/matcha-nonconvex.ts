@@ -81,7 +81,7 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
       summary: 'a sharper bound, for step sizes up to (1 - q)/L',
       standing:
-        'derived: The argument of docs/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
+        'derived: The argument of docs/explanation/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
       tightness: { 0.5: noiseless() },
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },

@@ -65,7 +65,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
-      standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
       mutants: {
         '2*Delta/(eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
         'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
@@ -75,7 +75,7 @@ export default theorem({
       claim: 'E[meanGap] <= (sqrt(D^2 + k*eta*(eta*sigma2/p + L*r^2)) + k*shift)^2/(2*eta*k) when k >= 1',
       assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
       mutants: {
         'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
       },
@@ -84,7 +84,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
       mutants: {
         '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
       },

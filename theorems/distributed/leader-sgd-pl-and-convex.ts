@@ -57,7 +57,7 @@ export default theorem({
         'E[meanGap] <= (sqrt(D^2 + k*eta*(eta*sigma2/p + L*r^2)) + k*eta*lambda*sqrt(p - 1)*r)^2/(2*eta*k) + L*r^2/2 when k >= 1 and eta*(L + lambda) <= 1',
       assumes: ['convex'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/derivations.md#a-pull-toward-a-center',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
       mutants: {
         'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
       },

@@ -40,7 +40,7 @@ export default theorem({
     linear: {
       claim: 'gap <= (1 - mu/C)^k*Delta',
       standing:
-        'derived: By docs/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
+        'derived: By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
       assumes: ['strongly-convex(mu)'],
       tightness: { 0.95: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
@@ -53,7 +53,7 @@ export default theorem({
     },
     quadratic: {
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
-      standing: 'derived: docs/derivations.md#cyclic-coordinate-descent',
+      standing: 'derived: docs/explanation/derivations.md#cyclic-coordinate-descent',
       assumes: ['quadratic', 'strongly-convex(mu)'],
       tightness: { 0.96: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
       mutants: {

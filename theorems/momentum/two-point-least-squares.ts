@@ -28,7 +28,7 @@ export default theorem({
     'heavy ball': {
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       summary: 'for every step size and momentum',
-      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
+      standing: 'derived: docs/explanation/derivations.md#momentum-on-two-examples',
       tightness: { 0.99: best() },
       mutants: {
         '1 - (2 + beta)/kappa': {
@@ -40,7 +40,7 @@ export default theorem({
     stable: {
       claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
       summary: 'momentum reduces the largest stable step size',
-      standing: 'derived: docs/derivations.md#momentum-on-two-examples',
+      standing: 'derived: docs/explanation/derivations.md#momentum-on-two-examples',
       mutants: {
         'eta < 1 + beta': {
           counterexample: on({ kappa: 10, eta: 1, beta: 0.5 }),

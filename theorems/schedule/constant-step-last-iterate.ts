@@ -22,7 +22,7 @@ export default theorem({
   claims: {
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
-      standing: 'derived: docs/derivations.md#constant-steps',
+      standing: 'derived: docs/explanation/derivations.md#constant-steps',
       attainedAt: on(worstCaseInstanceFor(best, { T: 1 }), { c: 1, T: 1 }),
       tightness: { 0.95: on(worstCaseInstanceFor(best, { T: 40 }), { c: 1, T: 40 }) },
       mutants: {

@@ -27,7 +27,7 @@ export default theorem({
   where: { h: 'c*(1 - k/T)^p*(1 + b*cos(2*k))/(1 + b)', H: 'H0 = 0, H+ = H + h' },
   method: gradientDescent({ eta: 'h/L' }),
   claim: 'gap <= L*D^2/(2*(1 + 2*H))',
-  standing: 'derived: docs/derivations.md#any-schedule-smooth',
+  standing: 'derived: docs/explanation/derivations.md#any-schedule-smooth',
 
   attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * sumOf(at)), start: 1 }),
   mutants: { 'L*D^2/(2*(1 + 2*k))': 'a decay that costs nothing', 'L*D^2/(4*(1 + 2*H))': 'half of it' },

@@ -30,7 +30,7 @@ export default theorem({
     Q: 'what the constant part costs',
   },
   claim: 'gap <= D*G*sqrt(Q/N)*(c + 1/c)/2 when k == T',
-  standing: 'derived: docs/derivations.md#a-cooldown',
+  standing: 'derived: docs/explanation/derivations.md#a-cooldown',
 
   attainedAt: hardest(11, 10),
   tightness: { 0.98: hardest(8, 39) },

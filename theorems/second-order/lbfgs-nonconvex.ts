@@ -41,7 +41,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'min_{j<k} |∇f(x_j)|^2 <= K*L*Delta/(c*(1 - c)*k) when k >= 1',
-      standing: 'derived: docs/derivations.md#l-bfgs',
+      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
       mutants: {
         'K*L*Delta/(c*k)': {
           counterexample: on(descending(), { c: 0.99 }),
@@ -53,7 +53,7 @@ export default theorem({
       claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
       assumes: ['pl(mu)'],
       summary: 'a linear rate under the PL inequality',
-      standing: 'derived: docs/derivations.md#l-bfgs',
+      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
       mutants: {
         '(1 - sqrt(mu/L))^k*Delta': { counterexample: valley(), reason: 'an accelerated rate from the first step' },
       },

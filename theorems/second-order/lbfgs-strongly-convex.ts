@@ -25,7 +25,7 @@ export default theorem({
     K: 'bound on the condition number of the matrix',
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
-  standing: 'derived: docs/derivations.md#l-bfgs',
+  standing: 'derived: docs/explanation/derivations.md#l-bfgs',
 
   testRanges: { T: '1..12', m: '1..5' },
   mutants: {

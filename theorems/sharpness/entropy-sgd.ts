@@ -46,7 +46,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(c*eta*k) + B when k >= 1',
-      standing: 'derived: docs/derivations.md#entropy-sgd',
+      standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
         '2*Delta/(c*eta*k) + B/5': { counterexample: noisy(), reason: 'a fifth of the floor' },
         '2*Delta/(eta*k) + B': {
@@ -59,7 +59,7 @@ export default theorem({
       claim: 'E[meanGap] <= D^2/(2*c*eta*k) + B/(2*L) when k >= 1',
       assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/derivations.md#entropy-sgd',
+      standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
         'D^2/(4*c*eta*k) + B/(2*L)': { counterexample: descending(), reason: 'half the first term' },
       },
@@ -68,7 +68,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - c*eta*mu)^k*Delta + B/(2*mu)',
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      standing: 'derived: docs/derivations.md#entropy-sgd',
+      standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
         '(1 - c*eta*mu)^k*Delta + sigma2/mu': {
           counterexample: thermal(),

@@ -25,7 +25,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d when k >= 1',
-      standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
+      standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
       mutants: {
         '2*Delta/(eta*k) + eta*L*sigma2/M': {
           counterexample: perturbed(),
@@ -39,7 +39,7 @@ export default theorem({
       claim: 'E[meanGap] <= D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/2 when k >= 1',
       assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
+      standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
       mutants: {
         'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': { counterexample: perturbed(), reason: 'half the floor' },
       },
@@ -48,7 +48,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(2*mu)',
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      standing: 'derived: docs/derivations.md#gradients-at-nearby-points',
+      standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
       mutants: {
         '(1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(4*mu)': {
           counterexample: perturbed(),
