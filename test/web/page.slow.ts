@@ -531,7 +531,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
       const orange = (await colours()).map((colour) => colour !== before[0]);
       expect(orange).toEqual([isStruck, false, false, isStruck, false]);
       expect(await page.locator('.argument .fails .by').allTextContents()).toEqual(
-        isStruck ? [expect.stringMatching(/^fails: PL/)] : [],
+        isStruck ? [expect.stringMatching(/^fails: the PL inequality/)] : [],
       );
       expect((await page.locator('.answers').textContent())!.includes('Not without this assumption')).toBe(isStruck);
     };
