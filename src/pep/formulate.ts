@@ -28,7 +28,7 @@ import { type AffineProgram, compared, divided } from './gram/homogeneous.js';
 import { expectFew, withinMemory } from './gram/memory.js';
 import { tiltable } from './gram/tilt.js';
 import type { Run } from './query/claimSides.js';
-import { type Goal, goalOf } from './query/goal.js';
+import { expectBoundedByMoments, type Goal, goalOf } from './query/goal.js';
 import { type ReadQuestion, readQuestion, type WorstCaseQuery } from './query/query.js';
 import { startConditions, startOf } from './query/starts.js';
 import type { Symbols } from './query/symbols.js';
@@ -97,6 +97,8 @@ export function pose(
   const run: Run = (plan, scope, streams) => trajectory(plan, problem, scope, interpretation, streams);
   const sides = question.sides(gramField, run, measured);
   const goal = goalOf(question.is, sides, question.isSize, space, query.term);
+
+  expectBoundedByMoments(underTest.theorem.claims[question.claim], goal, functions);
   const { objective, extra, unit, left, least, squared, measuredRight } = goal;
   const started = isMeasured ? [] : startConditions(usedSymbols, symbols, functions, start);
   const variance = premises.constant('variance-at-minimizer');

@@ -113,6 +113,30 @@ describe('a PEP is rejected for', () => {
   });
 });
 
+describe('noise that is modeled by its moments', () => {
+  const assumes = [...base.assumes, 'unbiased', 'bounded-variance(sigma2)'];
+  const poseSgd = (claim: string, horizon: number) =>
+    pose(stated({ title: 'SGD', assumes, method: 'x+ = x - g(x)/L', claim }), { horizon });
+
+  it.each([
+    ['distSquared <= D^2 + k*sigma2/L^2', 'is about every run'],
+    ['E[max_{j<=k} |x_j - x*|^2] <= D^2 + k*sigma2/L^2', 'needs an expected maximum or minimum'],
+    ['E[min_{j<=k} |x_j - x*|^2] >= D^2/9', 'needs an expected maximum or minimum'],
+    ['E[dist] <= 3*E[dist_{k-1}] when k >= 1', 'has an expected norm as its bound'],
+  ])('does not decide %s', (claim, reason) => {
+    expect(() => poseSgd(claim, 2)).toThrow(reason);
+  });
+
+  it.each([
+    ['E[min_{j<=k} |x_j - x*|^2] <= D^2', 2],
+    ['E[dist] <= sqrt(D^2 + k*sigma2/L^2)', 2],
+    ['E[gradNorm] <= 3*gradNorm0', 2],
+    ['E[dist] <= 3*E[dist_{k-1}] when k >= 1', 1],
+  ])('gives an upper bound for %s after %i iterations', (claim, horizon) => {
+    expect(poseSgd(claim, horizon).relaxed).toContain('in expectation');
+  });
+});
+
 describe('a Polyak step', () => {
   const underTest = handbook('gd/polyak-step-doubled');
 

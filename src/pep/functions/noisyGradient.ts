@@ -14,6 +14,9 @@ import { accumulate, type GramVector } from '../gram/gramVector.js';
  * so the noise is orthogonal to all earlier vectors.
  */
 export class NoisyGradient {
+  /** The numbers of basis vectors and function values before the first sample. These variables are not random. */
+  private certain?: GramSpace['size'];
+
   private constructor(
     private readonly variance: number | undefined,
     private readonly secondMoment: number | undefined,
@@ -30,8 +33,21 @@ export class NoisyGradient {
   /** Why the worst case is then only an upper bound. */
   readonly relaxation = 'conditions that hold in every run are imposed in expectation';
 
+  /** Whether the run has drawn a stochastic gradient. */
+  get isSampled(): boolean {
+    return this.certain !== undefined;
+  }
+
+  /** Tests whether a form may depend on the noise. */
+  affects(form: Affine): boolean {
+    if (!this.certain) return false;
+    const { basis, values } = this.certain;
+    return [...form.basis()].some((i) => i >= basis) || [...form.free.keys()].some((m) => m >= values);
+  }
+
   /** Returns a new stochastic gradient, and adds the constraints on its noise. */
   answer(gradient: readonly number[], space: GramSpace, imposed: Condition[]): GramVector {
+    this.certain ??= { ...space.size };
     const past = space.size.basis;
     const error = space.fresh().slice(1);
     const sample = [...gradient];

@@ -9,6 +9,8 @@ import { UnsupportedError } from '../../common/errors.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Claim } from '../../simulation/theorem.js';
 import type { Condition } from '../classes/functionClass.js';
+import type { Functions } from '../functions/functions.js';
+import { NoisyGradient } from '../functions/noisyGradient.js';
 import { Affine, Extreme, type GramScalar, gramField, inside, Root } from '../gram/affine.js';
 import type { GramSpace } from '../gram/gramSpace.js';
 import type { ClaimSides } from './claimSides.js';
@@ -67,6 +69,26 @@ export function goalOf(is: Claim['is'], sides: ClaimSides, isSize: IsSize, space
   }
   const difference = inside(gramField.sub(sides.left, sides.right));
   return { ...aimed(is, difference, space, term), bound: 0, measuredRight: 'difference' };
+}
+
+/**
+ * Rejects a claim that the moments of the noise do not bound. The variables of the PEP are then expectations, so by
+ * Jensen's inequality the objective must be concave in them: a norm or a minimum may only be on the smaller side.
+ *
+ * @throws {@link UnsupportedError} with the reason.
+ */
+export function expectBoundedByMoments({ quantifier }: Claim, goal: Goal, { noise }: Functions): void {
+  if (!(noise instanceof NoisyGradient && noise.isSampled)) return;
+  const reject = (subject: string, advice?: string): never => {
+    throw new UnsupportedError(
+      `the claim ${subject}, but a PEP models only the first two moments of the noise`,
+      advice,
+    );
+  };
+  if (quantifier.kind !== 'in-expectation') reject('is about every run', 'For a claim in expectation, write E[...]');
+  if (goal.terms > 1) reject('needs an expected maximum or minimum');
+  if (goal.squared && goal.unit && noise.affects(goal.unit))
+    reject('has an expected norm as its bound', 'Compare squared norms');
 }
 
 /** Tests whether a form has finite coefficients. A factor 2/(k*(k - 1)), for example, is infinite at k = 1. */
