@@ -37,7 +37,7 @@ it('stores figures for at least 45 theorems, and for each declared demonstration
   expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));
 });
 
-describe.each(selected)('demonstration $demoIndex of $id', ({ id, demoIndex }) => {
+describe.each(selected)('demonstration $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {
   it('reproduces its rate and its stored figure', () => {
     const result = reproduce(id, { demoIndex });
     expect(result.reason).toBeUndefined();

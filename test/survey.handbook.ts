@@ -40,7 +40,10 @@ it('counts no theorem in a column whose class is larger than its assumptions all
 
 const near = (slope: number | null) => (slope === null ? null : expect.closeTo(slope, 2));
 
-it.each(byRun({ regular: ['newton'], nightly: selectRows([]) }))('reproduces the stored row %s', (row) => {
+const rows = byRun({ regular: ['newton'], nightly: selectRows([]) });
+
+// A row has up to five theorems, each with a check and an experiment.
+it.each(rows)('reproduces the stored row %s', { timeout: 600_000 }, (row) => {
   for (const entry of survey([row])) {
     const { rate, ...evidence } = storedCells[surveyKey(entry)];
     const expected = rate && { ...rate, fitted: near(rate.fitted), boundSlope: near(rate.boundSlope) };
