@@ -23,7 +23,7 @@ const INVALID: readonly (readonly [string, string])[] = [
   ['check gd', 'gd: error: no theorem has this id\n  hint: Did you mean "gd/*"?'],
   [
     'show extragradient',
-    'extragradient: error: no theorem has this id\n  hint: Closest matches: operators/extragradient-monotone, operators/extragradient-bilinear, operators/fast-extragradient. boundlab list "extragradient" shows what they claim.',
+    'extragradient: error: no theorem has this id\n  hint: Closest matches: operators/extragradient-monotone, operators/fast-extragradient, operators/extragradient-bilinear. boundlab list "extragradient" shows what they claim.',
   ],
   ['list nothing/*', 'nothing/*: error: no theorem matches this pattern\n  hint: boundlab list shows all.'],
   [

@@ -16,3 +16,6 @@ export function runLogged(line: string, { cwd, env }: { cwd: string; env: NodeJS
   });
   return new Promise((resolve) => child.on('close', (status) => resolve({ status, stdout, stderr })));
 }
+
+/** Removes the mark that `survey` gives to the results that it read from a folder. */
+export const withoutStoredMark = (jsonLines: string): string => jsonLines.replaceAll(',"stored":true}\n', '}\n');

@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MAIN } from '../boundlab.js';
 import { type LocalKubernetes, startKubernetes } from './localKubernetes.js';
-import { runLogged } from './messages.js';
+import { runLogged, withoutStoredMark } from './messages.js';
 
 const THEOREMS = 'gd/convex* gd/p*';
 const DEMOS = 'momentum/nesterov-convex gd/convex-last-iterate-exact';
@@ -71,7 +71,8 @@ describe('boundlab cluster submit --kubernetes, on a real control plane', () => 
     while (kubernetes.kubectl(...succeeded) !== '1') await setTimeout(2000);
     const local = await boundlab(`${command} ${selection} --json --quiet`);
     expect(local.status).toBe(0);
-    expect(readFileSync(join(folder, `boundlab-${command}`, 'results.jsonl'), 'utf8')).toBe(local.stdout);
+    const merged = readFileSync(join(folder, `boundlab-${command}`, 'results.jsonl'), 'utf8');
+    expect(withoutStoredMark(merged)).toBe(local.stdout);
   });
 
   it('reports the reason why Kubernetes rejects a job', async () => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type LocalSlurm, startSlurm } from './localSlurm.js';
-import { runLogged } from './messages.js';
+import { runLogged, withoutStoredMark } from './messages.js';
 
 /** The theorems of the test with killed shards. `SLURM_CHECKS='*'` selects the entire handbook. */
 const CHECKED = (process.env.SLURM_CHECKS ?? 'gd/* momentum/*').split(' ');
@@ -90,7 +90,7 @@ describe('boundlab cluster submit, on a real Slurm', () => {
     const ended = await boundlab('cluster submit survey newton bfgs --shards 3 --out survey --wait');
     const local = await boundlab('survey newton bfgs --json --quiet');
     expect(ended).toMatchObject({ status: 0, stdout: expect.stringMatching(/Newton.*BFGS/s) });
-    expect(mergedResults('survey')).toBe(local.stdout);
+    expect(withoutStoredMark(mergedResults('survey'))).toBe(local.stdout);
   });
 
   it('runs the proof search and the adversarial search in shards', async () => {
