@@ -135,6 +135,28 @@ def test_optimizer_with_half_the_step_is_refuted_and_freed():
     assert len(steps) == 0
 
 
+def test_steps_of_an_optimizer_count_against_the_budget():
+    steps = 0
+
+    def make(lr):
+        def step(x, gradient):
+            nonlocal steps
+            steps += 1
+            # A quick check has the work of 20 s, and a step counts as a third of a millisecond.
+            assert steps <= 60_000
+            return x - lr * gradient
+
+        return step
+
+    bl.assert_holds(bl.theorem(assumes=SMOOTH, method=bl.optimizer(make, lr="1/L"), claim=TIGHT), quick=True)
+
+
+def test_quick_check_of_an_optimizer_searches_beyond_the_random_tests():
+    step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="1/L")
+    too_strong = bl.theorem(assumes=SMOOTH, method=step, claim="gap <= L*D^2/(4.1*k + 2)")
+    assert too_strong.check(quick=True).verdict == "violated"
+
+
 def test_stateful_optimizer_runs_like_its_update_rule():
     def make(lr):
         velocity = 0

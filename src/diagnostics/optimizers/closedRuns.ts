@@ -3,6 +3,7 @@
  * returned.
  */
 
+import { countWork, WORK_PER_TEST_CASE } from '../../common/work.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Vector } from '../../numerics/spaces/space.js';
 import type { MethodContext, OutsideMethod, Step } from '../../simulation/methodContext.js';
@@ -18,6 +19,9 @@ import { precisionDefects } from './robustnessChecks.js';
 type Ask = (segments: readonly RunSegment[]) => readonly RunWeights[];
 /** The hyperparameters as numbers, except `lr`, which is a function of k. */
 type Parameters = Readonly<Record<string, unknown>>;
+
+/** The work of one request to the optimizer, which takes about a third of a millisecond. */
+const REQUEST_WORK = WORK_PER_TEST_CASE / 2;
 
 /** Lets the simulator use an external optimizer as a method. The optimizer is started on first use. */
 export class ClosedRuns implements OutsideMethod {
@@ -89,14 +93,19 @@ export class ClosedRuns implements OutsideMethod {
    */
   private next(segments: RunSegment[], segment: RunSegment): readonly number[] {
     segments.push(segment);
-    const answers = this.current === segments ? this.started!.ask([segment]) : this.restart(segments);
+    const answers = this.current === segments ? this.ask([segment]) : this.restart(segments);
     return answers.at(-1)![0];
   }
 
   private restart(segments: readonly RunSegment[]): readonly RunWeights[] {
     this.started ??= this.validate(this.start(), segments[0].settings);
     this.current = segments;
-    return this.started.ask(segments);
+    return this.ask(segments);
+  }
+
+  private ask(segments: readonly RunSegment[]): readonly RunWeights[] {
+    countWork(REQUEST_WORK);
+    return this.started!.ask(segments);
   }
 
   /**

@@ -1,7 +1,6 @@
 /** Gives synchronous access to an external optimizer, because the step of a method cannot await a promise. */
 
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { countWork, WORK_PER_TEST_CASE } from '../../common/work.js';
 import { ExternalError } from './error.js';
 import type { RunWeights } from './openRun.js';
 import { builtFile, nameOf, type OptimizerSource, type PythonOptions, type RunSegment } from './program.js';
@@ -26,7 +25,6 @@ export function connectSync(
   const workerData: ThreadData = { source, options, port, answered };
   new Worker(builtFile('thread.js'), { workerData, transferList: [port] }).unref();
   return (segments) => {
-    countWork(WORK_PER_TEST_CASE / 2);
     Atomics.store(answered, 0, 0);
     localPort.postMessage(segments);
     // A late notification for the previous answer can also end the wait, so it is repeated until the flag is set.
