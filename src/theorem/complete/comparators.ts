@@ -3,7 +3,14 @@
  * becomes a variable of the method whose initial value an adversary chooses.
  */
 
-import { flattened, offsetOf, readTargets, scriptsOf, symbolsOfStatement } from '../../language/check/targets.js';
+import {
+  flattened,
+  offsetOf,
+  offsetsUsed,
+  readTargets,
+  scriptsOf,
+  symbolsOfStatement,
+} from '../../language/check/targets.js';
 import {
   allNodes,
   bareName,
@@ -22,6 +29,7 @@ import { isPointMembership, isRandomQuantity, type Relation } from './relations.
 export type Comparators = ReadonlyMap<string, string>;
 
 const FRESH_NAMES = [...'uzvyw'];
+const AMBIGUOUS = 'it is not clear whether this is the iterate or any point';
 
 /** @throws {@link FormulaError} if a plain x could be the iterate as well as any point. */
 export function comparatorsOf(
@@ -40,10 +48,10 @@ export function comparatorsOf(
   ].map(bareName);
   const roots = claims.flatMap(({ statement }) => statement ?? []);
   const nodes = roots.flatMap((root) => allNodes(root));
-  const indicesOf = (name: string): (string | undefined)[] =>
-    nodes
-      .flatMap((node) => (scriptsOf(node)?.head.name === name ? scriptsOf(node)!.scripts : []))
-      .map((index) => offsetOf(index)?.symbol);
+  const indicesOf = (name: string): string[] =>
+    nodes.filter((node) => scriptsOf(node)?.head.name === name).flatMap(indexSymbols);
+  // In a method such as x+ = x - ..., the plain x is the iterate.
+  const hasPlainIterates = ![...targets.keys()].flatMap(indexSymbols).includes(counter);
   const inNorms = nodes.flatMap((node) => (node.kind === 'bars' ? termsOf(node.operand).map(bareName) : []));
   const points = [...pointsOf(roots, () => false), ...inNorms];
 
@@ -54,13 +62,16 @@ export function comparatorsOf(
   for (const node of plainSymbols(nodes)) {
     const name = bareName(node)!;
     const isVariable = variables.has(name);
-    if (names.has(name) || name === counter || (isVariable ? !inMethod.has(counter) : inMethod.has(name))) continue;
-    const isComparator =
-      arbitrary.includes(name) && (isVariable ? indicesOf(name).some(Boolean) : points.includes(name));
+    if (names.has(name) || name === counter || (!isVariable && inMethod.has(name))) continue;
+    const isComparator = arbitrary.includes(name) && (isVariable ? indicesOf(name).length > 0 : points.includes(name));
+    if (isVariable && hasPlainIterates) {
+      expectIterate(node, roots, counter, arbitrary.includes(name));
+      continue;
+    }
     if (!isComparator && isVariable && (arbitrary.includes(name) || indicesOf(name).includes(counter)))
       fail(
         node.span,
-        'it is not clear whether this is the iterate or any point',
+        AMBIGUOUS,
         `Write ${name}_${counter} for the iterate, or ${name}* for the minimizer. For any point, add the hypothesis ${name} ∈ ℝ^d or ${name} ∈ X.`,
       );
     if (!isComparator) continue;
@@ -76,6 +87,18 @@ export function comparatorsOf(
   return names;
 }
 
+/** Rejects a plain x that the method uses for its iterate, if it is declared arbitrary or its claim also has x_k. */
+function expectIterate(node: Node, claims: readonly Node[], counter: string, isArbitrary: boolean): void {
+  const name = bareName(node)!;
+  const ownClaim = claims.filter((claim) => allNodes(claim).includes(node));
+  if (isArbitrary || offsetsUsed(name, counter, ownClaim).includes(0))
+    fail(
+      node.span,
+      AMBIGUOUS,
+      `The method writes ${name} for the iterate ${name}_${counter}. Use one of the two spellings, and another letter for an arbitrary point.`,
+    );
+}
+
 /** Replaces the comparators in a tree by their variables. `formulas` are the formulas of that tree. */
 export function withComparators<T>(tree: T, formulas: readonly Node[], comparators: Comparators): T {
   if (comparators.size === 0) return tree;
@@ -85,6 +108,10 @@ export function withComparators<T>(tree: T, formulas: readonly Node[], comparato
     return name ? nameNode(name, node.span) : undefined;
   });
 }
+
+/** Returns the i and k of `x_{i,k+1}`. */
+const indexSymbols = (node: Node): string[] =>
+  (scriptsOf(node)?.scripts ?? []).flatMap((index) => offsetOf(index)?.symbol ?? []);
 
 const termsOf = (node: Node): Node[] => (node.kind === 'binary' ? [node.left, node.right].flatMap(termsOf) : [node]);
 

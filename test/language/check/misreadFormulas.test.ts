@@ -548,6 +548,9 @@ describe('a symbol with two plausible roles', () => {
     'the iterate or any point',
     onRun('f(x_{t+1}) <= f(x)', { method }),
     onRun('f(x) <= f(x_0)', { method, where: ['x ∈ X'] }),
+    onRun('f(x_k) <= f(x)', { method: 'x+ = x - 0.25*∇f(x)' }),
+    onRun('f(x_T) <= f(x)', { method: 'x+ = x - 0.25*∇f(x)', where: ['x ∈ ℝ^d'] }),
   );
+  evaluates([onRun('f(x) <= f(x_{k-1})', { method: 'x+ = x - 0.25*min(1, k + 1)*∇f(x)' }), gap(2)]);
   evaluates([onRun('gap <= gap', { method: "x_{t+1} = x_t - 0.25*F'(x_t)" }), gap(3)]);
 });
