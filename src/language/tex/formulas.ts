@@ -1,4 +1,4 @@
-/** Extracts the formulas of a statement or an algorithm. The words between them are never interpreted. */
+/** Extracts the formulas of a statement or an algorithm. The only words that are read are those of a uniform draw. */
 
 import { BoundlabError } from '../../common/errors.js';
 import type { Block } from './document.js';
@@ -46,12 +46,13 @@ function hasRelation(nodes: readonly TexNode[]): boolean {
 
 export const mathText = (nodes: readonly TexNode[]): string => `$${sourceOf(nodes).trim()}$`;
 
+const isAside = (nodes: readonly TexNode[], i: number): boolean =>
+  nodes[i].type === 'group' && isMacro(nodes[i - 1], 'footnote', 'caption', 'Comment', 'COMMENT', 'tcp', 'tcc');
+
 /** Returns the formulas in some text that state something. */
 export function formulasIn(nodes: readonly TexNode[], macros: Macros, where: string): Formula[] {
   return nodes.flatMap((node, i): Formula[] => {
-    const isAside =
-      node.type === 'group' && isMacro(nodes[i - 1], 'footnote', 'caption', 'Comment', 'COMMENT', 'tcp', 'tcc');
-    if (isAside || environmentOf(node) === 'proof') return [];
+    if (isAside(nodes, i) || environmentOf(node) === 'proof') return [];
     if (!isFormula(node)) return formulasIn(childrenOf(node), macros, where);
     const { math, prose } = splitDisplay(node);
     const content = macros.expand(math, where);
@@ -69,7 +70,7 @@ export interface Algorithm {
 /**
  * Reads an algorithm with one loop, as the packages algorithmic, algpseudocode and algorithm2e write it.
  *
- * @throws {@link BoundlabError} if it has a second loop or a branch.
+ * @throws {@link BoundlabError} if it has a second loop, a branch, or a nonuniform draw that only words describe.
  */
 export function readAlgorithm({ content, file, line }: Block, macros: Macros): Algorithm {
   const at = `${file}:${line}`;
@@ -99,11 +100,51 @@ export function readAlgorithm({ content, file, line }: Block, macros: Macros): A
   const limits = header.filter(isFormula).map((node) => sourceOf(macros.expand(childrenOf(node), at)));
   const isCounted = commands.some((name) => name === 'for') && limits.length > 0;
   const range = isCounted ? [`$${limits.join(', \\dots, ')}$`] : [];
+  const stepText = (step: readonly TexNode[]): string[] =>
+    texts(withDraw(step) ?? reject(`a draw whose distribution is in words, "${sourceOf(step).trim()}"`));
   // What precedes the loop is sorted like any other hypothesis, which finds the initial values.
   return {
-    lines: [...range, ...texts(braced ?? nodes.slice(start + 1, end))],
+    lines: [...range, ...splitSteps(braced ?? nodes.slice(start + 1, end)).flatMap(stepText)],
     where: texts([...nodes.slice(0, start), ...nodes.slice(end + 1)]),
   };
+}
+
+/** Splits the body of a loop into its steps, without braces and asides. */
+function splitSteps(body: readonly TexNode[]): TexNode[][] {
+  const unbraced = (nodes: readonly TexNode[]): TexNode[] =>
+    nodes.flatMap((node, i) => (isAside(nodes, i) ? [] : node.type === 'group' ? unbraced(node.content) : node));
+  const steps: TexNode[][] = [[]];
+  for (const node of unbraced(body)) {
+    if (node.type === 'parbreak' || isMacro(node, 'State', 'STATE', ';', '\\')) steps.push([]);
+    else steps.at(-1)!.push(node);
+  }
+  return steps;
+}
+
+const RANDOM_WORDS = /^(sampl|draw|random|uniform|probabilit|distribut|iid)/;
+
+/** Any other word, as in "without replacement", may change the distribution. */
+const UNIFORM_DRAW_WORDS =
+  'sample draw pick choose select a an index uniformly at random independently and set compute update'.split(' ');
+
+/**
+ * Rewrites "Sample $i \in S$ uniformly at random" to $i \sim S$, because `\in` alone leaves the choice to an adversary.
+ * Returns undefined if the words describe any other random choice.
+ */
+function withDraw(step: readonly TexNode[]): readonly TexNode[] | undefined {
+  const prose = sourceOf(step.filter((node) => node.type === 'string' || node.type === 'whitespace'));
+  const words: string[] = prose.toLowerCase().match(/\p{L}+/gu) ?? [];
+  const math = step.filter(isFormula).flatMap(childrenOf);
+  const [member, another] = math.filter((node) => isMacro(node, 'in'));
+  const hasDistribution = math.some((node) => isMacro(node, 'sim'));
+  if (!member || hasDistribution || !words.some((word) => RANDOM_WORDS.test(word))) return step;
+  if (another || !words.includes('uniformly') || words.some((word) => !UNIFORM_DRAW_WORDS.includes(word)))
+    return undefined;
+  return step.map((node) => {
+    const position = childrenOf(node).indexOf(member);
+    if (position < 0) return node;
+    return { type: 'inlinemath', content: childrenOf(node).with(position, { type: 'macro', content: 'sim' }) };
+  });
 }
 
 const LOOPS = ['for', 'forall', 'foreach', 'while', 'repeat', 'loop'];

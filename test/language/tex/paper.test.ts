@@ -260,6 +260,25 @@ describe('an algorithm', () => {
   );
 
   it.each([
+    [tex`Sample $i_t \in [n]$ uniformly at random`, tex`$i_t \sim [n]$`],
+    [tex`{Pick an index $i_t \in [n]$ \emph{uniformly}.} \Comment{one example}`, tex`$i_t \sim [n]$`],
+    [tex`Choose $i_t \in [n]$`, tex`$i_t \in [n]$`],
+  ])('tells a uniform draw from an arbitrary choice: %s', (step, line) => {
+    const update = tex`$x_{t+1} = x_t - \nabla f_{i_t}(x_t)/L$`;
+    const fields = fieldsWith(tex`\While{} \State ${step} \State ${update} \EndWhile`);
+    expectFields(fields, { method: `${line}\n${update}` });
+  });
+
+  it.each([
+    tex`Sample $i_t \in [n]$`,
+    tex`Sample $i_t \in [n]$ non-uniformly`,
+    tex`Sample $i_t \in [n]$ uniformly without replacement`,
+    tex`Choose $i_t \in [n]$ with probability $p_i$`,
+  ])('does not guess a distribution: %s', (step) =>
+    expect(fieldsWith(tex`\While{} \State ${step} \State $${STEP}$ \EndWhile`)).toContain('distribution is in words'),
+  );
+
+  it.each([
     [tex`\For{$t \ge 0$} \If{$t > 1$} \State $${STEP}$ \EndIf \EndFor`, 'a branch'],
     [tex`\State $${STEP}$`, 'no loop, or more than one'],
     [tex`\For{$t \ge 0$} \For{$i \ge 0$} \EndFor \EndFor`, 'no loop, or more than one'],
