@@ -39,6 +39,16 @@ const step = (x: readonly number[], by: number, g: readonly number[]): number[] 
 describe('the iterates', () => {
   const claim = 'x_k[1] <= 1';
 
+  it.each(['i_k ∈ 1..n; c_k = 1', 'i_k ~ 1..n; c_k ~ bernoulli(0.9)'])(
+    'are the same if the finite sum is a formula: %s',
+    (choices) => {
+      const method = `${choices}; x_{k+1} = x_k - c_k*∇f_{i_k}(x_k)/L`;
+      const where = ['f(x) = 1/n*sum_{i=1}^n f_i(x)'];
+      const named = run({ assumes: ['smooth(L)@each', 'finite-sum(n)'], method, claim });
+      expect(run({ assumes: ['smooth(L)@each'], where, method, claim }).values).toEqual(named.values);
+    },
+  );
+
   it('of an inner loop over the components are those of a plain loop', () => {
     const method = 'y_{k,0} = x_k; y_{k,i} = y_{k,i-1} - ∇f_i(y_{k,i-1})/L, i = 1..n; x_{k+1} = y_{k,n}';
     const { values, start, gradient, L, n } = run({ assumes: SUM, method, claim }, 'finite-sum/');

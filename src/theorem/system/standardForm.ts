@@ -244,13 +244,14 @@ function readFunctions(
     indices.has(name) || text.entries.some((entry) => targetOf(entry)?.name === name);
   text.apply((node) => withComponents(node, isFunction, isIndex));
 
-  const defined = text.lines.map((line) => targetOf(line)!.name);
   const usesDefinition = (entry: Entry): boolean => {
-    const args = entry.left.kind === 'call' ? entry.left.args.map(bareName) : [];
-    return (
-      'right' in entry &&
-      namesIn(allNodes(entry.right)).some(({ name }) => defined.includes(name) && !args.includes(name))
-    );
+    const defined = text.lines.filter((line) => line !== entry).map((line) => targetOf(line)!.name);
+    const nodes = 'right' in entry ? allNodes(entry.right) : [];
+    const local = [
+      ...(entry.left.kind === 'call' ? entry.left.args.map(bareName) : []),
+      ...nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : [])),
+    ];
+    return namesIn(nodes).some(({ name }) => defined.includes(name) && !local.includes(name));
   };
   const ofProblem = text.entries.filter((entry) => !entry.isOfMethod && !usesDefinition(entry));
   const { others, properties, composite } = objectiveStructure(ofProblem, differentiatedNames(text));
