@@ -34,7 +34,7 @@ export class BoundlabError extends Error {
     const { location, where, source, advice = '', reference } = facts;
     const problem = toSingleLine(
       'problem' in facts
-        ? abridge(facts.problem, MAX_PROBLEM)
+        ? abridge(abridgeQuotes(facts.problem), MAX_PROBLEM)
         : `expected ${facts.expected}, got ${abridge(facts.received)}`,
     );
     const context = [location ?? [], abridge(where)].flat().join(', ');
@@ -86,6 +86,7 @@ const MAX_PROBLEM = 2000;
 
 const abridge = (text: string, limit = MAX_QUOTED): string =>
   text.length > limit ? `${text.slice(0, limit)}...` : text;
+const abridgeQuotes = (text: string): string => text.replace(/"([^"]*)"/g, (_, quoted) => `"${abridge(quoted)}"`);
 const toSingleLine = (text: string): string => text.replace(/\s*\n\s*/g, ' ');
 
 /** The definition of a theorem, a scenario or a method is invalid. */
