@@ -56,6 +56,8 @@ export interface ProblemData {
   readonly components?: readonly Objective[];
   /** For each component, the point that a method with memory has stored before its first iteration. */
   readonly stored?: readonly (readonly number[])[];
+  /** The arbitrary points of a theorem, if a run is not to draw them. */
+  readonly arbitraryPoints?: readonly (readonly number[])[];
   readonly facts: Facts;
   /** The points at which the facts are tested, instead of random ones. */
   readonly testPoints?: readonly Float64Array[];

@@ -25,6 +25,7 @@ export function transformedProblem(problem: Problem, by: Similarity): Problem {
     minimum: minimum === undefined ? undefined : by.value * minimum,
     testPoints: undefined,
     stored: stored?.map(point),
+    arbitraryPoints: problem.arbitraryPoints?.map(point),
     objective: objective && movedObjective(objective, by),
     components: components?.map((component) => movedObjective(component, by)),
     facts: problem.facts,

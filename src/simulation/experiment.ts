@@ -75,6 +75,8 @@ export interface ComposedInstance {
   readonly own?: unknown;
   /** The factor by which a declared constant is looser than the true one, such as `{ smooth: 1.3 }`. */
   readonly slack?: Readonly<Record<string, number>>;
+  /** The arbitrary points of the theorem, such as a comparator, minus the initial point. By default each run draws them. */
+  readonly pointOffsets?: readonly (readonly number[])[];
   /** Values that override constants, for an ablation. */
   readonly overrides?: Readonly<Record<string, number>>;
 }
@@ -236,12 +238,26 @@ function createSetup({ theorem, library, id }: TheoremUnderTest, instance: Compo
       ({ assumption, requirement }) => assumption.axis !== 'noise' || ABOUT_ERROR_ALONE.includes(requirement.fact),
     );
   return {
-    objective,
+    objective: objective && withArbitraryPoints(objective, instance),
     noise: isTransferable ? { ...noise, isTransferable } : noise,
     network,
     compressor: part('compressor', objective),
     own: instance.own,
   };
+}
+
+function withArbitraryPoints(problem: Problem, { pointOffsets }: ComposedInstance): Problem {
+  if (pointOffsets === undefined) return problem;
+  const { start } = problem;
+  const isVector = (value: unknown): boolean =>
+    Array.isArray(value) && value.length === start.length && value.every(Number.isFinite);
+  if (!Array.isArray(pointOffsets) || !pointOffsets.every(isVector))
+    throw new InstanceError({
+      where: 'instance, pointOffsets',
+      expected: `a list of vectors of length ${start.length}`,
+      received: formatValue(pointOffsets),
+    });
+  return { ...problem, arbitraryPoints: pointOffsets.map((offset) => start.map((entry, i) => entry + offset[i])) };
 }
 
 /** Adds the constants of the written-out hypotheses that the problem satisfies. */

@@ -11,6 +11,7 @@ import { scenarioNamed } from './registry.js';
 export function* simplerTestCases({ library, theorem }: TheoremUnderTest, testCase: TestCase): Generator<TestCase> {
   const { instance, parameters } = testCase;
   if (instance.slack) yield { ...testCase, instance: { ...instance, slack: undefined } };
+  if (instance.pointOffsets) yield { ...testCase, instance: { ...instance, pointOffsets: undefined } };
   const { T, ...others } = parameters;
   const [shortest] = theorem.horizon;
   for (const shorter of T === undefined ? [] : new Set([shortest, Math.floor(T / 2), T - 1]))

@@ -156,7 +156,7 @@ function composedOf(underTest: TheoremUnderTest, { instance, scenario }: UserTes
       received: formatValue(instance),
       advice: SEE_EXAMPLES,
     });
-  const fields: readonly string[] = [...PARTS, 'slack', 'overrides'];
+  const fields: readonly string[] = [...PARTS, 'pointOffsets', 'slack', 'overrides'];
   const parts = Object.keys(instance).filter((key) => fields.includes(key));
   const composed = (parts.length > 0 ? instance : bare(underTest, instance, scenario)) as ComposedInstance;
   const extra = Object.keys(composed).find((key) => !fields.includes(key));

@@ -41,8 +41,8 @@ export function arbitraryPoints(
   if (!method || names.length === 0) return {};
   const points: number[][] = [];
   const init: Method['init'] = (context, parameters) => {
-    const anyPoint: typeof context.oracle.anyPoint = (out, stream) => {
-      context.oracle.anyPoint(out, stream);
+    const anyPoint: typeof context.oracle.anyPoint = (index, out, stream) => {
+      context.oracle.anyPoint(index, out, stream);
       points.push(Array.from(context.space.coordinates.read(out), floatField.toNumber));
     };
     const oracle = Object.create(context.oracle, { anyPoint: { value: anyPoint } });

@@ -37,6 +37,8 @@ export interface Functions {
   readonly polyak: PolyakStep;
   /** The arbitrary points that initialize a method's table, one for each component. They are created on first use. */
   readonly stored?: GramVector[];
+  /** The other arbitrary points, in the order in which the method creates them. */
+  readonly arbitraryPoints: GramVector[];
   /** Whether the method may take proximal steps of the objective. */
   readonly proximable: boolean;
   /** The operators by name. For a splitting method they are the subdifferentials of f and h. */

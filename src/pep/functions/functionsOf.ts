@@ -72,6 +72,7 @@ export function functionsOf(premises: Premises, space: GramSpace, polyak: Polyak
     noise: noiseOf(premises, silent),
     inexact: InexactGradient.of(premises.facts(premises.aboutNoise)),
     polyak,
+    arbitraryPoints: [],
     stored: premises.states('stored-points') ? [] : undefined,
   };
 }

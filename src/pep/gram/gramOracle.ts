@@ -169,7 +169,11 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
         ),
       );
     },
-    any: (is, out) => put(out, is === 'point' ? space.freshPoint() : space.fresh()),
+    any(is, out) {
+      const vector = is === 'point' ? space.freshPoint() : space.fresh();
+      if (is === 'point') functions.arbitraryPoints.push(vector);
+      put(out, vector);
+    },
     suppose(lesser, is, greater) {
       const [a, b] = comparable(inside(lesser), inside(greater));
       imposed.push({ form: new Affine().plus(1, a).plus(-1, b), is, name: 'condition on chosen vectors' });

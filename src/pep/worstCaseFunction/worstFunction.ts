@@ -30,6 +30,7 @@ import type { FormulatedPep } from '../formulate.js';
 import type { Functions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';
 import { NoNoise } from '../functions/noNoise.js';
+import { minus } from '../gram/gramVector.js';
 import { valueIn } from '../query/symbols.js';
 import { coordinatesOf } from './coordinates.js';
 import { interpolantOf } from './interpolants.js';
@@ -97,8 +98,11 @@ export function worstFunction(
   if (inexact || stored) return withoutTestCase(underTest, pep, objective, vectorOf);
   const sampling = noise === 'sampled' ? { scenario: 'noise/uniform-sampling', instance: {} } : noise?.located;
   const parameters = parametersOf(underTest, pep);
+  // Offsets remain valid if the interpolant has moved the origin.
+  const pointOffsets = functions.arbitraryPoints.map((point) => vectorOf(minus(point, pep.start).slice(1)));
+  const choices = { ...(sampling && { noise: sampling }), ...(pointOffsets.length > 0 && { pointOffsets }) };
   const toTestCase = (instance: unknown): TestCase => ({
-    instance: { objective: { ...objective, instance }, ...(sampling && { noise: sampling }) } as ComposedInstance,
+    instance: { objective: { ...objective, instance }, ...choices } as ComposedInstance,
     parameters,
   });
   const target = pep.left(value);

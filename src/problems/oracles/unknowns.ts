@@ -28,27 +28,29 @@ export const argmin = defineOracle<(sum: SumToMinimize, out: Vector) => void>({
 
 /**
  * out = any feasible point, for a claim about all points. A run draws it near the initial point or the minimizer, at
- * distances over several decades, and sometimes on the line through both.
+ * distances over several decades, and sometimes on the line through both. `index` numbers the points of a method.
  */
-export const anyPoint = defineOracle<(out: Vector, stream: Stream) => void>({
+export const anyPoint = defineOracle<(index: number, out: Vector, stream: Stream) => void>({
   title: 'arbitrary point',
   coordinates({ A, items, problem, part }) {
     if (!problem) return undefined;
     const { start, minimizer = start.map(() => 0) } = problem;
     const offset = start.map((entry, i) => entry - minimizer[i]);
-    return (out, stream) => {
+    const draw = (stream: Stream): number[] => {
       const center = stream.index(2) === 0 ? start : minimizer;
       const size = 10 ** (1 - 3 * stream.uniform());
       const [along, across] = [stream.normal(), stream.index(3) === 0 ? 0 : Math.hypot(...offset)];
+      return center.map((entry, i) => entry + size * (along * offset[i] + across * stream.normal()));
+    };
+    return (index, out, stream) => {
       const point = items(out);
-      for (const [i, entry] of center.entries())
-        point[i] = A.of(entry + size * (along * offset[i] + across * stream.normal()));
+      for (const [i, entry] of (problem.arbitraryPoints?.[index] ?? draw(stream)).entries()) point[i] = A.of(entry);
       if (problem.facts.constrained || part(losses)) part(proximal)?.prox(A, [...point], A.of(1), point);
     };
   },
   worstCase:
     ({ any, constrained, implicit, space }) =>
-    (out) => {
+    (_, out) => {
       any('point', out);
       if (constrained) implicit(['h'], out, space.scalar.of(1), out);
     },

@@ -73,6 +73,7 @@ export class CompiledRule {
   private readonly slots = new Map<string, number>();
   private readonly tableEntries = new Map<number, Map<Code<number>, Code<Vector>>>();
   private readonly totals = new Map<string, RunningTotal>();
+  private arbitraryPointCount = 0;
   /** The code that replaces the old values when an iteration ends. */
   private readonly epilogue: Code[] = [];
   /** How many earlier iterations of each state are used. */
@@ -233,7 +234,8 @@ export class CompiledRule {
   private anyInitialValue(target: Reference, out: Code<Vector>): Code {
     if (!target.variable.isPosition) return anyVector(target, out);
     const stream = compileStream(this.c, 'point');
-    return (run) => run.oracle.anyPoint(out(run), stream(run));
+    const index = this.arbitraryPointCount++;
+    return (run) => run.oracle.anyPoint(index, out(run), stream(run));
   }
 
   /** Returns the value of an assignment to a scalar. */
