@@ -26,7 +26,7 @@ export default theorem({
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
       standing:
         'derived: The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
-      tightness: { 0.9: kink() },
+      samplingBound: '-2*G*r <= <∇f(x) - ∇f(y), x - y> <= 2*G*r',
       mutants: { 'G/(2*s)*r^2': { counterexample: kink(), reason: 'the constant 1/2 instead of sqrt(2/pi)' } },
     },
     value: {
@@ -34,6 +34,13 @@ export default theorem({
       standing: 'nesterov2017, Theorem 1',
       tightness: { 0.75: on(kink(), { s: '0.1*D' }) },
       mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink(), { s: '0.1*D' }), reason: 'half the bound' } },
+    },
+    // The inner product is nonnegative for a convex function, so that sampling detects a smaller excess.
+    convex: {
+      claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
+      assumes: ['convex'],
+      standing: 'derived: A special case of the first claim.',
+      tightness: { 0.9: kink() },
     },
   },
 
