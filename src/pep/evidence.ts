@@ -387,6 +387,9 @@ function withoutRefutation(verdict: WorstCaseResult['verdict']): WorstCaseResult
   return verdict === 'violated' ? 'inconclusive' : verdict;
 }
 
+/** A certificate takes several solves. The moments of noise can add thousands of constraints to the interpolation conditions. */
+const MAX_CERTIFIED = 1500;
+
 /**
  * Certifies upper bounds on the worst cases in exact arithmetic. One that is at most the bound proves the claim at that
  * horizon and those parameters.
@@ -401,6 +404,11 @@ function certificates(
   let reason: string | undefined;
   const records = answers.flatMap((found) => {
     const { claim, horizon, symbols, bound } = found.worst;
+    const size = found.pep.sdp.constraints.length;
+    if (size > MAX_CERTIFIED) {
+      reason ??= `the SDP has ${size} constraints, and at most ${MAX_CERTIFIED} are certified`;
+      return [];
+    }
     const certificate = certify(underTest, found);
     if (certificate.status === 'verified' && certificate.claim.proved)
       return [{ claim, horizon, symbols, upper: certificate.upper, quantity: certificate.bounds, bound }];
