@@ -3,8 +3,11 @@
  * certificate that is verified in exact arithmetic.
  */
 
-import { toNumber, written } from '../../numerics/exact/rational.js';
+import { exactly, toNumber, written } from '../../numerics/exact/rational.js';
+import type { SparseVector } from '../../numerics/sdp/exact/recessions.js';
 import type { TheoremUnderTest } from '../../simulation/experiment.js';
+import type { FormulatedPep } from '../formulate.js';
+import { tiltDirection } from '../gram/tilt.js';
 import type { SolvedWorstCase } from '../worstCase.js';
 import { type BoundComparison, comparison } from './bound.js';
 import { type Certificate, type CertificateStatement, certificateOf } from './certificate.js';
@@ -41,7 +44,7 @@ export const SEVERAL_TERMS =
 export function certify(underTest: TheoremUnderTest, { pep, solution }: SolvedWorstCase): Certified {
   const arithmetic = 'exact rational';
   if (pep.terms > 1) return { status: 'not verified', why: SEVERAL_TERMS, arithmetic };
-  const found = prove(pep.sdp, solution);
+  const found = prove(pep.sdp, solution, normalDirections(pep));
   if ('why' in found) return { status: 'not verified', why: found.why, arithmetic };
   const { program, proof } = found;
   const statement = statementOf(underTest, pep);
@@ -57,4 +60,11 @@ export function certify(underTest: TheoremUnderTest, { pep, solution }: SolvedWo
     claim: comparison(underTest, pep, proof.upper),
     certificate: certificateOf(statement, program, proof),
   };
+}
+
+/** A projection removes a part of the gradients that is orthogonal to the feasible set, so nothing bounds that part. */
+function normalDirections({ functions: { f, h, constrained }, position }: FormulatedPep): SparseVector[] {
+  if (!f || !h || !constrained) return [];
+  const entries = [...tiltDirection(f, h)].filter(([i]) => position.has(i));
+  return [new Map(entries.map(([i, entry]) => [position.get(i)!, exactly(entry)]))];
 }

@@ -10,6 +10,7 @@ import { compared, exactly, type Rational, roundedUp, toNumber, ZERO } from '../
 import { exactProgram } from '../../numerics/sdp/exact/exactData.js';
 import type { ExactProgram } from '../../numerics/sdp/exact/exactProgram.js';
 import { dualFace } from '../../numerics/sdp/exact/facialReduction.js';
+import type { SparseVector } from '../../numerics/sdp/exact/recessions.js';
 import { restored } from '../../numerics/sdp/exact/restoreFeasibility.js';
 import type { LinearForm, Sdp, Solution } from '../../numerics/sdp/sdp.js';
 import { centralMultipliers } from '../../numerics/sdp/solve.js';
@@ -57,16 +58,21 @@ const EXACT_NUMERATOR = 1n << 10n;
  * rounded, projected onto the equalities, and verified exactly. The first close result is returned, preferring a
  * positive tolerance. Otherwise the closest one is.
  *
+ * @param recessions - Directions in which the feasible Gram matrices may be unbounded.
  * @returns The reason, if there are none.
  */
-export function prove(sdp: Sdp, solution: Solution): ProvedProgram | { readonly why: string } {
+export function prove(
+  sdp: Sdp,
+  solution: Solution,
+  recessions: readonly SparseVector[] = [],
+): ProvedProgram | { readonly why: string } {
   const { status, reason } = solution;
   if (status === 'inconclusive' && !Number.isFinite(solution.value))
     return { why: `the solver's answer is inconclusive: ${reason}` };
   if (!Number.isFinite(solution.value)) return { why: `the SDP is ${status}` };
-  const full = proved(sdp, solution);
+  const full = proved(sdp, solution, recessions);
   if ('proof' in full && isClose(full.proof, solution)) return full;
-  const reduced = withoutIdle(sdp, solution);
+  const reduced = withoutIdle(sdp, solution, recessions);
   return reduced && !('proof' in full && compared(full.proof.upper, reduced.proof.upper) <= 0) ? reduced : full;
 }
 
@@ -77,7 +83,7 @@ const isClose = ({ upper }: DualProof, { value }: Solution): boolean =>
  * Repeats the search with the active constraints alone. The multipliers of the others are rounding errors, and they
  * leave the slack matrix nearly, but not exactly, singular.
  */
-function withoutIdle(sdp: Sdp, solution: Solution): ProvedProgram | undefined {
+function withoutIdle(sdp: Sdp, solution: Solution, recessions: readonly SparseVector[]): ProvedProgram | undefined {
   const sizes = formSizes(sdp, solution);
   const active = sdp.constraints.flatMap((_, k) =>
     Math.abs(solution.multipliers[k]) * sizes[k] > IDLE * Math.abs(solution.value) ? [k] : [],
@@ -86,17 +92,21 @@ function withoutIdle(sdp: Sdp, solution: Solution): ProvedProgram | undefined {
   const part = { ...sdp, constraints: active.map((k) => sdp.constraints[k]) };
   const found = solved(part);
   if (!Number.isFinite(found.value)) return undefined;
-  const reduced = proved(part, found);
+  const reduced = proved(part, found, recessions);
   if (!('proof' in reduced)) return undefined;
   const multipliers = sdp.constraints.map((): Rational => ZERO);
   for (const [i, k] of active.entries()) multipliers[k] = reduced.proof.multipliers[i];
   return { program: exactProgram(sdp), proof: { ...reduced.proof, multipliers } };
 }
 
-function proved(sdp: Sdp, solution: Solution): ProvedProgram | { readonly why: string } {
+function proved(
+  sdp: Sdp,
+  solution: Solution,
+  recessions: readonly SparseVector[],
+): ProvedProgram | { readonly why: string } {
   const { status } = solution;
   const program = exactProgram(sdp);
-  const face = dualFace(program);
+  const face = dualFace(program, recessions);
   const sizes = formSizes(sdp, solution);
   const inside = interiorOf(sdp, solution, face);
   const deep = inside(DEEP);

@@ -33,6 +33,17 @@ class Sum {
 const along = (gramVector: readonly number[], v: ReadonlyMap<number, number>): Sum =>
   gramVector.reduce((sum, coefficient, i) => sum.add(coefficient * (v.get(i) ?? 0)), new Sum());
 
+/** Returns the multiple of c by which each basis vector changes if c is added to the gradients of f, and subtracted from those of h. */
+export function tiltDirection(f: UnknownFunction, h: UnknownFunction): Map<number, number> {
+  const moved = new Map<number, number>();
+  for (const part of [f, h])
+    for (const { g } of part.points) {
+      const own = g.flatMap((coefficient, i) => (coefficient !== 0 ? [i] : []));
+      if (own.length === 1 && !moved.has(own[0])) moved.set(own[0], (part === f ? 1 : -1) / g[own[0]]);
+    }
+  return moved;
+}
+
 /**
  * Tests whether replacing f and h by f + <c, x - x*> and h - <c, x - x*> leaves every form unchanged. Then the gradient
  * of f at x* can be taken to be zero. It also should be, because otherwise the optimal set is unbounded and the dual
@@ -48,13 +59,9 @@ export function tiltable(
   f: UnknownFunction,
   h: UnknownFunction,
 ): boolean {
-  const moved = new Map<number, number>();
+  const moved = tiltDirection(f, h);
   const signOf = (one: UnknownFunction): number => (one === f ? 1 : one === h ? -1 : 0);
   const signed = functions.flatMap((one) => one.points.map((point) => ({ ...point, sign: signOf(one) })));
-  for (const { g, sign } of signed) {
-    const own = g.flatMap((coefficient, i) => (coefficient !== 0 ? [i] : []));
-    if (sign !== 0 && own.length === 1 && !moved.has(own[0])) moved.set(own[0], sign / g[own[0]]);
-  }
   /** The change of each function value, as a linear form in c, after the change of the vectors is accounted for. */
   const shift = new Map<number, readonly number[]>();
   for (const { x, f: value, sign } of signed) {

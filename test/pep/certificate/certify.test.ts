@@ -25,6 +25,11 @@ function verified(
 }
 
 describe('certify', () => {
+  it.each([1, 2])('bounds %i projected gradient steps, although the gradients are unbounded', (horizon) => {
+    const { decimal } = verified(handbook('composite/projected-gradient'), { horizon });
+    expect(decimal).toBeCloseTo(1 / (4 * horizon), 5);
+  });
+
   it('bounds the square if the left side is a norm', () => {
     const { bounds, decimal, claim, certificate } = verified(handbook('gd/strongly-convex-distance'), { horizon: 2 });
     expect(bounds).toBe('left squared');

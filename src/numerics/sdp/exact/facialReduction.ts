@@ -26,8 +26,10 @@ export interface DualFace {
  * 1. If a diagonal entry of the slack matrix S is a sum of nonpositive terms, these terms and its row are 0.
  * 2. If nonnegative multipliers with coefficients of one sign add up to 0, each of them is 0.
  * 3. If e e^T is a recession direction of G, then S e = 0.
+ *
+ * @param candidates - Vectors that may be such an e.
  */
-export function dualFace(program: ExactProgram): DualFace {
+export function dualFace(program: ExactProgram, candidates: readonly SparseVector[] = []): DualFace {
   const { order, free, objective, constraints } = program;
   const zero = new Set<number>();
   const rows = new Set<number>();
@@ -95,7 +97,7 @@ export function dualFace(program: ExactProgram): DualFace {
     }
   };
   const findRecessions = (): void => {
-    for (const e of recessions(program, (k) => !zero.has(k))) {
+    for (const e of recessions(program, (k) => !zero.has(k), candidates)) {
       const name = [...e.keys()].join();
       if (visited.has(name) || (e.size === 1 && rows.has([...e.keys()][0]))) continue;
       visited.add(name);

@@ -16,8 +16,13 @@ const HALF = ratio(1n, 2n);
  * vectors are found in float64 and verified exactly.
  *
  * @param mayBeActive - Whether a constraint may have a nonzero multiplier.
+ * @param candidates - Further vectors to verify, which the caller knows from the structure of the problem.
  */
-export function recessions(program: ExactProgram, mayBeActive: (k: number) => boolean): SparseVector[] {
+export function recessions(
+  program: ExactProgram,
+  mayBeActive: (k: number) => boolean,
+  candidates: readonly SparseVector[],
+): SparseVector[] {
   const { order, objective, constraints } = program;
   const growing = constraints.filter((_, k) => mayBeActive(k));
   const homogeneous = ({ gram }: ExactForm, equality: boolean, sign = 1): ReturnType<typeof toRow> =>
@@ -35,7 +40,7 @@ export function recessions(program: ExactProgram, mayBeActive: (k: number) => bo
     rows,
   );
   const bound = new Set(relations.map(({ pivot }) => pivot));
-  return range(order)
+  const found = range(order)
     .filter((i) => !bound.has(i))
     .map((i) => {
       const e = new Map([[i, 1]]);
@@ -44,15 +49,15 @@ export function recessions(program: ExactProgram, mayBeActive: (k: number) => bo
         if (entry !== 0) e.set(pivot, entry);
       }
       return new Map([...e].map(([j, entry]) => [j, exactly(entry)] as const));
-    })
-    .filter(
-      (e) =>
-        compared(along(objective, e), ZERO) >= 0 &&
-        growing.every(({ form, is }) => {
-          const growth = along(form, e);
-          return is === '=' ? isZero(growth) : compared(growth, ZERO) <= 0;
-        }),
-    );
+    });
+  return [...found, ...candidates].filter(
+    (e) =>
+      compared(along(objective, e), ZERO) >= 0 &&
+      growing.every(({ form, is }) => {
+        const growth = along(form, e);
+        return is === '=' ? isZero(growth) : compared(growth, ZERO) <= 0;
+      }),
+  );
 }
 
 /** e^T A e, A the symmetric matrix of a form. */
