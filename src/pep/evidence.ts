@@ -41,6 +41,9 @@ interface Grid {
   readonly most: number;
 }
 
+/** The limit on every grid. The moments of noise can add thousands of constraints to few interpolation conditions. */
+const MAX_CONSTRAINTS = 2000;
+
 const GRIDS: Readonly<Record<Level, Grid>> = {
   default: { horizons: [1, 2], draws: DRAWS.slice(0, 1), most: 400 },
   full: { horizons: [1, 2, 5, 10], draws: DRAWS, most: 1000 },
@@ -109,18 +112,20 @@ function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCa
   return { ...first, worst, suspicion: { ratio: last.ratio, reason } };
 }
 
+/** Stops the solver before it starts on a larger SDP. */
+const sizeLimit = (maxConstraints: number, maxOrder = Number.POSITIVE_INFINITY) => ({
+  onProgram({ constraints, order }: Sdp) {
+    if (constraints.length > maxConstraints || order > maxOrder) throw new UnsupportedError('the PEP is too large');
+  },
+  iterated() {},
+});
+
 /** Solves a PEP unless it has many more constraints than the given number, or a Gram matrix that is large for them. */
 function solvedIfSmall(
   underTest: TheoremUnderTest,
   query: WorstCaseQuery & { readonly most: number },
 ): SolvedWorstCase | undefined {
-  const watch = {
-    onProgram({ constraints, order }: Sdp) {
-      if (constraints.length > 1.5 * query.most || order > 3 * Math.sqrt(query.most))
-        throw new UnsupportedError('the PEP is too large');
-    },
-    iterated() {},
-  };
+  const watch = sizeLimit(1.5 * query.most, 3 * Math.sqrt(query.most));
   try {
     return answer(underTest, query, { watch });
   } catch (error) {
@@ -162,10 +167,11 @@ function solveOnGrid(
   const answers: SolvedWorstCase[] = [];
   const applicable = applicableHorizons(underTest, claim, horizons);
   let why = applicable.length > 0 ? '' : 'the claim applies to none of the tested horizons';
+  const watch = sizeLimit(MAX_CONSTRAINTS);
   for (const draw of draws)
     for (const horizon of applicable)
       try {
-        answers.push(answer(underTest, { horizon, claim, draw, most, silent }, { construct }));
+        answers.push(answer(underTest, { horizon, claim, draw, most, silent }, { construct, watch }));
       } catch (error) {
         if (!(error instanceof UnsupportedError || error instanceof InstanceError)) throw error;
         why ||= error instanceof UnsupportedError ? error.reason : error.message;
@@ -387,9 +393,6 @@ function withoutRefutation(verdict: WorstCaseResult['verdict']): WorstCaseResult
   return verdict === 'violated' ? 'inconclusive' : verdict;
 }
 
-/** A certificate takes several solves. The moments of noise can add thousands of constraints to the interpolation conditions. */
-const MAX_CERTIFIED = 1500;
-
 /**
  * Certifies upper bounds on the worst cases in exact arithmetic. One that is at most the bound proves the claim at that
  * horizon and those parameters.
@@ -404,11 +407,6 @@ function certificates(
   let reason: string | undefined;
   const records = answers.flatMap((found) => {
     const { claim, horizon, symbols, bound } = found.worst;
-    const size = found.pep.sdp.constraints.length;
-    if (size > MAX_CERTIFIED) {
-      reason ??= `the SDP has ${size} constraints, and at most ${MAX_CERTIFIED} are certified`;
-      return [];
-    }
     const certificate = certify(underTest, found);
     if (certificate.status === 'verified' && certificate.claim.proved)
       return [{ claim, horizon, symbols, upper: certificate.upper, quantity: certificate.bounds, bound }];
