@@ -37,6 +37,8 @@ const CLOSE = 2e-7;
 const DIGITS = 12;
 /** Multipliers are rounded to multiples of a power of two that changes the value by about this fraction. */
 const GRID = 2 ** -44;
+/** The spacing of simple multipliers, which is far above the solver's error. */
+const SIMPLE_GRID = 2 ** -8;
 /**
  * The perturbations of the SDP's coefficients that a proof should tolerate, in order of preference. The positive ones
  * exceed the rounding of a few float64 steps, and are far below the accuracy of the bound.
@@ -73,7 +75,18 @@ export function prove(
   const full = proved(sdp, solution, recessions);
   if ('proof' in full && isClose(full.proof, solution)) return full;
   const reduced = withoutIdle(sdp, solution, recessions);
-  return reduced && !('proof' in full && compared(full.proof.upper, reduced.proof.upper) <= 0) ? reduced : full;
+  if (!('proof' in full)) return reduced ?? withSimpleMultipliers(sdp, solution) ?? full;
+  return reduced && compared(reduced.proof.upper, full.proof.upper) < 0 ? reduced : full;
+}
+
+/** Tries the nearest simple fractions. If the dual has no interior, only exact multipliers such as 1 or 3/2 are feasible. */
+function withSimpleMultipliers(sdp: Sdp, solution: Solution): ProvedProgram | undefined {
+  const program = exactProgram(sdp);
+  const multipliers = Array.from(solution.multipliers, (value) =>
+    exactly(Math.round(value / SIMPLE_GRID) * SIMPLE_GRID),
+  );
+  const proof = { multipliers, upper: roundedUp(upperOf(program, multipliers, ZERO), DIGITS), tolerance: ZERO };
+  return verify(program, proof).verified ? { program, proof } : undefined;
 }
 
 const isClose = ({ upper }: DualProof, { value }: Solution): boolean =>

@@ -25,6 +25,11 @@ function verified(
 }
 
 describe('certify', () => {
+  it('proves a tight claim whose dual has no interior', () => {
+    const { decimal, claim } = verified(handbook('gd/polyak-step-lipschitz'), { horizon: 1, claim: 1 });
+    expect([decimal, claim.proved]).toEqual([1, true]);
+  });
+
   it.each([1, 2])('bounds %i projected gradient steps, although the gradients are unbounded', (horizon) => {
     const { decimal } = verified(handbook('composite/projected-gradient'), { horizon });
     expect(decimal).toBeCloseTo(1 / (4 * horizon), 5);
