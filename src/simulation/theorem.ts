@@ -98,11 +98,12 @@ export const averagedIn = ({
  */
 export function needsExactMeans(claim: Pick<Claim, 'left' | 'right' | 'quantifier'>): boolean {
   const { quantifier: q } = claim;
-  return (
-    averagedIn(claim).length > 1 ||
-    (q.kind === 'in-expectation' && !!q.isSigned && !(q.range ?? q.secondMoment ?? q.variance))
-  );
+  return averagedIn(claim).length > 1 || (q.kind === 'in-expectation' && !!q.isSigned && !hasSamplingBound(claim));
 }
+
+/** Tests whether a claim declares a range or a moment of the quantity in its expectation. */
+export const hasSamplingBound = ({ quantifier: q }: Pick<Claim, 'quantifier'>): boolean =>
+  q.kind === 'in-expectation' && (q.range ?? q.secondMoment ?? q.variance) !== undefined;
 
 /** Tests for a limit that does not say from which iteration and how closely it holds. No finite run contradicts it. */
 export const isQualitativeLimit = ({ quantifier, when, tolerance }: Claim): boolean =>

@@ -7,7 +7,7 @@
  * of the effort level: `cap`, `reserve` and `utmost`, and by the budget of work.
  */
 
-import { DefinitionError } from '../common/errors.js';
+import { DefinitionError, UnsupportedError } from '../common/errors.js';
 import { abortingAfter, noteCutShort, workLeft } from '../common/work.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -26,7 +26,7 @@ import type { Ensemble } from '../simulation/ensemble.js';
 import { buildSetup, floatField, measuredSymbols, type TestCase } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { type Claim, everyRun, needsExactMeans } from '../simulation/theorem.js';
+import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
 import {
   type ClaimResult,
@@ -42,7 +42,7 @@ import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
 import type { Knowledge } from './statistics/claim.js';
 import { Tally } from './statistics/indicators.js';
-import { SampledMean } from './statistics/sampledMean.js';
+import { BrokenMeasurement, SampledMean } from './statistics/sampledMean.js';
 import { monitor, type TestOutcome, testExpectation, testProbability } from './statistics/sequentialTest.js';
 
 /** A violation must be reproduced on new seeds within this multiple of its sample size. */
@@ -212,7 +212,13 @@ export function estimateRatios(
   errors = 1,
 ): readonly { readonly ratio: number; readonly at: Readonly<Record<string, number>> }[] {
   return cellsOf(runner, claim, entry).flatMap((cell) => {
-    sampleUpTo(runs, runner, cell);
+    try {
+      sampleUpTo(runs, runner, cell);
+    } catch (error) {
+      // The search can leave the sizes at which the expectation of a signed quantity is exact.
+      if (!(error instanceof BrokenMeasurement) || hasSamplingBound(claim)) throw error;
+      throw new UnsupportedError('a quantity with negative values cannot be sampled without a sampling bound');
+    }
     const { mean, lower } = cell.estimate.assess(0);
     // One large value makes the standard error exceed the mean. Markov's inequality still gives a lower limit with the
     // same confidence. Without it the search would avoid rare, large excesses.

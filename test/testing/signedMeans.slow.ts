@@ -1,0 +1,15 @@
+/** The wider search reaches batch sizes whose sample paths cannot be enumerated. */
+
+import { expect, it } from 'vitest';
+import { check } from '../../src/api/check.js';
+import { theorem } from '../../src/theorem/theorem.js';
+
+it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', () => {
+  const unbiased = theorem({
+    parameters: { n: '2..inf', B: '1..inf', a: '(-inf, inf)^n' },
+    where: { i_b: '~ 1..n' },
+    claim: 'E[mean_{b=1}^{B} a_{i_b}] <= mean_j |a_j|',
+    testRanges: { n: '2..3', B: '1..3', a: '[-3, 3]^n' },
+  });
+  expect(check(unbiased).verdict).toBe('holds');
+});
