@@ -152,9 +152,11 @@ const ALL = ['numbers', 'vector', 'coordinates', 'gradient', 'past', 'horizon'] 
 
 const iterationOf = ({ about }: Construct): number => (about === 'horizon' ? T : k);
 
+/** A claim that has both x and x_k is rejected, because its x could be any point. */
+const iterateOf = ({ about }: Construct): string => (about === 'horizon' ? 'x_T' : about === 'past' ? 'x_k' : 'x');
+
 /** The left side depends on the run, because a claim with a constant on the left is turned around. */
-const claimOn = ({ about, text }: Construct, right = text): string =>
-  `-|x_${about === 'horizon' ? 'T' : 'k'}| <= ${right}`;
+const claimOn = (construct: Construct, right = construct.text): string => `-|${iterateOf(construct)}| <= ${right}`;
 
 /** Returns the right side of the claim after some iterations. */
 function rightSide(spec: Partial<TestText>, iterations?: number): number {

@@ -48,7 +48,6 @@ export const inclusions: Family = {
     at: { L: 1, mu: 0.1, eta: 1.3, w: 0.9 },
     found: 0.928771,
     isUpperBound: true,
-    isUncertified: true,
   },
   douglas_rachford_splitting_2: {
     assumes: ['cocoercive(beta)@A', 'strongly-monotone(mu)@B', 'resolvable@A', 'resolvable@B'],
@@ -95,7 +94,6 @@ export const inclusions: Family = {
     found: 1.0625,
     isLargerThere: true,
     isUpperBound: true,
-    isUncertified: true,
   },
   optimistic_gradient_refined_cocoercive: {
     assumes: ['cocoercive(beta)@A', 'constrained', 'zero'],
