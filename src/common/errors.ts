@@ -150,3 +150,6 @@ export function unsupportedOperation(reason: string): () => never {
 
 /** A formula that cannot be parsed, has no meaning, or is not supported where it is used. */
 export class FormulaError extends BoundlabError {}
+
+/** A recurrence has exhausted the stack. It has no start, or it is long and its start is inside a condition. */
+export class RecursionDepthError extends FormulaError {}

@@ -4,7 +4,7 @@
  * A theorem about data has its `own` instance instead of scenario instances.
  */
 
-import { InstanceError, ScenarioError, UnsupportedError } from '../common/errors.js';
+import { InstanceError, RecursionDepthError, ScenarioError, UnsupportedError } from '../common/errors.js';
 import { compile } from '../language/ir/formula.js';
 import type { Stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
@@ -66,6 +66,8 @@ export function degenerateTestCase(
   return withParameters(underTest, { ...instance, [chosen]: located }, testCase, random, 0);
 }
 
+const SKIPPED_ERRORS = [UnsupportedError, InstanceError, NeverFits, ScenarioError, RecursionDepthError];
+
 /**
  * Returns undefined if a test case turns out to be unsupported or invalid, so that a search can skip it. Other errors
  * propagate.
@@ -74,8 +76,7 @@ export function attempt<T>(make: () => T | undefined): T | undefined {
   try {
     return make();
   } catch (error) {
-    if ([UnsupportedError, InstanceError, NeverFits, ScenarioError].some((kind) => error instanceof kind))
-      return undefined;
+    if (SKIPPED_ERRORS.some((kind) => error instanceof kind)) return undefined;
     throw error;
   }
 }

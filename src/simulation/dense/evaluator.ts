@@ -5,11 +5,12 @@
  * A definition may have indices, as a sequence has. Its value at given indices is called a member.
  */
 
+import { RecursionDepthError } from '../../common/errors.js';
 import { countWork } from '../../common/work.js';
 import type { DefinedFunction, Expr, ExprOf, Reference, Type, Variable } from '../../language/ir/nodes.js';
 import { isTrue, scalarOperation } from '../../language/ir/scalarOperations.js';
 import { freeVariables, isApply, isScalar, keyOf, sizesOf, squaredNormOf } from '../../language/ir/traverse.js';
-import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import { factsAt, fail, type Span, spanText } from '../../language/syntax/source.js';
 import type { Stream, Streams } from '../../numerics/random.js';
 import { differentiating } from '../../numerics/spaces/differentiating.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
@@ -96,10 +97,12 @@ export class DenseCompiler {
         return code(evaluation);
       } catch (error) {
         if (!(error instanceof RangeError && /call stack/.test(error.message))) throw error;
-        return fail(
-          expr.span,
-          'a recurrence never reaches an initial value',
-          'Give each sequence a start such as x_0.',
+        throw new RecursionDepthError(
+          factsAt(
+            expr.span,
+            'a recurrence never reaches an initial value, or is too deep',
+            'Give each sequence a start such as x_0, in a definition of its own.',
+          ),
         );
       }
     };
