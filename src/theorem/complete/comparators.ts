@@ -22,6 +22,7 @@ import {
 } from '../../language/syntax/ast.js';
 import { fail } from '../../language/syntax/source.js';
 import { tokenize } from '../../language/syntax/tokenStream.js';
+import type { DefinitionNodes } from '../theoremSpec.js';
 import { pointsOf } from './lemma.js';
 import { isPointMembership, isRandomQuantity, type Relation } from './relations.js';
 
@@ -31,13 +32,18 @@ export type Comparators = ReadonlyMap<string, string>;
 const FRESH_NAMES = [...'uzvyw'];
 const AMBIGUOUS = 'it is not clear whether this is the iterate or any point';
 
+interface Statement {
+  readonly method: readonly StatementNode[];
+  readonly where: readonly Relation[];
+  readonly definitions: DefinitionNodes;
+  readonly claims: readonly ClaimNode[];
+  /** A theorem with its own function or initial point has no comparators. Its arbitrary points are parameters. */
+  readonly hasOwnProblem: boolean;
+}
+
 /** @throws {@link FormulaError} if a plain x could be the iterate as well as any point. */
-export function comparatorsOf(
-  method: readonly StatementNode[],
-  where: readonly Relation[],
-  claims: readonly ClaimNode[],
-  declaredCounter?: string,
-): Comparators {
+export function comparatorsOf(statement: Statement, declaredCounter?: string): Comparators {
+  const { method, where, definitions, claims, hasOwnProblem } = statement;
   const statements = flattened(method);
   const { counter, targets } = readTargets(statements, declaredCounter);
   const variables = new Set([...targets.values()].map(({ name }) => name));
@@ -62,7 +68,7 @@ export function comparatorsOf(
   for (const node of plainSymbols(nodes)) {
     const name = bareName(node)!;
     const isVariable = variables.has(name);
-    if (names.has(name) || name === counter || (!isVariable && inMethod.has(name))) continue;
+    if (names.has(name) || name === counter || (!isVariable && (hasOwnProblem || inMethod.has(name)))) continue;
     const isComparator = arbitrary.includes(name) && (isVariable ? indicesOf(name).length > 0 : points.includes(name));
     if (isVariable && hasPlainIterates) {
       expectIterate(node, roots, counter, arbitrary.includes(name));
@@ -75,16 +81,52 @@ export function comparatorsOf(
         `Write ${name}_${counter} for the iterate, or ${name}* for the minimizer. For any point, add the hypothesis ${name} ∈ ℝ^d or ${name} ∈ X.`,
       );
     if (!isComparator) continue;
-    if (nodes.some(isRandomQuantity))
-      fail(
-        node.span,
-        'an arbitrary point is not supported in a claim about an expectation or a probability',
-        'Compare with the minimizer.',
-      );
+    expectSupported(node, nodes, hasOwnProblem);
     const fresh = FRESH_NAMES.find((one) => !usedNames.includes(one) && ![...names.values()].includes(one));
     names.set(name, isVariable ? (fresh ?? `${name}any`) : name);
   }
+  const isAmbiguous = (name: string, formula: Node): boolean => {
+    if (!variables.has(name)) return false;
+    const offsets = offsetsUsed(name, counter, [formula]);
+    return arbitrary.includes(name) || (hasPlainIterates ? offsets.includes(0) : offsets.length > 0);
+  };
+  const unclear = definingFormulas(where, definitions, names).flatMap(({ right, resolved }) =>
+    plainSymbols(allNodes(right)).filter(
+      (node) => !resolved.includes(bareName(node)!) && isAmbiguous(bareName(node)!, right),
+    ),
+  );
+  if (unclear.length > 0)
+    fail(
+      unclear[0].span,
+      AMBIGUOUS,
+      `Write ${bareName(unclear[0])}_${counter} for the iterate. For any point, use another letter, and write it in the claim.`,
+    );
   return names;
+}
+
+function expectSupported(comparator: Node, claimNodes: readonly Node[], hasOwnProblem: boolean): void {
+  if (hasOwnProblem)
+    fail(comparator.span, AMBIGUOUS, 'For any point, use another letter, and declare it under `parameters`.');
+  if (claimNodes.some(isRandomQuantity))
+    fail(
+      comparator.span,
+      'an arbitrary point is not supported in a claim about an expectation or a probability',
+      'Compare with the minimizer.',
+    );
+}
+
+/** Returns the right side of each definition, and the symbols in it that are arguments or comparators. */
+function definingFormulas(where: readonly Relation[], definitions: DefinitionNodes, comparators: Comparators) {
+  const listed = where.flatMap((one) => {
+    if (one.kind !== 'equation') return [];
+    return { right: one.right, resolved: [...allNodes(one.left).map(bareName), ...comparators.keys()] };
+  });
+  const named = Object.entries(definitions).flatMap(([text, one]) => {
+    if (one.kind !== 'formula') return [];
+    const tokens = tokenize({ text, where: one.node.span.source.where }, true);
+    return { right: one.node, resolved: tokens.map((token) => token.text) };
+  });
+  return [...listed, ...named];
 }
 
 /** Rejects a plain x that the method uses for its iterate, if it is declared arbitrary or its claim also has x_k. */

@@ -131,10 +131,10 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   const method = start?.rewriteLines(statements) ?? statements;
   const listed = entries.map(relationsOf);
 
-  const mayCompare = method.length > 0 && !hasOwnStart && !definitions['f(x)'] && !isFlow;
-  const comparators: Comparators = mayCompare
-    ? comparatorsOf(method, listed.flat(), claimTrees.map(fromStart), spec.notation?.counter)
-    : new Map();
+  const hasOwnProblem = hasOwnStart || definitions['f(x)'] !== undefined;
+  const statement = { method, where: listed.flat(), definitions, claims: claimTrees.map(fromStart), hasOwnProblem };
+  const comparators: Comparators =
+    method.length > 0 && !isFlow ? comparatorsOf(statement, spec.notation?.counter) : new Map();
   const resolveClaim = (original: ClaimNode): ClaimNode => {
     const tree = fromStart(original);
     return withComparators(tree, claimNodes(tree), comparators);

@@ -550,6 +550,11 @@ describe('a symbol with two plausible roles', () => {
     onRun('f(x) <= f(x_0)', { method, where: ['x ∈ X'] }),
     onRun('f(x_k) <= f(x)', { method: 'x+ = x - 0.25*∇f(x)' }),
     onRun('f(x_T) <= f(x)', { method: 'x+ = x - 0.25*∇f(x)', where: ['x ∈ ℝ^d'] }),
+    onRun('V <= 1', { method: 'x+ = x - 0.25*∇f(x)', where: { V: 'f(x_k) - f(x)' } }),
+    onRun('V_t <= 1', { method, where: ['V_t = f(x_{t+1}) - f(x)'] }),
+    onRun('R <= 1', { method, where: ['x ∈ ℝ^d', 'R = f(x_T) - f(x)'] }),
+    onRun('f(x_T) <= f(x) for all x', { method, assumes: [], where: { 'f(x)': '|x|^2' } }),
+    onRun('R <= 1 for all x', { method, where: ['R = f(x_T) - f(x)'] }),
   );
   evaluates([onRun('f(x) <= f(x_{k-1})', { method: 'x+ = x - 0.25*min(1, k + 1)*∇f(x)' }), gap(2)]);
   evaluates([onRun('gap <= gap', { method: "x_{t+1} = x_t - 0.25*F'(x_t)" }), gap(3)]);
