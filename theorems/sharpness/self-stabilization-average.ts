@@ -7,7 +7,7 @@ const model = experiment({
   variant: { cubic: 1 },
   run({ alpha, beta, X0, Y0, t }, { variant: { cubic } }) {
     const velocity = ([X, Y]: readonly number[]) => [X * Y, alpha - (cubic * beta * X ** 2) / 2, Y, X ** 2];
-    const [, excess, sharpness, swing] = flow(velocity, [X0, Y0, 0, 0], [0, t], 1e-9)[1];
+    const [, excess, sharpness, swing] = flow(velocity, [X0, Y0, 0, 0], [0, t])[1];
     return { excess, meanExcess: sharpness / t, meanSwing: swing / t };
   },
 });

@@ -29,7 +29,8 @@ function combined(slopes: readonly RealVector[], weights: RealVector): number[] 
  * Solves `x' = velocity(x, t)` with adaptive step sizes.
  *
  * @param at - Increasing times. The first is the time of `start`.
- * @param accuracy - The largest local error, relative to the norm of x.
+ * @param accuracy - The largest local error, relative to 1 + |x|. A check allows an experiment an error of 1e-10, so a
+ *   tight claim needs the default.
  * @returns The solution at each time.
  * @example
  * flow(([x]) => [-x], [1], [0, 1])[1][0]; // 0.367879
