@@ -153,3 +153,6 @@ export class FormulaError extends BoundlabError {}
 
 /** A recurrence has exhausted the stack. It has no start, or it is long and its start is inside a condition. */
 export class RecursionDepthError extends FormulaError {}
+
+/** A quantity with negative values had to be sampled, and its claim declares neither a range nor a moment. */
+export class MissingSamplingBound extends DefinitionError {}

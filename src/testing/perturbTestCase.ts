@@ -4,7 +4,13 @@
  * A theorem about data has its `own` instance instead of scenario instances.
  */
 
-import { InstanceError, RecursionDepthError, ScenarioError, UnsupportedError } from '../common/errors.js';
+import {
+  InstanceError,
+  MissingSamplingBound,
+  RecursionDepthError,
+  ScenarioError,
+  UnsupportedError,
+} from '../common/errors.js';
 import { compile } from '../language/ir/formula.js';
 import type { Stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
@@ -66,7 +72,14 @@ export function degenerateTestCase(
   return withParameters(underTest, { ...instance, [chosen]: located }, testCase, random, 0);
 }
 
-const SKIPPED_ERRORS = [UnsupportedError, InstanceError, NeverFits, ScenarioError, RecursionDepthError];
+const SKIPPED_ERRORS = [
+  UnsupportedError,
+  InstanceError,
+  NeverFits,
+  ScenarioError,
+  RecursionDepthError,
+  MissingSamplingBound,
+];
 
 /**
  * Returns undefined if a test case turns out to be unsupported or invalid, so that a search can skip it. Other errors

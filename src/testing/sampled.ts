@@ -7,7 +7,7 @@
  * of the effort level: `cap`, `reserve` and `utmost`, and by the budget of work.
  */
 
-import { DefinitionError, UnsupportedError } from '../common/errors.js';
+import { DefinitionError, MissingSamplingBound } from '../common/errors.js';
 import { abortingAfter, noteCutShort, workLeft } from '../common/work.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -40,9 +40,10 @@ import { PRECISE_DIGITS, repeatRandomRun } from './confirm.js';
 import { testHypotheses } from './hypothesisGate.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
+import { isNeverNegative } from './sampledSign.js';
 import type { Knowledge } from './statistics/claim.js';
 import { Tally } from './statistics/indicators.js';
-import { BrokenMeasurement, SampledMean } from './statistics/sampledMean.js';
+import { SampledMean } from './statistics/sampledMean.js';
 import { monitor, type TestOutcome, testExpectation, testProbability } from './statistics/sequentialTest.js';
 
 /** A violation must be reproduced on new seeds within this multiple of its sample size. */
@@ -212,13 +213,7 @@ export function estimateRatios(
   errors = 1,
 ): readonly { readonly ratio: number; readonly at: Readonly<Record<string, number>> }[] {
   return cellsOf(runner, claim, entry).flatMap((cell) => {
-    try {
-      sampleUpTo(runs, runner, cell);
-    } catch (error) {
-      // The search can leave the sizes at which the expectation of a signed quantity is exact.
-      if (!(error instanceof BrokenMeasurement) || hasSamplingBound(claim)) throw error;
-      throw new UnsupportedError('a quantity with negative values cannot be sampled without a sampling bound');
-    }
+    sampleUpTo(runs, runner, cell);
     const { mean, lower } = cell.estimate.assess(0);
     // One large value makes the standard error exceed the mean. Markov's inequality still gives a lower limit with the
     // same confidence. Without it the search would avoid rare, large excesses.
@@ -240,7 +235,7 @@ function confirmViolation(
   runner: TestRunner,
   claim: Claim,
   cell: Cell,
-): Pick<ClaimResult, 'verdict' | 'reason' | 'violation'> {
+): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'isOff'> {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated)
     return {
@@ -248,6 +243,8 @@ function confirmViolation(
       reason: 'new seeds do not confirm the violation; check the random number generator',
     };
   if (isRoundingError(runner, claim, cell)) return { verdict: 'holds' };
+  if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry))
+    return { verdict: 'inconclusive', reason: UNKNOWN_SIGN, isOff: true };
   // As for mutants, float64 is enough for a claim that is expected to fail.
   const { isConfirmed, isPrecise } =
     claim.expected === 'holds' ? repeatAdverseRuns(runner, claim, cell) : { isConfirmed: true, isPrecise: false };
@@ -261,6 +258,19 @@ function confirmViolation(
   if (testHypotheses(runner, violation.record))
     return { verdict: 'inconclusive', reason: 'the bound is exceeded on a test case that may violate a hypothesis' };
   return { verdict: 'violated', violation };
+}
+
+const UNKNOWN_SIGN =
+  'the sample mean exceeds the bound, but rare negative values could offset it; ' +
+  "if there are none, add samplingBound: '0 <= X <= ∞', where X is the quantity";
+
+/** Without a sampling bound, evidence that a mean is too large is valid only for a nonnegative quantity. */
+function reliesOnUnknownSign(runner: TestRunner, claim: Claim, { testCase }: Entry): boolean {
+  if (claim.quantifier.kind !== 'in-expectation' || hasSamplingBound(claim)) return false;
+  const { theorem } = runner.underTest;
+  const { own } = testCase.instance;
+  const data = theorem.counts && { ...(own as object), ...theorem.counts(own) };
+  return !isNeverNegative(claim.left, { ...data, ...runner.ensemble(testCase).scope }, theorem);
 }
 
 /**
@@ -388,6 +398,9 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const negligible = roundingOf(runner, entry.testCase) * instanceScale(runner.underTest, claim, entry.testCase);
   const quantifier = claim.quantifier as MeanQuantifier;
   const margin = claim.is === '=' ? (claim.tolerance ?? MARGIN_EQUALITY) : 0;
+  const mayBeNegative = !claim.nonNegative && !hasSamplingBound(claim);
+  // For a lower bound, each value is raised by its possible rounding error.
+  const shift = claim.is === '>=' ? negligible : 0;
   if (claim.is === '<=>')
     throw new DefinitionError({
       where,
@@ -446,7 +459,11 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       ? termAtLeastMean(ensemble, quantifier.least, index)
       : (run: number): number => A.toNumber(test.left(scopeOf(ensemble.rows(run)[index])));
     const add = observationAdder(estimate, { is: claim.is, bound, knowledge, floor, negligible });
-    const addRun = (run: number): void => add(cell, run, valueIn(run));
+    const addRun = (run: number): void => {
+      const value = valueIn(run);
+      if (mayBeNegative && value + shift < -estimate.claim.floor) throw missingSamplingBound(where, value);
+      add(cell, run, value);
+    };
     const cell: Cell = {
       entry,
       index,
@@ -476,6 +493,14 @@ function isOutsideDomain(
     return true;
   return Number.isNaN(bound) && freeSymbols(claim.right).some((name) => toNumber(all[name]) === 0);
 }
+
+const missingSamplingBound = (where: string, value: number): MissingSamplingBound =>
+  new MissingSamplingBound({
+    where,
+    problem: `the quantity in the expectation takes negative values, such as ${Number(value.toPrecision(3))}`,
+    advice:
+      "Sampling then needs its range or variance. Add samplingBound: 'a <= X <= b' or 'Var[X] <= v' to the claim.",
+  });
 
 type MeanQuantifier = Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
 

@@ -20,7 +20,10 @@ export function constantValue(expr: Expr): number | undefined {
   return contains(expr, isOpen) ? undefined : evaluate(expr, {});
 }
 
-export function intervalOf(expr: Expr, intervals: Intervals): Interval {
+/** @param known - Gives the intervals of some parts of the formula, which are then not examined. */
+export function intervalOf(expr: Expr, intervals: Intervals, known?: (part: Expr) => Interval | undefined): Interval {
+  const given = known?.(expr);
+  if (given) return given;
   const value = constantValue(expr);
   if (value !== undefined) return [value, value];
   if (expr.op === 'variable') return intervals.get(expr.variable.symbol) ?? REALS;
@@ -30,7 +33,7 @@ export function intervalOf(expr: Expr, intervals: Intervals): Interval {
   if (expr.op !== 'apply') return REALS;
   const result = applyToIntervals(
     expr,
-    expr.args.map((arg) => intervalOf(arg, intervals)),
+    expr.args.map((arg) => intervalOf(arg, intervals, known)),
   );
   return result.some(Number.isNaN) ? REALS : result;
 }

@@ -37,6 +37,12 @@ export const isApply = (expr: Expr, ...primitives: readonly Primitive[]): expr i
 export const isQuery = (expr: Expr, ...queries: readonly Query[]): expr is ExprOf<'oracle'> & Matched =>
   expr.op === 'oracle' && queries.includes(expr.query);
 
+/** Tests for f*, f(x*) and f(x*) + h(x*). */
+export const isOptimal = (expr: Expr): boolean =>
+  isApply(expr, 'add')
+    ? expr.args.every(isOptimal)
+    : isQuery(expr, 'minimum') || (isQuery(expr, 'value') && isQuery(expr.args[0], 'minimizer'));
+
 export const isVariable = (expr: Expr, of: Variable): boolean => expr.op === 'variable' && expr.variable === of;
 
 /** Keeps the type checker from concluding that a node with another primitive or query has another `op`. */

@@ -28,6 +28,7 @@ import {
   constantIndex,
   contains,
   isApply,
+  isOptimal,
   isQuery,
   isScalar,
   mentions,
@@ -128,10 +129,6 @@ export class IndexedSystem implements TheoremSubject {
   isNonNegative(symbol: string): boolean {
     const quantity = this.quantities.get(symbol);
     const isKept = (defined: Variable): boolean => defined.type.kind !== 'scalar' || isRecursive(defined);
-    const isOptimal = (part: Expr): boolean =>
-      isApply(part, 'add')
-        ? part.args.every(isOptimal)
-        : isQuery(part, 'minimum') || (isQuery(part, 'value') && isQuery(part.args[0], 'minimizer'));
     const withoutGaps = (expr: Expr): Expr =>
       rewrite(expr, (part) => (isApply(part, 'subtract') && isOptimal(part.args[1]) ? literal(1) : undefined));
     return quantity !== undefined && isNonNegative(withoutGaps(expand(quantity.expr, isKept)));
