@@ -55,9 +55,11 @@ describe('the headline', () => {
 
 describe('a counterexample', () => {
   it('shows a sampled mean under the claim with E[...]', () => {
-    expect(explain(theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c' }))).toMatch(
-      /^VIOLATED {2}coin\n {2}E\[heads\] <= 0\.4\*c\n.*statistical test.*left side +[\d.]+ \(sample mean\)/s,
-    );
+    expect(
+      explain(
+        theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c', samplingBound: '0 <= heads <= ∞' }),
+      ),
+    ).toMatch(/^VIOLATED {2}coin\n {2}E\[heads\] <= 0\.4\*c\n.*statistical test.*left side +[\d.]+ \(sample mean\)/s);
   });
 
   it('shows the failure frequency of a claim with P[...]', () => {

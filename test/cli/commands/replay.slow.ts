@@ -206,7 +206,7 @@ const coin = experiment({
   instance: { scale: '[1, 2]' },
   run: ({ scale }, { random }) => ({ c: scale, heads: random.uniform() < 0.5 ? scale : 0 }),
 });
-export default theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c' });
+export default theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c', samplingBound: '0 <= heads <= ∞' });
 `;
 
 /**
