@@ -6,7 +6,6 @@
  */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
-import { formatOf } from '../diagnostics/optimizers/floatPrecision.js';
 import { apply, conjunction, literal, NOW } from '../language/ir/build.js';
 import { comparisonRecords, leastOf } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
@@ -28,15 +27,16 @@ import { describeCase } from '../testing/describeTestCase.js';
 import { testClaim } from '../testing/testClaim.js';
 import type { CaseDescription, Outcome } from '../testing/verdict.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { isFeasible, iterateSpacing, restoreFeasibility } from './iterateRounding.js';
 import { expectDimension } from './problems.js';
-import { probeSolver, runSolver, type Solver } from './solverRuns.js';
+import { probeSolver, referenceIterate, restoringStart, runSolver, type Solver } from './solverRuns.js';
 import { expectSolverSetting, type TestProblemReference, testCaseOn, unsetParameters } from './testProblems.js';
 import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './withheldIterates.js';
 
 /** The problem and the iterates that {@link checkIterate} tests. */
 export interface CheckIterateOptions extends UserDefinitions {
   /** A result of `testProblems`. */
-  readonly problem: TestProblemReference;
+  readonly problem: TestProblemReference & { readonly start?: number[] };
   /** The number of iterations that the solver made. */
   readonly k: number;
   /** The last iterates in order, ending with x_k. A claim about a minimum or an average needs all of x_1, ..., x_k. */
@@ -81,13 +81,15 @@ export interface IterateCheck {
   /** Whether a property test passes: each claim holds, or the runs of a `solver` do not refute it. */
   readonly passed: boolean;
   readonly claims: readonly IterateComparison[];
+  /** Unless the verdict is `holds`: x_k of your solver and of the theorem's method. With noise, each is from one run with the same seed. */
+  readonly iterates?: { readonly solver: readonly number[]; readonly method: readonly number[] };
   readonly instance: unknown;
   readonly description: CaseDescription;
 }
 
 /**
  * Compares both sides of a theorem's claims at the k-th iterate of an implementation. An excess that rounding can explain is not
- * a violation; iterates in float32 get the allowance of that format. An expectation over the runs of a `solver` is computed by
+ * a violation; iterates in float32 get the allowance of that format, also for feasibility. An expectation over the runs of a `solver` is computed by
  * enumerating all sample paths if there are few, and otherwise the sequential test of `check` decides.
  *
  * @throws {@link InstanceError} if the problem violates the hypotheses, or no claim can be evaluated at k.
@@ -108,10 +110,11 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
     'claimIndex',
   ]);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
-  const { problem, k, solver, claimIndex } = options;
-  if (!problem || k === undefined || !solver === !options.iterates)
+  const { problem, k, claimIndex } = options;
+  if (!problem || k === undefined || !options.solver === !options.iterates)
     throw new InstanceError({ where: 'options', problem: 'give `problem`, `k`, and either `iterates` or `solver`' });
   const testCase = givenTestCase(underTest, options);
+  const solver = options.solver && restoringStart(options.solver, problem.start ?? []);
   const iterates = solver ? probeSolver(underTest, testCase, solver) : (options.iterates ?? []);
   if (iterates.length === 0 || iterates.length > k + 1)
     throw new InstanceError({
@@ -123,7 +126,7 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
   const selected = claimIndex === undefined ? underTest.theorem.claims : [claimNumber(underTest, claimIndex)];
   const results = selected
     .filter(({ expected }) => expected === 'holds' || claimIndex !== undefined)
-    .map((claim) => catchUnsupported(() => compareAt(underTest, claim, testCase, { ...options, iterates })));
+    .map((claim) => catchUnsupported(() => compareAt(underTest, claim, testCase, { ...options, solver, iterates })));
   const claims = results.filter((result): result is IterateComparison => !(result instanceof UnsupportedError));
   if (claims.length === 0)
     throw new InstanceError({
@@ -133,8 +136,14 @@ export function checkIterate(theorem: TheoremInput, options: CheckIterateOptions
   const verdict = (['violated', 'inconclusive'] as const).find((bad) => claims.some((claim) => claim.verdict === bad));
   return {
     schema: 'boundlab/iterate@1',
-    ...{ id: underTest.id, k, verdict: verdict ?? 'holds', claims },
+    id: underTest.id,
+    k,
+    verdict: verdict ?? 'holds',
+    claims,
     passed: solver ? verdict !== 'violated' : verdict === undefined,
+    ...(verdict && {
+      iterates: { solver: iterates[iterates.length - 1], method: referenceIterate(underTest, testCase, k) },
+    }),
     instance: testCase.instance,
     description: describeCase(underTest, testCase),
   };
@@ -172,19 +181,23 @@ function givenTestCase(underTest: TheoremUnderTest, options: CheckIterateOptions
  * @throws {@link UnsupportedError} if the claim cannot be evaluated from these iterates.
  */
 function compareAt(
-  { id, theorem, library }: TheoremUnderTest,
+  underTest: TheoremUnderTest,
   claim: Claim,
   testCase: TestCase,
   { k, iterates, solver, runs = DEFAULT_RUNS }: CheckIterateOptions & { readonly iterates: IterateList },
 ): IterateComparison {
+  const { id, theorem, library } = underTest;
   const statement = claimStatement(claim);
   const header = { index: theorem.claims.indexOf(claim), statement };
   if (claim.quantifier.kind === 'limit' || (!solver && claim.quantifier.kind !== 'every-run'))
     throw new UnsupportedError(`"${statement}" is not about a single iterate`);
   if (!areFinite(iterates)) return { ...header, ...NOT_FINITE };
   const first = k + 1 - iterates.length;
+  const problem = buildSetup(underTest, testCase.instance).objective!;
+  const spacing = iterateSpacing(iterates);
+  const projected = (points: IterateList): IterateList => points.map((x) => restoreFeasibility(problem, x, spacing));
   const runnerWith = (measures: readonly Measure[], run: (context: MethodContext) => IterateList = () => iterates) => {
-    const method = recordedMethod(theorem.method!, first, iterates, run);
+    const method = recordedMethod(theorem.method!, first, spacing, (context) => projected(run(context)));
     return new TestRunner(
       theoremUnderTest(id, { ...theorem, method, measures, claims: [claim] }, library),
       1,
@@ -230,6 +243,12 @@ function compareAt(
   const suspects = records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome));
   const decision = suspects.length > 0 ? decide(runner, claim, suspects, 'every-run') : undefined;
   const { left: measured, right: bound } = (suspects[0] ?? records[0]).comparison;
+  if (decision && measured === Infinity && !projected(iterates).every((x) => isFeasible(problem, x)))
+    return {
+      ...header,
+      ...NOT_FINITE,
+      reason: 'an iterate is outside the feasible set, by more than a rounding error',
+    };
   // With finite sides, an undecided excess is of the size of the rounding errors.
   if (decision?.outcome === 'unknown' && !Number.isFinite(measured - bound))
     return { ...header, verdict: 'inconclusive', measured, bound, reason: decision.reason };
@@ -263,20 +282,19 @@ function compareRuns(
 /**
  * A method that visits the iterates of `run` from iteration `first` on, and withholds the other variables of the original.
  *
- * @param example - The iterates of one run, which show their number format.
+ * @param spacing - The relative rounding error of the iterates.
  */
 function recordedMethod(
   original: Method,
   first: number,
-  example: IterateList,
+  spacing: number,
   run: (context: MethodContext) => IterateList,
 ): Method {
   const { title, latex, parameters } = original;
-  // `spacing` is the relative rounding error of the iterates. If they all fit a shorter format than float64, that of
-  // float32 is assumed. A coarser one is not, since a float64 solver can return round numbers too.
-  const spacing = formatOf(example.flat()) ? 2 ** -23 : Number.EPSILON;
   return {
-    ...{ title, latex, parameters },
+    title,
+    latex,
+    parameters,
     outside: { spacing: () => spacing, together: () => undefined },
     init(context, values) {
       const { name, coordinates } = context.space;

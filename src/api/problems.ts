@@ -21,7 +21,8 @@ export interface ProblemDescription extends ProblemReference {
   /** The title of the scenario. */
   readonly title: string;
   readonly dimension: number;
-  readonly start: readonly number[];
+  /** The initial point. It is a copy, which a solver may update in place. */
+  readonly start: number[];
   readonly minimizer?: readonly number[];
   /** The value at the minimizer. */
   readonly minimum?: number;
@@ -61,7 +62,22 @@ export function describeProblem(
   const { dim: dimension, start, minimizer, minimum } = problem;
   const { title } = library.scenarios[scenario];
   const constants = constantsOf(library, problem, assumptions);
-  return { schema: 'boundlab/problem@1', scenario, instance, title, dimension, start, minimizer, minimum, constants };
+  return copyProblem({
+    schema: 'boundlab/problem@1',
+    scenario,
+    instance,
+    title,
+    dimension,
+    start: [...start],
+    minimizer,
+    minimum,
+    constants,
+  });
+}
+
+/** Copies a problem for a solver that may work in place. Each field is copied alone, since `start` may be a part of `instance`. */
+export function copyProblem<T extends ProblemDescription>(problem: T): T {
+  return Object.fromEntries(Object.entries(problem).map(([name, value]) => [name, structuredClone(value)])) as T;
 }
 
 /** The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. */

@@ -1,4 +1,4 @@
-/** Runs the user's complete solver on the stochastic gradients of a test case. */
+/** Runs the user's complete solver, and the theorem's method for comparison, on the stochastic gradients of a test case. */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { seededStreams } from '../numerics/random.js';
@@ -16,6 +16,16 @@ export function listIterates(points: Iterates): number[][] {
   if (!(points?.length > 0)) throw new InstanceError({ where: 'solver', problem: 'the solver returned no iterate' });
   const list = (typeof points[0] === 'number' ? [points] : points) as readonly ArrayLike<number>[];
   return list.map((x) => Array.from(x));
+}
+
+/** Wraps a solver that may update its initial point in place, so that every run finds the same point. */
+export function restoringStart(solver: Solver, start: number[]): Solver {
+  const original = [...start];
+  return (gradient) => {
+    const iterates = listIterates(solver(gradient));
+    if (!Object.isFrozen(start)) Object.assign(start, original);
+    return iterates;
+  };
 }
 
 /** @throws {@link UnsupportedError} if the streams enumerate sample paths, and this noise has too many. */
@@ -71,4 +81,24 @@ export function probeSolver(
     problem: 'the solver returned different iterates for the same gradients',
     advice: 'Reset its state at the start of each run, and take all randomness from the gradient that it receives.',
   });
+}
+
+/** Returns x_k of the theorem's own method, with the random numbers of {@link probeSolver}. */
+export function referenceIterate({ id, theorem, library }: TheoremUnderTest, testCase: TestCase, k: number): number[] {
+  const original = theorem.method!;
+  const { title, latex, parameters } = original;
+  let iterate: number[] = [];
+  const init: Method['init'] = (context, values) => {
+    const { field, read } = context.space.coordinates;
+    const started = original.init(context, values);
+    const step = typeof started === 'function' ? started : started.step;
+    iterate = Array.from(read(context.start), field.toNumber);
+    return (x, iteration) => {
+      step(x, iteration);
+      if (iteration + 1 === k) iterate = Array.from(read(x), field.toNumber);
+    };
+  };
+  const probe = theoremUnderTest(id, { ...theorem, method: { title, latex, parameters, init }, measures: [] }, library);
+  prepare(probe, testCase, 'float64').run(seededStreams('probe'), [k]);
+  return iterate;
 }

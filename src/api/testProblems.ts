@@ -143,7 +143,7 @@ export function theoremProblems(theorem: TheoremInput, options: TestProblemsOpti
       constants: { ...description.constants, ...constants, ...parameters, ...set },
       origin,
       set,
-      ...(noiseModel && { noiseModel }),
+      ...(noiseModel && { noiseModel: structuredClone(noiseModel) }),
     };
   }
 

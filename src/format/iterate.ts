@@ -4,6 +4,7 @@ import type { IterateCheck } from '../api/checkIterate.js';
 import { formatRows, joinSections, type LabeledRow } from '../common/layout.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { sideRows, testCaseRows } from './counterexample.js';
+import { formatData } from './data.js';
 import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
 
 const HEADLINES: Readonly<Record<IterateCheck['verdict'], Headline>> = {
@@ -19,6 +20,7 @@ export function explainIterate(result: IterateCheck, theorem: Theorem, { name }:
   const sides = { measured: String(measured), bound: String(bound) };
   const rows: LabeledRow[] = [
     ...testCaseRows(instance, description),
+    ...iterateRows(result),
     ...(Number.isNaN(bound) ? [] : sideRows(sides, theorem.claims[index].is, verdict === 'violated')),
     ['tested by', ...(testMethod ? [testMethod] : [])],
     ['note', ...(reason ? [reason] : [])],
@@ -27,4 +29,13 @@ export function explainIterate(result: IterateCheck, theorem: Theorem, { name }:
     [...headlineLines(HEADLINES[verdict], name ?? id), `  ${statement}`],
     [`  ${verdict === 'violated' ? 'Counterexample' : 'Test case'} at k = ${k}`, ...formatRows(rows, 4)],
   ]);
+}
+
+function iterateRows({ k, iterates, claims }: IterateCheck): LabeledRow[] {
+  if (!iterates) return [];
+  const isRandom = claims.some(({ testMethod }) => testMethod !== undefined);
+  return [
+    ['your solver', `x_${k} = ${formatData(iterates.solver)}${isRandom ? ' in one run' : ''}`],
+    ['the method', `x_${k} = ${formatData(iterates.method)}${isRandom ? ' with the same seed' : ''}`],
+  ];
 }

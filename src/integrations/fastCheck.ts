@@ -10,6 +10,7 @@ import {
 } from '../api/handbook.js';
 import {
   buildProblem,
+  copyProblem,
   describeProblem,
   type Oracles,
   oraclesOf,
@@ -181,7 +182,7 @@ class ProblemArbitrary extends fc.Arbitrary<GeneratedProblem> {
     const text = { [fc.toStringMethod]: () => problemText(description) };
     const constants = description.constants as unknown as UsualConstants;
     const oracles = oraclesOf(buildProblem(this.family.library, description));
-    return new fc.Value({ ...constants, ...description, ...oracles, ...text }, undefined);
+    return new fc.Value({ ...constants, ...copyProblem(description), ...oracles, ...text }, undefined);
   }
 }
 

@@ -34,6 +34,17 @@ def test_failure_shows_the_counterexample_and_a_line_that_replays_it(mine):
     assert eval(replay_line(failure.value)).verdict == "violated"
 
 
+@pytest.mark.parametrize("dtype", [np.float64, np.float32])
+@bl.for_all("composite/proximal-gradient-convex", count=10)
+def test_accepts_a_solver_that_works_in_place(p, theorem, dtype):
+    eta = p.constants.get("eta", 1 / p.L)
+    x = np.asarray(p.start, dtype=dtype)
+    for _ in range(3):
+        x -= eta * p.gradient(x)
+        x[:] = p.prox(x, eta)
+    theorem.assert_bound(p, x, k=3)
+
+
 def test_strict_requires_a_mutant(mine):
     with pytest.raises(AssertionError, match="declares no mutant"):
         bl.assert_holds(mine.with_claim(TIGHT), quick=True, strict=True)

@@ -41,7 +41,7 @@ export class Problem implements Oracles {
   readonly scenario: string;
   readonly instance: unknown;
   readonly dimension: number;
-  readonly start: readonly number[];
+  readonly start: number[];
   readonly minimizer?: readonly number[];
   /** The optimal value f*, or a lower bound on it if there is no `minimizer`. */
   readonly minimum?: number;
@@ -63,8 +63,8 @@ export class Problem implements Oracles {
     this.scenario = scenario;
     this.instance = instance;
     this.dimension = objective.dim;
-    this.start = objective.start;
-    this.minimizer = objective.minimizer;
+    this.start = [...objective.start];
+    this.minimizer = objective.minimizer && [...objective.minimizer];
     this.minimum = objective.minimum;
     const [sigma2] = noise?.facts['bounded-variance'] ?? [];
     this.constants = { ...constantsOf(parts.library, objective, []), ...(sigma2 !== undefined && { sigma2 }) };

@@ -114,7 +114,7 @@ function expectMean(atStart: (rows: number[]) => ReturnType<Loss>): void {
 function validated(loss: Loss, dim: number, examples: number) {
   const all = Array.from({ length: examples }, (_, i) => i);
   return (x: Float64Array, rows = all): ReturnType<Loss> => {
-    const result = loss(x.slice(), rows);
+    const result = loss(x.slice(), rows.slice());
     if (!Array.isArray(result) || typeof result[0] !== 'number' || typeof result[1]?.[0] !== 'number')
       throw new InstanceError({ where: 'loss', expected: '[value, gradient]', received: formatValue(result) });
     // The loss may reuse its array.
