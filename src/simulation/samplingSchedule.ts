@@ -50,6 +50,12 @@ export const NEGLIGIBLE_MEANS = [
   { fraction: 1 - WIDE_MARGIN, runs: 65536 },
 ] as const;
 
+/**
+ * No effort level has enough runs to confirm a bound below this probability. If the event does not occur in so many
+ * runs, it is rarer than 1 in 1000, and the other test cases decide the verdict.
+ */
+export const RARE_EVENT = { probability: 5.5e-6, runs: 8192 } as const;
+
 /** Yields the sample sizes at which the sequential test decides: 64, 128, 256, ..., cap. */
 export function* looks(cap: number): Generator<number> {
   for (let runs = 64; runs < cap; runs *= 2) yield runs;

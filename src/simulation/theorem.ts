@@ -26,7 +26,7 @@ import type { SurveyPosition } from './surveyPosition.js';
  *
  * - every-run: in every row of every run.
  * - in-expectation: for the expectation of `left` in each row. Upper bounds need left >= 0. Lower bounds and equalities
- * need an exact expectation, or a declared `range`, `secondMoment` bound (left >= 0) or `variance` bound for sampling.
+ * need an exact expectation, or a declared `range`, `secondMoment` bound or `variance` bound for sampling.
  * - with-probability: it fails with probability at most `delta` in each row, or in any row of a run if `simultaneous`.
  * `over` is the index of those rows, by default k.
  * - almost-surely: for the infinite run. The formulas describe a finite event of probability at most `delta`, which

@@ -7,12 +7,14 @@
  * of the effort level: `cap`, `reserve` and `utmost`, and by the budget of work.
  */
 
-import { DefinitionError, MissingSamplingBound } from '../common/errors.js';
+import { DefinitionError } from '../common/errors.js';
 import { abortingAfter, noteCutShort, workLeft } from '../common/work.js';
+import { literal } from '../language/ir/build.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { normalCdf } from '../numerics/normal.js';
 import { hash } from '../numerics/random.js';
+import { moments } from '../numerics/sampleMoments.js';
 import { type Comparison, comparer, rowScope, rowScopes } from '../simulation/compare.js';
 import {
   type ComparisonRecord,
@@ -40,8 +42,8 @@ import { PRECISE_DIGITS, repeatRandomRun } from './confirm.js';
 import { testHypotheses } from './hypothesisGate.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
-import { isNeverNegative } from './sampledSign.js';
-import type { Knowledge } from './statistics/claim.js';
+import { evaluateSamplingBound, hasKnownSign, type MeanQuantifier, rangeRounder } from './sampledRange.js';
+import { type Knowledge, rangeOf } from './statistics/claim.js';
 import { Tally } from './statistics/indicators.js';
 import { SampledMean } from './statistics/sampledMean.js';
 import { monitor, type TestOutcome, testExpectation, testProbability } from './statistics/sequentialTest.js';
@@ -166,7 +168,7 @@ function sampleUntilDecided(
     const isOpen = ({ estimate: one, hasNaN }: Cell): boolean => {
       if (hasNaN) return false;
       const { reason, still } = one.assess(rho);
-      return (reason !== undefined && !(still && runs > reserve)) || isSuspicious(one);
+      return (reason !== undefined && !(still && (runs > reserve || one instanceof Tally))) || isSuspicious(one);
     };
     const open = outcome ? cells.filter(isOpen) : cells;
     // The runs of an unfinished doubling are not used, so the test still decides only at its fixed sample sizes.
@@ -192,7 +194,12 @@ function errorsBeyond(estimate: SampledMean | Tally): number {
   if (is === '=') return 0;
   const [excess, width] = is === '>=' ? [1 - mean, upper - mean] : [mean - 1, mean - lower];
   // A deterministic value has the standard error 0, so a rounding error would look significant.
-  return excess > ROUNDING.precise ? (Z_LIMIT * excess) / width : 0;
+  if (!(excess > ROUNDING.precise)) return 0;
+  if (estimate instanceof Tally || !('variance' in estimate.claim.knowledge)) return (Z_LIMIT * excess) / width;
+  // The confidence limits use the declared variance, and a loose one would hide any excess.
+  const { n, sd } = moments(estimate.ratios());
+  const rounding = estimate.claim.floor / Math.sqrt(estimate.claim.knowledge.variance);
+  return excess > rounding ? (excess * Math.sqrt(n)) / sd : 0;
 }
 
 /** Describes a mean that exceeds its bound by many standard errors, but not significantly. */
@@ -200,6 +207,8 @@ function describeExcess(all: readonly (SampledMean | Tally)[]): string | undefin
   const farthest = all.reduce((a, b) => (errorsBeyond(b) > errorsBeyond(a) ? b : a));
   if (!(errorsBeyond(farthest) > INCONCLUSIVE_FROM)) return undefined;
   const { mean, runs } = farthest.assess(0);
+  if (farthest instanceof SampledMean && 'variance' in farthest.claim.knowledge)
+    return `the estimate violates the bound in ${runs} runs, but the sampling bound allows rare values that offset it`;
   const percent = Number((100 * Math.abs(mean - 1)).toPrecision(2));
   return `the estimate exceeds the bound by ${percent} % in ${runs} runs, which is not statistically significant`;
 }
@@ -265,12 +274,8 @@ const UNKNOWN_SIGN =
   "if there are none, add samplingBound: '0 <= X <= ∞', where X is the quantity";
 
 /** Without a sampling bound, evidence that a mean is too large is valid only for a nonnegative quantity. */
-function reliesOnUnknownSign(runner: TestRunner, claim: Claim, { testCase }: Entry): boolean {
-  if (claim.quantifier.kind !== 'in-expectation' || hasSamplingBound(claim)) return false;
-  const { theorem } = runner.underTest;
-  const { own } = testCase.instance;
-  const data = theorem.counts && { ...(own as object), ...theorem.counts(own) };
-  return !isNeverNegative(claim.left, { ...data, ...runner.ensemble(testCase).scope }, theorem);
+function reliesOnUnknownSign(runner: TestRunner, claim: Claim, entry: Entry): boolean {
+  return claim.quantifier.kind === 'in-expectation' && !hasSamplingBound(claim) && !hasKnownSign(runner, claim, entry);
 }
 
 /**
@@ -353,7 +358,7 @@ function violatingCell({ entry, index, at, estimate, bound }: Cell): Violation {
   // deviation.
   const { mean } = estimate.assess(0);
   const isMean = estimate instanceof SampledMean;
-  const sampleMean = isMean ? meanOf(estimate.values) : mean * bound;
+  const sampleMean = isMean ? meanOf(estimate.values) : mean * estimate.delta;
   const comparison = {
     // As in every comparison, a ratio above 1 is a violation.
     ratio: mean >= 1 ? mean : mean >= 0 ? 1 / mean : 1 - mean,
@@ -397,10 +402,9 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const scopeOf = rowScopes(scope, A);
   const negligible = roundingOf(runner, entry.testCase) * instanceScale(runner.underTest, claim, entry.testCase);
   const quantifier = claim.quantifier as MeanQuantifier;
+  const declaredScale = claim.scale ?? literal(0);
   const margin = claim.is === '=' ? (claim.tolerance ?? MARGIN_EQUALITY) : 0;
-  const mayBeNegative = !claim.nonNegative && !hasSamplingBound(claim);
-  // For a lower bound, each value is raised by its possible rounding error.
-  const shift = claim.is === '>=' ? negligible : 0;
+  const isNonNegative = quantifier.secondMoment !== undefined && hasKnownSign(runner, claim, entry);
   if (claim.is === '<=>')
     throw new DefinitionError({
       where,
@@ -433,13 +437,12 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
         'Write E[...] around it, or move it to the left and declare its range.',
       );
     const value = (formula: Expr): number => A.toNumber(compile(formula, A)(all));
-    const knowledge = knowledgeOf(quantifier, value);
     const sides = [bound, ...[all, other].map((scope) => A.toNumber(test.left(scope)))].map(Math.abs);
     const largest = Math.max(
       0,
       ...ensemble.rows(0).map((one) => sizeOf(A.toNumber(test.left(rowScope(scope, one, A))))),
     );
-    const scale = claim.scale ? Math.abs(value(claim.scale)) : 0;
+    const scale = Math.abs(value(declaredScale));
     const floor = Math.max(
       ROUNDING.precise * Math.max(sides[0], sizeOf(sides[1])),
       roundingOf(runner, entry.testCase) * Math.max(largest, scale),
@@ -447,23 +450,17 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
     );
     // Skip a row in which both sides are only rounding errors. Exact zeros are compared.
     const isRounding = sides.every((side) => side <= floor) && sides.some((side) => side > 0);
-    if (largest > floor && isRounding) return [];
-    const estimate = new SampledMean({
-      is: claim.is as '<=' | '>=' | '=',
-      bound,
-      margin,
-      floor: claim.is === '=' ? Math.max(floor, negligible) : floor,
-      knowledge,
-    });
+    const knowledge = evaluateSamplingBound(quantifier, value, { isNonNegative, floor });
+    if ((largest > floor && isRounding) || hasOverflowed(claim, bound, knowledge)) return [];
+    const is = claim.is as '<=' | '>=' | '=';
+    const tolerance = Math.max(floor, negligible);
+    const estimate = new SampledMean({ is, bound, margin, floor: is === '=' ? tolerance : floor, knowledge });
     const valueIn = quantifier.least?.isSampled
       ? termAtLeastMean(ensemble, quantifier.least, index)
       : (run: number): number => A.toNumber(test.left(scopeOf(ensemble.rows(run)[index])));
     const add = observationAdder(estimate, { is: claim.is, bound, knowledge, floor, negligible });
-    const addRun = (run: number): void => {
-      const value = valueIn(run);
-      if (mayBeNegative && value + shift < -estimate.claim.floor) throw missingSamplingBound(where, value);
-      add(cell, run, value);
-    };
+    const intoRange = rangeRounder(runner, claim, { entry, index }, { ...estimate.claim, floor: tolerance });
+    const addRun = (run: number): void => add(cell, run, intoRange(valueIn(run), run));
     const cell: Cell = {
       entry,
       index,
@@ -494,21 +491,10 @@ function isOutsideDomain(
   return Number.isNaN(bound) && freeSymbols(claim.right).some((name) => toNumber(all[name]) === 0);
 }
 
-const missingSamplingBound = (where: string, value: number): MissingSamplingBound =>
-  new MissingSamplingBound({
-    where,
-    problem: `the quantity in the expectation takes negative values, such as ${Number(value.toPrecision(3))}`,
-    advice:
-      "Sampling then needs its range or variance. Add samplingBound: 'a <= X <= b' or 'Var[X] <= v' to the claim.",
-  });
-
-type MeanQuantifier = Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
-
-/** Evaluates the declared sampling bound of a claim. Without one, the sampled quantity is nonnegative. */
-function knowledgeOf({ range, secondMoment, variance }: MeanQuantifier, value: (formula: Expr) => number): Knowledge {
-  if (range) return { range: [value(range[0]), value(range[1])] };
-  if (secondMoment) return { secondMoment: value(secondMoment) };
-  return variance ? { variance: value(variance) } : { range: [0, Number.POSITIVE_INFINITY] };
+/** Tests for a bound that cannot fail, or a declared variance that says nothing, as at extreme values of the parameters. */
+function hasOverflowed({ is }: Claim, bound: number, knowledge: Knowledge): boolean {
+  const isTrivial = is !== '=' && bound === (is === '<=' ? Infinity : -Infinity);
+  return isTrivial || ('variance' in knowledge && knowledge.variance === Infinity);
 }
 
 /** One comparison of a mean with its bound. `floor` and `negligible` are estimates of the rounding error of a run. */
@@ -522,8 +508,7 @@ interface MeanComparison {
 
 /** Returns a function that adds the value of one run to a sampled mean. */
 function observationAdder(estimate: SampledMean, { is, bound, knowledge, floor, negligible }: MeanComparison) {
-  const signed = 'variance' in knowledge;
-  const [least, most] = 'range' in knowledge ? knowledge.range : [signed ? -Infinity : 0, Infinity];
+  const [least, most] = rangeOf(knowledge);
   const favorable = is === '=' ? Number.NaN : is === '<=' ? least : most;
   return (cell: Cell, run: number, value: number): void => {
     if (Number.isNaN(value)) {
@@ -579,6 +564,8 @@ function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: Expr }>;
   const delta = A.toNumber(compile(quantifier.delta, A)(rowScope(scope, ensemble.rows(0)[0] ?? {}, A)));
+  // A bound such as exp(n)*exp(-2*n) is NaN if a factor overflows.
+  if (Number.isNaN(delta)) return [];
   const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const all = scopeOf(ensemble.rows(run)[index]);
     const floor = test.floor(ensemble.roundingErrors[index] ?? {});

@@ -17,6 +17,7 @@ import { constantFormula, type Setting } from './hypotheses.js';
 import { standardNames } from './names.js';
 import { readProof } from './proofFields.js';
 import { reasonedLines } from './proofSketch.js';
+import { withSamplingBound } from './samplingBound.js';
 import { FALSE_CLAIM_FIELDS, type FalseClaimSpec, type ParsedClaim } from './theoremSpec.js';
 
 export interface NamedClaim extends ParsedClaim, ReadClaim {}
@@ -178,11 +179,7 @@ export function withAccuracy(
   const { samplingBound, tolerance, finiteHorizonClaim } = spec;
   const { parts } = claim;
   const sampled = samplingBound
-    ? context.reader.withSamplingBound(
-        parts.quantifier,
-        { text: samplingBound, where: `${where}.samplingBound` },
-        claim,
-      )
+    ? withSamplingBound(context.subject, claim, { text: samplingBound, where: `${where}.samplingBound` })
     : parts.quantifier;
   const quantifier =
     finiteHorizonClaim && sampled.kind === 'with-probability'

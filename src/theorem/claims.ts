@@ -7,7 +7,6 @@
  */
 
 import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../language/check/claim.js';
-import { expectScalar } from '../language/check/operators.js';
 import { apply, COUNTER, conjunction, literal, magnitude, NOW } from '../language/ir/build.js';
 import { leavesOf, previousKeys } from '../language/ir/formula.js';
 import type { Expr, Reference } from '../language/ir/nodes.js';
@@ -23,7 +22,6 @@ import {
   substitute,
 } from '../language/ir/traverse.js';
 import type { ClaimNode } from '../language/syntax/ast.js';
-import { parseExpression } from '../language/syntax/parser.js';
 import { fail, type Source } from '../language/syntax/source.js';
 import { everyRun, type Quantifier, type Relation } from '../simulation/theorem.js';
 import { type ClaimFormulas, checkScalar, type TheoremSubject } from './subject.js';
@@ -100,36 +98,6 @@ export class ClaimReader {
       ?.filter((side) => sizesOf(side.type).length > 0 && !(side.op === 'fill' && !side.isWritten))
       .map(magnitude);
     return norms?.length ? formulas.formula(norms.reduce((a, b) => apply('add', [a, b]))) : undefined;
-  }
-
-  /** Adds to a quantifier the bound that a test by samples needs: 'E[x^2] <= b', 'Var[x] <= b' or 'a <= x <= b'. */
-  withSamplingBound(quantifier: Quantifier, source: Source, { formulas }: ReadClaim): Quantifier {
-    const { scope, prepare } = this.subject;
-    const node = parseExpression(source);
-    const bound = (side: Parameters<typeof scope.check>[0]): Expr =>
-      formulas.formula(expectScalar(prepare(scope.check(side))));
-    if (node.kind === 'binary' && node.operator === '<=' && node.left.kind === 'bracket') {
-      const {
-        callee,
-        args: [of],
-      } = node.left;
-      if (callee.name === 'Var') return { ...quantifier, variance: bound(node.right) } as Quantifier;
-      if (callee.name === 'E' && of.kind === 'power' && of.exponent.kind === 'number' && of.exponent.digits === '2')
-        return { ...quantifier, secondMoment: bound(node.right) } as Quantifier;
-    }
-    if (
-      node.kind === 'binary' &&
-      node.operator === 'and' &&
-      node.left.kind === 'binary' &&
-      node.right.kind === 'binary' &&
-      [node.left, node.right].every(({ operator }) => operator === '<=')
-    )
-      return { ...quantifier, range: [bound(node.left.left), bound(node.right.right)] } as Quantifier;
-    return fail(
-      node.span,
-      'this is not a bound for sampling',
-      "Write 'E[x^2] <= ...', 'Var[x] <= ...' or 'a <= x <= b'.",
-    );
   }
 
   convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {

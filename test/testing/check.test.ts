@@ -265,7 +265,7 @@ describe('sampled claims', () => {
           return { x: Math.abs(u + 0.1 - 0.1 - u) + off };
         },
       });
-      const text = { experiment: run, claim: 'E[x] = 0', samplingBound: 'E[x^2] <= 0', scale: '1' };
+      const text = { experiment: run, claim: 'E[x] = 0', samplingBound: 'x >= 0 and E[x^2] <= 0', scale: '1' };
       return check('test/mean', theorem(text), library).claims[0]!.verdict;
     };
     expect(verdictOf(0)).not.toBe('violated');

@@ -49,3 +49,31 @@ it('takes the sign from a sampling bound if the formula does not show it', () =>
 it('asks for a sampling bound once it draws a negative value', () => {
   expect(() => checked('z')).toThrow('takes negative values');
 });
+
+it.each(['0 <= z^2 <= ∞', 'Var[z] <= 1', 'E[z^2] <= 1', 'z^2 >= 0 and E[X^2] <= 9', '0 <= X and z <= 9'])(
+  'rejects the sampling bound %s, which names another quantity',
+  (samplingBound) => {
+    expect(() => checked('X', ['X = a - exp(z)'], samplingBound)).toThrow('not about the quantity in the expectation');
+  },
+);
+
+it('infers no sign from a second moment', () => {
+  // E[X] = a - 10^9/e^16 < -100, and E[X^2] < 3*10^11.
+  const rareLoss = ['u ~ exponential', 'X = a - 10^9*max(u - 16, 0)'];
+  expect(checked('X', rareLoss, 'E[X^2] <= 10^12').verdict).toBe('inconclusive');
+  expect(checked('X', ['X = z - a'], 'E[X^2] <= 5').verdict).toBe('holds');
+  expect(checked('X', ['X = z + a'], 'E[X^2] <= 5').verdict).toBe('violated');
+  expect(checked('X', ['X = z^2 - 2*a*z + a^2'], 'X >= 0 and E[X^2] <= 10^12').verdict).toBe('violated');
+});
+
+it.each([
+  [100, undefined],
+  [1e5, undefined],
+  [1e5, '0 <= X <= ∞'],
+])(
+  'tolerates a rounding error below 0 from terms of size %d squared, with the sampling bound %s',
+  (c, samplingBound) => {
+    const where = [`X = max(z, 0)/10 + ((z + ${c}*a)^2 - z^2 - 2*${c}*a*z - (${c}*a)^2)`];
+    expect(checked('X', where, samplingBound).verdict).toBe('holds');
+  },
+);

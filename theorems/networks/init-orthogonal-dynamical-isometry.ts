@@ -51,7 +51,8 @@ export default theorem({
       claim: 'E[spread] = (n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1) when p < 1',
       standing:
         'derived: Let a and b be the expectations of tr(A^2) and (tr A)^2 for A = J J^T. After a Haar rotation, the squared diagonal entries sum to (2 a + b)/(n + 2) in expectation, and the mask adds (1 - p)/p times that to both a and b. So b - a is constant, and 2 a + b grows geometrically.',
-      samplingBound: 'E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
+      samplingBound:
+        'spread >= 0 and E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       mutants: {
         'N*(1 - p)/p': { counterexample: at(3, 0.5), reason: 'uses the infinite-width limit at a finite width' },
         '(1 - p)/p': { counterexample: at(2, 0.5), reason: 'omits the dependence on the depth' },

@@ -43,7 +43,7 @@ export default theorem({
   claim: 'E[kernel] = depth',
   standing: 'conjectured',
   // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
-  samplingBound: 'E[kernel^2] <= depth^2*(1 + 5/width)^depth',
+  samplingBound: 'kernel >= 0 and E[kernel^2] <= depth^2*(1 + 5/width)^depth',
 
   mutants: { '1.3*depth': 'a value that is 30% larger', '1': 'counts only one layer' },
   without: {

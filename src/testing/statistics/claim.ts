@@ -47,9 +47,15 @@ export interface Side {
   observation(x: number): number;
 }
 
+/** Returns the least and the largest possible value of X. */
+export function rangeOf(knowledge: Knowledge): readonly [number, number] {
+  if ('range' in knowledge) return knowledge.range;
+  return ['variance' in knowledge ? -Infinity : 0, Infinity];
+}
+
 export function scaleOf({ is, bound, margin, floor, knowledge }: MeanClaim): MeanScale {
   const signed = 'variance' in knowledge;
-  const [least, most] = 'range' in knowledge ? knowledge.range : [signed ? -Infinity : 0, Infinity];
+  const [least, most] = rangeOf(knowledge);
   const unit = signed ? Math.sqrt(knowledge.variance) : bound - least;
   if (!Number.isFinite(bound) || !Number.isFinite(unit) || (signed && unit === 0)) {
     throw new DefinitionError({

@@ -1,7 +1,7 @@
 /** The sequential test of a claim about a probability, by betting against it (see `betting.ts`). */
 
-import { DefinitionError } from '../../common/errors.js';
-import { ALPHA_LIMIT, MIN_RUNS } from '../../simulation/samplingSchedule.js';
+import { ALPHA_LIMIT, MIN_RUNS, RARE_EVENT } from '../../simulation/samplingSchedule.js';
+import { FLOAT_SLACK } from '../../simulation/tolerances.js';
 import { type Assessment, runsToSettle, type SampledClaim, tooFew, tooWide } from './assessment.js';
 import { averageLogE, LAMBDA } from './betting.js';
 import { clopperPearsonUpper } from './limits.js';
@@ -21,18 +21,15 @@ function bets(delta: number): number[] {
 export class Tally implements SampledClaim {
   readonly suspect = 'the probability is above delta';
 
+  /** The claimed probability, raised to the rounding error of float64: a tail bound may underflow or cancel to 0. */
+  readonly delta: number;
+
   constructor(
-    readonly delta: number,
+    private readonly claimed: number,
     private runs = 0,
     private hits = 0,
   ) {
-    if (!(delta > 0)) {
-      throw new DefinitionError({
-        where: 'claim of a probability',
-        problem: `the failure probability delta must be positive, not ${delta}`,
-        advice: 'For an event that never happens, state a claim about every run.',
-      });
-    }
+    this.delta = Math.max(claimed, Number.EPSILON);
   }
 
   add(hit: boolean): void {
@@ -57,6 +54,8 @@ export class Tally implements SampledClaim {
     const resolution = upper - 1;
     const side = { excess: mean - 1, width: upper - mean, testable: true };
     const sd = Math.sqrt(mean * (1 / delta - mean));
+    const isNegative = this.claimed < -FLOAT_SLACK;
+    const still = !isNegative && delta < RARE_EVENT.probability && hits === 0 && runs >= RARE_EVENT.runs;
     return {
       runs,
       mean,
@@ -65,11 +64,14 @@ export class Tally implements SampledClaim {
       resolution,
       flags: [],
       reason: obstacle(),
+      still,
       runsNeeded: Math.ceil(Math.max(MIN_RUNS, runsToSettle(side, { runs, sd, allowed: rho, tolerance: 0 }))),
     };
 
     function obstacle(): string | undefined {
       if (runs < MIN_RUNS) return tooFew(runs);
+      if (isNegative) return 'the bound on the probability is negative';
+      if (still) return `the event did not occur in ${runs} runs, but its bound is too small to confirm by sampling`;
       return resolution <= rho ? undefined : tooWide(resolution, rho);
     }
   }

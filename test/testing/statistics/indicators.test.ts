@@ -57,8 +57,16 @@ describe('Tally', () => {
     expect(new Tally(1e-6, 1e9, 1200).logE()).toBeGreaterThan(10);
   });
 
-  it('refuses delta = 0, which is a claim about every run', () => {
-    expect(() => new Tally(0)).toThrow('claim about every run');
+  it('tests a bound that has underflowed to 0, but never confirms it', () => {
+    expect(testProbability([new Tally(0, 64, 2)]).verdict).toBe('violated');
+    expect(testProbability([new Tally(0, 8192)]).verdict).toBe('inconclusive');
+  });
+
+  it('leaves the verdict to other test cases only if a bound is too small to confirm', () => {
+    const verdictWith = (tally: Tally) => testProbability([new Tally(0.5, 256), tally]).verdict;
+    expect(verdictWith(new Tally(0, 8192))).toBe('holds');
+    for (const tally of [new Tally(0, 4096), new Tally(1e-6, 8192, 1), new Tally(1e-5, 8192), new Tally(-1, 8192)])
+      expect(verdictWith(tally)).toBe('inconclusive');
   });
 });
 
