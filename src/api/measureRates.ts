@@ -5,9 +5,10 @@ import { DEFAULT_RUNS, logSpaced, sweepsIterations } from '../reproduce/definiti
 import { exponentOf, jackknife } from '../reproduce/fit.js';
 import { compareSlopes } from '../reproduce/rules.js';
 import type { Control } from './control.js';
+import { findObjection } from './objection.js';
 import { validateOptions } from './optionFields.js';
 import { Problem } from './problem/problem.js';
-import { type ReproduceOptions as DemoOptions, reproduce } from './reproduce.js';
+import { type ReproduceOptions as DemoOptions, reproduce, withObjection } from './reproduce.js';
 import { type MeasuredCurve, type ResultTable, rateTable, tabulate } from './resultTable.js';
 import {
   DEFAULT_STEPS,
@@ -51,10 +52,12 @@ export function measureRates(theorems: Theorems, options: ReproduceOptions = {},
       problem: `${entries.length > 1 ? 'several curves' : 'the options sweep, steps and measure'} need a given problem`,
       advice: 'Give it as "on", or let reproduce choose the whole experiment for one theorem at a time.',
     });
-  const [{ name, underTest, caveat }] = entries;
+  const [{ name, loaded, underTest, caveat }] = entries;
+  const objection = findObjection(loaded, options.seed, control);
   // A declared demonstration has its own parameters.
   const theorem = underTest.theorem.fixedValues ? { ...underTest.theorem, demo: undefined } : underTest.theorem;
-  const rate = reproduce({ ...underTest, theorem, displayName: name, isUserTheorem: false }, others, control);
+  const measured = reproduce({ ...underTest, theorem, displayName: name, isUserTheorem: false }, others, control);
+  const rate = withObjection(measured, objection);
   const setting = [...new Set([...rate.setting, ...(rate.note ? [rate.note] : [])])];
   return rateTable({ ...rate, setting, caveat: joinNotes(rate.caveat, caveat) ?? undefined }, name);
 }
@@ -80,10 +83,14 @@ function sweepOn(on: Problem, theorems: Theorems, options: ReproduceOptions, con
     if (underTest.theorem.fixedValues?.[swept] !== undefined) reject(`${swept} already has a value`);
     return values.map((value) => ({ ...entry, steps, underTest: withValues(underTest, { [swept]: value }) }));
   });
+  const distinct = new Set(entries.map(({ loaded }) => loaded));
+  const objections = new Map([...distinct].map((loaded) => [loaded, findObjection(loaded, seed, control)]));
   const { shared, outcomes } = runAll(jobs, { on, measure, runs, seed }, control);
   const byEntry = entries.map((_, i) => outcomes.slice(i * values.length, (i + 1) * values.length));
-  const curves = entries.map(({ name, caveat }, i) => {
-    const curve = fitCurve(byEntry[i], swept, values, on);
+  const curves = entries.map(({ name, loaded, caveat }, i) => {
+    const fitted = fitCurve(byEntry[i], swept, values, on);
+    const objection = fitted.status === 'bound exceeded' ? undefined : objections.get(loaded);
+    const curve = objection ? { ...fitted, status: objection.status, note: objection.reason } : fitted;
     return { ...curve, name, note: joinNotes(curve.note, describeCost(byEntry[i]), curve.claim && caveat) };
   });
   const setting = [

@@ -43,10 +43,12 @@ import { refineIfAffordable, Sweep } from '../reproduce/sweep.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
+import type { Counterexample } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, loadProblem } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
+import { findObjection, type Objection } from './objection.js';
 
 /** The number of results that `reproduce` has for a theorem: one for each declared demonstration, or a planned one. */
 export const countRates = (theorem: Theorem): number => countDemos(theorem) || Math.min(1, rateClaims(theorem).length);
@@ -74,10 +76,12 @@ export interface Reproduction {
   /** The number of demonstrations that the theorem has. */
   readonly demoCount: number;
   readonly claim: string;
-  /** Only `bound exceeded` is evidence against the theorem. On real data the slope is `measured`, but not tested. */
-  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'inconclusive' | 'measured';
+  /** Only `bound exceeded` (on this problem) and `violated` (in the quick check) refute the theorem. On real data the slope is `measured`, but not tested. */
+  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'violated' | 'inconclusive' | 'measured';
   /** Why the result is inconclusive, or where the bound is exceeded. */
   readonly reason?: string;
+  /** For `violated`: the counterexample of the quick check. */
+  readonly counterexample?: Counterexample;
   /** Set if the controls do not show that the slope comes from the method. */
   readonly caveat?: string;
   /** The symbol on the horizontal axis, such as 'k', 'T' or 'kappa'. */
@@ -142,6 +146,7 @@ export interface Reproduction {
  *
  * The assumptions select the problem, the bound selects the swept variable, and the parameters minimize the bound.
  * Controls repeat the sweep without a part of the method. This takes a few seconds.
+ * A theorem that is not in the handbook first gets the quick check.
  *
  * @returns The status `inconclusive` with a reason if no problem or sweep fits.
  * @throws {@link DefinitionError} if the theorem states no rate, or a declared demonstration is outside its hypotheses.
@@ -157,7 +162,14 @@ export function reproduce(theorem: TheoremInput, options: ReproduceOptions = {},
       advice: 'State such a bound, or give a problem and a sweep in the field "demo".',
     });
   const declared = demoIndex > 0 || countDemos(loaded.theorem) > 0 ? parseDemo(underTest, demoIndex) : undefined;
-  return measureFirst(underTest, declared ? [declared.stated] : rateClaims(loaded.theorem), declared, options, control);
+  const objection = findObjection(loaded, options.seed, control);
+  const claims = declared ? [declared.stated] : rateClaims(loaded.theorem);
+  return withObjection(measureFirst(underTest, claims, declared, options, control), objection);
+}
+
+/** The points of a refuted theorem are kept, so that its figure can still be drawn. */
+export function withObjection(rate: Reproduction, objection: Objection | undefined): Reproduction {
+  return objection && rate.status !== 'bound exceeded' ? { ...rate, caveat: undefined, ...objection } : rate;
 }
 
 /** Measures one claim of a handbook theorem by its declared demonstrations, or else by a planned one if any fits. */

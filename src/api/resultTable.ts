@@ -35,7 +35,7 @@ export type CurveSummary = {
   readonly theorem: string;
   /** A control is the same experiment without a part of the method. */
   readonly role: 'method' | 'control';
-  /** Only 'bound exceeded' is evidence against the theorem. It is confirmed as a counterexample of `check` is. */
+  /** Only 'bound exceeded' (on this problem) and 'violated' (in the quick check of `reproduce`) refute the theorem. */
   readonly status: Reproduction['status'] | 'within bound' | 'no bound' | 'assumption contradicted';
   /** The reason for the status, or a caveat. */
   readonly note: string | null;

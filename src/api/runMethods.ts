@@ -13,7 +13,7 @@ import { claimStatement, inEngineSymbols, symbolText } from '../simulation/descr
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { GivenValues } from '../simulation/givenValues.js';
 import { type Control, reporter } from './control.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type LoadedTheorem, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { validateOptions } from './optionFields.js';
 import { describePart, Problem } from './problem/problem.js';
 import { type MeasuredCurve, type ResultTable, tabulate } from './resultTable.js';
@@ -64,6 +64,8 @@ export function runMethods(theorems: Theorems, options: RunOptions, control?: Co
 /** A theorem with one value for each given parameter. */
 export interface Entry {
   readonly name: string;
+  /** The theorem as it was given, without values. The entries of one theorem share this object. */
+  readonly loaded: LoadedTheorem;
   readonly underTest: TheoremUnderTest;
   /** The parameters whose numbers are part of the name. */
   readonly named: readonly string[];
@@ -93,7 +95,8 @@ export function listEntries(theorems: Theorems, on?: Problem, definitions: UserD
   const entries = (subjects as [string, Subject][]).flatMap(([key, given]) => {
     const { subject, values } =
       typeof given !== 'string' && 'subject' in given ? given : { subject: given, values: {} };
-    const { id, theorem, library, isUserTheorem } = resolveTheorem(subject, definitions, []);
+    const loaded = resolveTheorem(subject, definitions, []);
+    const { id, theorem, library, isUserTheorem } = loaded;
     const underTest = theoremUnderTest(id, theorem, on ? Problem.partsOf(on).library : library);
     const title = hasNames ? key : isUserTheorem ? theorem.title : id;
     return combinations(values).map((chosen) => {
@@ -102,6 +105,7 @@ export function listEntries(theorems: Theorems, on?: Problem, definitions: UserD
       const needsTitle = hasNames || subjects.length > 1 || listed.length === 0;
       return {
         name: [...(needsTitle ? [title] : []), ...texts].join(', '),
+        loaded,
         underTest: withValues(underTest, chosen),
         caveat: hasReplacedMethod(theorem)
           ? 'the bound is for the original method, and only a conjecture for this one'

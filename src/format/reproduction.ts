@@ -2,6 +2,7 @@
 
 import type { Reproduction } from '../api/reproduce.js';
 import { formatNumber, formatRows, type LabeledRow, plural } from '../common/layout.js';
+import { counterexampleLines } from './counterexample.js';
 
 const short = (value: number | null): string =>
   value === null ? 'undefined' : formatNumber(value, Number.isInteger(value) ? undefined : 3);
@@ -22,6 +23,11 @@ export function explainReproduction(result: Reproduction): string {
   const verdict = status === 'faster' ? 'FASTER on this problem' : status.toUpperCase();
   const head = [`${verdict}${caveat ? `, but ${caveat}` : ''}  ${name}`, `  ${result.claim}`, ''];
   const why: LabeledRow = ['Reason', ...(reason ? [reason] : [])];
+  if (result.counterexample) {
+    const evidence = counterexampleLines('Counterexample', result.counterexample);
+    const hint = '  Hint: `boundlab check` prints how the statement was read, and saves a counterexample.';
+    return [...head, ...formatRows([why], 2), '', ...evidence, '', hint].join('\n');
+  }
   if (points.length === 0) return [...head, ...formatRows([why], 2)].join('\n');
   const examples = [points[0], points.at(-1)!].map(({ x, measured, bound }) => ({
     verbatim: `${variable} = ${short(x)}: measured ${short(measured)}, bound ${short(bound)}`,

@@ -58,3 +58,9 @@ it('keeps a given value at every point of a planned sweep', () => {
   expect(curves.map(({ role, status }) => [role, status])[0]).toEqual(['method', 'same rate']);
   expect(rows.filter(({ role }) => role === 'method').map(({ h }) => h)).toEqual(new Array(6).fill(0.25));
 });
+
+it('does not endorse a false theorem, on any problem', () => {
+  const mine = theorem({ assumes: ['smooth(L)'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2/(2*k)' });
+  const on = Problem.fromAssumptions(['convex', 'smooth(L)', 'minimizer']);
+  for (const options of [{}, { on }]) expect(reproduce(mine, options).curves[0].status).toBe('violated');
+});

@@ -1,7 +1,6 @@
 /** Tests `reproduce` on statements without a demonstration: true, loose and false bounds, and broken methods. */
 import { expect, it } from 'vitest';
 import { method, theorem } from '../../src/api/definers.js';
-import { reproduce } from '../../src/api/reproduce.js';
 import { explainReproduction } from '../../src/format/reproduction.js';
 import { runControls } from '../../src/reproduce/controls.js';
 import { planDemo, rateClaims } from '../../src/reproduce/plan.js';
@@ -11,6 +10,7 @@ import { WorkExceeded } from '../../src/reproduce/work.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
+import { measureRate } from './measureRate.js';
 
 const NOISE = 'unbiased bounded-variance(sigma2)';
 const STRONG = 'smooth(L) strongly-convex(mu) minimizer';
@@ -23,7 +23,7 @@ const withFloor = (factor: string): string => `E[meanGradSquared] <= 2*Delta/(et
 
 function measure(rule: string, assumes: string, claim: string) {
   const parameters = rule === SGD ? { eta: '(0, 1/L]' } : undefined;
-  return reproduce(
+  return measureRate(
     theorem({ method: rule, assumes: assumes.split(' ') as never, claim: `${claim} when k >= 1`, parameters }),
   );
 }
@@ -56,7 +56,7 @@ it('says in the first line that a loose bound has dictated the step size', () =>
 });
 
 it('reports a control that does equally well', () => {
-  expect(reproduce('sharpness/sam-unnormalized-nonconvex').caveat).toMatch(/gradient descent.* has the same slope/);
+  expect(measureRate('sharpness/sam-unnormalized-nonconvex').caveat).toMatch(/gradient descent.* has the same slope/);
 });
 
 it.each([
@@ -86,17 +86,17 @@ it.each(byRun({ regular: BROKEN.slice(0, 3), nightly: BROKEN }))(
   'exceeds the bound of %s with a broken method',
   (id, steps) => {
     const broken = { ...library.theorems[id], checked: undefined, method: method({ title: 'Broken', steps }) };
-    expect(reproduce(broken).status).toBe('bound exceeded');
+    expect(measureRate(broken).status).toBe('bound exceeded');
   },
 );
 
 it('keeps the local steps, although the bound is smallest without them', () => {
-  expect(reproduce('distributed/local-sgd-heterogeneous-nonconvex').constants.H).toBeGreaterThan(1);
+  expect(measureRate('distributed/local-sgd-heterogeneous-nonconvex').constants.H).toBeGreaterThan(1);
 });
 
 it('names the assumption that no problem satisfies', () => {
   const reason = expect.stringContaining('online-losses');
-  expect(reproduce('online/ogd-anytime')).toMatchObject({ status: 'inconclusive', points: [], reason });
+  expect(measureRate('online/ogd-anytime')).toMatchObject({ status: 'inconclusive', points: [], reason });
 });
 
 it('counts the inner steps of an iteration against the limit on work', () => {
@@ -123,14 +123,14 @@ it('does not count a control that reaches the limit on work as a failed one', ()
 });
 
 it('shows that a longer delay needs a shorter step', () => {
-  const { status, fitted, points, controls } = reproduce('distributed/delayed-sgd-nonconvex');
+  const { status, fitted, points, controls } = measureRate('distributed/delayed-sgd-nonconvex');
   expect([status, fitted]).toEqual(['same rate', expect.closeTo(1, 0.7)]);
   expect(controls[0].name).toBe('with the step size of tau = 4');
   expect(controls[0].points.at(-1)!.measured).toBeGreaterThan(2 * points.at(-1)!.bound!);
 });
 
 it('shows the client drift of local SGD, which SGD does not have', () => {
-  const { status, fitted, controls, caveat } = reproduce('distributed/local-sgd-heterogeneous-nonconvex');
+  const { status, fitted, controls, caveat } = measureRate('distributed/local-sgd-heterogeneous-nonconvex');
   expect([status, fitted, caveat]).toEqual(['same rate', expect.closeTo(2, 1), undefined]);
   expect(controls[0].fitted).toBeCloseTo(1, 0);
 });

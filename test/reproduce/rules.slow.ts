@@ -1,13 +1,13 @@
 /** Shows that each rule of `reproduce` can fail, and that invalid demonstrations are rejected. */
 import { describe, expect, it } from 'vitest';
 import { experiment, on, theorem } from '../../src/api/definers.js';
-import { reproduce } from '../../src/api/reproduce.js';
 import { DefinitionError } from '../../src/common/errors.js';
 import { trainTestGap } from '../../src/math.js';
 import { localGradientDescent, stochasticGradientDescent } from '../../src/methods.js';
 import { coordinateSigns, linearLosses, spectralDented, spectralQuadratic } from '../../src/scenarios.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
+import { measureRate } from './measureRate.js';
 
 const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });
 
@@ -43,67 +43,67 @@ const sampleMean = (factor: number): Theorem =>
 
 describe('a correct demonstration', () => {
   it('passes, and returns plain JSON', () => {
-    const result = reproduce(descent());
+    const result = measureRate(descent());
     expect(result).toMatchObject({ status: 'same rate', runs: 1, controls: [{ name: 'stopped at k = 10' }] });
     expect(JSON.parse(JSON.stringify(result))).toEqual(result);
   });
 
   it('depends on the seed and on nothing else', () => {
-    const [first, again, other] = [1, 1, 2].map((seed) => reproduce(sgd(), { seed }));
+    const [first, again, other] = [1, 1, 2].map((seed) => measureRate(sgd(), { seed }));
     expect(first).toMatchObject({ status: 'same rate', runs: 4, vacuous: false });
     expect(again).toEqual(first);
     expect(other.fitted).not.toBe(first.fitted);
   });
 
   it('reports a bound above the initial value as vacuous', () => {
-    expect(reproduce(descent({}, 'gap <= 1e6*L*D^2/(k + 1)'))).toMatchObject({ status: 'same rate', vacuous: true });
+    expect(measureRate(descent({}, 'gap <= 1e6*L*D^2/(k + 1)'))).toMatchObject({ status: 'same rate', vacuous: true });
   });
 
   it('reports progress, and can be cancelled during a run', () => {
     const stop = new AbortController();
     let calls = 0;
     const onProgress = (): void => void (++calls === 3 && stop.abort(new Error('cancelled')));
-    expect(() => reproduce(descent(), {}, { onProgress, signal: stop.signal })).toThrow('cancelled');
+    expect(() => measureRate(descent(), {}, { onProgress, signal: stop.signal })).toThrow('cancelled');
     expect(calls).toBe(3);
   });
 });
 
 describe('the rule on the exponent', () => {
   it('fails if the spectrum is too narrow for 1/k', () => {
-    const result = reproduce(descent({ on: on(quadratic(1e3), { h: 1 }) }));
+    const result = measureRate(descent({ on: on(quadratic(1e3), { h: 1 }) }));
     expect(result).toMatchObject({ status: 'faster' });
   });
 
   it('fails if the slopes agree only on average', () => {
-    const { reason } = reproduce(descent({}, 'gap <= L*D^2*(300/k^1.5 + 1/k^0.5) when k >= 1'));
+    const { reason } = measureRate(descent({}, 'gap <= L*D^2*(300/k^1.5 + 1/k^0.5) when k >= 1'));
     expect(reason).toContain('halves');
   });
 });
 
 describe('the rule on the range', () => {
   it('fails under three decades', () => {
-    expect(reproduce(descent({ sweep: { k: [10, 5000] } })).reason).toContain('3 are required');
+    expect(measureRate(descent({ sweep: { k: [10, 5000] } })).reason).toContain('3 are required');
   });
 
   it('fails if the interval is wider than the tolerance', () => {
-    expect(reproduce(sampleMean(5), { runs: 2 }).reason).toContain('too wide');
+    expect(measureRate(sampleMean(5), { runs: 2 }).reason).toContain('too wide');
   });
 });
 
 describe('the rule on the bound', () => {
   it('fails for a false bound on every run', () => {
-    expect(reproduce(descent({}, 'gap <= L*D^2/(100*k + 2)')).status).toBe('bound exceeded');
+    expect(measureRate(descent({}, 'gap <= L*D^2/(100*k + 2)')).status).toBe('bound exceeded');
   });
 
   it('fails for a false bound on an expectation', () => {
-    expect(reproduce(sgd({}, 'L*eta*sigma2/4')).status).toBe('bound exceeded');
+    expect(measureRate(sgd({}, 'L*eta*sigma2/4')).status).toBe('bound exceeded');
   });
 
   it.each([
     [1.7, 'same rate'],
     [1, 'bound exceeded'],
   ])('compares a quantile with the bound %d/sqrt(n)', (factor, status) => {
-    const result = reproduce(sampleMean(factor));
+    const result = measureRate(sampleMean(factor));
     expect(result.status).toBe(status);
     // The standard error of the quantile is 0.046.
     expect(Math.abs(result.points[0].measured! * Math.sqrt(10) - 1.645)).toBeLessThan(0.15);
@@ -113,7 +113,7 @@ describe('the rule on the bound', () => {
 describe('a method that makes no progress', () => {
   it('exposes a finished sum that is divided by k', () => {
     const demo: Partial<DemoSpec> = { on: on(quadratic(2), { h: 1 }) };
-    const { caveat } = reproduce(descent(demo, 'meanGradSquared <= 2*L*Delta/(h*k) when k >= 1'));
+    const { caveat } = measureRate(descent(demo, 'meanGradSquared <= 2*L*Delta/(h*k) when k >= 1'));
     expect(caveat).toBe('the control "stopped at k = 10" has the same slope');
   });
 
@@ -123,7 +123,7 @@ describe('a method that makes no progress', () => {
       sweep: { kappa: [2, 20] },
       stepsTo: 0.5,
     };
-    const result = reproduce(descent(demo, 'dist <= (1 - h*mu/L)^k*D', '+'));
+    const result = measureRate(descent(demo, 'dist <= (1 - h*mu/L)^k*D', '+'));
     expect(result).toMatchObject({ status: 'bound exceeded', fitted: null });
   });
 });
@@ -146,7 +146,7 @@ it.each([
       ...{ sweep: { n: [2, 20] }, points: 4, runs: 3000 },
     },
   });
-  for (const { x, measured } of reproduce(stability).points)
+  for (const { x, measured } of measureRate(stability).points)
     expect(Math.abs((measured! * M * x) / 10 - 1)).toBeLessThan(0.1);
 });
 
@@ -165,7 +165,7 @@ it.each<[Record<string, unknown>, RegExp]>([
   [{ against: 'kapa' }, /Did you mean "kappa"/],
   [{ stepsTo: 0.1 }, /k cannot be swept/],
 ])('rejects the demonstration %j', (changes, message) => {
-  const attempt = () => reproduce(descent(changes));
+  const attempt = () => measureRate(descent(changes));
   expect(attempt).toThrow(DefinitionError);
   expect(attempt).toThrow(message);
 });
@@ -177,6 +177,6 @@ it('sweeps the size of an array in a theorem about data', () => {
     claim: '|x| <= sqrt(d)',
     demo: { on: ({ d }) => on({ x: new Array<number>(d).fill(0.5) }), sweep: { d: [1, 1000] } },
   });
-  const { status, points } = reproduce(norms);
+  const { status, points } = measureRate(norms);
   expect([status, points[4]]).toEqual(['same rate', { x: 100, measured: 5, bound: 10, parameters: {} }]);
 });

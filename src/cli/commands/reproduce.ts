@@ -82,7 +82,7 @@ export function reproduceReport(results: readonly Reproduction[], { json }: { re
 }
 
 function statusOf(results: readonly Reproduction[]): number {
-  if (results.some(({ status }) => status === 'bound exceeded')) return EXIT.failed;
+  if (results.some(isRefuted)) return EXIT.failed;
   return results.some(hasFailed) ? EXIT.inconclusive : EXIT.passed;
 }
 
@@ -92,7 +92,8 @@ function chooseData(flags: Options): ReproduceOptions['data'] {
   return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
 
-const hasFailed = ({ status }: Reproduction): boolean => status === 'bound exceeded' || status === 'inconclusive';
+const isRefuted = ({ status }: Reproduction): boolean => status === 'bound exceeded' || status === 'violated';
+const hasFailed = (result: Reproduction): boolean => isRefuted(result) || result.status === 'inconclusive';
 
 const reproductionPage = (results: readonly Reproduction[]): string =>
   figurePage(results.length === 1 ? results[0].title : 'Reproduced rates', (theme) =>

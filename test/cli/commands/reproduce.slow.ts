@@ -92,3 +92,10 @@ it.each([
   const ended = await boundlab(['reproduce', ...args], emptyFolder());
   expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
 });
+
+it('refutes a false statement that has the right slope on the measured problem', async () => {
+  const statement = ['x+ = x - ∇f(x)/L', '--assume', 'L-smooth', '--claim', 'f(x) - f* <= L*D^2/(2*k)'];
+  const { status, stdout } = await boundlab(['reproduce', ...statement]);
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^VIOLATED.*Counterexample at k/s);
+});
