@@ -3,8 +3,9 @@
 import { Command, CommanderError } from 'commander';
 import { formatError } from '../common/errors.js';
 import { COMMANDS } from './commandTable.js';
+import { withCommandFiles } from './files.js';
 import type { InlineFlags } from './inlineTheorem.js';
-import { withOptions } from './options.js';
+import { listFiles, withOptions } from './options.js';
 import { errorText, serializeError } from './serializeError.js';
 import { type ProgramStreams, stderr, stdout, writingTo } from './streams.js';
 import { EXIT, isTheoremFile, UsageError } from './usage.js';
@@ -62,7 +63,8 @@ function createProgram(setStatus: (status: number) => void): Command {
         : undefined;
       const action = await load();
       try {
-        setStatus(await action(inline?.args ?? args, (inline?.options ?? flags) as never));
+        const run = () => action(inline?.args ?? args, (inline?.options ?? flags) as never);
+        setStatus(await withCommandFiles(listFiles(command), run));
       } catch (error) {
         const [{ withLocation }, { parseFileArgument }] = await Promise.all([
           import('./locateError.js'),

@@ -1,9 +1,8 @@
 /** The command `ask`: infers a formula for each `?` of a theorem, and can write it into the file. */
-import { readFileSync } from 'node:fs';
 import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../../api/ask.js';
 import { explainAnswer } from '../../format/answer.js';
 import { insertAnswer, insertProof } from '../../format/theoremSource.js';
-import { writeOutput } from '../files.js';
+import { editSource } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';
 import { ResultLog } from '../resultLog.js';
@@ -66,11 +65,9 @@ function notes({ published, checked, bound }: AskResult, isWritable: boolean): s
 
 function writeAnswer({ path, theorem }: SelectedTheorem, answer: AskResult): void {
   if (path === undefined || answer.result === undefined) return;
-  const source = insertAnswer(path, readFileSync(path, 'utf8'), answer);
-  writeOutput(path, source);
-  if (answer.proof && answer.bound !== undefined)
-    writeOutput(
-      path,
-      insertProof(path, source, { ...theorem.claims[answer.claim], right: theorem.parse(answer.bound) }, answer.proof),
-    );
+  editSource(path, (source) => insertAnswer(path, source, answer));
+  const { proof, bound } = answer;
+  if (!proof || bound === undefined) return;
+  const claim = { ...theorem.claims[answer.claim], right: theorem.parse(bound) };
+  editSource(path, (source) => insertProof(path, source, claim, proof));
 }

@@ -1,5 +1,4 @@
 /** The command `prove`: checks or searches for proofs, exports them, and computes the best linear rate. */
-import { readFileSync } from 'node:fs';
 import { bestRate } from '../../api/bestRate.js';
 import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/node/lean.js';
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
@@ -7,7 +6,7 @@ import type { Shard } from '../../api/tasks.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { explainBestRate, explainProof } from '../../format/proof.js';
 import { insertProof } from '../../format/theoremSource.js';
-import { writeOutput } from '../files.js';
+import { editSource, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace, select } from '../loadTheoremFiles.js';
 import { proveAll } from '../proveAll.js';
@@ -110,7 +109,7 @@ function notes(
 }
 
 function writeProof({ path, theorem }: SelectedTheorem, { claim, proof }: ProveResult): void {
-  writeOutput(path!, insertProof(path!, readFileSync(path!, 'utf8'), theorem.claims[claim], proof!));
+  editSource(path!, (source) => insertProof(path!, source, theorem.claims[claim], proof!));
 }
 
 function printBestRate(selected: SelectedTheorem, { set, json }: Options): number {
