@@ -105,14 +105,22 @@ function rangeLines(verdict: Verdict): string[] {
 
 /** States the sample size, and the size of a violation that the confidence intervals leave possible. */
 function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]): string {
-  const margins = intervals.map(({ claim, lower, upper }) => {
-    const { relation, testMethod } = claims[claim];
-    if (relation === '<=' || testMethod === 'sampled probability') return upper - 1;
-    return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
-  });
+  const isTooRare = ({ claim, mean, upper }: SampledInterval): boolean =>
+    claims[claim].testMethod === 'sampled probability' && mean === 0 && upper > 2;
+  const margins = intervals
+    .filter((interval) => !isTooRare(interval))
+    .map(({ claim, lower, upper }) => {
+      const { relation, testMethod } = claims[claim];
+      if (relation === '<=' || testMethod === 'sampled probability') return upper - 1;
+      return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
+    });
   const margin = Math.max(...margins);
   const text = `statistical test with up to ${plural(Math.max(...intervals.map(({ runs }) => runs)), 'run')} per instance`;
-  return margin > 0 ? `${text}; a violation of up to ${formatNumber(100 * margin, 2)}% could be missed` : text;
+  return [
+    text,
+    ...(margin > 0 ? [`a violation of up to ${formatNumber(100 * margin, 2)}% could be missed`] : []),
+    ...(intervals.some(isTooRare) ? ['on some the bound is too small to confirm, but the event did not occur'] : []),
+  ].join('; ');
 }
 
 function worstCaseLines(verdict: Verdict): string[] {

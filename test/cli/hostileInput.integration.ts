@@ -7,12 +7,13 @@ import { boundlab, emptyFolder, ONE_ERROR, start, writeText, writeTheorem } from
 const CHECK_CLAIM = ['check', 'x+ = x - grad f(x)/L', '--assume', 'convex', '--claim'];
 const ID = 'gd/convex-last-iterate-exact';
 const CERTIFICATE = 'gd--convex-last-iterate-exact.certificate.json';
+const OLD = '{"schema":"boundlab/certificate@1"}';
 
 describe('a symbolic link', () => {
   async function runWithLink(link: string, args: readonly string[]) {
     const folder = emptyFolder();
     mkdirSync(join(folder, 'out'));
-    writeText(folder, 'target', 'old');
+    writeText(folder, 'target', OLD);
     symlinkSync(join(folder, 'target'), join(folder, link));
     const ended = await boundlab(args, folder);
     return { ...ended, target: readFileSync(join(folder, 'target'), 'utf8') };
@@ -28,14 +29,14 @@ describe('a symbolic link', () => {
     ['out/.boundlab', ['check', ID, '--out', 'out'], 2],
   ])('is not followed at the default output %s', async (link, args, status) => {
     const result = await runWithLink(link, args);
-    expect(result).toMatchObject({ status, target: 'old' });
+    expect(result).toMatchObject({ status, target: OLD });
     expect(result.stderr).toContain('this is a symbolic link');
   });
 
   it('is followed if the user gave its path', async () => {
     const result = await runWithLink(CERTIFICATE, ['worst-case', ID, '--steps', '1', '--certify', CERTIFICATE]);
     expect(result.status).toBe(0);
-    expect(result.target).toMatch(/^\{/);
+    expect(result.target).toContain(ID);
   });
 });
 
