@@ -169,6 +169,21 @@ export const UPPER_CURVATURES: readonly string[] = [
   'lipschitz-operator',
 ];
 
+/**
+ * Assumptions under which a run from a solution is a limit of runs with D > 0 and Delta > 0. To see this, add a
+ * coordinate t with exact oracles, add mu/2*t^2 or a flat Huber function of t to f, and start at a small t.
+ *
+ * This fails for `sharp`, for conditions that refer to x0, and for those that may leave only constant functions, as `pl`.
+ */
+export const ALLOW_MOVING_START: readonly string[] = [
+  ...['convex', 'strongly-convex', 'weakly-convex', 'smooth', 'lipschitz', 'minimizer', 'bounded-below'],
+  ...['composite', 'constrained', 'bounded-set', 'feasible-radius', 'proximable', 'splittable', 'linearly-minimizable'],
+  ...['unbiased', 'bounded-variance', 'additive-noise', 'bounded-noise', 'absolute-error', 'relative-error'],
+  ...['bounded-second-moment', 'surely-bounded-gradient', 'doubly-stochastic', 'mixing'],
+  ...['finite-sum', 'uniform-sampling', 'variance-at-minimizer', 'mean-squared-smooth', 'expected-smoothness'],
+  ...['monotone', 'strongly-monotone', 'cocoercive', 'lipschitz-operator', 'nonexpansive', 'zero', 'fixed-point'],
+];
+
 /** The assumptions that are about an operator, which they must name, as in `monotone@A`. */
 export const OF_OPERATORS = [
   'monotone',

@@ -40,3 +40,48 @@ it.each<[string, string, object]>([
 ])('leaves %s open if %s', (open, _, fields) => {
   expect(outcomeOf(fields)).toMatchObject({ status: 'proved in part', why: `no case covers ${open}` });
 });
+
+const STAYS = '|x - x0|^2 <= 0 when k = 1';
+
+// Each of these claims is true with noise, and false without. In an update rule, 0/0 is 0.
+it.each<[string, object, object?]>([
+  [
+    'the set of choices jumps',
+    { method: 'any v: |v|^2 <= |v|^2/(1 + sigma2); x+ = x + v + 0*g(x)', claim: STAYS },
+    { 'condition(0)': '(1 + sigma2)/sigma2' },
+  ],
+  [
+    'a branch tests a sequence',
+    { method: 'x+ = x if a_k > 0 else x - g(x)/L', where: ['a_k >= sigma2'], claim: STAYS },
+  ],
+  ['a state is a divisor', { method: 's0 = sigma2; s+ = s; r+ = s/s; x+ = x - g(x)/L', claim: 'r >= 1 when k = 1' }],
+])('leaves sigma2 = 0 open if %s', (_, fields, conclusion = {}) => {
+  const proof = { assuming: ['sigma2 > 0'], conclusion };
+  const outcome = outcomeOf({ assumes: ['smooth(L)', 'bounded-variance(sigma2)'], ...fields, proof });
+  expect(outcome).toMatchObject({ status: 'proved in part', why: 'no case covers sigma2 = 0' });
+});
+
+// Each of these claims is false for a run from a minimizer.
+it.each<[string, string, object, object]>([
+  [
+    'D',
+    'the minimum is sharp',
+    { assumes: ['convex', 'minimizer', 'sharp(s)'], method: 'x+ = x - ∇f(x)', claim: '|∇f(x)|^2 >= s^2 when k = 0' },
+    { 'convex(x, x*)': '2*s/D', 'sharp(x)': '2*s/D', D: 's^2/D^2' },
+  ],
+  [
+    'Delta',
+    'all functions of the class may be constant',
+    { assumes: [...PL, 'minimizer'], claim: 'mu <= L' },
+    { scale: '2*Delta', 'pl(x0)': '1', 'gradient-bound(x0)': '2*L', Delta: '2*(L - mu)' },
+  ],
+  [
+    'D',
+    'a hypothesis on the gap fixes the initial point',
+    { when: 'Delta <= 0', claim: 'mu <= 0' },
+    { scale: 'D^2', 'strongly-convex(x*, x0)': '2', Delta: '2', D: '-mu' },
+  ],
+])('leaves %s = 0 open if %s', (symbol, _, fields, conclusion) => {
+  const outcome = outcomeOf({ ...fields, proof: { assuming: [`${symbol} > 0`], conclusion } });
+  expect(outcome).toMatchObject({ status: 'proved in part', why: `no case covers ${symbol} = 0` });
+});

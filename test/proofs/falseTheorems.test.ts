@@ -422,6 +422,63 @@ const FALSE_THEOREMS = {
     claim: 'R*|∇f(x)|^2 <= 4*|∇f(x)|^2',
     proof: {},
   },
+  'a negative multiplier whose exponent is rounded to 0': {
+    assumes: ['smooth(L)', 'minimizer'],
+    method: GD,
+    claim: 'gap <= 0',
+    proof: { conclusion: { 'bounded-below(x)': '(-1)^(T + 1e17 + 1 - 1e17 - T)' } },
+  },
+  'a divisor whose exponent is rounded': {
+    assumes: ['smooth(L)', 'minimizer'],
+    method: GD,
+    claim: 'gap <= 2*gap/2^(T + 1e17 + 1 - 1e17 - T + 1)',
+    proof: {},
+  },
+  'a sum of integers that is rounded': {
+    assumes: ['smooth(L)', 'minimizer'],
+    method: GD,
+    claim: 'gap + (1e17 + 1 - 1e17) <= gap',
+    proof: {},
+  },
+  'a condition that is void without noise': {
+    assumes: ['smooth(L)', 'bounded-variance(sigma2)'],
+    method: 'any v: sigma2*|v|^2 <= 0; x+ = x + v + 0*g(x)',
+    claim: '|x - x0|^2 <= 0 when k = 1',
+    proof: { assuming: ['sigma2 > 0'], conclusion: { 'condition(0)': '1/sigma2' } },
+  },
+  'a hypothesis about an iteration that is never made': {
+    assumes: CONVEX,
+    method: 'x+ = x + ∇f(x)/L; |∇f(x)|^2 <= |∇f(x0)|^2',
+    claim: '|∇f(x)|^2 <= |∇f(x0)|^2',
+    proof: { conclusion: { condition: '1' } },
+  },
+  // The checker does not model the next four. They are pitfalls for rules on periods, entrywise operations and AdaGrad.
+  'a period that is rounded': {
+    assumes: ['smooth(L)', 'minimizer'],
+    method: [GD, 'r+ = r + 1 if mod(k + 1, H) = 0 else r'],
+    where: ['H ∈ ℕ'],
+    claim: 'r <= 0',
+    proof: { each: ['mod(k, H + 1e17 + 1 - 1e17 - 1)'], invariant: 'r <= 0' },
+  },
+  'a period whose last phase is rounded': {
+    assumes: ['smooth(L)', 'minimizer'],
+    method: [GD, 'r+ = r + 1 if mod(k + 1, 1e16) = 0 else r'],
+    claim: 'r <= 0',
+    proof: { each: ['mod(k, 1e16)'], invariant: 'r <= 0' },
+  },
+  'the entrywise square of a table': {
+    assumes: ['smooth(L)', 'unbiased', 'surely-bounded-gradient(G)', '|g(x)^2 - g(x)|^2 <= 0'],
+    method: 'i = 1..M; x_i+ = x_i - g_i(x_i); x+ = mean_i x_i+',
+    where: ['M ∈ ℕ'],
+    claim: 'E[mean_i |x_i - x|^2] <= 0 when k = 1',
+    proof: { conclusion: { 'assumption4(0)': '1' } },
+  },
+  'an adaptive divisor that is 0 without noise': {
+    assumes: ['smooth(L)', 'bounded-variance(sigma2)'],
+    method: 's0 = sigma2; s+ = s + |g(x)|^2; r+ = sqrt(s+)/sqrt(s+); x+ = x - g(x)/sqrt(s+)',
+    claim: 'r >= 1 when k = 1',
+    proof: { assuming: ['sigma2 > 0'] },
+  },
 };
 
 it.each(Object.entries(FALSE_THEOREMS))('does not prove a false theorem with %s', (_, spec) => {

@@ -44,6 +44,8 @@ export interface Assumptions {
   /** Whether f* exists, and whether it is the value of the objective at x*. */
   readonly hasMinimum: boolean;
   readonly isAttained: boolean;
+  /** Whether a run from a solution is known to be a limit of runs with D > 0 and Delta > 0. */
+  readonly canMoveStart: boolean;
   /** Returns the function that a symbol denotes. With `splittable`, A and B are the subdifferentials of f and h. */
   nameOf(symbol: string): string;
   /** The assumptions as they were declared, without their constants. */
@@ -116,6 +118,7 @@ export function readAssumptions(
     hasFixedPoint,
     hasMinimum: has('bounded-below') || has('composite'),
     isAttained,
+    canMoveStart: texts.every((text) => table.ALLOW_MOVING_START.includes(requirement(text).property)),
     nameOf: (symbol) => (has('splittable') ? ({ A: 'f', B: 'h' }[symbol] ?? symbol) : symbol),
     constantsOf: (fact) => facts.get(fact),
     declared: declared.map(({ fact }) => fact),

@@ -8,13 +8,14 @@
 import { UnsupportedError } from '../../common/errors.js';
 import { apply, literal, reference, variable } from '../../language/ir/build.js';
 import { asInequality, directLimit, usesSymbol } from '../../language/ir/inequalities.js';
-import type { Expr } from '../../language/ir/nodes.js';
+import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import { type Exclusion, symbolNamed } from './assumptions.js';
 import type { Hints } from './check.js';
 import { bind } from './evaluator.js';
 import type { Sign } from './field.js';
+import { isDeterministic } from './history.js';
 import { Obligation } from './obligation.js';
 import { EmptyRegion } from './region.js';
 import { CoinNeeded } from './run.js';
@@ -127,11 +128,25 @@ function isLimit(statement: ProofStatement, lesser: Expr, greater: Expr, hints: 
         isAdmissible(statement, move) &&
         affectedBy(move).every((affected) => gains(affected, move, 'positive')),
     );
+  const isKept = (hypothesis: Expr, move: Move): boolean => {
+    if (movesWithStart(statement, hypothesis, move.symbol)) return canBeMadeStrict(hypothesis);
+    return (
+      !usesSymbol(hypothesis, move.symbol) || gains(hypothesis, move, 'nonnegative') || canBeMadeStrict(hypothesis)
+    );
+  };
   return [...movesOf(lesser, 'down'), ...movesOf(greater, 'up')].some(
-    (move) =>
-      isAdmissible(statement, move) &&
-      affectedBy(move).every((hypothesis) => gains(hypothesis, move, 'nonnegative') || canBeMadeStrict(hypothesis)),
+    (move) => isAdmissible(statement, move) && closed.every((hypothesis) => isKept(hypothesis, move)),
   );
+}
+
+/** Returns D and Delta, unless they are parameters. They can only be moved by moving the initial point. */
+const startSymbols = ({ symbols }: ProofStatement): string[] => ['D', 'Delta'].filter((name) => !symbols.has(name));
+
+/** Tests whether a symbol is D or Delta, and an expression has another quantity that changes with the initial point. */
+function movesWithStart(statement: ProofStatement, expr: Expr, symbol: string): boolean {
+  const starts = startSymbols(statement);
+  if (!starts.includes(symbol)) return false;
+  return starts.some((other) => other !== symbol && usesSymbol(expr, other)) || !isDeterministic(statement, expr);
 }
 
 /** Lists the hypotheses that a proof can use and that a small move can break. */
@@ -167,11 +182,32 @@ function gainsSlack(at: Obligation, hypothesis: Expr, { symbol, direction }: Mov
   return staysValid || region.decide(region.subtract(slack(after), slack(before)), sign) === true;
 }
 
+/** Tests whether an expression uses a symbol, also through definitions and the limits or equations of sequences. */
+function dependsOn(statement: ProofStatement, expr: Expr, symbol: string, visited = new Set<Variable>()): boolean {
+  const expanded = inFreeSymbols(statement, expr);
+  if (usesSymbol(expanded, symbol)) return true;
+  return IR.references(expanded).some((use) => {
+    if (visited.has(use.variable)) return false;
+    visited.add(use.variable);
+    const limits = statement.sequences.find(({ term }) => IR.isVariable(term, use.variable));
+    const recurrence = use.variable.role === 'measure' ? statement.recurrenceOf(use.variable) : undefined;
+    const formulas = [limits?.lower?.value, limits?.upper?.value, recurrence?.boundary, recurrence?.rule];
+    return formulas.some((formula) => formula && dependsOn(statement, formula, symbol, visited));
+  });
+}
+
 /** Tests that a symbol is a free real number, that the class grows with its move, and that no formula jumps. */
 function isAdmissible(statement: ProofStatement, { symbol, direction }: Move): boolean {
   const { assumptions, definitions, integers, choices } = statement;
   if (definitions.has(symbol) || integers.has(symbol) || choices.has(symbol)) return false;
-  const dependsOnSymbol = (expr: Expr): boolean => usesSymbol(inFreeSymbols(statement, expr), symbol);
+  const movesStart = startSymbols(statement).includes(symbol);
+  if (movesStart && !assumptions.canMoveStart) return false;
+  const moved = movesStart ? startSymbols(statement) : [symbol];
+  const dependsOnSymbol = (expr: Expr): boolean => moved.some((name) => dependsOn(statement, expr, name));
+  const lines = IR.allStatements(statement.rule.statements);
+  const reachesState = lines.flatMap(IR.expressionsOf).some(dependsOnSymbol);
+  // The set of runs that satisfy a condition may jump.
+  if ((movesStart || reachesState) && lines.some((line) => 'condition' in line && line.condition)) return false;
   const grows = assumptions.directions.every(([constant, bound]) =>
     constant === symbol ? bound === (direction === 'up' ? 'upper' : 'lower') : !dependsOnSymbol(symbolNamed(constant)),
   );
@@ -181,7 +217,7 @@ function isAdmissible(statement: ProofStatement, { symbol, direction }: Move): b
   const mayJump = (part: Expr): boolean => {
     if (part.op === 'if') return varies(part.args[0]);
     if (IR.isApply(part, 'power')) return varies(part.args[1]);
-    if (IR.isApply(part, 'divideOrZero')) return dependsOnSymbol(part.args[1]);
+    if (IR.isApply(part, 'divideOrZero')) return reachesState ? varies(part.args[1]) : dependsOnSymbol(part.args[1]);
     return IR.isApply(part, 'floor', 'ceil', 'sign') && varies(part);
   };
   return grows && !statement.allFormulas.some((formula) => IR.contains(formula, mayJump));

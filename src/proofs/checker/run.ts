@@ -4,6 +4,7 @@ import { integerOperands } from '../../language/check/integers.js';
 import { COUNT, reference } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Statement as Line, Reference, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
+import { expectSatisfiable } from './choices.js';
 import { atIteration, bind, type Context, type Environment, type Relation, type Scalar } from './evaluator.js';
 import { type Fraction, integerOf, ONE, reject, ZERO } from './field.js';
 import { History, isDeterministic } from './history.js';
@@ -278,15 +279,27 @@ export abstract class Run extends History {
   }
 
   private execute(lines: readonly Line[], env: Environment): void {
-    for (const line of lines)
+    // The vectors that were chosen since the last computation, and that no condition has fixed.
+    let free: readonly Reference[] = [];
+    for (const line of lines) {
+      if (line.kind === 'assign' || line.kind === 'repeat') free = [];
       if (line.kind === 'assign') this.store(line.target, this.assigned(line, env));
       else if (line.kind === 'repeat') this.repeat(line, env);
       else if (line.kind !== 'range') {
         for (const target of IR.targetsOf(line)) this.store(target, this.chosen(target));
+        free = [...free, ...IR.targetsOf(line)];
         // A condition that is not modeled is rejected, and one on initial values is forgotten.
-        for (const condition of line.condition && this.current ? IR.conjuncts(line.condition) : [])
+        for (const condition of line.condition && this.current ? IR.conjuncts(line.condition) : []) {
           this.current!.facts.push({ name: 'condition', relation: this.relation(condition, env) });
+          if (this.hasChoices) free = expectSatisfiable(condition, free, this, env);
+        }
       }
+    }
+  }
+
+  /** If the method chooses nothing, its conditions are hypotheses about the run. */
+  private get hasChoices(): boolean {
+    return IR.allStatements(this.statement.rule.statements).some(({ kind }) => kind === 'choose');
   }
 
   private repeat({ count, body }: Extract<Line, { kind: 'repeat' }>, env: Environment): void {
