@@ -5,10 +5,12 @@
 
 import { DefinitionError } from '../common/errors.js';
 import { spellings } from '../language/check/references.js';
+import { DIMENSION } from '../language/ir/build.js';
 import { userName } from '../language/ir/symbols.js';
+import { mentions } from '../language/ir/traverse.js';
 import { parseExpression } from '../language/syntax/parser.js';
 import { fail } from '../language/syntax/source.js';
-import { requirement } from '../problems/assumption.js';
+import { conditionAssumption, isCondition, requirement } from '../problems/assumption.js';
 import { findShadowingMeasure } from './reservedNames.js';
 import type { FieldName } from './subject.js';
 import type { CompleteSpec } from './theoremSpec.js';
@@ -67,6 +69,13 @@ export function normalizedNames(spec: CompleteSpec, at: FieldName): CompleteSpec
   };
 }
 
+function usesDimension(assumption: string): boolean {
+  const { property } = requirement(assumption);
+  if (!isCondition(property)) return false;
+  const formulas = conditionAssumption(property).holds!.flatMap(({ holds, when }) => (when ? [holds, when] : holds));
+  return formulas.some((formula) => mentions(formula, DIMENSION));
+}
+
 /**
  * Rejects a name that cannot be declared, and a value for a constant of an assumption.
  *
@@ -91,7 +100,15 @@ export function expectDeclarable(
   const parameter = Object.keys(parameters).find(isTaken);
   reject(`parameters.${parameter}`, parameter);
   if (method) reject('measures', findShadowingMeasure(measures)?.symbol);
+  // With the author's own function, the parameter d is the dimension.
+  const hidesDimension = DIMENSION.name in where || (DIMENSION.name in parameters && !hasOwnFunction);
   for (const assumption of assumed) {
+    if (hidesDimension && usesDimension(assumption))
+      throw new DefinitionError({
+        where: at(DIMENSION.name in where ? 'where.d' : 'parameters.d'),
+        problem: `d is the dimension in the assumption ${assumption}`,
+        advice: 'Choose another name for the declared symbol.',
+      });
     const symbols = requirement(assumption).symbols.map(userName);
     if (method) reject('assumes', symbols.find(isTaken));
     const fixed = symbols.find((symbol) => Object.hasOwn(parameters, symbol) || Object.hasOwn(where, symbol));

@@ -232,7 +232,7 @@ export class Conditions {
   private expectUnambiguous(relation: Relation): void {
     const { left, span } = relation;
     const name = bareName(left);
-    if (relation.kind === 'inequality' && sidesOf(relation).some((side) => this.mayBeDimension(side)))
+    if (mayDeclareReal(relation) && [left, ...sidesOf(relation)].some((side) => this.mayBeDimension(side)))
       fail(
         span,
         'it is not clear whether d is the dimension or a parameter',
@@ -254,6 +254,18 @@ export class Conditions {
     if (isOfNumbers(left) || isFormulaInSet) rejectSet(set, span);
   }
 }
+
+/** Tests whether a relation may declare d as a real number, unlike `d ∈ ℕ` and `d = 2`. */
+function mayDeclareReal(relation: Relation): boolean {
+  if (relation.kind === 'equation')
+    return bareName(relation.left) === DIMENSION.name && !isPositiveInteger(relation.right);
+  if (relation.kind !== 'member') return relation.kind === 'inequality';
+  const { set } = relation;
+  return set.kind === 'named' && NUMBER_SETS.includes(set.name) && set.name !== 'Naturals' && set.sizes.length === 0;
+}
+
+const isPositiveInteger = (node: Node): boolean =>
+  node.kind === 'number' && Number.isInteger(Number(node.digits)) && Number(node.digits) > 0;
 
 const isInfinity = (node: Node): boolean => bareName(node) === 'Infinity' || bareName(node) === 'inf';
 
