@@ -13,6 +13,7 @@ import type { Declared } from '../functions/noNoise.js';
 import { PolyakStep, TAKEN } from '../functions/polyakStep.js';
 import type { GramUnits } from '../gram/gramSpace.js';
 import { expectHorizon } from '../gram/memory.js';
+import { admissibleSymbols } from './admissibleSymbols.js';
 import { type ClaimSides, isStartMeasured, type Run, sidesOf } from './claimSides.js';
 import type { IsSize } from './goal.js';
 import { Premises } from './premises.js';
@@ -68,12 +69,14 @@ export function readQuestion(underTest: TheoremUnderTest, question: WorstCaseQue
   if (!theorem.method) throw new UnsupportedError('the theorem has no `method`');
   if (theorem.problem) throw new UnsupportedError('the theorem is about one function, not a class');
   const { [TAKEN]: stepSize, ...others } = given;
-  const applies = (one: Claim): boolean => appliesAt(readClaim(underTest, one), horizon, others);
+  const applies = (one: Claim): boolean => appliesAt(underTest, readClaim(underTest, one), horizon, others);
   const index = question.claim ?? (theorem.claims.length > 1 ? Math.max(0, theorem.claims.findIndex(applies)) : 0);
   const parsed = readClaim(underTest, claimNumber(underTest, index));
   const { claim, usedSymbols, measures } = parsed;
   const { needs, constants } = withoutNoise(parsed, silent);
-  const symbols: Record<string, number> = { ...completed(parsed, horizon, { ...constants, ...others }, draw) };
+  const symbols: Record<string, number> = {
+    ...admissibleSymbols(underTest, parsed, horizon, { ...constants, ...others }, draw),
+  };
   expectDecidable(claim, silent !== undefined);
   const isMeasured = isStartMeasured(parsed, given, symbols);
   if (isMeasured) for (const symbol of STARTS) delete symbols[symbol];
@@ -112,11 +115,11 @@ function expectDecidable({ is, quantifier: { kind } }: Claim, certain = false): 
 }
 
 /** Tests whether a claim is decidable, and applies at a horizon and at the given values. */
-function appliesAt(parsed: ReadClaim, horizon: number, given: Symbols): boolean {
+function appliesAt(underTest: TheoremUnderTest, parsed: ReadClaim, horizon: number, given: Symbols): boolean {
   const { claim } = parsed;
   try {
     expectDecidable(claim);
-    const symbols = completed(parsed, horizon, given);
+    const symbols = admissibleSymbols(underTest, parsed, horizon, given);
     const values = { ...symbols, k: horizon };
     const names = claim.when ? freeSymbols(claim.when) : [];
     return names.some((name) => !(name in values)) || !claim.when || valueIn(claim.when, values) !== 0;
