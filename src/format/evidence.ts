@@ -131,8 +131,9 @@ function worstCaseLines(verdict: Verdict): string[] {
     const records = worstCases.filter(({ claim }) => claim === index);
     return records.length > 0 ? [`${claimPrefix(verdict, index)}${worstCaseText(records, verdict)}`] : [];
   });
-  if (lines.length > 0) return [...lines, 'computed numerically by performance estimation (PEP)'];
-  return stages.worstCase === 'not-applicable' && stageReasons.worstCase ? [stageReasons.worstCase] : [];
+  if (lines.length > 0) lines.push('computed numerically by performance estimation (PEP)');
+  if (stages.worstCase === 'not-applicable' && stageReasons.worstCase) lines.push(stageReasons.worstCase);
+  return lines;
 }
 
 function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryParameters }: Verdict): string {

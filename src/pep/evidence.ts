@@ -69,7 +69,9 @@ const ACCURACY = 1e-6;
 export const exactEvidence: ExactEngine = (underTest, level, isThorough = false) =>
   underTest.theorem.claims.map(({ expected }, claim) => {
     const first = checkClaim(underTest, claim, level);
-    const isUndecided = isThorough && expected === 'holds' && 'verdict' in first && first.verdict === 'holds';
+    const isUnchallenged =
+      'verdict' in first && (first.verdict === 'holds' || first.unresolved?.hasSignOfViolation === false);
+    const isUndecided = isThorough && expected === 'holds' && isUnchallenged;
     const found = isUndecided ? acrossRanges(underTest, claim, first) : first;
     return (
       ('verdict' in found && found.verdict === 'violated' ? undefined : refuteWithoutNoise(underTest, claim)) ?? found
@@ -236,8 +238,11 @@ function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): W
       verdict: 'inconclusive',
       worst: answers.map((found) => recordOf(underTest, found)),
       reason: `a relaxation allows ${upTo}; ${loosest.relaxationReason}`,
+      unresolved: { hasSignOfViolation: true },
     };
   }
+  const unresolved = unresolvedResult(underTest, answers);
+  if (unresolved) return unresolved;
   // Confirming a violation takes many runs, and one counterexample is enough.
   const confirmed: ReturnType<typeof confirmWithRun>[] = [];
   for (const found of answers) {
@@ -267,6 +272,26 @@ function checkClaim(underTest: TheoremUnderTest, claim: number, level: Level): W
         : discarded && describeDiscarded(discarded.worst, all, answers),
     witness: confirmed[decisive].witness,
     certified: verdict === 'holds' ? certificates(underTest, answers, level) : undefined,
+  };
+}
+
+/** Returns a result if the only worst cases that are not within the bound are those that the solver left open. */
+function unresolvedResult(
+  underTest: TheoremUnderTest,
+  answers: readonly SolvedWorstCase[],
+): WorstCaseResult | undefined {
+  const open = answers.filter(({ worst }) => verdictOf(worst) !== 'holds');
+  const isUnresolved = ({ worst }: SolvedWorstCase): boolean =>
+    worst.status === 'inconclusive' && verdictOf(worst) === 'inconclusive';
+  if (open.length === 0 || !open.every(isUnresolved)) return undefined;
+  const suspect = open.find(({ worst }) => violates(worst, worst.value));
+  const { worst } = suspect ?? open[0];
+  const sign = suspect ? ', and its last estimate violates the bound' : '';
+  return {
+    verdict: 'inconclusive',
+    worst: answers.filter((found) => !open.includes(found)).map((found) => recordOf(underTest, found)),
+    reason: `${locationOf(underTest, worst)}, the solver did not resolve the worst case${sign}; ${worst.reason}`,
+    unresolved: { hasSignOfViolation: suspect !== undefined },
   };
 }
 

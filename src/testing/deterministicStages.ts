@@ -42,7 +42,8 @@ export class DeterministicStages {
   }
 
   worstCases(): WorstCaseStage {
-    if (!this.reusable) return worstCaseStage(this.runner, this.level, this.engines.exact);
+    if (!this.reusable)
+      return worstCaseStage(this.runner, this.level, this.engines.exact, (claim) => this.hasCompleteProof(claim));
     const { stages, stageReasons, worstCases, certificates } = this.reusable;
     return {
       outcome: stages.worstCase,
@@ -53,6 +54,12 @@ export class DeterministicStages {
       worst: worstCases,
       certified: { outcome: stages.certificate, why: stageReasons.certificate ?? '', records: certificates },
     };
+  }
+
+  private hasCompleteProof(index: number): boolean {
+    const { theorem } = this.runner.underTest;
+    const claim = theorem.claims[index];
+    return claim.proof !== undefined && this.engines.prove?.(theorem, claim).status === 'proved';
   }
 
   /** Tests the claims about `sup[...]`. In a verdict, they and their mutants come after the ordinary ones. */

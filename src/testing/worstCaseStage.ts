@@ -18,6 +18,11 @@ export interface WorstCaseResult {
   readonly verdict: Outcome;
   readonly worst: readonly ExactRecord[];
   readonly reason?: string;
+  /**
+   * Set if the verdict is inconclusive only because the worst case is unknown: the solver did not converge, or the PEP is
+   * a relaxation. An estimate beyond the bound is a sign of a violation.
+   */
+  readonly unresolved?: { readonly hasSignOfViolation: boolean };
   /** A worst-case function that exceeds the bound in the last iteration. Without one, the claim is not refuted. */
   readonly witness?: TestCase;
   /** The certificates in exact arithmetic, if they were requested. */
@@ -79,8 +84,17 @@ export function noPepReason(reasons: readonly string[]): string {
   return `no PEP formulation: ${[...new Set(reasons)].join('; ')}`;
 }
 
-/** Runs both stages. A known false claim may hold at the points that were solved. */
-export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEngine | undefined): WorstCaseStage {
+/**
+ * Runs both stages. A known false claim may hold at the points that were solved.
+ *
+ * @param isProved - Whether a claim has a complete proof, which outranks an unresolved worst case.
+ */
+export function worstCaseStage(
+  runner: TestRunner,
+  level: Level,
+  engine: ExactEngine | undefined,
+  isProved: (claim: number) => boolean = () => false,
+): WorstCaseStage {
   const none = {
     refuted: new Map(),
     open: new Map(),
@@ -108,15 +122,15 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
       why: `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${modelErrors.join('; ')}`,
       ...none,
     };
-  const failing = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
-  const reported =
-    failing.length > 0 ? failing : found.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);
+  const unsupported = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
+  const withoutResult = unsupported.filter(
+    ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || isProved(claim)),
+  );
+  const failing = unsupported.filter((result) => !withoutResult.includes(result));
+  const remarks = found.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);
+  const reported = failing.length > 0 ? failing : [...withoutResult, ...remarks];
   return {
-    outcome: failing.some(({ verdict }) => verdict === 'violated')
-      ? 'violated'
-      : failing.length > 0
-        ? 'inconclusive'
-        : 'holds',
+    outcome: stageOutcome(failing, withoutResult),
     why: reported.length > 0 ? reported.map(({ claim, reason }) => `claim ${claim}: ${reason}`).join('; ') : undefined,
     refuted: new Map(
       found.flatMap(({ claim, reason, violation }) =>
@@ -135,6 +149,12 @@ export function worstCaseStage(runner: TestRunner, level: Level, engine: ExactEn
 }
 
 type Confirmed = WorstCaseResult & { readonly claim: number; readonly violation?: Violation };
+
+function stageOutcome(failing: readonly Confirmed[], withoutResult: readonly Confirmed[]): StageOutcome {
+  if (failing.some(({ verdict }) => verdict === 'violated')) return 'violated';
+  if (failing.length > 0) return 'inconclusive';
+  return withoutResult.length > 0 ? 'not-applicable' : 'holds';
+}
 
 /** Confirms a violation by running the method on the worst-case function, in high precision if possible. */
 function confirmed(runner: TestRunner, result: WorstCaseResult & { claim: number }): Confirmed {
