@@ -55,7 +55,7 @@ export interface ScheduleResult extends ScheduleCost {
   readonly name: string;
   /** For a built-in schedule: its shape in words. */
   readonly description?: string;
-  /** Up to three of the `parts` whose rescaling improves `factor` by more than 0.1%, best first. None for a partial or rounded log. */
+  /** Up to three of the `parts` whose rescaling improves `factor` by more than 0.1%, best first. None for a partial or rounded log, or a guessed length. */
   readonly improvements: readonly SchedulePart[];
   /** The largest factor by which the worst case grows if the peak is doubled or halved. */
   readonly mistuningFactor: number;
@@ -69,6 +69,8 @@ export interface ScheduleResult extends ScheduleCost {
   readonly partial?: LoggedSchedule['partial'];
   /** If the logged rates seem to be rounded coarsely: their last decimal place, such as 1e-5. */
   readonly roundedTo?: number;
+  /** For a log: whether the run is only assumed to end with it. The option `steps` gives the planned length. */
+  readonly lengthGuessed?: boolean;
   /** For a log: what was read, and what was assumed. */
   readonly notes?: readonly string[];
 }
@@ -97,15 +99,15 @@ export function scheduleWithRates(
 ): { result: ScheduleResult; rates: Float64Array } {
   const name = typeof input === 'string' ? input : input.name;
   reporter(control)(`evaluating ${name}`);
-  const { rates, column, partial, roundedTo, notes } = readRates(input, options);
+  const { rates, column, partial, roundedTo, lengthGuessed, notes } = readRates(input, options);
   const { steps, factor, bestPeak, parts } = scheduleCost(rates);
   const improvements = parts.filter((part) => part.factor < factor * (1 - 1e-3)).sort((a, b) => a.factor - b.factor);
   const result: ScheduleResult = {
     schema: 'boundlab/schedule@1',
     name,
     description: typeof input === 'string' ? SHAPES[input].summary : undefined,
-    ...{ steps, factor, bestPeak, parts, column, partial, roundedTo, notes },
-    improvements: partial || roundedTo ? [] : improvements.slice(0, 3),
+    ...{ steps, factor, bestPeak, parts, column, partial, roundedTo, lengthGuessed, notes },
+    improvements: partial || roundedTo || lengthGuessed ? [] : improvements.slice(0, 3),
     mistuningFactor: mistuningCost(2),
     model: SCHEDULE_MODEL,
     theorem: 'schedule/any-schedule-last-iterate-exact',

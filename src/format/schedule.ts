@@ -31,9 +31,10 @@ export function scheduleText(result: ScheduleResult): string {
   ].join('\n\n');
 }
 
-function improvementsText({ improvements, partial, roundedTo }: ScheduleResult): string {
+function improvementsText({ improvements, partial, roundedTo, lengthGuessed }: ScheduleResult): string {
   if (partial) return 'No changes are suggested, because the log covers only a part of the run.';
   if (roundedTo) return 'No changes are suggested, because the logged rates seem to be rounded.';
+  if (lengthGuessed) return 'No changes are suggested, because the planned length is unknown. Give it with --steps.';
   if (improvements.length === 0) return 'Rescaling any one tenth of the run improves the worst case by at most 0.1%.';
   const table = columns(
     ['steps', 'multiply learning rate by', 'resulting ratio to linear decay'],

@@ -62,7 +62,8 @@ export function parseCsv(
         problem: `the value in column ${names[missing]} is missing`,
         advice: 'Fill in the missing values, or skip these rows with --drop-missing.',
       });
-    for (const column of features) column.add(cells[column.position], where);
+    const row = lines.length + skipped.length;
+    for (const column of features) column.add(cells[column.position], where, row);
     labels.push(isNumber(cells[label]) ? parseNumber(cells[label]) : cells[label].trim());
     if (weight !== undefined) {
       const value = parseNumber(cells[weight]);

@@ -2,15 +2,16 @@
 
 import { formatValue, InstanceError } from '../../common/errors.js';
 import { listed } from '../../common/suggestions.js';
+import { numberIn } from './log/cells.js';
 import { findCounter } from './log/count.js';
-import { findRateColumn } from './log/entries.js';
+import { findRateColumn, type LogColumn } from './log/entries.js';
 import { interpolateRates } from './log/interpolate.js';
 import { isNamedRate } from './log/names.js';
 import { expectSchedule } from './log/plausibility.js';
 import { type LogReading, readingsOf } from './log/readings.js';
 import { UNNAMED } from './log/record.js';
 import { roundingUnit } from './log/rounding.js';
-import { locateInRun, type PartialRun } from './log/run.js';
+import { isLengthGuessed, locateInRun, type PartialRun } from './log/run.js';
 
 /** The options of {@link learningRatesFromLog} and {@link parseScheduleLog}. */
 export interface LogOptions {
@@ -30,6 +31,8 @@ export interface LoggedSchedule {
   readonly partial?: PartialRun;
   /** If the logged rates seem to be rounded coarsely: their last decimal place, such as 1e-5. */
   readonly roundedTo?: number;
+  /** Whether the run is only assumed to end with the log. */
+  readonly lengthGuessed?: boolean;
   /** Sentences that explain what was read and assumed. */
   readonly notes: readonly string[];
 }
@@ -120,6 +123,7 @@ export function findSchedule(
     column: column.name,
     partial: run.partial,
     roundedTo,
+    lengthGuessed: steps === undefined && !isOver && isLengthGuessed(count),
     notes: [
       `${points.length} rates ${column.name === UNNAMED ? 'without a name' : `called ${formatValue(column.name)}`}, ${count.name ? `indexed by ${formatValue(count.name)}` : 'evenly spaced'}.`,
       ...(column.others.length > 0
@@ -128,6 +132,7 @@ export function findSchedule(
       ...(isNamedRate(column.name) || requested !== undefined
         ? []
         : ['These numbers are assumed to be learning rates.']),
+      ...droppedValueNotes(column, logged.length),
       ...repeatNotes,
       ...run.notes,
       ...(roundedTo
@@ -137,6 +142,19 @@ export function findSchedule(
         : []),
     ],
   };
+}
+
+/** Reports values such as NaN, and rates without a step. An empty cell only means that its row logs another metric. */
+function droppedValueNotes({ name, records, entries }: LogColumn, located: number): string[] {
+  const notes: string[] = [];
+  const missing = records.filter(({ fields }) => {
+    const cell = fields.get(name);
+    return cell !== undefined && cell !== '' && numberIn(cell) === undefined;
+  });
+  if (missing.length > 0)
+    notes.push(`Rates dropped because they are not numbers: ${missing.length}, the first in ${missing[0].at}.`);
+  if (located < entries.length) notes.push(`Rates dropped because they have no step: ${entries.length - located}.`);
+  return notes;
 }
 
 /** A run that was resumed from a checkpoint logs some steps twice. The later records replace the earlier ones. */

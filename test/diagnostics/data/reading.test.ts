@@ -54,6 +54,32 @@ describe('reading data', () => {
     expect(model('year,y\n2001,1\n2002,5\n2003,2').notes.join(' ')).toContain('"year" counts the rows');
   });
 
+  const withColumn = (cells: readonly (string | number)[]): string =>
+    ['a,row.names,y', ...cells.map((cell, i) => `${i % 3},${cell},${i % 2}`)].join('\n');
+
+  it.each([
+    ['from 1', [1, 2, 3, 4, 5, 6, 7, 8]],
+    ['from 0', [0, 1, 2, 3]],
+    ['with a removed row', [1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12]],
+    ['with skipped rows', ['NA', 2, 'NA', 4, 5]],
+  ])('leaves out named row numbers %s', (_, cells) => {
+    const { matrix, notes } = model(withColumn(cells), { dropMissing: true });
+    expect(matrix.columns).toBe(2);
+    expect(notes.join(' ')).toContain('not used: "row.names"');
+  });
+
+  it('keeps increasing integers that are a feature', () => {
+    expect(model(withColumn([1, 2, 4, 8])).matrix.columns).toBe(3);
+    expect(model(withColumn([1, 2, 3, 4]), { numbers: ['row.names'] }).matrix.columns).toBe(3);
+    expect(model('x,y\n1,1\n2,5\n3,2').matrix.columns).toBe(2);
+  });
+
+  it('does not guess that text is categorical if nearly all values differ', () => {
+    const text = withColumn([...'abcdefghia']);
+    expect(() => model(text)).toThrow('9 different texts in 10 rows');
+    expect(model(text, { categories: ['row.names'] }).matrix.columns).toBe(10);
+  });
+
   it('suggests standardizing only if the scales differ widely', () => {
     const notes = (text: string) => analyze({ text }, { loss: 'squared', ridge: 1e4 }).notes.join(' ');
     expect(notes('500,1\n-300,2')).toContain('--standardize');

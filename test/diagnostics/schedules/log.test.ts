@@ -168,7 +168,7 @@ describe('misleading files', () => {
     ['a constant rate', () => '0.001', undefined],
   ])('tells whether the rates are rounded for %s', (_, rate, unit) => {
     const log = ['step,lr', ...Array.from({ length: 100 }, (_, k) => `${k},${rate(k)}`)].join('\n');
-    const { roundedTo, improvements, notes } = schedule({ name: 'run.csv', log });
+    const { roundedTo, improvements, notes } = schedule({ name: 'run.csv', log }, { steps: 100 });
     expect(roundedTo).toBe(unit);
     expect(improvements.length === 0).toBe(unit !== undefined);
     expect(notes?.join().includes('rounded')).toBe(unit !== undefined);

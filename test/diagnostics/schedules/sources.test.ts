@@ -47,7 +47,7 @@ describe('a log of a part of a run', () => {
 
   it('takes the planned length of a checkpoint from the option steps', () => {
     const log = 'step,lr\n100,0.9\n200,0.8\n300,0.7';
-    expect(evaluate(log).improvements).not.toEqual([]);
+    expect(evaluate(log, { steps: 300 }).improvements).not.toEqual([]);
     expect(evaluate(log, { steps: 1000 })).toMatchObject({
       steps: 1000,
       factor: expect.closeTo(1, 3),
@@ -134,5 +134,37 @@ describe('DeepSpeed configurations', () => {
     ['WarmupLR', linear, { steps: 9, warmup: 0.1 }, '--warmup applies only if'],
   ])('rejects %s with %j', (type, params, options, message) => {
     expect(() => evaluate(config(type, params), options)).toThrow(message);
+  });
+});
+
+describe('the first 80% of a linear decay, logged by fairseq', () => {
+  const updates = Array.from({ length: 16 }, (_, i) => 500 * (i + 1));
+  const log = updates
+    .map((k) => `[train_inner][INFO] - {"num_updates": "${k}", "lr": "${(1e4 - k) / 1e7}"}`)
+    .join('\n');
+
+  it('takes the planned length from the configuration', () => {
+    const result = evaluate(`[train][INFO] - {'optimization': {'max_update': 10000}}\n${log}`);
+    expect(result).toMatchObject({ steps: 10000, factor: expect.closeTo(1, 2), lengthGuessed: false });
+  });
+
+  it('gets no advice until the length is known', () => {
+    expect(evaluate(log)).toMatchObject({ lengthGuessed: true, improvements: [] });
+    expect(evaluate(log, { steps: 8000 }).improvements).not.toEqual([]);
+  });
+});
+
+describe('dropped rates', () => {
+  it.each([
+    ['CSV', 'step,lr\n1,0.3\n2,nan\n3,0.1', 'not numbers: 1, the first in line 3'],
+    ['JSON', '[{"step":1,"lr":0.3},{"step":2,"lr":NaN},{"step":3,"lr":0.1}]', 'not numbers: 1, the first in entry 1'],
+    ['text', 'step 1 lr 0.3 loss 2\nstep 2 lr nan loss 2\nstep 3 lr 0.1 loss 1', 'not numbers: 1, the first in line 2'],
+    ['a row without a step', 'step,lr\n1,0.3\n,0.2\n3,0.1', 'no step: 1'],
+  ])('are reported for %s', (_, log, note) => {
+    expect(evaluate(log).notes?.join(' ')).toContain(note);
+  });
+
+  it('do not include empty cells', () => {
+    expect(evaluate('step,lr,loss\n1,0.3,\n1,,5\n2,0.1,').notes?.join(' ')).not.toContain('dropped');
   });
 });

@@ -5,13 +5,14 @@ import { fieldsOf, parseLenientJson } from './json.js';
 import { EPOCH, namesLike } from './names.js';
 import { countUpTo, type LogLine, type LogRecord, UNNAMED } from './record.js';
 
-const WORD = String.raw`[a-z_][\w/.()-]{0,80}`;
+const NOT_FINITE = String.raw`\b(?:nan|inf)\b`;
+const WORD = String.raw`(?!${NOT_FINITE})[a-z_][\w/.()-]{0,80}`;
 /**
  * Matches a name with a number (`lr: 1e-4`, `lr=[1e-4, 1e-4]`, `| lr | 1e-4`, `iteration 50/1000`), or a bare count
  * (`[50/1000]`).
  */
 const PAIR = new RegExp(
-  String.raw`(?<!\w)(${WORD}(?: ${WORD}){0,4})["']?[\s:=|]*[[("'\s]*(${NUMBER})(?:\s*/\s*(\d[\d,]*))?(?!\w|[-.:/]\w)` +
+  String.raw`(?<!\w)(${WORD}(?: ${WORD}){0,4})["']?[\s:=|]*[[("'\s]*(${NUMBER}|${NOT_FINITE})(?:\s*/\s*(\d[\d,]*))?(?!\w|[-.:/]\w)` +
     String.raw`|(?<=[[\s])(\d[\d,]*)\s*/\s*(\d[\d,]*)(?=[\]\s(;,])`,
   'gi',
 );

@@ -28,7 +28,7 @@ export const AMOUNT = [/(?<![a-z])(?:samples|tokens|examples|images)/i];
 
 export const ALL_STEPS = [
   /(?<![a-z])(?:max|total|num)[ _-]?(?:(?:train(?:ing)?|optimi[sz]ation)[ _-]?)?(?:step|iteration|iter)s?$/i,
-  /(?<![a-z])train[ _-]iters$/i,
+  /(?<![a-z])(?:train[ _-]iters|max[ _-]?updates?)$/i,
 ];
 export const ALL_EPOCHS = [/(?<![a-z])(?:max|total|num)[ _-]?(?:train(?:ing)?[ _-]?)?epochs$/i];
 

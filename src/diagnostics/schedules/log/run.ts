@@ -84,6 +84,12 @@ export function locateInRun(at: readonly number[], count: LogCount, isOver: bool
   return { ...run, steps: Math.round(run.length) };
 }
 
+/** Tests whether a log lacks the planned length of its run. A plain list of rates is a complete schedule. */
+export function isLengthGuessed({ unit, name, total, steps }: LogCount): boolean {
+  const isPlainList = unit === 'steps' && name === '';
+  return !isPlainList && total === undefined && steps === undefined;
+}
+
 function partialRun({ start, from, end }: Omit<LogSpan, 'isKnown'>, total: number): PartialRun | undefined {
   const negligible = NEGLIGIBLE * Math.max(total, end - start);
   const [resumed, unfinished] = [from - start > negligible, start + total - end > negligible];
