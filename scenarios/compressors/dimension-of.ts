@@ -1,7 +1,7 @@
 /** Helpers that the compressors share. */
 
 import { InstanceError } from '../../src/common/errors.js';
-import { generatedAs, integer } from '../../src/problems/generators.js';
+import { count } from '../../src/problems/generators.js';
 import type { Problem } from '../../src/problems/problem.js';
 
 /** Returns the dimension of the compressed vectors, on which the constants of a compressor depend. */
@@ -19,4 +19,4 @@ export function dimensionOf(problem: Problem | undefined): number {
  * The number of entries that a sparsifier keeps. Only small values are generated, because most problems have few
  * coordinates.
  */
-export const entriesKept = generatedAs(integer(1, 3), integer(1, 8));
+export const entriesKept = count(1, 3);

@@ -1,7 +1,7 @@
 /** QSGD, the unbiased stochastic quantizer of Alistarh et al. (2017). */
 
 import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { integer, record } from '../../src/problems/generators.js';
+import { count, record } from '../../src/problems/generators.js';
 import { compressor } from '../../src/problems/scenario.js';
 import { dimensionOf } from './dimension-of.js';
 
@@ -41,7 +41,7 @@ export function qsgdOutcomes(A: Field, x: readonly Scalar[], levels: number): Ou
 export const qsgd = compressor({
   title: 'QSGD stochastic quantization',
   satisfies: 'unbiased-compressor',
-  instance: record({ levels: integer(1, 16) }),
+  instance: record({ levels: count(1, 16) }),
 
   build({ levels }, problem) {
     const dim = dimensionOf(problem);

@@ -1,7 +1,7 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import { huberLink } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
+import { count, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { HUBER } from '../formulas.js';
 
@@ -15,7 +15,7 @@ export const extremalHuber = scenario({
   title: 'Huber function with its kink where the last step lands',
   formula: `f(x) = L*huber(x, D/(2*steps*h + 1)), ${HUBER}`,
   satisfies: 'convex smooth lipschitz minimizer',
-  instance: record({ steps: integer(1, 60), h: positive(0.05, 2), L: positive(0.1, 10), D: positive(0.1, 10) }),
+  instance: record({ steps: count(1, 60), h: positive(0.05, 2), L: positive(0.1, 10), D: positive(0.1, 10) }),
 
   build({ steps, h, L, D }) {
     const kink = D / (2 * steps * h + 1);

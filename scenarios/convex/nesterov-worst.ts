@@ -1,6 +1,6 @@
 import { shifted } from '../../src/problems/functions/shifted.js';
 import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
+import { matrixOrder, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -13,7 +13,7 @@ export const nesterovWorst = scenario({
   title: "Nesterov's worst smooth function",
   formula: 'f(x) = L/8*(y_1^2 + sum_{i<d} (y_i - y_{i+1})^2 + y_d^2), y_i = x_i - unit*(d + 1 - i)',
   satisfies: 'convex smooth minimizer quadratic nesterov-worst',
-  instance: record({ d: integer(1, 24), L: positive(0.1, 10), unit: positive(0.01, 2) }),
+  instance: record({ d: matrixOrder(1, 24), L: positive(0.1, 10), unit: positive(0.01, 2) }),
 
   build({ d, L, unit }) {
     const differences = Array.from({ length: d + 1 }, (_, i) =>

@@ -1,7 +1,7 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import { resistingMax as piece } from '../../src/problems/functions/resistingMax.js';
 import { boxSet } from '../../src/problems/functions/sets.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
+import { count, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -15,7 +15,7 @@ export const resistingMax = scenario({
   title: 'The max function that resists n subgradients',
   formula: 'f(x) = G*max(max_i x_i, |x - (s, ..., s)| - s*sqrt(n))',
   satisfies: 'convex lipschitz minimizer constrained nemirovski-worst',
-  instance: record({ n: integer(1, 30), G: positive(0.1, 10), s: positive(0.1, 10) }),
+  instance: record({ n: count(1, 30), G: positive(0.1, 10), s: positive(0.1, 10) }),
 
   build({ n, G, s }) {
     const everywhere = new Array<number>(n).fill(Number.POSITIVE_INFINITY);

@@ -1,6 +1,6 @@
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { simplexCorner, simplexSet } from '../../src/problems/functions/sets.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
+import { count, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -13,7 +13,7 @@ export const squareOnSimplex = scenario({
   title: 'Square on the simplex',
   formula: 'f(x) = L/2*|x|^2 on the simplex',
   satisfies: 'convex smooth constrained bounded-set linearly-minimizable',
-  instance: record({ L: positive(0.1, 10), n: integer(2, 60) }),
+  instance: record({ L: positive(0.1, 10), n: count(2, 60) }),
 
   build({ L, n }) {
     const all = new Array<number>(n).fill(0);

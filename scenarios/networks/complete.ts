@@ -1,5 +1,5 @@
 import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { integer, real, record } from '../../src/problems/generators.js';
+import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /**
@@ -11,7 +11,7 @@ export const complete = network({
   // This marks the trivial network, which is combined with every objective.
   idle: true,
   satisfies: 'doubly-stochastic mixing',
-  instance: record({ nodes: integer(2, 9), self: real(0.05, 0.95) }),
+  instance: record({ nodes: matrixOrder(2, 9), self: proportion(0.05, 0.95) }),
 
   build: ({ nodes, self }) => mixingMatrix(nodes, () => (1 - self) / (nodes - 1)),
 });

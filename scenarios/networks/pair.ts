@@ -1,12 +1,12 @@
 import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { real, record } from '../../src/problems/generators.js';
+import { proportion, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. */
 export const pair = network({
   title: 'Pair of nodes',
   satisfies: 'doubly-stochastic mixing',
-  instance: record({ weight: real(0.01, 0.99) }),
+  instance: record({ weight: proportion(0.01, 0.99) }),
 
   build: ({ weight }) => mixingMatrix(2, () => weight),
 });

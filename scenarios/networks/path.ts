@@ -1,5 +1,5 @@
 import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { integer, real, record } from '../../src/problems/generators.js';
+import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /**
@@ -9,7 +9,7 @@ import { network } from '../../src/problems/scenario.js';
 export const path = network({
   title: 'Path',
   satisfies: 'doubly-stochastic mixing',
-  instance: record({ nodes: integer(3, 9), laziness: real(0, 0.9) }),
+  instance: record({ nodes: matrixOrder(3, 9), laziness: proportion(0, 0.9) }),
 
   build: ({ nodes, laziness }) =>
     metropolis(

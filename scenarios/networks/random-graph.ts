@@ -1,5 +1,5 @@
 import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { list, real, record } from '../../src/problems/generators.js';
+import { list, proportion, real, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /**
@@ -13,7 +13,7 @@ export const randomGraph = network({
     {
       parents: list('edges', real(0, 1)),
       chords: list('chords', record({ from: real(0, 1), to: real(0, 1) })),
-      laziness: real(0, 0.9),
+      laziness: proportion(0, 0.9),
     },
     { edges: [1, 8], chords: [0, 6] },
   ),

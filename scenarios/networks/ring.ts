@@ -1,5 +1,5 @@
 import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { integer, real, record } from '../../src/problems/generators.js';
+import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /**
@@ -9,7 +9,7 @@ import { network } from '../../src/problems/scenario.js';
 export const ring = network({
   title: 'Ring',
   satisfies: 'doubly-stochastic mixing',
-  instance: record({ nodes: integer(3, 9), self: real(0.05, 0.95) }),
+  instance: record({ nodes: matrixOrder(3, 9), self: proportion(0.05, 0.95) }),
 
   build: ({ nodes, self }) => mixingMatrix(nodes, (i, j) => (j - i === 1 || j - i === nodes - 1 ? (1 - self) / 2 : 0)),
 });

@@ -1,5 +1,5 @@
 import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { integer, real, record } from '../../src/problems/generators.js';
+import { count, proportion, record } from '../../src/problems/generators.js';
 import { network } from '../../src/problems/scenario.js';
 
 /**
@@ -9,7 +9,7 @@ import { network } from '../../src/problems/scenario.js';
 export const torus = network({
   title: 'Torus grid',
   satisfies: 'doubly-stochastic mixing',
-  instance: record({ rows: integer(2, 4), columns: integer(2, 4), laziness: real(0, 0.9) }),
+  instance: record({ rows: count(2, 4, 32), columns: count(2, 4, 32), laziness: proportion(0, 0.9) }),
 
   build({ rows, columns, laziness }) {
     const node = (row: number, column: number): number => (row % rows) * columns + (column % columns);

@@ -1,5 +1,5 @@
 import { sawtooth as piece } from '../../src/problems/functions/sawtooth.js';
-import { integer, positive, real, record } from '../../src/problems/generators.js';
+import { count, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -17,7 +17,7 @@ export const sawtooth = scenario({
     L: positive(0.1, 10),
     u: positive(0.05, 5),
     h: positive(0.05, 2),
-    teeth: integer(1, 40),
+    teeth: count(1, 40),
     start: real(-10, 100),
   }),
 

@@ -3,7 +3,7 @@
 import { perField } from '../../src/problems/functions/buildingBlock.js';
 import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
 import { boxSet } from '../../src/problems/functions/sets.js';
-import { generatedAs, type InstanceGenerator, integer, positive, record } from '../../src/problems/generators.js';
+import { count, generatedAs, type InstanceGenerator, positive, record } from '../../src/problems/generators.js';
 import type { Losses, Problem } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { SEGMENT_FIELDS, segmentSequence } from '../../src/problems/segments.js';
@@ -22,10 +22,10 @@ const segmentGenerators = Object.entries(SEGMENT_FIELDS).map(([name, [low, high]
 
 /** The linear terms have at most the norm `scale`, and repeat after `rounds` rounds. A vertex has the norm `distance`. */
 const FIELDS: Record<string, InstanceGenerator<number>> = {
-  rounds: generatedAs(integer(1, 60), integer(1, 2 ** 22)),
+  rounds: count(1, 60, 2 ** 22),
   scale: factor(0.1, 10),
   distance: factor(0.1, 10),
-  d: generatedAs(integer(1, 2), integer(1, 100_000)),
+  d: count(1, 2),
   ...Object.fromEntries(segmentGenerators),
 };
 const SCALING = {

@@ -1,9 +1,9 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
 import { roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
-import { generatedAs, type InstanceGenerator, positive } from '../../src/problems/generators.js';
+import { count, generatedAs, type InstanceGenerator, positive } from '../../src/problems/generators.js';
 import { factor, spread } from '../large/sizes.js';
-import { count, type FieldName, type Instance, type Row, splitRatio } from './fields.js';
+import { type FieldName, type Instance, type Row, splitRatio } from './fields.js';
 
 /** A group of equal components. Each is the common function times `weight`, plus a linear term of slope `tilt`. */
 export interface Group {

@@ -1,5 +1,5 @@
 /** The fields of an instance of a product. Each is one number with a scaling, so every search can vary it. */
-import { generatedAs, type InstanceGenerator, integer, positive, real } from '../../src/problems/generators.js';
+import { count, generatedAs, type InstanceGenerator, positive, real } from '../../src/problems/generators.js';
 import type { Scale } from '../../src/problems/scenario.js';
 import { factor, fraction, spread } from '../large/sizes.js';
 
@@ -8,7 +8,6 @@ interface FieldDefinition {
   readonly scaling: Scale | readonly [number, number];
 }
 
-export const count = (least: number, most: number) => generatedAs(integer(least, most), integer(least, 100_000));
 const ratio = generatedAs(positive(0.01, 100), factor);
 
 export const FIELDS = {

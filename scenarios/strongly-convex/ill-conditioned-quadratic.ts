@@ -1,5 +1,5 @@
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { integer, positive, real, record } from '../../src/problems/generators.js';
+import { count, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -11,7 +11,7 @@ export const illConditionedQuadratic = scenario({
   formula: 'f(x) = L/2*sum_i kappa^(-(i - 1)/(d - 1))*x_i^2',
   satisfies: 'strongly-convex smooth minimizer diagonal-quadratic',
   instance: record({
-    d: integer(2, 8),
+    d: count(2, 8),
     L: positive(0.1, 10),
     kappa: positive(1, 1e6),
     start: real(-10, 10),

@@ -1,5 +1,5 @@
 import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
+import { matrixOrder, positive, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -15,7 +15,7 @@ export const nesterovWorstStronglyConvex = scenario({
     'f(x) = mu*(kappa - 1)/8*(y_1^2 + sum_{i<d} (y_i - y_{i+1})^2 + (1 - q)*y_d^2) + mu/2*|y|^2, ' +
     'y_i = x_i - q^i, q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1)',
   satisfies: 'strongly-convex smooth minimizer quadratic nesterov-worst-strongly-convex',
-  instance: record({ d: integer(2, 12), mu: positive(0.1, 10), kappa: positive(2, 100) }),
+  instance: record({ d: matrixOrder(2, 12), mu: positive(0.1, 10), kappa: positive(2, 100) }),
 
   build({ d, mu, kappa }) {
     const L = kappa * mu;

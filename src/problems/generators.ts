@@ -411,6 +411,23 @@ export function generatedAs<T>(
   };
 }
 
+/** Generates a size from `min` to `max`, and accepts any size up to `limit`, which only protects the memory. */
+export function count(min: number, max: number, limit = 100_000): InstanceGenerator<number> {
+  return generatedAs(integer(min, max), integer(min, limit));
+}
+
+/** Generates the number of rows of a dense square matrix, such as the mixing matrix of a network. */
+export function matrixOrder(min: number, max: number): InstanceGenerator<number> {
+  return count(min, max, 1024);
+}
+
+/** Generates a part of a whole from `min` to `max`. Unlike other numbers, it cannot exceed 1 with `beyond`. */
+export function proportion(min: number, max: number): InstanceGenerator<number> {
+  const generated = real(min, max);
+  const accepted = filter(generated, 'a number of at most 1', (x) => x <= 1);
+  return generatedAs(generated, accepted);
+}
+
 /** The bias that fast-check gives its first runs: every second number is close to an end of its range. */
 export const EDGE_BIAS = 2;
 
