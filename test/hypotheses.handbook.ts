@@ -45,7 +45,7 @@ function rangesBeyond(range: string, hypothesis: string): string[] {
       ...(least < low ? [`${least}..${low - 1}`] : []),
     ];
   const top = Number.isFinite(most) ? most - (most - high) / 10 : 10 * high;
-  const bottom = Number.isFinite(least) ? least + (low - least) / 10 : 10 * low;
+  const bottom = Number.isFinite(least) ? least + (low - least) / 10 : 10 * (low < 0 ? low : -high);
   if (lengths.length > 0) return [`[${bottom}, ${top}]^(${lengths.join(' x ')})`];
   const outside = [...(high < most ? [`(${high}, ${top}]`] : []), ...(least < low ? [`[${bottom}, ${low})`] : [])];
   // A finite set that contains both ends leaves out the values between them.
@@ -76,6 +76,18 @@ const EXPLICIT: Readonly<Record<string, Record<string, Record<string, string>[]>
     N: [{ n: '3..3', m: '3..3', N: '27..27' }],
   },
   'stability/gd-nonsmooth-convex': { T: [{ T: '17..25', d: '50..55' }] },
+  'adam/adamw-time-scale': { m: [{ m: '61..91', T: '91..100' }] },
+  'composite/frank-wolfe-away-steps': { m: [{ m: '9..13', n: '13..14' }] },
+  'compression/low-rank-contraction': { r: [{ r: '7..10', m: '10..12', n: '10..12' }] },
+  'compression/rand-k': { k: [{ k: '6..7', d: '7..8' }] },
+  'compression/top-k-contraction': { k: [{ k: '13..19', d: '19..25' }] },
+  'distributed/backup-workers-exponential': { N: [{ N: '13..19', M: '19..25' }] },
+  'distributed/byzantine-coordinate-median': { f: [{ f: '12..18', n: '37..40' }] },
+  'model-compression/galore-counterexample': { r: [{ r: '4..6', n: '7..8' }] },
+  'model-compression/optimal-brain-surgeon': { q: [{ q: '5..7', d: '7..8', n: '12..14' }] },
+  'regularization/deep-linear-balancedness': { j: [{ j: '4..6', N: '7..8' }] },
+  'regularization/mirror-descent-implicit-bias': { n: [{ n: '4..6', d: '7..8' }] },
+  'schedule/wsd-cooldown-factor': { m: [{ m: '42..63', T: '63..70' }] },
   // The expectation is a sum over all sign patterns.
   'networks/init-xavier-linear-forward-backward': { n: [{ n: '4..5', m: '1..2' }], m: [{ m: '4..5', n: '1..2' }] },
   'decentralized/sgp-nonconvex': { M: [{ M: '5..7', T: '1..2' }] },
@@ -151,6 +163,7 @@ const EXTREMES: [string, Record<string, string>][] = [
   ['landscape/scalar-product-exploding-gradient', { n: '3..3', x0: '0.5', eta: '[4/16, 4.6/16]' }],
   ['landscape/scalar-depth-slowdown', { d: '3..3', y: '{0.0001, 1}', eta: '1' }],
   ['distributed/local-gd-heterogeneous-convex', { H: '50', T: '100..150' }],
+  ['distributed/local-sgd-identical-strongly-convex', { M: '64', H: '16' }],
   ['distributed/scaffold-nonconvex', { H: '100' }],
   ['momentum/heavy-ball-cycles', { kappa: '[10000, 1000000]' }],
   ['momentum/two-point-least-squares', { kappa: '{4, 100000}', beta: '{0, 0.999}' }],
@@ -177,6 +190,10 @@ test('a hypothesis that is too wide is detected', () => {
 test.each([
   ['adam/nonconvex-momentum', { beta1: 0.9, beta2: 0.95 }],
   ['distributed/easgd-strongly-convex', { p: 16 }],
+  ['distributed/local-sgd-identical-strongly-convex', { M: 8, H: 1 }],
+  ['distributed/local-sgd-identical-strongly-convex', { M: 64, H: 32 }],
+  ['distributed/minibatch-sgd-convex', { M: 64, b: 128 }],
+  ['distributed/minibatch-sgd-nonconvex', { M: 64, b: 128 }],
   ['stability/sgd-nonconvex-decaying-step', { m: 100 }],
 ])('a run of %s accepts %j', (id, params) => {
   expect(completeTestCase(theoremUnderTest(id, library.theorems[id], library), { params }, 1).parameters).toMatchObject(

@@ -10,8 +10,8 @@ export default theorem({
     'The claims concern one weight and any updates of size at most 1. To keep the time scale at a fixed fraction ' +
     'of the run, the weight decay must be inversely proportional to the number of steps.',
   source: 'wang2024',
-  parameters: { T: '1..inf', u: '[-1, 1]^T', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
-  testRanges: { T: '1..60' },
+  parameters: { T: '1..inf', u: '[-1, 1]^T', m: '1..inf', eta: '(0, 1]', lambda: '(0, 1]' },
+  testRanges: { T: '1..60', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
   when: 'm <= T',
   where: { a: 'eta*lambda', x_0: '0', x_t: '(1 - eta*lambda)*x_{t-1} - eta*u_t' },
   symbols: {

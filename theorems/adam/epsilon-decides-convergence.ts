@@ -14,8 +14,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: ['v+ = beta2*v + (1 - beta2)*∇f(x)^2', 'x+ = x - eta*∇f(x)/(sqrt(v+) + eps)'],
-  parameters: { beta2: '[0, 0.999]', s: '[0.01, 100]', eps: 's*G', h: '(0, 2)', eta: 'h*eps/L' },
-  testRanges: { T: '1..40' },
+  parameters: { beta2: '[0, 1)', s: '(0, inf)', eps: 's*G', h: '(0, 2)', eta: 'h*eps/L' },
+  testRanges: { T: '1..40', beta2: '[0, 0.999]', s: '[0.01, 100]' },
   when: 'Delta > 0',
   where: { G: 'sqrt(2*L*Delta)' },
   symbols: {

@@ -9,7 +9,8 @@ export default theorem({
     'moving mean and variance of the gradients',
   source: 'orvieto2025',
 
-  parameters: { k: '2..30', g: '[-1, 1]^k', beta: '[0.1, 0.999]', beta2: 'beta' },
+  parameters: { k: '2..inf', g: '(-inf, inf)^k', beta: '(0, 1)', beta2: 'beta' },
+  testRanges: { k: '2..30', g: '[-1, 1]^k', beta: '[0.1, 0.999]' },
   when: '|g_1| > 0.01',
   where: {
     m: '(1 - beta)*sum_i beta^(k - i)*g_i/(1 - beta^k)',

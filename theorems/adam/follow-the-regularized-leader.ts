@@ -12,7 +12,8 @@ export default theorem({
     'correction.',
   source: 'ahn2024',
 
-  parameters: { k: '1..10', g: '[-1, 1]^k', beta: '[0.1, 0.99]', beta2: 'beta^2', u: '[-5, 5]' },
+  parameters: { k: '1..inf', g: '(-inf, inf)^k', beta: '(0, 1)', beta2: 'beta^2', u: '(-inf, inf)' },
+  testRanges: { k: '1..10', g: '[-1, 1]^k', beta: '[0.1, 0.99]', u: '[-5, 5]' },
   when: '|g_1| > 0.01',
   where: {
     m: '(1 - beta)*sum_i beta^(k - i)*g_i',

@@ -19,8 +19,8 @@ export default theorem({
     'v+ = beta2*v + (1 - beta2)*∇f(x)^2',
     'x+ = x - m+/sqrt(v+)',
   ],
-  parameters: { beta1: '[0, 0.95]', beta2: '[0.9, 0.999]', r: '[0, 1]', x0: '0' },
-  testRanges: { T: '40' },
+  parameters: { beta1: '[0, 1)', beta2: '[0.9, 0.999]', r: '[0, 1]', x0: '0' },
+  testRanges: { T: '40', beta1: '[0, 0.95]' },
   symbols: { k: 'steps since the jump', r: 'the gradient before it' },
   falseClaims: { '|x+ - x| <= 2': 'folklore: a step of Adam is about as long as the learning rate' },
   claims: {

@@ -13,14 +13,15 @@ export default theorem({
     '- beta2) R^2)/log(1/beta2) steps: for R = 1000, about 6900 steps with beta2 = 0.999, and 210 with 0.95.',
 
   parameters: {
-    k: '1..100',
+    k: '1..inf',
     g: '[-1, 1]^k',
     a: '[-1, 1]',
     b: '[0, 1]',
-    R: '[1, 1000]',
-    beta1: '[0, 0.95]',
-    beta2: '[0.9, 0.999]',
+    R: '[1, inf)',
+    beta1: '[0, 1)',
+    beta2: '(0, 1)',
   },
+  testRanges: { k: '1..100', R: '[1, 1000]', beta1: '[0, 0.95]', beta2: '[0.9, 0.999]' },
   where: {
     m: 'beta1^k*(beta1*a + (1 - beta1)*R) + (1 - beta1)*sum_i beta1^(k - i)*g_i',
     v: 'beta2^k*(beta2*b + (1 - beta2)*R^2) + (1 - beta2)*sum_i beta2^(k - i)*g_i^2',

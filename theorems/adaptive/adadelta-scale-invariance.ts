@@ -22,8 +22,8 @@ export default theorem({
   source: 'zeiler2012',
   assumes: ['smooth(L)', 'minimizer'],
   method: adadelta('(c*b)^2'),
-  parameters: { c: '[0.001, 1000]', rho: '[0.5, 0.99]', q: '[0.001, 0.1]', a: 'q*D', b: 'q*L*D' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, inf)', rho: '(0, 1)', q: '(0, inf)', a: 'q*D', b: 'q*L*D' },
+  testRanges: { T: '1..12', c: '[0.001, 1000]', rho: '[0.5, 0.99]', q: '[0.001, 0.1]' },
   when: 'D > 0',
   symbols: {
     c: 'factor of the loss',

@@ -10,7 +10,8 @@ export default theorem({
     'For any eta, and without a projection. If D were known, eta = D/sqrt(2) would give the published sqrt(2) D times the trace.',
   source: 'duchi2011, Theorem 7',
 
-  parameters: { k: '1..12', d: '1..3', g: '[-2, 2]^(k x d)', u: '[-2, 2]^d', eta: '[0.1, 10]' },
+  parameters: { k: '1..inf', d: '1..inf', g: '(-inf, inf)^(k x d)', u: '(-inf, inf)^d', eta: '(0, inf)' },
+  testRanges: { k: '1..12', d: '1..3', g: '[-2, 2]^(k x d)', u: '[-2, 2]^d', eta: '[0.1, 10]' },
   where: { G_t: "sum_{s<=t} g_s*g_s'", x_1: '0_d', 'x_{t+1}': 'x_t - eta*G_t^(-1/2)*g_t', D: 'max_{t<=k} |x_t - u|' },
   symbols: {
     g: 'gradients of the losses',

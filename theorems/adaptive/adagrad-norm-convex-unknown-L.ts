@@ -11,7 +11,8 @@ export default theorem({
   source: 'levy2017',
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: adaGradNorm,
-  parameters: { c: '[0.1, 10]', s: '[0.01, 100]', eta: 'c*D', b0: 's*L*D' },
+  parameters: { c: '(0, inf)', s: '(0, inf)', eta: 'c*D', b0: 's*L*D' },
+  testRanges: { c: '[0.1, 10]', s: '[0.01, 100]' },
   symbols: {
     c: 'normalized step size',
     s: 'how much the first steps are shortened',

@@ -13,7 +13,8 @@ export default theorem({
   source: 'ward2019, Theorem 2.2',
   assumes: ['smooth(L)', 'bounded-below'],
   method: adaGradNorm,
-  parameters: { c: '[0.1, 10]', s: '[0.001, 100]', eta: 'c*sqrt(Delta/L)', b0: 's*eta*L' },
+  parameters: { c: '(0, inf)', s: '(0, inf)', eta: 'c*sqrt(Delta/L)', b0: 's*eta*L' },
+  testRanges: { c: '[0.1, 10]', s: '[0.001, 100]' },
   symbols: {
     c: 'normalized step size',
     s: 'how much the first steps are shortened',

@@ -24,8 +24,8 @@ export default theorem({
     'x+ = x0 - v+/sqrt(s+)',
     'r+ = max(r, (|v+|^2/sqrt(s+) - e+)/(2*|v+|))',
   ],
-  parameters: { q: '[0.001, 1]', d0: 'q*D' },
-  testRanges: { T: '1..60' },
+  parameters: { q: '(0, 1]', d0: 'q*D' },
+  testRanges: { T: '1..60', q: '[0.001, 1]' },
   symbols: {
     q: 'first guess over the distance',
     d0: 'first guess of the distance [X]',

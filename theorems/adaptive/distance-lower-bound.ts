@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
-  parameters: { h: '(0, 8)', c: '{1, 0.1, 100}', eta: 'h/L' },
-  testRanges: { T: '1..12' },
+  parameters: { h: '(0, inf)', c: '(0, inf)', eta: 'h/L' },
+  testRanges: { T: '1..12', h: '(0, 8)', c: '{1, 0.1, 100}' },
   symbols: { c: 'how much more a later gradient counts' },
   claims: {
     below: {

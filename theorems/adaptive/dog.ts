@@ -19,8 +19,8 @@ export default theorem({
     'x+ = x0 + R*y/max(R, |y|)',
     'r+ = max(r, |x+ - x0|)',
   ],
-  parameters: { q: '[0.001, 3]', d0: 'q*D', p: '[1, 1000]', R: 'max(p*D, d0)' },
-  testRanges: { T: '1..40' },
+  parameters: { q: '(0, inf)', d0: 'q*D', p: '[1, inf)', R: 'max(p*D, d0)' },
+  testRanges: { T: '1..40', q: '[0.001, 3]', p: '[1, 1000]' },
   symbols: {
     q: 'first step over D',
     d0: 'length of the first step [X]',

@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: lion,
-  parameters: { c: '[0.01, 10]', eta: 'c*sqrt(Delta/C)', beta1: '[0, 0.95]', beta2: '[0, 0.99]' },
-  testRanges: { T: '1..40' },
+  parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)', beta1: '[0, 1)', beta2: '[0, 1)' },
+  testRanges: { T: '1..40', c: '[0.01, 10]', beta1: '[0, 0.95]', beta2: '[0, 0.99]' },
   when: 'Delta > 0',
   symbols: {
     c: 'length of a step, in units of one that suits the function',

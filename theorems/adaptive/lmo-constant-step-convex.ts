@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'curvature(C)', 'minimizer', 'sublevel-radius(R)'],
   method: steepestDirection,
-  parameters: { c: '[0.001, 1]', eta: '2*c*Delta/(C*R)' },
-  testRanges: { T: '1..60' },
+  parameters: { c: '(0, 1]', eta: '2*c*Delta/(C*R)' },
+  testRanges: { T: '1..60', c: '[0.001, 1]' },
   when: 'Delta > 0',
   symbols: { c: 'the floor over the first gap', eta: 'length of a step in its norm [X]' },
   claim: 'gap <= (1 - eta/R)^k*Delta + eta*C*R/2*(1 - (1 - eta/R)^k)',

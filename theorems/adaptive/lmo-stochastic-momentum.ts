@@ -20,8 +20,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = g(x) if k = 0 else (1 - a)*m + a*g(x)', 'x+ = x + eta*steepest(m+)'],
-  parameters: { c: '[0.01, 10]', eta: 'c*sqrt(Delta/C)', a: '(0, 1]' },
-  testRanges: { T: '1..40' },
+  parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)', a: '(0, 1]' },
+  testRanges: { T: '1..40', c: '[0.01, 10]' },
   when: 'Delta > 0',
   symbols: {
     a: 'weight of the newest gradient in the average',

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'bounded-below'],
   method: 'x+ = (1 - eta*lambda)*x + eta*steepest(∇f(x))',
-  parameters: { c: '[0.1, 10]', lambda: 'sqrt(C/Delta)/c', a: '(0, 1]', eta: 'a/lambda' },
-  testRanges: { T: '1..40' },
+  parameters: { c: '(0, inf)', lambda: 'sqrt(C/Delta)/c', a: '(0, 1]', eta: 'a/lambda' },
+  testRanges: { T: '1..40', c: '[0.1, 10]' },
   when: 'Delta > 0',
   where: { W: '|∇f(x)|_* + lambda*<∇f(x), x>' },
   symbols: {

@@ -21,8 +21,8 @@ export default theorem({
     'b+ = (1 - a)*b + a*(f_i(x) - f_i* - <∇f_i(x), x>)',
     'x+ = x - max(b+ + <d+, x>, 0)/|d+|^2*d+',
   ],
-  parameters: { a: '[0.05, 1]' },
-  testRanges: { T: '1..3' },
+  parameters: { a: '(0, 1]' },
+  testRanges: { T: '1..3', a: '[0.05, 1]' },
   symbols: { a: 'weight of the newest example in the averages: one less the momentum' },
   claims: {
     rate: {

@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = g(x) if k = 0 else (1 - a)*m + a*g(x)', 'x+ = x + eta*(steepest(m+) + e*steepest(w*g(x) - m+))'],
-  parameters: { c: '[0.01, 10]', eta: 'c*sqrt(Delta/C)', a: '(0, 1]', e: '[0, 0.9]', w: '[0, 2]' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)', a: '(0, 1]', e: '[0, 1)', w: '[0, inf)' },
+  testRanges: { T: '1..12', c: '[0.01, 10]', e: '[0, 0.9]', w: '[0, 2]' },
   when: 'Delta > 0',
   where: { noise: 'rho*sqrt(sigma2)*(1/(a*k) + sqrt(a/(2 - a)))', lag: '(1 + e)*eta*C*(1 - a)/a' },
   symbols: {

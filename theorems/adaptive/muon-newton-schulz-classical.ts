@@ -11,7 +11,8 @@ export default theorem({
     'A step acts on each singular value alone, and these start in (0, 1]. From a small one s it takes of the order log(1/s) steps to come near 1; then each doubles the digits, or triples them with the quintic step.',
   source: 'bjorck1971',
 
-  parameters: { m: '1..4', n: '1..3', Z: '[-1, 1]^(m x n)', k: '1..8' },
+  parameters: { m: '1..inf', n: '1..inf', Z: '(-inf, inf)^(m x n)', k: '1..inf' },
+  testRanges: { m: '1..4', n: '1..3', Z: '[-1, 1]^(m x n)', k: '1..8' },
   when: "lambdaMin(Z'*Z) > 1e-8",
   where: {
     X_0: 'Z/max(1, |Z|_2)',

@@ -13,7 +13,8 @@ export default theorem({
   notes: 'The error equioscillates at l, 1/alpha and 1. The next iteration works on the interval [2 - beta, beta].',
   source: ['amsel2025', 'chen2014'],
 
-  parameters: { l: '[0.01, 0.99]', s: '[l, 1]', q: '[0, 5]', r: '[-5, 5]' },
+  parameters: { l: '(0, 1)', s: '[l, 1]', q: '(-inf, inf)', r: '(-inf, inf)' },
+  testRanges: { l: '[0.01, 0.99]', q: '[0, 5]', r: '[-5, 5]' },
   where: { alpha: 'sqrt(3/(1 + l + l^2))', beta: '4/(2 + l*(1 + l)*alpha^3)' },
   symbols: {
     l: 'smallest singular value, where the largest is 1',

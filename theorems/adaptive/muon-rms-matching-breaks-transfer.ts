@@ -12,7 +12,8 @@ export default theorem({
     'batches larger than the layer, and with momentum, the right side is an upper bound.',
   source: 'liu2025',
 
-  parameters: { b: '1..3', m: '3..8', n: '3..8', X: '[-1, 1]^(b x n)', S: '[-1, 1]^(b x m)' },
+  parameters: { b: '1..3', m: '3..inf', n: '3..inf', X: '(-inf, inf)^(b x n)', S: '(-inf, inf)^(b x m)' },
+  testRanges: { m: '3..8', n: '3..8', X: '[-1, 1]^(b x n)', S: '[-1, 1]^(b x m)' },
   when: ['sigmaMin(X) > 0.1', 'sigmaMin(S) > 0.1'],
   where: { G: "S'*X", U: "sqrt(max(m, n))*G*(G'*G)^(-1/2)", x: 'X_1' },
   symbols: {

@@ -11,7 +11,8 @@ export default theorem({
     'practice.',
   source: 'liu2025',
 
-  parameters: { A: '1..6', B: '1..6', G: '[-2, 2]^(A x B)', k: '1..6', beta1: '[0, 0.95]', beta2: '[0, 0.999]' },
+  parameters: { A: '1..inf', B: '1..inf', G: '(-inf, inf)^(A x B)', k: '1..inf', beta1: '[0, 1)', beta2: '[0, 1)' },
+  testRanges: { A: '1..6', B: '1..6', G: '[-2, 2]^(A x B)', k: '1..6', beta1: '[0, 0.95]', beta2: '[0, 0.999]' },
   when: 'sigmaMin(G) > 0.01',
   where: {
     U: "G*(G'*G)^(-1/2)",

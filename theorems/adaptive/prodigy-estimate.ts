@@ -21,8 +21,8 @@ export default theorem({
     'e+ = e + eta*<∇f(x), x0 - x>',
     'r+ = max(r, e+/|x+ - x0|)',
   ],
-  parameters: { q: '[0.001, 1]', d0: 'q*D' },
-  testRanges: { T: '1..60' },
+  parameters: { q: '(0, 1]', d0: 'q*D' },
+  testRanges: { T: '1..60', q: '[0.001, 1]' },
   symbols: {
     q: 'first guess over the distance',
     d0: 'first guess of the distance [X]',

@@ -12,7 +12,14 @@ export default theorem({
     'full-matrix AdaGrad. The published fourth roots give a multiple of H^(-1/4).',
   source: 'morwani2024',
 
-  parameters: { m: '1..3', n: '1..2', P: '[-1, 1]^(m x m)', Q: '[-1, 1]^(n x n)', X: '[-1, 1]^(m x n)' },
+  parameters: {
+    m: '1..inf',
+    n: '1..inf',
+    P: '(-inf, inf)^(m x m)',
+    Q: '(-inf, inf)^(n x n)',
+    X: '(-inf, inf)^(m x n)',
+  },
+  testRanges: { m: '1..3', n: '1..2', P: '[-1, 1]^(m x m)', Q: '[-1, 1]^(n x n)', X: '[-1, 1]^(m x n)' },
   where: {
     A: "P*P' + I/10",
     B: "Q*Q' + I/10",

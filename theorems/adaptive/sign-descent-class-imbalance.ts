@@ -14,8 +14,8 @@ export default theorem({
 
   where: { 'f(x)': 'q*(log(sum_i exp(x_i)) - x_1)' },
   method: ['x+ = x - eta*∇f(x)', 'y0 = x0', 'y+ = y - eta*sign(∇f(y))'],
-  parameters: { d: '2..6', q: '[0.001, 1]', eta: '[0.01, 0.5]', x0: '0' },
-  testRanges: { T: '1..20' },
+  parameters: { d: '2..inf', q: '(0, 1]', eta: '[0.01, 0.5]', x0: '0' },
+  testRanges: { T: '1..20', d: '2..6', q: '[0.001, 1]' },
   symbols: {
     d: 'number of classes',
     q: 'share of the class in the data',

@@ -14,7 +14,15 @@ export default theorem({
     'One step -eta s on a quadratic, with independent signs s_i. As in the source, their means are taken to grow like sqrt(B): that is the first order under normal noise. The mean gain eta <g, m> - eta^2 tr(H C)/2 is largest at the left side. Beyond the peak, signs agree enough to push all weights at once.',
   source: 'li2024',
 
-  parameters: { n: '1..3', d: '2..6', A: '[-1, 1]^(n x d)', g: '[-0.2, 0.2]^d', sigma: '[1, 3]^d', B: '1..100' },
+  parameters: {
+    n: '1..inf',
+    d: '2..inf',
+    A: '(-inf, inf)^(n x d)',
+    g: '(-inf, inf)^d',
+    sigma: '(0, inf)^d',
+    B: '1..inf',
+  },
+  testRanges: { n: '1..3', d: '2..6', A: '[-1, 1]^(n x d)', g: '[-0.2, 0.2]^d', sigma: '[1, 3]^d', B: '1..100' },
   where: {
     H: "A'*A",
     r: 'g/sigma',

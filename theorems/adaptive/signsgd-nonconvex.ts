@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: signSgd,
-  parameters: { c: '[0.01, 10]', b: '{1, 4}', eta: 'c*sqrt(Delta/L)' },
-  testRanges: { T: '1..16' },
+  parameters: { c: '(0, inf)', b: '1..inf', eta: 'c*sqrt(Delta/L)' },
+  testRanges: { T: '1..16', c: '[0.01, 10]', b: '{1, 4}' },
 
   symbols: {
     c: 'normalized step size',

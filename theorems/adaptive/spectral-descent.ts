@@ -22,8 +22,8 @@ export default theorem({
 
   assumes: ['curvature(C)', 'bounded-below'],
   method: 'x+ = x + eta*steepest(∇f(x))',
-  parameters: { c: '[0.01, 10]', eta: 'c*sqrt(Delta/C)' },
-  testRanges: { T: '1..30' },
+  parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)' },
+  testRanges: { T: '1..30', c: '[0.01, 10]' },
   symbols: { c: 'length of a step, in units of one that suits the function', eta: 'length of a step in the norm [X]' },
   when: 'Delta > 0',
   claim: 'mean_{j<k} |∇f(x_j)|_* <= Delta/(eta*k) + eta*C/2 when k >= 1',

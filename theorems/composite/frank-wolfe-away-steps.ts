@@ -16,7 +16,16 @@ export default theorem({
     'simplex of n corners has w^2 >= 4/n and M^2 = 2.',
   source: 'lacoste2015, Theorem 1',
 
-  parameters: { n: '2..8', m: '2..8', w: '[0.1, 1]^n', p: '[0, 2]^n', A: '[-1, 1]^(n x n)', b: '[0, 5]', k: '0..100' },
+  parameters: {
+    n: '2..inf',
+    m: '2..inf',
+    w: '(0, inf)^n',
+    p: '[0, inf)^n',
+    A: '(-inf, inf)^(n x n)',
+    b: '[0, inf)',
+    k: '0..inf',
+  },
+  testRanges: { n: '2..8', m: '2..8', w: '[0.1, 1]^n', p: '[0, 2]^n', A: '[-1, 1]^(n x n)', b: '[0, 5]', k: '0..100' },
   when: 'm <= n',
   where: {
     z_i: 'w_i/(sum_{j<=m} w_j) if i <= m else 0',

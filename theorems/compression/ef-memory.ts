@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['lipschitz', 'bounded-second-moment(G)', 'contraction(delta)'],
   method: errorFeedback,
-  parameters: { eta: '(0, 100]' },
+  parameters: { eta: '(0, inf)' },
+  testRanges: { eta: '(0, 100]' },
   symbols: { eta: 'step size [1]', G: 'bound on the gradients [X]', r: 'share that a message loses' },
   where: { r: 'sqrt(1 - delta)' },
   claim: 'E[memory^2] <= (eta*G*r*(1 - r^k)/(1 - r))^2 when k >= 1',

@@ -11,7 +11,8 @@ export default theorem({
     'removes the bias.',
   source: 'fatkhullin2023',
 
-  parameters: { gamma: '[0.01, 1]', sigma: '[0.3, 3]', k: '1..5' },
+  parameters: { gamma: '(0, 1]', sigma: '(0, inf)', k: '1..inf' },
+  testRanges: { gamma: '[0.01, 1]', sigma: '[0.3, 3]', k: '1..5' },
   where: {
     'f(x)': '|x|^2/2',
     'C(v)': 'v if abs(v) = |v|_inf else 0',

@@ -13,7 +13,15 @@ export default theorem({
     '(m + n) numbers instead of m n.',
   source: ['vogels2019', 'eckart1936'],
 
-  parameters: { m: '1..6', n: '1..6', r: '1..6', G: '[-3, 3]^(m x n)', U: '[-1, 1]^(m x r)', V: '[-1, 1]^(n x r)' },
+  parameters: {
+    m: '1..inf',
+    n: '1..inf',
+    r: '1..inf',
+    G: '(-inf, inf)^(m x n)',
+    U: '(-inf, inf)^(m x r)',
+    V: '(-inf, inf)^(n x r)',
+  },
+  testRanges: { m: '1..6', n: '1..6', r: '1..6', G: '[-3, 3]^(m x n)', U: '[-1, 1]^(m x r)', V: '[-1, 1]^(n x r)' },
   when: 'r <= min(m, n)',
   where: { e: 'sum_{i=r+1}^{min(m, n)} sigma_i(G)^2' },
   symbols: {

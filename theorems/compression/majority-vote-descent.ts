@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unimodal-noise(sigma)'],
   method: majorityVote,
-  parameters: { c: '[0.01, 3]', eta: 'c*sqrt(Delta/(d*L))', M: '{1, 5, 15}' },
-  testRanges: { T: '1..10' },
+  parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/(d*L))', M: '{1, 5, 15}' },
+  testRanges: { T: '1..10', c: '[0.01, 3]' },
   symbols: {
     M: 'number of workers',
     eta: 'by how much every coordinate moves [X]',

@@ -12,7 +12,8 @@ export default theorem({
     'The bounds for one worker are Gauss’s inequality.',
   source: ['bernstein2018', 'bernstein2019'],
 
-  parameters: { n: '1..4', a: '[0.0001, 5]^n', w: '[0.01, 1]^n', g: '[0.01, 5]', m: '0..50' },
+  parameters: { n: '1..inf', a: '(0, inf)^n', w: '(0, inf)^n', g: '(0, inf)', m: '0..inf' },
+  testRanges: { n: '1..4', a: '[0.0001, 5]^n', w: '[0.01, 1]^n', g: '[0.01, 5]', m: '0..50' },
   where: {
     M: '2*m + 1',
     S: 'g/sqrt((sum_i w_i*a_i^2/3)/(sum_i w_i))',

@@ -19,8 +19,8 @@ export default theorem({
     'v_i+ = ∇f_i(x) if k = 0 or c = 1 else v_i + q_i',
     'x+ = x - eta*mean_i v_i+',
   ],
-  parameters: { m: '1..4', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)*omega/n)))' },
-  testRanges: { T: '1..4' },
+  parameters: { m: '1..inf', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)*omega/n)))' },
+  testRanges: { T: '1..4', m: '1..4' },
   symbols: {
     omega: '$\\omega$ relative variance of the compressor',
     m: 'steps from one full gradient to the next, in the mean',
@@ -30,7 +30,6 @@ export default theorem({
   standing: 'gorbunov2021',
   proof: {
     from: 1,
-    each: ['m'],
     invariant:
       '2/eta*gap + (m - 1)*|mean_i v_i - ∇f(x-)|^2 + (m - 1)*omega*L^2/n*|x - x-|^2 + sum_{j<k} |∇f(x_j)|^2 <= 2*Delta/eta',
     start: { 'descent(x0, x)': '2/eta' },

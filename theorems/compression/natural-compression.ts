@@ -6,7 +6,8 @@ export default theorem({
   notes: 'Only sign and exponent are sent: 9 bits of a 32-bit number.',
   source: 'horvath2019',
 
-  parameters: { d: '1..8', x: '[-10, 10]^d' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d' },
+  testRanges: { d: '1..8', x: '[-10, 10]^d' },
   when: 'min_i |x_i| > 0',
   where: { b_i: '2^floor(log2(|x_i|))', p_i: '|x_i|/b_i - 1' },
   symbols: {

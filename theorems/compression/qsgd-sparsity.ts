@@ -13,7 +13,8 @@ export default theorem({
     'expected number of entries that do not become zero.',
   source: 'alistarh2017',
 
-  parameters: { d: '1..1000', x: '[-3, 3]^d', s: '1..16' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', s: '1..inf' },
+  testRanges: { d: '1..1000', x: '[-3, 3]^d', s: '1..16' },
   when: '|x| > 0',
   symbols: { d: 'number of entries', x: 'any vector', s: 'levels' },
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',

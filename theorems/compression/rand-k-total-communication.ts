@@ -14,8 +14,8 @@ export default theorem({
 
   assumes: ['coordinates(n)', 'diagonal-quadratic', 'smooth(L)', 'minimizer'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇_i f(x)', 'y+ = y - eta*∇f(y) if mod(k + 1, n) = 0 else y'],
-  parameters: { h: '(0, 3]', eta: 'h/L' },
-  testRanges: { T: '1..6' },
+  parameters: { h: '(0, inf)', eta: 'h/L' },
+  testRanges: { T: '1..6', h: '(0, 3]' },
   symbols: { n: 'entries' },
   claim: 'E[|x - x*|^2] >= |y - x*|^2 when mod(k, n) == 0',
   standing:

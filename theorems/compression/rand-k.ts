@@ -6,7 +6,8 @@ export default theorem({
   notes: 'The variance exceeds the squared norm as soon as fewer than half of the entries are sent.',
   source: ['stich2018', 'wangni2018'],
 
-  parameters: { d: '1..5', x: '[-3, 3]^d', k: '1..5' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', k: '1..inf' },
+  testRanges: { d: '1..5', x: '[-3, 3]^d', k: '1..5' },
   when: 'k <= d',
   where: { p: '~ permutation^d', y_i: 'x_i if p_i <= k else 0' },
   symbols: {

@@ -7,7 +7,8 @@ export default theorem({
   notes: 'For a long Gaussian vector it keeps the fraction 2/pi, or 64%, of the squared norm.',
   source: ['karimireddy2019', 'rastegari2016, Section 3.1'],
 
-  parameters: { d: '1..8', x: '[-3, 3]^d', c: '[0, 3]', s: '{-1, 1}^d' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', c: '[0, inf)', s: '{-1, 1}^d' },
+  testRanges: { d: '1..8', x: '[-3, 3]^d', c: '[0, 3]' },
   when: 'min_i |x_i| > 0.001',
   where: { q: '|x|_1/d*sign(x)' },
   symbols: { x: 'any vector', d: 'number of its entries', q: 'what is sent', s: 'any signs', c: 'any scale of them' },

@@ -12,8 +12,8 @@ export default theorem({
 
   where: { 'f(x)': 'eps*|x_1 + x_2| + |x_1 - x_2|' },
   method: 'x+ = x - gamma*sign(∇f(x))',
-  parameters: { eps: '[0.05, 1.5]', gamma: '[0.001, 1]', x0: '[0.1, 3], [0.1, 3]' },
-  testRanges: { T: '1..200' },
+  parameters: { eps: '[0.05, 1.5]', gamma: '(0, inf)', x0: '[0.1, 3], [0.1, 3]' },
+  testRanges: { T: '1..200', gamma: '[0.001, 1]' },
   when: 'eps < 1',
   symbols: { eps: '$\\epsilon$ slope along the diagonal', gamma: '$\\gamma$ step size' },
   claims: {

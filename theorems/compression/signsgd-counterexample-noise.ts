@@ -10,8 +10,8 @@ export default theorem({
 
   where: { 'f(x)': 'x/m' },
   method: ['i ~ 1..m', 'g = m^2*∇f(x) if i = 1 else -m*∇f(x)', 'x+ = x - gamma*sign(g)'],
-  parameters: { m: '3..6', gamma: '[0.01, 1]', x0: '0' },
-  testRanges: { T: '1..4' },
+  parameters: { m: '3..inf', gamma: '(0, inf)', x0: '0' },
+  testRanges: { T: '1..4', m: '3..6', gamma: '[0.01, 1]' },
   symbols: { m: 'size of the rare gradient', gamma: '$\\gamma$ step size' },
   claim: 'E[f(x)] = gamma*k*(m - 2)/m^2',
   standing: 'derived: The expected sign is (2 - m)/m, so each step increases E[x] by gamma (m - 2)/m.',

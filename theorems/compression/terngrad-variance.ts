@@ -11,7 +11,8 @@ export default theorem({
   notes: 'Each entry is sent as M times its sign with the probability p_i, and else as 0: that keeps its mean.',
   source: 'wen2017',
 
-  parameters: { d: '1..12', x: '[-3, 3]^d' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d' },
+  testRanges: { d: '1..12', x: '[-3, 3]^d' },
   when: '|x| > 0.001',
   where: { M: '|x|_inf', p_i: '|x_i|/M', error: 'sum_i (p_i*(M - |x_i|)^2 + (1 - p_i)*x_i^2)' },
   symbols: {

@@ -9,7 +9,8 @@ export default theorem({
   notes: 'So top-k is a contraction with delta = k/d, as error feedback needs it.',
   source: 'stich2018',
 
-  parameters: { d: '1..12', x: '[-3, 3]^d', k: '1..12' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', k: '1..inf' },
+  testRanges: { d: '1..12', x: '[-3, 3]^d', k: '1..12' },
   when: 'k <= d',
   where: { r_i: 'sum_j (1 if |x_j| > |x_i| or |x_j| = |x_i| and j <= i else 0)', y_i: 'x_i if r_i <= k else 0' },
   symbols: { x: 'any vector', k: 'entries that are kept', r: 'ranks of the entries by size', y: 'what is sent' },

@@ -9,7 +9,8 @@ export default theorem({
     'Three workers have strongly convex losses, all least at 0. However small the step, each sends the one entry of its gradient that leads away from 0.',
   source: 'beznosikov2020',
 
-  parameters: { s: '[0.1, 10]', gamma: '[0.001, 0.1]', k: '0..10' },
+  parameters: { s: '(0, inf)', gamma: '(0, inf)', k: '0..inf' },
+  testRanges: { s: '[0.1, 10]', gamma: '[0.001, 0.1]', k: '0..10' },
   where: {
     a: '[[-3, 2, 2], [2, -3, 2], [2, 2, -3]]',
     'f_i(x)': '<a_i, x>^2 + |x|^2/4',

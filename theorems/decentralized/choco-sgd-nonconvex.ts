@@ -29,8 +29,8 @@ export default theorem({
     'contraction(delta)',
   ],
   method: chocoSgd,
-  parameters: { c: '[0.001, 1]', eta: 'c/L', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, 1]', eta: 'c/L', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
+  testRanges: { T: '1..12', c: '[0.001, 1]' },
   when: 'rho < 1',
   where: {
     s: '1 - rho',

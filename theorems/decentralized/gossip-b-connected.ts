@@ -21,7 +21,8 @@ export default theorem({
     'on a path. The source has 1 - a/(2 n^2).',
   source: 'nedic2009averaging',
 
-  parameters: { n: '2..7', z: '[-3, 3]^n', B: '1..3', u: '0..8^(6 x n)', s: '[0.02, 0.48]^6' },
+  parameters: { n: '2..inf', z: '(-inf, inf)^n', B: '1..3', u: '0..8^(6 x n)', s: '[0.02, 0.48]^6' },
+  testRanges: { n: '2..7', z: '[-3, 3]^n' },
   when: 'rank(sum_{t=1}^{B} (I - W_t)) = n - 1',
   where: {
     r_li: 'sum_{j=1}^{n} (1 if u_lj < u_li or u_lj = u_li and j <= i else 0)',

@@ -8,7 +8,8 @@ export default theorem({
     'it, because all denominators are then powers of two.',
   source: 'takezawa2023, the simple base-2 graph, with its rounds in another order',
 
-  parameters: { n: '2..40', z: '[-3, 3]^n' },
+  parameters: { n: '2..inf', z: '(-inf, inf)^n' },
+  testRanges: { n: '2..40', z: '[-3, 3]^n' },
   where: {
     m: 'floor(log2(n))',
     s_t: '2^(m - |m - t|)',

@@ -11,7 +11,8 @@ export default theorem({
     'one round needs n - 1 messages per node.',
   source: ['assran2019', 'ying2021'],
 
-  parameters: { m: '1..4', n: '2..16', z: '[-10, 10]^n', s: '0..3' },
+  parameters: { m: '1..inf', n: '2..inf', z: '(-inf, inf)^n', s: '0..inf' },
+  testRanges: { m: '1..4', n: '2..16', z: '[-10, 10]^n', s: '0..3' },
   where: { h_t: '2^mod(s + t, m)', 'x_{0,i}': 'z_i', 'x_{t+1,i<=n}': '(x_{t,i} + x_{t,1+mod(i - 1 + h_t, n)})/2' },
   symbols: {
     n: 'number of nodes',

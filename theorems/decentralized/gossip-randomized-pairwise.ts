@@ -18,7 +18,8 @@ export default theorem({
     'a ring, lambda_2 = 1 - (1 - cos(2 pi/n))/n.',
   source: 'boyd2006',
 
-  parameters: { n: '3..7', x: '[-3, 3]^n', c: '[0, 1]^(n x n)' },
+  parameters: { n: '3..inf', x: '(-inf, inf)^n', c: '[0, inf)^(n x n)' },
+  testRanges: { n: '3..7', x: '[-3, 3]^n', c: '[0, 1]^(n x n)' },
   when: 'c_{1,2} > 0.01',
   where: {
     p: '(c - diag(diag(c)))/(sum_{i,j} c_ij - tr(c))',

@@ -13,7 +13,8 @@ export default theorem({
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
   when: 'rho < 1',
   method: gradientTracking,
-  parameters: { c: '[0.05, 3]', eta: 'c*limit/h' },
+  parameters: { c: '(0, inf)', eta: 'c*limit/h' },
+  testRanges: { c: '[0.05, 3]' },
   symbols: {
     c: 'step size as a fraction of its limit',
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the mixing matrix',

@@ -11,7 +11,8 @@ export default theorem({
     'any number of nodes.',
   source: 'kempe2003',
 
-  parameters: { n: '2..4', y: '[-3, 3]^n', w: '[0.1, 2]^n' },
+  parameters: { n: '2..inf', y: '(-inf, inf)^n', w: '(0, inf)^n' },
+  testRanges: { n: '2..4', y: '[-3, 3]^n', w: '[0.1, 2]^n' },
   where: {
     r_j: '~ 1..n',
     'R_{i<=n,j<=n}': '1 if i = r_j else 0',

@@ -8,7 +8,8 @@ export default theorem({
   notes: 'The identity holds for any loss. More workers therefore call for less explicit momentum.',
   source: 'mitliagkas2016',
 
-  parameters: { M: '1..4', k: '1..3', h: '[0.1, 1]', b: '[0, 1]', eta: '[0.01, 1]', z: '[1, 3]' },
+  parameters: { M: '1..inf', k: '1..inf', h: '(0, inf)', b: '[0, 1]', eta: '(0, inf)', z: '(-inf, inf)' },
+  testRanges: { M: '1..4', k: '1..3', h: '[0.1, 1]', eta: '[0.01, 1]', z: '[1, 3]' },
   where: {
     'f(x)': 'h*x^2/2 + b*cos(3*x)',
     i_t: '~ 1..M',

@@ -12,7 +12,8 @@ export default theorem({
     'the variance of N samples.',
   source: ['chen2016', 'folklore: order statistics of exponential times'],
 
-  parameters: { M: '1..12', N: '1..12', theta: '[0.1, 10]' },
+  parameters: { M: '1..inf', N: '1..inf', theta: '(0, inf)' },
+  testRanges: { M: '1..12', N: '1..12', theta: '[0.1, 10]' },
   when: 'N <= M',
   where: { X: '~ exponential^M', t: 'sort(theta*X)' },
   symbols: {

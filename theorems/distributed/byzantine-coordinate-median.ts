@@ -13,7 +13,8 @@ export default theorem({
   notes: 'The bound does not depend on the dimension.',
   source: 'yin2018',
 
-  parameters: { d: '1..3', n: '1..23', f: '0..11', x: '[-20, 20]^(n x d)' },
+  parameters: { d: '1..inf', n: '1..inf', f: '0..inf', x: '(-inf, inf)^(n x d)' },
+  testRanges: { d: '1..3', n: '1..23', f: '0..11', x: '[-20, 20]^(n x d)' },
   when: '2*f < n',
   where: {
     h: 'n - f',

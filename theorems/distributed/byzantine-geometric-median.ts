@@ -15,6 +15,15 @@ export default theorem({
   source: ['minsker2015', 'pillutla2022'],
 
   parameters: {
+    d: '1..inf',
+    h: '2..inf',
+    f: '1..inf',
+    g: '(-inf, inf)^(h x d)',
+    b: '(-inf, inf)^(f x d)',
+    m: '(-inf, inf)^d',
+    z: '(-inf, inf)^d',
+  },
+  testRanges: {
     d: '1..3',
     h: '2..8',
     f: '1..4',

@@ -13,7 +13,8 @@ export default theorem({
   notes: 'Krum selects the vector with the smallest sum of squared distances to its n - f - 2 nearest neighbors.',
   source: 'blanchard2017',
 
-  parameters: { d: '1..5', n: '4..11', f: '1..3', x: '[-5, 5]^(n x d)' },
+  parameters: { d: '1..inf', n: '4..inf', f: '1..inf', x: '(-inf, inf)^(n x d)' },
+  testRanges: { d: '1..5', n: '4..11', f: '1..3', x: '[-5, 5]^(n x d)' },
   when: 'n >= 2*f + 2',
   where: {
     h: 'n - f',

@@ -7,7 +7,15 @@ export default theorem({
   notes: 'An exact value requires knowledge of the other gradients. Moving the mean arbitrarily far does not.',
   source: 'blanchard2017, Lemma 1',
 
-  parameters: { n: '1..8', d: '1..4', g: '[-3, 3]^(n x d)', w: '[0.01, 1]^n', t: '[-1000, 1000]^d', a: '[0.01, 1]' },
+  parameters: {
+    n: '1..inf',
+    d: '1..inf',
+    g: '(-inf, inf)^(n x d)',
+    w: '(0, inf)^n',
+    t: '(-inf, inf)^d',
+    a: '(0, inf)',
+  },
+  testRanges: { n: '1..8', d: '1..4', g: '[-3, 3]^(n x d)', w: '[0.01, 1]^n', t: '[-1000, 1000]^d', a: '[0.01, 1]' },
   where: { b: '(t - sum_i w_i*g_i)/a' },
   symbols: {
     n: 'honest workers',

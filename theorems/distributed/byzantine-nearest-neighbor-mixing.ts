@@ -14,7 +14,8 @@ export default theorem({
     'that stays away from 1/2.',
   source: 'allouah2023',
 
-  parameters: { d: '1..3', n: '3..11', f: '1..3', x: '[-10, 10]^(n x d)' },
+  parameters: { d: '1..inf', n: '3..inf', f: '1..inf', x: '(-inf, inf)^(n x d)' },
+  testRanges: { d: '1..3', n: '3..11', f: '1..3', x: '[-10, 10]^(n x d)' },
   when: '2*f < n',
   where: {
     h: 'n - f',

@@ -14,7 +14,8 @@ export default theorem({
     'has a smaller constant, and proves the upper bound 6 f/(n - 2f) (1 + f/(n - 2f)).',
   source: 'allouah2023',
 
-  parameters: { d: '1..3', n: '3..13', f: '1..4', x: '[-10, 10]^(n x d)' },
+  parameters: { d: '1..inf', n: '3..inf', f: '1..inf', x: '(-inf, inf)^(n x d)' },
+  testRanges: { d: '1..3', n: '3..13', f: '1..4', x: '[-10, 10]^(n x d)' },
   when: '2*f < n',
   where: { h: 'n - f', mu: 'mean_{i<=h} x_i', c: "x'", s_j: 'sort(c_j)', 'm_{j<=d}': 'mean_{i=f+1}^{n-f} s_{j,i}' },
   symbols: {

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer'],
   method: delayedGradientDescent,
-  parameters: { tau: '0..8', c: '(0, 1]', eta: 'c*limit/h' },
-  testRanges: { T: '1..60' },
+  parameters: { tau: '0..inf', c: '(0, 1]', eta: 'c*limit/h' },
+  testRanges: { T: '1..60', tau: '0..8' },
   where: { limit: 'tau^tau/(tau + 1)^(tau + 1)' },
   symbols: {
     tau: '$\\tau$ delay in steps',

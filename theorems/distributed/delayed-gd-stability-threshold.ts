@@ -19,7 +19,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: delayedGradientDescent,
-  parameters: { tau: '0..24', c: '[-1, 2]', eta: 'c*limit/h' },
+  parameters: { tau: '0..inf', c: '(-inf, inf)', eta: 'c*limit/h' },
+  testRanges: { tau: '0..24', c: '[-1, 2]' },
   symbols: {
     tau: '$\\tau$ delay in steps',
     c: 'step size as a fraction of its limit',

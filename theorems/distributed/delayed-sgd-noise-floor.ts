@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: delayedGradientDescent,
-  parameters: { tau: '0..4', a: '[0.02, 0.95]', theta: 'a*pi/(4*tau + 2)', eta: '2*sin(theta)/h' },
+  parameters: { tau: '0..inf', a: '(0, 1)', theta: 'a*pi/(4*tau + 2)', eta: '2*sin(theta)/h' },
+  testRanges: { tau: '0..4', a: '[0.02, 0.95]' },
   symbols: {
     tau: '$\\tau$ delay in steps',
     theta: '$\\theta$ angle of the step size [1]',

@@ -17,8 +17,8 @@ export default theorem({
   source: 'stich2020',
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: anyOf('(tau + 1)') }),
-  parameters: { tau: '0..5', o: '[0, 1)', h: '(0, 1]', eta: 'h/(L*(2*tau + 1))' },
-  testRanges: { T: '1..18' },
+  parameters: { tau: '0..inf', o: '[0, 1)', h: '(0, 1]', eta: 'h/(L*(2*tau + 1))' },
+  testRanges: { T: '1..18', tau: '0..5' },
   symbols: {
     tau: '$\\tau$ longest delay in steps',
     o: 'the delays, as its digits in base tau + 1',

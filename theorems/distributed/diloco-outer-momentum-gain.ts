@@ -15,7 +15,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: ['v+ = mu*v + s/h*∇f(x)', 'x+ = x - eta*(s/h*∇f(x) + mu*v+)'],
-  parameters: { s: '[0.001, 1)', eta: '[0.5, 1]', mu: '[0.5, 0.95]' },
+  parameters: { s: '(0, 1)', eta: '[0.5, 1]', mu: '[0.5, 0.95]' },
+  testRanges: { s: '[0.001, 1)' },
   symbols: {
     s: 'fraction of the error that the inner steps of a round remove',
     eta: 'outer learning rate [1]',

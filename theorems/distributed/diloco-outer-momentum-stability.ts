@@ -17,7 +17,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each'],
   method: outerMomentum,
-  parameters: { H: '1..30', c: '[0.01, 1.9]', eta: 'c/h', beta: '[0, 0.95]', alpha: '[0.01, 4]' },
+  parameters: { H: '1..inf', c: '(0, 2)', eta: 'c/h', beta: '[0, 1)', alpha: '(0, inf)' },
+  testRanges: { H: '1..30', c: '[0.01, 1.9]', beta: '[0, 0.95]', alpha: '[0.01, 4]' },
   symbols: {
     H: 'inner steps in a round',
     c: 'their size times the curvature',

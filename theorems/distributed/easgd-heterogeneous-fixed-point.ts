@@ -33,8 +33,8 @@ export default theorem({
     'variance-at-minimizer(sigma2)',
   ],
   method: elasticGradientDescent({ al: 'eta*rho', be: 'eta*rho' }),
-  parameters: { c: '[0.01, 100]', rho: 'c*L', h: '(0, 1]', eta: 'h/(L + 2*rho)' },
-  testRanges: { T: '1..60' },
+  parameters: { c: '(0, inf)', rho: 'c*L', h: '(0, 1]', eta: 'h/(L + 2*rho)' },
+  testRanges: { T: '1..60', c: '[0.01, 100]' },
   symbols: {
     rho: '$\\rho$ pull between worker and center [F/X^2]',
     c: 'the same in units of L',

@@ -29,8 +29,8 @@ export default theorem({
     'variance-at-minimizer(sigma2)',
   ],
   method: fedAvg,
-  parameters: { H: '1..8', h: '(0, 1]', eta: 'h/L' },
-  testRanges: { T: '1..10' },
+  parameters: { H: '1..inf', h: '(0, 1]', eta: 'h/L' },
+  testRanges: { T: '1..10', H: '1..8' },
   where: { q: '(1 - eta*mu)^H', drift: 'eta^2*H*(H - 1)*(L - mu)*sqrt(sigma2)/4' },
   symbols: {
     H: 'number of local steps per round',

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { c: '(0, 1.9]', eta: 'c/L', M: '1..4', H: '1..12' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, 2)', eta: 'c/L', M: '1..inf', H: '1..inf' },
+  testRanges: { T: '1..12', c: '(0, 1.9]', M: '1..4', H: '1..12' },
   symbols: {
     M: 'number of workers',
     H: 'number of local steps per round',

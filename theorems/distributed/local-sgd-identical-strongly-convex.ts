@@ -21,8 +21,8 @@ export default theorem({
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { h: '(0, 1]', eta: 'h/L', H: '1..8', M: '1..4' },
-  testRanges: { T: '1..20' },
+  parameters: { h: '(0, 1]', eta: 'h/L', H: '1..inf', M: '1..inf' },
+  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
   symbols: {
     M: 'number of workers',
     H: 'number of local steps per round',

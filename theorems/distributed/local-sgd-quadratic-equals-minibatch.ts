@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['quadratic', 'convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { c: '(0, 1]', eta: 'c/L', M: '1..4', H: '1..12' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, 1]', eta: 'c/L', M: '1..inf', H: '1..inf' },
+  testRanges: { T: '1..12', M: '1..4', H: '1..12' },
   where: { q: '(1 - eta*h)^2' },
   symbols: {
     M: 'number of workers',

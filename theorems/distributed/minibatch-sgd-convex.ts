@@ -16,13 +16,13 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
   // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
-  parameters: { M: '1..4', b: '1..4' },
+  parameters: { M: '1..inf', b: '1..inf' },
   where: ['0 < eta < 2/L'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
   standing: 'derived: See the proof. The source has the same rate for tuned step sizes.',
 
-  testRanges: { T: '1..40', eta: '(0, 1.9/L]' },
+  testRanges: { T: '1..40', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: [
     {
       when: 'eta <= 1/L',

@@ -13,13 +13,13 @@ export default theorem({
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
   // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
-  parameters: { M: '1..4', b: '1..4' },
+  parameters: { M: '1..inf', b: '1..inf' },
   where: ['0 < eta < 2/L', 'noise = eta*L*sigma2/(M*b)'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGradSquared] <= (2*Delta/(eta*k) + noise)/(2 - eta*L) when k >= 1',
   standing: 'ghadimi2013, Theorem 2.1',
 
-  testRanges: { T: '1..12', eta: '(0, 1.9/L]' },
+  testRanges: { T: '1..12', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: {
     invariant: 'gap + eta*(1 - eta*L/2)*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta*noise/2',
     step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/(2*M*b)' },

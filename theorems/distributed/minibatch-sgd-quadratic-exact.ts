@@ -15,8 +15,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: minibatchSgd,
-  parameters: { c: '(0, 2)', eta: 'c/h', M: '1..4', b: '1..4' },
-  testRanges: { T: '1..12' },
+  parameters: { c: '(0, 2)', eta: 'c/h', M: '1..inf', b: '1..inf' },
+  testRanges: { T: '1..12', M: '1..4', b: '1..4' },
   where: { q: '(1 - eta*h)^(2*k)', start: 'q*D^2', weight: '(1 - q)/(1 - (1 - eta*h)^2)' },
   symbols: {
     M: 'number of workers',

@@ -22,8 +22,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: proxSkip,
-  parameters: { h: '(0, 2)', eta: 'h/L', m: '1..3' },
-  testRanges: { T: '1..4' },
+  parameters: { h: '(0, 2)', eta: 'h/L', m: '1..inf' },
+  testRanges: { T: '1..4', m: '1..3' },
   symbols: { m: 'steps for each round of communication, on average', p: 'probability of a round after a step' },
   where: { p: '1/m', factor: 'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p^2)' },
   claims: {

@@ -10,7 +10,8 @@ export default theorem({
     's. The source has 2 S, because its workers first finish their stale computation.',
   source: 'tyurin2023, for the upper bound',
 
-  parameters: { n: '1..6', t: '[0.1, 10]^n', B: '1..20', c: '(0, 1]' },
+  parameters: { n: '1..inf', t: '(0, inf)^n', B: '1..inf', c: '(0, 1]' },
+  testRanges: { n: '1..6', t: '[0.1, 10]^n', B: '1..20' },
   where: { tau: 'sort(t)', S: 'min_{m=1}^{n} (B + m)/(sum_{i=1}^{m} 1/tau_i)' },
   symbols: {
     n: 'number of workers',

@@ -32,8 +32,8 @@ export default theorem({
     'minimizer',
   ],
   method: scaffold,
-  parameters: { c: '(0, 1]', eta: 'c/L', H: '1..12' },
-  testRanges: { T: '1..6' },
+  parameters: { c: '(0, 1]', eta: 'c/L', H: '1..inf' },
+  testRanges: { T: '1..6', H: '1..12' },
   where: {
     a: '(1 - (1 - eta*L)^H)/L',
     b: '(1 - (1 - eta*mu)^H)/mu',

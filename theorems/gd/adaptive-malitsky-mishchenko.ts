@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: adaptiveGradientDescent,
-  parameters: { h: '[0.01, 100]', eta: 'h/L' },
-  testRanges: { T: '1..20' },
+  parameters: { h: '(0, inf)', eta: 'h/L' },
+  testRanges: { T: '1..20', h: '[0.01, 100]' },
   symbols: { h: 'first step in units of 1/L', R: 'what the start weighs [X^2]' },
   where: { R: 'D^2 + 3/2*eta^2*gradSquared0' },
   claims: {

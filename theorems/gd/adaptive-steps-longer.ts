@@ -22,8 +22,8 @@ export default theorem({
     'r+ = s+/s if |x - x-| > 0 else r',
     'x+ = x - s+*∇f(x)',
   ],
-  parameters: { h: '[0.01, 100]', eta: 'h/L' },
-  testRanges: { T: '1..20' },
+  parameters: { h: '(0, inf)', eta: 'h/L' },
+  testRanges: { T: '1..20', h: '[0.01, 100]' },
   symbols: { h: 'first step in units of 1/L', R: 'what the start weighs [X^2]' },
   where: { R: 'D^2 + 2*eta^2*gradSquared0' },
   claims: {

@@ -10,7 +10,8 @@ export default theorem({
 
   assumes: ['convex', 'minimizer', 'flowing'],
   method: gradientFlow,
-  parameters: { h: '[0.01, 10]', tau: 'h*D^2/Delta' },
+  parameters: { h: '(0, inf)', tau: 'h*D^2/Delta' },
+  testRanges: { h: '[0.01, 10]' },
   when: 'Delta > 0',
   symbols: { h: 'time between two looks, in units of D^2/Delta', tau: '$\\tau$ the same', t: 'time' },
   where: { t: 'k*tau' },

@@ -10,7 +10,8 @@ export default theorem({
   notes:
     'For any positive semidefinite Hessian, with the minimizer 0. On general smooth losses the distance can grow exponentially in time.',
 
-  parameters: { d: '1..3', A: '[-1, 1]^(d x d)', z: '[-2, 2]^d', q: '[0.01, 1]', k: '0..100' },
+  parameters: { d: '1..inf', A: '(-inf, inf)^(d x d)', z: '(-inf, inf)^d', q: '(0, 1]', k: '0..inf' },
+  testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', z: '[-2, 2]^d', q: '[0.01, 1]', k: '0..100' },
   when: '|A|_F > 0.1',
   where: { H: "A*A'", eta: 'q/|H|_2', x_0: 'z', 'x_{t+1}': 'x_t - eta*H*x_t', 'y(t)': 'expm(-t*H)*z' },
   symbols: {

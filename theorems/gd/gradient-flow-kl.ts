@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['kl(theta, g)', 'minimizer', 'flowing'],
   method: gradientFlow,
-  parameters: { h: '[0.01, 10]', tau: 'h*Delta/g^2' },
+  parameters: { h: '(0, inf)', tau: 'h*Delta/g^2' },
+  testRanges: { h: '[0.01, 10]' },
   symbols: {
     t: 'time',
     theta: '$\\theta$ how flat the bottom is, from 1/2 to 1',

@@ -11,7 +11,8 @@ export default theorem({
 
   assumes: ['pl(mu)', 'minimizer', 'flowing'],
   method: gradientFlow,
-  parameters: { h: '[0.01, 2]', tau: 'h/mu' },
+  parameters: { h: '(0, inf)', tau: 'h/mu' },
+  testRanges: { h: '[0.01, 2]' },
   symbols: { h: 'time between two looks, in units of 1/mu', tau: '$\\tau$ the same', t: 'time' },
   where: { t: 'k*tau' },
   claims: {

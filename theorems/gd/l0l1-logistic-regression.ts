@@ -14,7 +14,8 @@ export default theorem({
     'gradient do not cover it. On separable data they do, with L1 = 1/margin.',
   source: 'gorbunov2024, for the class',
 
-  parameters: { n: '1..5', d: '1..3', z: '[-1, 1]^(n x d)', x: '[-4, 4]^d', u: '[-1, 1]^d' },
+  parameters: { n: '1..inf', d: '1..inf', z: '[-1, 1]^(n x d)', x: '(-inf, inf)^d', u: '(-inf, inf)^d' },
+  testRanges: { n: '1..5', d: '1..3', x: '[-4, 4]^d', u: '[-1, 1]^d' },
   when: ['max_i |z_i| <= 1', '|u| > 0.1'],
   where: { 'f(w)': 'mean_i log(1 + exp(-<z_i, w>))', gamma: 'min_i <z_i, u>/|u|' },
   symbols: {

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'minimizer'],
   method: normalizedGradientDescent,
-  parameters: { h: '[0.1, 20]', eta: 'h * D/sqrt(T)' },
+  parameters: { h: '(0, inf)', eta: 'h * D/sqrt(T)' },
+  testRanges: { h: '[0.1, 20]' },
   when: 'D > 0',
   symbols: {
     eta: 'length of a step [X]',

@@ -14,8 +14,8 @@ export default theorem({
 
   where: { 'f(x)': 'L*x^2/2', c: '2*e/L', t: 'acos(x0/sqrt(x0^2 + c))' },
   method: 'x+ = x - (f(x) + e)/|∇f(x)|^2*∇f(x)',
-  parameters: { L: '[0.1, 10]', e: '[0.01, 10]', x0: '[0.1, 10]' },
-  testRanges: { T: '1..12' },
+  parameters: { L: '(0, inf)', e: '(0, inf)', x0: '(0, inf)' },
+  testRanges: { T: '1..12', L: '[0.1, 10]', e: '[0.01, 10]', x0: '[0.1, 10]' },
   symbols: {
     L: 'curvature',
     e: 'by how much the least loss is guessed too low',

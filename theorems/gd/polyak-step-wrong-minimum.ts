@@ -14,8 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: 'x+ = x - (f(x) - f* + e)/|∇f(x)|^2*∇f(x) if |∇f(x)| > 0 else x',
-  parameters: { c: '[0.001, 3]', e: 'c*G*D' },
-  testRanges: { T: '1..30' },
+  parameters: { c: '(0, inf)', e: 'c*G*D' },
+  testRanges: { T: '1..30', c: '[0.001, 3]' },
   when: 'D > 0',
   symbols: { e: 'by how much the least loss is guessed too low [F]', c: 'the same in units of G D' },
   claim: 'bestGap <= sqrt(e^2 + G^2*D^2/k) when k >= 1',

@@ -21,7 +21,8 @@ export default theorem({
   source: ['robbins1970', 'chugg2023'],
 
   experiment: walk,
-  parameters: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
+  parameters: { rho: '(0, inf)', delta: '(0, 1)' },
+  testRanges: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },
   claim: 'P[for all k: size <= sqrt((k + rho)*log((k + rho)/(rho*delta^2)))] >= 1 - delta',
   standing: 'robbins1970',

@@ -8,7 +8,15 @@ export default theorem({
     'the variance $s^2\\,\\mathrm{tr}(X^{+\\top}SX^+)$',
   source: 'bartlett2020',
 
-  parameters: { n: '1..4', d: '4..6', X: '[-1, 1]^(n x d)', b: '[-1, 1]^d', A: '[-1, 1]^(d x d)', s: '[0.1, 3]' },
+  parameters: {
+    n: '1..inf',
+    d: '4..inf',
+    X: '(-inf, inf)^(n x d)',
+    b: '(-inf, inf)^d',
+    A: '(-inf, inf)^(d x d)',
+    s: '(0, inf)',
+  },
+  testRanges: { n: '1..4', d: '4..6', X: '[-1, 1]^(n x d)', b: '[-1, 1]^d', A: '[-1, 1]^(d x d)', s: '[0.1, 3]' },
   where: { xi: '~ signs^n', w: 'pinv(X)*(X*b + s*xi)', Q: 'I - pinv(X)*X', S: "A'*A" },
   symbols: {
     n: 'examples',

@@ -13,7 +13,8 @@ export default theorem({
     'For any losses in [0, B] that fall to 0 as a threshold rises. By exchangeability each of the m examples is equally likely to be the new one, and the others calibrate.',
   source: 'angelopoulos2022, Theorem 1',
 
-  parameters: { m: '2..8', K: '1..5', c: '[0, 1]^(m x K)', alpha: '[0.125, 0.8]', B: '1' },
+  parameters: { m: '2..inf', K: '1..inf', c: '[0, 1]^(m x K)', alpha: '(0, 1)', B: '1' },
+  testRanges: { m: '2..8', K: '1..5', alpha: '[0.125, 0.8]' },
   when: 'alpha >= B/m',
   where: {
     'L_j(t)': 'max_u (c_ju if u >= t else 0)',

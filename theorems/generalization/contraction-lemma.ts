@@ -12,7 +12,16 @@ export default theorem({
     'On finitely many outputs, every G-Lipschitz function is such a minimum of cones. With the absolute value of the correlation the lemma needs phi(0) = 0, and a factor 2.',
   source: 'ledoux1991, Theorem 4.12',
 
-  parameters: { m: '2..4', n: '1..4', a: '[-3, 3]^(m x n)', K: '1..4', b: '[-2, 2]^K', c: '[-3, 3]^K', G: '[0.1, 4]' },
+  parameters: {
+    m: '2..inf',
+    n: '1..inf',
+    a: '(-inf, inf)^(m x n)',
+    K: '1..inf',
+    b: '(-inf, inf)^K',
+    c: '(-inf, inf)^K',
+    G: '(0, inf)',
+  },
+  testRanges: { m: '2..4', n: '1..4', a: '[-3, 3]^(m x n)', K: '1..4', b: '[-2, 2]^K', c: '[-3, 3]^K', G: '[0.1, 4]' },
   where: { sigma: '~ signs^n', 'phi(t)': 'min_l (b_l + G*|t - c_l|)' },
   symbols: {
     m: 'models',

@@ -29,7 +29,8 @@ export default theorem({
   source: ['hastie2022', 'breiman1983', 'belkin2020'],
 
   experiment: fitted,
-  parameters: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
+  parameters: { n: '1..inf', d: '1..inf', sigma: '(0, inf)' },
+  testRanges: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
   when: 'abs(n - d) >= 5',
   symbols: {
     n: 'number of examples',

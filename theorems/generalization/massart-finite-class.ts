@@ -11,7 +11,8 @@ export default theorem({
     '$r\\sqrt{2\\log N}/n$',
   source: ['massart2000', 'shalev2014'],
 
-  parameters: { N: '2..8', n: '1..6', a: '[-1, 1]^(N x n)', c: '[-1, 1]^n' },
+  parameters: { N: '2..inf', n: '1..inf', a: '(-inf, inf)^(N x n)', c: '(-inf, inf)^n' },
+  testRanges: { N: '2..8', n: '1..6', a: '[-1, 1]^(N x n)', c: '[-1, 1]^n' },
   where: { sigma: '~ signs^n', r: 'max_j |a_j - c|' },
   symbols: {
     N: 'models',

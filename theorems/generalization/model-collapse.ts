@@ -11,7 +11,8 @@ export default theorem({
     'Linear regression on the same inputs in each generation, whose labels are the answers of the model before, plus noise.',
   source: ['gerstgrasser2024', 'dohmatob2024'],
 
-  parameters: { d: '1..3', n: '1..4', X: '[-2, 2]^(n x d)', z: '[-1, 1]^d', sigma: '[0.1, 2]', k: '1..6' },
+  parameters: { d: '1..3', n: '1..4', X: '(-inf, inf)^(n x d)', z: '(-inf, inf)^d', sigma: '(0, inf)', k: '1..6' },
+  testRanges: { X: '[-2, 2]^(n x d)', z: '[-1, 1]^d', sigma: '[0.1, 2]' },
   when: ["lambdaMin(X'*X) > 0.001", 'n*k <= 8'],
   where: {
     xi_t: '~ signs^n',

@@ -32,7 +32,8 @@ export default theorem({
   source: ['langford2001', 'maurer2004'],
 
   experiment: posteriors,
-  parameters: { m: '1..200', n: '8..100', delta: '{0.2, 0.1, 0.05}' },
+  parameters: { m: '1..200', n: '8..100', delta: '(0, 1)' },
+  testRanges: { delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     m: 'number of hypotheses',
     r: 'mean empirical risk of a posterior Q',

@@ -10,7 +10,8 @@ export default theorem({
     'For $\\|\\theta\\|_1 \\le B$ and $\\|x_i\\|_\\infty \\le R$, the Rademacher complexity is at most $BR\\sqrt{2\\log(2d)/n}$',
   source: ['kakade2008', 'massart2000'],
 
-  parameters: { n: '1..6', d: '1..8', X: '[-1, 1]^(n x d)', B: '[0.1, 10]' },
+  parameters: { n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', B: '(0, inf)' },
+  testRanges: { n: '1..6', d: '1..8', X: '[-1, 1]^(n x d)', B: '[0.1, 10]' },
   when: 'R > 0',
   where: { sigma: '~ signs^n', F: "B*|X'*sigma|_inf/n", R: 'max_i |X_i|_inf' },
   symbols: {

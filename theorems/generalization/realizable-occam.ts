@@ -22,7 +22,8 @@ export default theorem({
   source: 'blumer1987',
 
   experiment: consistent,
-  parameters: { m: '1..100', n: '5..100', delta: '{0.2, 0.1, 0.05}' },
+  parameters: { m: '1..inf', n: '5..100', delta: '(0, 1)' },
+  testRanges: { m: '1..100', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     m: 'number of hypotheses',
     worst: '$R$ largest risk of those that fit all examples',

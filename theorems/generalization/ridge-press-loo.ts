@@ -8,7 +8,8 @@ export default theorem({
     '$H$ is the hat matrix',
   source: 'allen1974',
 
-  parameters: { n: '2..8', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', lambda: '[0.01, 10]' },
+  parameters: { n: '2..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n', lambda: '(0, inf)' },
+  testRanges: { n: '2..8', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', lambda: '[0.01, 10]' },
   where: {
     H: "X*(X'*X + lambda*I)^-1*X'",
     r: 'y - H*y',

@@ -11,7 +11,8 @@ export default theorem({
   notes: 'A set of points is shattered if all its labellings occur.',
   source: ['sauer1972', 'vapnik1971'],
 
-  parameters: { m: '1..16', n: '1..5', Y: '{0, 1}^(m x n)' },
+  parameters: { m: '1..inf', n: '1..5', Y: '{0, 1}^(m x n)' },
+  testRanges: { m: '1..16' },
   where: {
     'N(A)': 'sum_{h<=m} prod_{g<h} (|A*(Y_h - Y_g)| > 0)',
     'S_{j<=32,i<=n}': 'mod(floor(j/2^(i - 1)), 2)',

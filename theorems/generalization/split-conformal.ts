@@ -11,7 +11,8 @@ export default theorem({
     'The set has all answers whose score is at most the r-th smallest of the m - 1 calibration scores. By exchangeability each of the m scores is equally likely to be the new one.',
   source: ['vovk2005', 'angelopoulos2021'],
 
-  parameters: { m: '2..12', s: '[0, 1]^m', alpha: '[0.05, 0.6]', r: 'ceil((1 - alpha)*m)' },
+  parameters: { m: '2..inf', s: '[0, 1]^m', alpha: '(0, 1)', r: 'ceil((1 - alpha)*m)' },
+  testRanges: { m: '2..12', alpha: '[0.05, 0.6]' },
   where: { i: '~ 1..m', c_j: 's_j if j != i else 1', q: 'sort(c)', N: 'max_j sum_l (s_l == s_j)' },
   symbols: {
     m: 'examples, the new one included',

@@ -15,8 +15,8 @@ export default theorem({
   source: 'frankle2020, for the barrier',
   assumes: ['smooth(L)', 'minimizer'],
   method: ['u ~ normal', 'x+ = x + R*u'],
-  parameters: { s: '[0, 1]', c: '[0.1, 2]', R: 'c*D' },
-  testRanges: { T: '1..8' },
+  parameters: { s: '[0, 1]', c: '(0, inf)', R: 'c*D' },
+  testRanges: { T: '1..8', c: '[0.1, 2]' },
   where: { B: 'f((1 - s)*x- + s*x) - (1 - s)*f(x-) - s*f(x)' },
   symbols: { s: 'part of the way', R: 'width of a jump [X]', c: 'R/D', B: 'barrier [F]' },
   claims: {

@@ -10,7 +10,8 @@ export default theorem({
   notes: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
   source: ['bohning1992', 'folklore: the maximum norm'],
 
-  parameters: { m: '2..6', z: '[-5, 5]^m', u: '[-1, 1]^m' },
+  parameters: { m: '2..inf', z: '(-inf, inf)^m', u: '(-inf, inf)^m' },
+  testRanges: { m: '2..6', z: '[-5, 5]^m', u: '[-1, 1]^m' },
   where: { 'l(x)': 'log(sum_j exp(x_j)) - x_1' },
   symbols: { m: 'classes', z: 'logits', l: 'cross-entropy, if the first class is right', u: 'any direction' },
   scale: '1',

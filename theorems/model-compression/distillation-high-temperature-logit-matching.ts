@@ -18,7 +18,8 @@ export default theorem({
     'the mean squared difference of the centered logits. So the loss is multiplied by tau^2 in practice; what is left is of the order 1/tau.',
   source: 'hinton2015, Section 2.1',
 
-  parameters: { N: '2..102', z: '[-5, 5]^N', v: '[-5, 5]^N', tau: '[1, 300]' },
+  parameters: { N: '2..inf', z: '(-inf, inf)^N', v: '(-inf, inf)^N', tau: '(0, inf)' },
+  testRanges: { N: '2..102', z: '[-5, 5]^N', v: '[-5, 5]^N', tau: '[1, 300]' },
   where: {
     p_i: 'exp(z_i/tau)/sum_j exp(z_j/tau)',
     q_i: 'exp(v_i/tau)/sum_j exp(v_j/tau)',

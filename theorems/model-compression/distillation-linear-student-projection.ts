@@ -13,7 +13,16 @@ export default theorem({
   source: 'phuong2019',
   survey: { topic: 'distillation' },
 
-  parameters: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3', beta: '[0, 1.57]' },
+  parameters: {
+    n: '1..inf',
+    d: '2..inf',
+    U: '(-inf, inf)^(n x d)',
+    v: '(-inf, inf)^d',
+    k: '0..inf',
+    m: '1..inf',
+    beta: '[0, 1.57]',
+  },
+  testRanges: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3' },
   where: {
     X_i: 'U_i/|U_i|',
     's(a)': '1/(1 + exp(-a))',

@@ -11,7 +11,8 @@ export default theorem({
     'The student is the least-squares fit of the teacher’s answers within its class. A convex class contains the ' +
     'segment between that fit and the truth: so classes that are segments are the general case.',
   source: 'charikar2024, Theorem 1',
-  parameters: { d: '1..6', p: '[-2, 2]^d', q: '[-2, 2]^d', b: '[0, 1]', w: '[-4, 4]^d' },
+  parameters: { d: '1..inf', p: '(-inf, inf)^d', q: '(-inf, inf)^d', b: '[0, 1]', w: '(-inf, inf)^d' },
+  testRanges: { d: '1..6', p: '[-2, 2]^d', q: '[-2, 2]^d', w: '[-4, 4]^d' },
   when: '|q - p| > 0',
   where: {
     y: 'p + b*(q - p)',

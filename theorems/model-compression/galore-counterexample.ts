@@ -12,7 +12,8 @@ export default theorem({
     'The source repairs this by drawing the projection at random.',
   source: 'he2024galore',
 
-  parameters: { n: '2..4', r: '1..3', k: '1..6', w: '[0.1, 3]', sigma: '[0.1, 10]', eta: '[0.01, 1]' },
+  parameters: { n: '2..inf', r: '1..inf', k: '1..inf', w: '(0, inf)', sigma: '(0, inf)', eta: '(0, inf)' },
+  testRanges: { n: '2..4', r: '1..3', k: '1..6', w: '[0.1, 3]', sigma: '[0.1, 10]', eta: '[0.01, 1]' },
   when: 'r < n',
   where: {
     'f(X)': 'X_{1,1}^2/2',

@@ -10,7 +10,15 @@ export default theorem({
     'On white inputs the loss of a linear layer is the squared distance of B A from the target. Every local minimum attains the floor: see landscape/two-layer-linear-strict-saddles.',
   source: ['eckart1936', 'hu2021, for the adapter'],
 
-  parameters: { m: '2..4', n: '2..4', r: '1..3', W: '[-3, 3]^(m x n)', B: '[-3, 3]^(m x r)', A: '[-1, 1]^(r x n)' },
+  parameters: {
+    m: '2..inf',
+    n: '2..inf',
+    r: '1..inf',
+    W: '(-inf, inf)^(m x n)',
+    B: '(-inf, inf)^(m x r)',
+    A: '(-inf, inf)^(r x n)',
+  },
+  testRanges: { m: '2..4', n: '2..4', r: '1..3', W: '[-3, 3]^(m x n)', B: '[-3, 3]^(m x r)', A: '[-1, 1]^(r x n)' },
   symbols: { W: 'the target', r: 'rank of the adapter', A: 'its first factor', B: 'its second' },
   claim: '|B*A - W|_F^2 >= sum_{i=r+1}^{min(m, n)} sigma_i(W)^2 when r < min(m, n)',
   standing: 'eckart1936',

@@ -9,7 +9,8 @@ export default theorem({
     'The layer is W + c B A, and -<G, D> is what its loss gains to first order. The mean gain is free of the rank exactly if c^2 r is. The first step of Adam is one of signs, and scales otherwise.',
   source: ['hu2021', 'kalajdzievski2023'],
 
-  parameters: { m: '1..3', d: '1..3', r: '1..3', G: '[-1, 1]^(m x d)', c: '[0.1, 4]', eta: '[0.001, 0.1]' },
+  parameters: { m: '1..inf', d: '1..inf', r: '1..inf', G: '(-inf, inf)^(m x d)', c: '(0, inf)', eta: '(0, inf)' },
+  testRanges: { m: '1..3', d: '1..3', r: '1..3', G: '[-1, 1]^(m x d)', c: '[0.1, 4]', eta: '[0.001, 0.1]' },
   where: {
     S: '~ signs^(r x d)',
     A_0: 'S/sqrt(d)',

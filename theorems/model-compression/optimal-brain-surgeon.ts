@@ -14,7 +14,15 @@ export default theorem({
     'of optimal brain damage: as little only if no other weight shares curvature with it.',
   source: ['hassibi1993', 'lecun1990'],
 
-  parameters: { n: '2..6', d: '2..4', X: '[-2, 2]^(n x d)', w: '[-3, 3]^d', v: '[-3, 3]^d', q: '1..4' },
+  parameters: {
+    n: '2..inf',
+    d: '2..inf',
+    X: '(-inf, inf)^(n x d)',
+    w: '(-inf, inf)^d',
+    v: '(-inf, inf)^d',
+    q: '1..inf',
+  },
+  testRanges: { n: '2..6', d: '2..4', X: '[-2, 2]^(n x d)', w: '[-3, 3]^d', v: '[-3, 3]^d', q: '1..4' },
   when: ['q <= d', 'lambdaMin(H) > 0.05'],
   where: { H: "X'*X", G: 'H^-1', 'f(x)': "(x - w)'*H*(x - w)/2", z_i: '0 if i = q else v_i', s: 'w - w_q/G_qq*G_q' },
   symbols: {

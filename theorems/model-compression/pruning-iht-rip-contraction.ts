@@ -20,7 +20,15 @@ export default theorem({
     'delta is the restricted isometry constant of A of the order 3 s: the most by which A changes the squared norm of a unit vector with so many entries.',
   source: ['blumensath2009', 'foucart2013, Theorem 6.18'],
 
-  parameters: { a: '[0.9, 1.1]^5', N: '[-0.1, 0.1]^(5 x 5)', v: '[-2, 2]^5', e: '[-0.2, 0.2]^5', s: '1..2', k: '0..9' },
+  parameters: {
+    a: '[0.9, 1.1]^5',
+    N: '[-0.1, 0.1]^(5 x 5)',
+    v: '(-inf, inf)^5',
+    e: '(-inf, inf)^5',
+    s: '1..2',
+    k: '0..inf',
+  },
+  testRanges: { v: '[-2, 2]^5', e: '[-0.2, 0.2]^5', k: '0..9' },
   where: {
     A: 'diag(a) + N',
     'w_{i<=5}': 'v_i if i <= s else 0',

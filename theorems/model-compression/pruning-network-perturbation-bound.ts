@@ -11,7 +11,8 @@ export default theorem({
   source: 'neyshabur2018, Lemma 2',
   survey: { topic: 'pruning' },
 
-  parameters: { k: '1..4', x: '[-3, 3]^3', w: '[-2, 2]^(k x 9)', u: '[-1, 1]^(k x 9)' },
+  parameters: { k: '1..inf', x: '(-inf, inf)^3', w: '(-inf, inf)^(k x 9)', u: '(-inf, inf)^(k x 9)' },
+  testRanges: { k: '1..4', x: '[-3, 3]^3', w: '[-2, 2]^(k x 9)', u: '[-1, 1]^(k x 9)' },
   where: {
     'W_{l,i<=3,j<=3}': 'w_{l,3*(i - 1)+j}',
     'U_{l,i<=3,j<=3}': 'u_{l,3*(i - 1)+j}',

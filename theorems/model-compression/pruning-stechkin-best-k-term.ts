@@ -10,7 +10,8 @@ export default theorem({
   notes: 'For p = 1 and q = 2 the bound is |x|_1/(2 sqrt(s)). The constant c is below 1, and the best possible.',
   source: 'foucart2013, Theorem 2.5',
 
-  parameters: { d: '1..12', x: '[-1, 1]^d', s: '1..6', p: '[0.5, 2]', q: '[1, 4]' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', s: '1..inf', p: '[0.5, 2]', q: '[1, 4]' },
+  testRanges: { d: '1..12', x: '[-1, 1]^d', s: '1..6' },
   when: 'p < q',
   where: {
     r_i: 'sum_j (1 if |x_j| > |x_i| or |x_j| = |x_i| and j <= i else 0)',

@@ -11,7 +11,8 @@ export default theorem({
   notes: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
   source: 'gupta2015',
 
-  parameters: { d: '1..4', x: '[-3, 3]^d', w: '-12..12^d', q: '2..4' },
+  parameters: { d: '1..4', x: '(-inf, inf)^d', w: '-12..12^d', q: '2..4' },
+  testRanges: { x: '[-3, 3]^d' },
   where: { u: '~ (1..q)^d', s_i: 'q*floor((w_i + u_i - 1)/q)', r_i: 'q*floor(w_i/q + 1/2)' },
   symbols: {
     x: 'inputs',

@@ -17,7 +17,8 @@ export default theorem({
     'on N equally spaced points between two integers. As N grows, this tends to the uniform distribution of the source.',
   source: 'chee2023, Theorem 1 and Lemma 3',
 
-  parameters: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
+  parameters: { n: '1..inf', w: '(-inf, inf)^n', N: '2..inf', c: '(0, inf)^n', A: '(-inf, inf)^(n x n)' },
+  testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
   where: {
     U_ij: 'A_ij if i < j else 0',
     D: 'diag(c)',

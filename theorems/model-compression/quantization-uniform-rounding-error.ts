@@ -10,7 +10,8 @@ export default theorem({
   notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
   source: 'bennett1948',
 
-  parameters: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
+  parameters: { x: '(-inf, inf)', q: '(0, inf)', n: '1..inf' },
+  testRanges: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
   where: { y_i: 'x + q*i/n', r_i: 'q*floor(y_i/q + 1/2)' },
   symbols: {
     x: 'start of the interval',

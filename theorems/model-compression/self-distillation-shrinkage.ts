@@ -13,14 +13,21 @@ export default theorem({
   source: 'mobahi2020',
 
   parameters: {
+    n: '2..inf',
+    d: '(0, inf)^n',
+    A: '(-inf, inf)^(n x n)',
+    z: '(-inf, inf)^n',
+    T: '1..inf',
+    lambda: '(0, inf)^T',
+  },
+  testRanges: {
+    T: '1..12',
     n: '2..3',
     d: '[0.01, 10]^n',
     A: '[-2, 2]^(n x n)',
     z: '[-1, 1]^n',
-    T: '1..inf',
     lambda: '[0.01, 10]^T',
   },
-  testRanges: { T: '1..12' },
   when: ['d_1 <= d_2', '|<V_2, z>| > 0.01'],
   where: {
     V: "expm(A - A')",

@@ -10,7 +10,8 @@ export default theorem({
     'the grid the variance is q^2/6 in the mean, twice the squared error of nearest rounding.',
   source: 'gupta2015',
 
-  parameters: { x: '[-50, 50]', q: '[0.01, 100]', p: 'x/q - floor(x/q)' },
+  parameters: { x: '(-inf, inf)', q: '(0, inf)', p: 'x/q - floor(x/q)' },
+  testRanges: { x: '[-50, 50]', q: '[0.01, 100]' },
   where: { below: 'q*floor(x/q)', variance: '(1 - p)*(x - below)^2 + p*(below + q - x)^2' },
   symbols: {
     x: 'the number that is rounded',

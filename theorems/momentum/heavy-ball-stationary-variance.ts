@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: stochasticHeavyBall,
-  parameters: { beta: '[0, 0.95]', c: '[0.01, 0.99]', eta: 'c*2*(1 + beta)/h' },
+  parameters: { beta: '[0, 1)', c: '(0, 1)', eta: 'c*2*(1 + beta)/h' },
+  testRanges: { beta: '[0, 0.95]', c: '[0.01, 0.99]' },
   symbols: { c: 'step size in units of the longest stable one' },
   claim: 'Var[x] = eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - eta*h))',
   standing: 'conjectured',

@@ -19,8 +19,8 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticHeavyBall({ eta: '(1 - beta)*alpha' }),
-  parameters: { beta: '{0.5, 0.1, 0.9}', h: '(0, 1]', alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))' },
-  testRanges: { T: '1..12' },
+  parameters: { beta: '(0, 1)', h: '(0, 1]', alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))' },
+  testRanges: { T: '1..12', beta: '{0.5, 0.1, 0.9}' },
   where: { start: '2*Delta/(alpha*k)', noise: '((beta + 3*beta^2)/(2*(1 + beta)) + 1)*L*alpha*sigma2' },
   symbols: {
     h: 'step size as a fraction of the largest admissible one',
@@ -30,7 +30,6 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
   proof: {
-    each: ['beta'],
     invariant:
       'gap + beta/(1 - beta)*<∇f(x), x - x-> + L*beta*(1 + 5*beta + 2*beta^2)/(4*(1 + beta)*(1 - beta)^2)*|x - x-|^2 + alpha/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*alpha/2*noise',
     step: {

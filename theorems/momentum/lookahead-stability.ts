@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: ['y = x', 'm times: y = y - eta*∇f(y)', 'x+ = w*y + (1 - w)*x'],
-  parameters: { m: '1..8', w: '[0.05, 0.95]', q: '[0.05, 2]', eta: 'q*limit/h' },
+  parameters: { m: '1..inf', w: '(0, 1)', q: '(0, inf)', eta: 'q*limit/h' },
+  testRanges: { m: '1..8', w: '[0.05, 0.95]', q: '[0.05, 2]' },
   symbols: {
     m: 'inner steps in a round',
     w: 'share of their way that the slow weights go',

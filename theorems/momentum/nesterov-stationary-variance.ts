@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: stochasticNesterov,
-  parameters: { q: '[0.01, 2]', beta: '[0, 0.95]', eta: 'q/h' },
+  parameters: { q: '(0, inf)', beta: '[0, 1)', eta: 'q/h' },
+  testRanges: { q: '[0.01, 2]', beta: '[0, 0.95]' },
   symbols: { q: 'step size times curvature', a: 'what a plain step leaves of the distance' },
   where: { a: '1 - q' },
   claims: {

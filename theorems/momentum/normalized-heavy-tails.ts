@@ -15,8 +15,8 @@ export default theorem({
   source: ['hubler2024', 'liu2024'],
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'noise-moment(p, sigma)'],
   method: ['m+ = g(x) if k = 0 else (1 - a)*m + a*g(x)', 'x+ = x - eta*m+/|m+|'],
-  parameters: { a: '[0.05, 1]', c: '[0.01, 1]', eta: 'c*sqrt(Delta/L)' },
-  testRanges: { T: '1..20' },
+  parameters: { a: '(0, 1]', c: '(0, inf)', eta: 'c*sqrt(Delta/L)' },
+  testRanges: { T: '1..20', a: '[0.05, 1]', c: '[0.01, 1]' },
   when: 'Delta > 0',
   symbols: {
     eta: 'length of a step [X]',

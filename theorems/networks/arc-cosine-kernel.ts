@@ -9,7 +9,8 @@ export default theorem({
     'x)\\,\\mathrm{relu}(w^\\top y)] = \\frac{\\|x\\|\\|y\\|}{2\\pi}(\\sin\\theta + (\\pi - \\theta)\\cos\\theta)$',
   source: 'cho2009',
 
-  parameters: { d: '1..3', x: '[-1, 1]^d', y: '[-1, 1]^d' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', y: '(-inf, inf)^d' },
+  testRanges: { d: '1..3', x: '[-1, 1]^d', y: '[-1, 1]^d' },
   when: ['min(|x|, |y|) > 0.1', 'cos(theta) > -0.7'],
   where: {
     W: '~ normal^(16 x d)',

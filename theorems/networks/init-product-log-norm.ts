@@ -25,7 +25,8 @@ export default theorem({
   source: 'hanin2020',
 
   experiment: signal,
-  parameters: { n: '1..5', N: '1..6' },
+  parameters: { n: '1..inf', N: '1..inf' },
+  testRanges: { n: '1..5', N: '1..6' },
   symbols: {
     n: 'units in a layer',
     N: 'number of layers',

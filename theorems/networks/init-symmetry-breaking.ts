@@ -13,10 +13,24 @@ export default theorem({
   source: 'folklore',
 
   parameters: {
-    ...{ T: '1..inf', d: '1..3', r: '[-1, 1]^(T x d)', e: '[-1, 1]^T', eta: '[0.01, 0.3]' },
-    ...{ m: '2..3', U: '[-1, 1]^(m x d)', v: '[-1, 1]^m' },
+    T: '1..inf',
+    d: '1..inf',
+    r: '(-inf, inf)^(T x d)',
+    e: '[-1, 1]^T',
+    eta: '(0, inf)',
+    m: '2..inf',
+    U: '(-inf, inf)^(m x d)',
+    v: '(-inf, inf)^m',
   },
-  testRanges: { T: '1..10' },
+  testRanges: {
+    T: '1..10',
+    d: '1..3',
+    r: '[-1, 1]^(T x d)',
+    eta: '[0.01, 0.3]',
+    m: '2..3',
+    U: '[-1, 1]^(m x d)',
+    v: '[-1, 1]^m',
+  },
   where: {
     'f_t(A, b)': '<b, tanh(A*r_t/max(1, |r_t|))>',
     W_0: 'U',

@@ -8,7 +8,8 @@ export default theorem({
     'factor $d$ of the best diagonal scaling',
   source: 'vandersluis1969',
 
-  parameters: { n: '2..7', d: '2..5', X: '[-1, 1]^(n x d)', s: '[0.1, 10]^d' },
+  parameters: { n: '2..inf', d: '2..inf', X: '(-inf, inf)^(n x d)', s: '(0, inf)^d' },
+  testRanges: { n: '2..7', d: '2..5', X: '[-1, 1]^(n x d)', s: '[0.1, 10]^d' },
   when: 'lambdaMin(A) > 0.001',
   where: { A: "X'*X/n", D: 'diag(1/sqrt(diag(A)))', S: 'diag(s)', 'kappa(M)': 'lambdaMax(M)/lambdaMin(M)' },
   symbols: {

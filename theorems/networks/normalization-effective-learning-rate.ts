@@ -25,8 +25,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: runs('c^2*eta/(1 - eta*lambda)^(2*k + 1)'),
-  parameters: { h: '[0.05, 1]', eta: 'h*size^2/spread', c: '[0.2, 5]', a: '[0.0005, 0.3]', lambda: 'a/eta' },
-  testRanges: { T: '1..12' },
+  parameters: { h: '(0, inf)', eta: 'h*size^2/spread', c: '(0, inf)', a: '(0, 1)', lambda: 'a/eta' },
+  testRanges: { T: '1..12', h: '[0.05, 1]', c: '[0.2, 5]', a: '[0.0005, 0.3]' },
   symbols: {
     spread: '$M$ largest loss [F]',
     size: '$r$ norm of the weights at the start [X]',

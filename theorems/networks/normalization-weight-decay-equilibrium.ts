@@ -16,8 +16,8 @@ export default theorem({
   source: ['vanlaarhoven2017', 'wan2021'],
   assumes: ['scale-invariant@each'],
   method: decayedGradientDescent,
-  parameters: { h: '[0.05, 2]', eta: 'h*size^2/spread', a: '[0.001, 0.6]', lambda: 'a/eta' },
-  testRanges: { T: '1..20' },
+  parameters: { h: '(0, inf)', eta: 'h*size^2/spread', a: '(0, 1)', lambda: 'a/eta' },
+  testRanges: { T: '1..20', h: '[0.05, 2]', a: '[0.001, 0.6]' },
   where: { U: '|x|*|∇f(x)|', S: 'U*sqrt(eta/(lambda*(2 - eta*lambda)))' },
   symbols: {
     spread: '$M$ largest loss [F]',

@@ -12,7 +12,15 @@ export default theorem({
     'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
   source: ['jacot2018', 'folklore: Landweber iteration'],
 
-  parameters: { n: '1..4', lambda: '[0, 1]^n', S: '[-2, 2]^(n x n)', y: '[-2, 2]^n', eta: '(0, 2)', k: '1..10' },
+  parameters: {
+    n: '1..inf',
+    lambda: '[0, inf)^n',
+    S: '(-inf, inf)^(n x n)',
+    y: '(-inf, inf)^n',
+    eta: '(0, inf)',
+    k: '1..inf',
+  },
+  testRanges: { n: '1..4', lambda: '[0, 1]^n', S: '[-2, 2]^(n x n)', y: '[-2, 2]^n', eta: '(0, 2)', k: '1..10' },
   where: {
     v: "expm(S - S')",
     K: "v'*diag(lambda)*v",

@@ -11,7 +11,8 @@ export default theorem({
   notes: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
   source: 'du2019',
 
-  parameters: { n: '2..4', d: '2..4', r: '[-1, 1]^(n x d)', m: '10..60', delta: '{0.2, 0.1, 0.05}' },
+  parameters: { n: '2..inf', d: '2..inf', r: '(-inf, inf)^(n x d)', m: '10..inf', delta: '(0, 1)' },
+  testRanges: { n: '2..4', d: '2..4', r: '[-1, 1]^(n x d)', m: '10..60', delta: '{0.2, 0.1, 0.05}' },
   when: 'min_i |r_i| > 0.1',
   where: {
     x_i: 'r_i/|r_i|',

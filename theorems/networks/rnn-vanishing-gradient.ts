@@ -12,8 +12,8 @@ export default theorem({
   notes: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
   source: 'pascanu2013, Section 2.1',
 
-  parameters: { n: '1..4', T: '1..inf', W: '[-2, 2]^(n x n)', u: '[-1, 1]^(T x n)', gamma: '[0.25, 1]' },
-  testRanges: { T: '1..12' },
+  parameters: { n: '1..inf', T: '1..inf', W: '(-inf, inf)^(n x n)', u: '(-inf, inf)^(T x n)', gamma: '(0, inf)' },
+  testRanges: { T: '1..12', n: '1..4', W: '[-2, 2]^(n x n)', u: '[-1, 1]^(T x n)', gamma: '[0.25, 1]' },
   when: '|W|_2 > 0.1',
   where: {
     z_t: 'W*h_t + u_{t+1}',

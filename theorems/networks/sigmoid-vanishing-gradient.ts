@@ -9,7 +9,8 @@ export default theorem({
   summary: 'The Jacobian of a sigmoid network has a norm of at most $\\prod_l \\|W_l\\|/4$',
   source: 'bengio1994',
 
-  parameters: { N: '1..6', d: '1..3', x: '[-2, 2]^d', W: '[-4, 4]^(N x d x d)', b: '[-2, 2]^(N x d)' },
+  parameters: { N: '1..inf', d: '1..inf', x: '(-inf, inf)^d', W: '(-inf, inf)^(N x d x d)', b: '(-inf, inf)^(N x d)' },
+  testRanges: { N: '1..6', d: '1..3', x: '[-2, 2]^d', W: '[-4, 4]^(N x d x d)', b: '[-2, 2]^(N x d)' },
   where: {
     h_0: 'x',
     'h_{l+1}': '1/(1 + exp(-W_{l+1}*h_l - b_{l+1}))',

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'constrained'],
   method: dualAveraging,
-  parameters: { h: '[0.1, 10]', eta: 'h * D/(G*sqrt(T))' },
+  parameters: { h: '(0, inf)', eta: 'h * D/(G*sqrt(T))' },
+  testRanges: { h: '[0.1, 10]' },
   when: 'D > 0',
   symbols: { h: 'step in units of the best one' },
   where: { B: '(D^2 + k*eta^2*G^2) / (2*k*eta)' },

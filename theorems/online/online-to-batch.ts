@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'surely-bounded-gradient(G)'],
   method: projectedSgd,
-  parameters: { c: '[0.1, 10]', eta: 'c*R/(G*sqrt(T))' },
-  testRanges: { T: '1..20' },
+  parameters: { c: '(0, inf)', eta: 'c*R/(G*sqrt(T))' },
+  testRanges: { T: '1..20', c: '[0.1, 10]' },
   symbols: { c: 'step size in units of the best one' },
   claims: {
     regret: {

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['players(b)', 'zero'],
   method: ['w = x - eta*A(y)', 'x+ = w - eta*B(x + gamma*(w - x))', 'y+ = x + delta*(x+ - x)', 'y0 = x0'],
-  parameters: { gamma: '[1, 3]', delta: '[1.01, 3]', c: '[0.05, 2.5]', eta: 'c/b' },
+  parameters: { gamma: '[1, 3]', delta: '[1.01, 3]', c: '(0, inf)', eta: 'c/b' },
+  testRanges: { c: '[0.05, 2.5]' },
   symbols: {
     b: 'coupling of the players [F/X^2]',
     c: 'step size times coupling',

@@ -13,6 +13,15 @@ export default theorem({
   source: ['gidel2019', 'bailey2020'],
 
   parameters: {
+    m: '1..inf',
+    n: '1..inf',
+    B: '(-inf, inf)^(m x n)',
+    a: '(-inf, inf)^m',
+    b: '(-inf, inf)^n',
+    c: '(0, 2)',
+    k: '0..inf',
+  },
+  testRanges: {
     m: '1..3',
     n: '1..3',
     B: '[-1, 1]^(m x n)',

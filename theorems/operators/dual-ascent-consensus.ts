@@ -16,8 +16,8 @@ export default theorem({
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'doubly-stochastic', 'mixing(rho)'],
   when: ['n >= 2', 'lambda2 < 1'],
   method: ['x_i+ = prox(f_i/mu, x0 - v_i/mu)', 'v_i+ = v_i + alpha*(x_i+ - sum_j W_ij*x_j+)', 'x+ = mean_i x_i+'],
-  parameters: { s: '[0.01, 10]', mu: 's*L', c: '(0, 2)', alpha: 'c*mu/(1 - lambdaMin)' },
-  testRanges: { T: '1..30' },
+  parameters: { s: '(0, inf)', mu: 's*L', c: '(0, 2)', alpha: 'c*mu/(1 - lambdaMin)' },
+  testRanges: { T: '1..30', s: '[0.01, 10]' },
   where: {
     R: 'sqrt(mean_i |∇f_i(x0)|^2)/mu',
     chi: '(1 - lambdaMin)/(1 - lambda2)',

@@ -10,7 +10,8 @@ export default theorem({
 
   assumes: ['skew(b)@A', 'zero'],
   method: 'x+ = x - eta*(2*A(x) - A(x-))',
-  parameters: { c: '[0.02, 0.9]', eta: 'c/b' },
+  parameters: { c: '(0, inf)', eta: 'c/b' },
+  testRanges: { c: '[0.02, 0.9]' },
   symbols: { b: 'coupling of the players [F/X^2]', c: 'step size times coupling' },
   claims: {
     // At c = 1/2 a double eigenvalue costs half of the digits.

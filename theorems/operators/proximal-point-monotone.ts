@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['monotone@A', 'zero'],
   method: resolventIteration,
-  parameters: { eta: '{0.1, 0.3, 1, 3, 10}' },
+  parameters: { eta: '(0, inf)' },
+  testRanges: { eta: '{0.1, 0.3, 1, 3, 10}' },
   claim: 'moved <= D*sqrt((1 - 1/k)^(k - 1) / k) when k >= 2',
   standing: 'gu2020',
   // Another potential for each T steps, which the rotation that is worst for them leaves as it is.

@@ -15,6 +15,17 @@ export default theorem({
   source: ['arora2018', 'du2018, Theorem 2.2'],
 
   parameters: {
+    N: '2..inf',
+    j: '1..inf',
+    n: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(d x n)',
+    Y: '(-inf, inf)^(d x n)',
+    S: '(-inf, inf)^(N x d x d)',
+    eta: '(0, inf)',
+    k: '1..inf',
+  },
+  testRanges: {
     N: '2..4',
     j: '1..3',
     n: '1..3',

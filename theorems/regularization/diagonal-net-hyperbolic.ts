@@ -12,9 +12,17 @@ export default theorem({
   source: 'woodworth2020, Theorem 1',
 
   parameters: {
-    ...{ n: '1..2', d: '2..3', X: '[-1, 1]^(n x d)', y: '[-1, 1]^n', z: '[-1, 1]^d' },
-    ...{ alpha: '[0.1, 2]', k: '1..60', h: '[0.001, 0.04]', eta: 'h/(1 + alpha^2)' },
+    n: '1..2',
+    d: '2..3',
+    X: '[-1, 1]^(n x d)',
+    y: '[-1, 1]^n',
+    z: '(-inf, inf)^d',
+    alpha: '[0.1, 2]',
+    k: '1..inf',
+    h: '[0.001, 0.04]',
+    eta: 'h/(1 + alpha^2)',
   },
+  testRanges: { z: '[-1, 1]^d', k: '1..60' },
   when: 'n < d',
   where: {
     w_t: 'u_t^2 - v_t^2',

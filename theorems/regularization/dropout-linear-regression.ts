@@ -9,7 +9,15 @@ export default theorem({
     '\\|X_{:j}\\|^2w_j^2$ in expectation',
   source: ['srivastava2014, Section 9.1', 'wager2013'],
 
-  parameters: { n: '1..3', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', p: '[0.1, 0.95]' },
+  parameters: {
+    n: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(n x d)',
+    y: '(-inf, inf)^n',
+    w: '(-inf, inf)^d',
+    p: '(0, 1)',
+  },
+  testRanges: { n: '1..3', d: '1..4', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', p: '[0.1, 0.95]' },
   where: { 'c_{j<=d}': '2^(j - 1)', 'b(s)': 'mod(floor(s/c), 2)', 'P(m)': 'p^|m|_1*(1 - p)^(d - |m|_1)' },
   symbols: {
     n: 'examples',

@@ -9,14 +9,15 @@ export default theorem({
   survey: { topic: 'early-stopping' },
 
   parameters: {
-    n: '1..4',
-    d: '1..4',
-    X: '[-3, 3]^(n x d)',
-    b: '[-2, 2]^d',
-    s: '[0, 2]',
-    t: '[0.01, 100]',
+    n: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(n x d)',
+    b: '(-inf, inf)^d',
+    s: '[0, inf)',
+    t: '(0, inf)',
     lambda: '1/t',
   },
+  testRanges: { n: '1..4', d: '1..4', X: '[-3, 3]^(n x d)', b: '[-2, 2]^d', s: '[0, 2]', t: '[0.01, 100]' },
   where: {
     F: "pinv(X)*(I - expm(-t*X*X'/n))",
     G: "(X'*X + n*lambda*I)^-1*X'",

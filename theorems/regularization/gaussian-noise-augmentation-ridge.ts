@@ -12,7 +12,15 @@ export default theorem({
     'Only the mean and the covariance of the noise count. For C = s^2 I the penalty is n s^2 |w|^2, so training on noisy copies is ridge regression.',
   source: 'bishop1995',
 
-  parameters: { n: '1..3', d: '1..3', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', A: '[-2, 2]^(d x d)' },
+  parameters: {
+    n: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(n x d)',
+    y: '(-inf, inf)^n',
+    w: '(-inf, inf)^d',
+    A: '(-inf, inf)^(d x d)',
+  },
+  testRanges: { n: '1..3', d: '1..3', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', A: '[-2, 2]^(d x d)' },
   when: 'n*d <= 6',
   where: { S: '~ signs^(n x d)', Z: 'S*A', C: "A'*A" },
   symbols: {

@@ -12,8 +12,24 @@ export default theorem({
   source: 'lyu2023, for the phenomenon',
 
   parameters: {
-    ...{ n: '1..3', d: '2..6', X: '[-1, 1]^(n x d)', w: '[-1, 1]^d', a: '[-10, 10]^d' },
-    ...{ k: '1..60', eta: '[0.01, 0.9]', mu: '[0.001, 0.1]' },
+    n: '1..inf',
+    d: '2..inf',
+    X: '(-inf, inf)^(n x d)',
+    w: '(-inf, inf)^d',
+    a: '(-inf, inf)^d',
+    k: '1..inf',
+    eta: '(0, inf)',
+    mu: '(0, inf)',
+  },
+  testRanges: {
+    n: '1..3',
+    d: '2..6',
+    X: '[-1, 1]^(n x d)',
+    w: '[-1, 1]^d',
+    a: '[-10, 10]^d',
+    k: '1..60',
+    eta: '[0.01, 0.9]',
+    mu: '[0.001, 0.1]',
   },
   when: ['n < d', 's > 0.01', 'eta*(mu + |X|_2^2/n) <= 1'],
   where: {

@@ -10,7 +10,8 @@ export default theorem({
   notes: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
   source: ['szegedy2016', 'muller2019'],
 
-  parameters: { d: '2..8', z: '[-6, 6]^d', eps: '[0.01, 0.9]' },
+  parameters: { d: '2..inf', z: '(-inf, inf)^d', eps: '(0, 1)' },
+  testRanges: { d: '2..8', z: '[-6, 6]^d', eps: '[0.01, 0.9]' },
   where: {
     'e_{i<=d}': 'i == 1',
     y: '(1 - eps)*e + eps/d',

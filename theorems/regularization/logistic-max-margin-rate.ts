@@ -14,8 +14,8 @@ export default theorem({
     'order for the logistic loss, whose tail this is, and show that it can’t be improved.',
   source: ['soudry2018', 'ji2021'],
 
-  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..inf', eta: '[0.01, 1]' },
-  testRanges: { T: '1..200' },
+  parameters: { n: '1..inf', d: '1..inf', r: '(-inf, inf)^(n x d)', u: '(-inf, inf)^d', T: '1..inf', eta: '(0, 1]' },
+  testRanges: { T: '1..200', n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', eta: '[0.01, 1]' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

@@ -12,9 +12,17 @@ export default theorem({
   source: 'gunasekar2018, Theorem 1',
 
   parameters: {
-    ...{ n: '1..3', d: '2..4', X: '[-1, 1]^(n x d)', y: '[-2, 2]^n', s: '[-2, 2]^d', u: '[-2, 2]^d' },
-    ...{ k: '1..8', eta: '[0.01, 0.3]', p: '[1.5, 4]' },
+    n: '1..inf',
+    d: '2..inf',
+    X: '[-1, 1]^(n x d)',
+    y: '[-2, 2]^n',
+    s: '[-2, 2]^d',
+    u: '(-inf, inf)^d',
+    k: '1..inf',
+    eta: '[0.01, 0.3]',
+    p: '[1.5, 4]',
   },
+  testRanges: { n: '1..3', d: '2..4', u: '[-2, 2]^d', k: '1..8' },
   when: 'n < d',
   where: {
     z_0: 's',

@@ -10,7 +10,8 @@ export default theorem({
     'Any examples of length at most 1 that a plane through 0 separates. The best length has tanh(eta) = gamma, and gives the factor sqrt(1 - gamma^2) of AdaBoost. Plain gradient descent has the rate 1/k only.',
   source: ['freund1997', 'ji2021'],
 
-  parameters: { n: '1..4', d: '1..3', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', k: '1..12', eta: '[0.01, 2]' },
+  parameters: { n: '1..inf', d: '1..inf', r: '(-inf, inf)^(n x d)', u: '(-inf, inf)^d', k: '1..inf', eta: '(0, inf)' },
+  testRanges: { n: '1..4', d: '1..3', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', k: '1..12', eta: '[0.01, 2]' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

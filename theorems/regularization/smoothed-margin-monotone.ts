@@ -14,7 +14,8 @@ export default theorem({
     'gradients G_i of the margins, and by Euler’s identity the margins are <w, G_i>/L. The loss l sums exp(-margin). ' +
     'The smoothed margin is log(1/l)/|w|^L; it rises for as long as the direction of w turns.',
   source: 'lyu2020, Theorem 4.1 and Lemma 5.1',
-  parameters: { n: '1..4', d: '1..4', w: '[-4, 4]^d', G: '[-3, 3]^(n x d)', L: '1..4' },
+  parameters: { n: '1..inf', d: '1..inf', w: '(-inf, inf)^d', G: '(-inf, inf)^(n x d)', L: '1..inf' },
+  testRanges: { n: '1..4', d: '1..4', w: '[-4, 4]^d', G: '[-3, 3]^(n x d)', L: '1..4' },
   when: 'l < 1',
   where: {
     q: 'G*w/L',

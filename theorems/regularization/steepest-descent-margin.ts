@@ -15,10 +15,16 @@ export default theorem({
   source: ['fan2025', 'zhang2024adam'],
 
   parameters: {
-    ...{ n: '1..4', d: '1..3', z: '[-0.3, 1]^(n x d)', u: '[0.2, 1]^d' },
-    ...{ p: '[1.2, 20]', q: 'p/(p - 1)', eta: '[0.01, 1]', T: '1..inf' },
+    n: '1..inf',
+    d: '1..inf',
+    z: '(-inf, inf)^(n x d)',
+    u: '(-inf, inf)^d',
+    p: '[1.2, 20]',
+    q: 'p/(p - 1)',
+    eta: '(0, inf)',
+    T: '1..inf',
   },
-  testRanges: { T: '1..40' },
+  testRanges: { T: '1..40', n: '1..4', d: '1..3', z: '[-0.3, 1]^(n x d)', u: '[0.2, 1]^d', eta: '[0.01, 1]' },
   when: 'gamma > eps',
   where: {
     'f(x)': 'mean_i exp(-<z_i, x>)',

@@ -11,6 +11,15 @@ export default theorem({
   source: 'loshchilov2019, Propositions 1 to 3',
 
   parameters: {
+    d: '1..inf',
+    w: '(-inf, inf)^d',
+    g: '(-inf, inf)^d',
+    s: '(0, inf)^d',
+    eta: '(0, inf)',
+    lambda: '(0, inf)',
+    c: '(0, inf)',
+  },
+  testRanges: {
     d: '1..5',
     w: '[-3, 3]^d',
     g: '[-3, 3]^d',

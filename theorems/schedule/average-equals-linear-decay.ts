@@ -10,8 +10,8 @@ export default theorem({
     'curved loss it meets others. A moving average with beta = 0.999 anneals about the last thousand steps only, however long the run.',
   source: ['folklore', 'defazio2023schedules'],
 
-  parameters: { T: '1..inf', g: '[-1, 1]^T', w: '[-1, 1]', eta: '[0.01, 1]', beta: '[0, 0.99]' },
-  testRanges: { T: '1..40' },
+  parameters: { T: '1..inf', g: '(-inf, inf)^T', w: '(-inf, inf)', eta: '(0, inf)', beta: '[0, 1)' },
+  testRanges: { T: '1..40', g: '[-1, 1]^T', w: '[-1, 1]', eta: '[0.01, 1]', beta: '[0, 0.99]' },
   where: { x_t: 'x_{t-1} - eta*g_t', x_0: 'w', m_t: 'beta*m_{t-1} + (1 - beta)*x_t', m_0: 'w' },
   symbols: {
     T: 'steps',

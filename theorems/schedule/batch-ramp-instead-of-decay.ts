@@ -15,8 +15,8 @@ export default theorem({
   source: 'meterez2025',
   assumes: ['diagonal-quadratic', 'convex', 'smooth(L)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: ['j = 1..c', 'x+ = x - gamma/c*g(x)', 'y+ = y - gamma*mean_j g_j(y) if mod(k + 1, c) = 0 else y'],
-  parameters: { c: '2..8', q: '(0, 1]', gamma: 'q/L' },
-  testRanges: { T: '1..48' },
+  parameters: { c: '2..inf', q: '(0, 1]', gamma: 'q/L' },
+  testRanges: { T: '1..48', c: '2..8' },
   symbols: {
     c: 'factor by which the rate falls, or the batch grows',
     gamma: '$\\gamma$ step size before that [X^2/F]',

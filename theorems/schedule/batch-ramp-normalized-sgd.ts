@@ -12,7 +12,8 @@ export default theorem({
     'x makes two steps at the rate eta/2 with batches of B, y one at eta/sqrt(2) with both together. As a tends to 0 they agree.',
   source: 'meterez2025',
 
-  parameters: { h: '[0.1, 1]', sigma: '[1, 10]', B: '1..16', eta: '[0.01, 0.5]', x0: '[-2, 2]' },
+  parameters: { h: '(0, inf)', sigma: '(0, inf)', B: '1..inf', eta: '(0, inf)', x0: '(-inf, inf)' },
+  testRanges: { h: '[0.1, 1]', sigma: '[1, 10]', B: '1..16', eta: '[0.01, 0.5]', x0: '[-2, 2]' },
   where: {
     z: '~ signs^2',
     'g_i(w)': 'h*w + sigma/sqrt(B)*z_i',

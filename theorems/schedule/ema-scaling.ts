@@ -22,8 +22,8 @@ export default theorem({
   source: 'busbridge2023',
   assumes: ['lipschitz(G)', 'minimizer'],
   method: averages('rho^B'),
-  parameters: { rho: '[0.5, 0.999]', B: '2..16', h: '[0.0001, 1]', eta: 'h*D/G' },
-  testRanges: { T: '32' },
+  parameters: { rho: '(0, 1)', B: '2..inf', h: '(0, inf)', eta: 'h*D/G' },
+  testRanges: { T: '32', rho: '[0.5, 0.999]', B: '2..16', h: '[0.0001, 1]' },
   when: 'D > 0',
   symbols: {
     rho: '$\\rho$ averaging factor of small steps',

@@ -12,7 +12,8 @@ export default theorem({
 
   assumes: ['isotropic(h)'],
   method: ['x+ = x - eta*∇f(x)', 'y+ = beta*y + (1 - beta)*x+', 'y0 = x0'],
-  parameters: { q: '(0, 2)', beta: '[0, 0.99]', eta: 'q/h' },
+  parameters: { q: '(0, 2)', beta: '[0, 1)', eta: 'q/h' },
+  testRanges: { beta: '[0, 0.99]' },
   symbols: {
     q: 'step size times curvature',
     beta: '$\\beta$ share of the past in the average [1]',

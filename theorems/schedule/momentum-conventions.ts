@@ -13,8 +13,8 @@ export default theorem({
     'keep their old learning rates.',
   source: 'sutskever2013',
 
-  parameters: { T: '2..inf', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
-  testRanges: { T: '2..20' },
+  parameters: { T: '2..inf', d: '1..inf', g: '(-inf, inf)^(T x d)', eta: '(0, inf)^T', beta: '[0, 1)' },
+  testRanges: { T: '2..20', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
   where: {
     v_0: '0_d',
     v_t: 'beta*v_{t-1} + g_t',

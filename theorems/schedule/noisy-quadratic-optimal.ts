@@ -12,8 +12,8 @@ export default theorem({
     'early.',
   source: ['schaul2013', 'wu2018'],
 
-  parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
-  testRanges: { T: '1..7' },
+  parameters: { T: '1..inf', eta: '[0, inf)^T', h: '(0, inf)', D: '(0, inf)', sigma: '(0, inf)' },
+  testRanges: { T: '1..7', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
   where: {
     xi_t: '~ signs',
     x_0: 'D',

@@ -19,8 +19,8 @@ export default theorem({
     'z0 = x0',
     'y0 = x0',
   ],
-  parameters: { c: '[0.05, 1]', q: '(0, 1]', eta: 'q/L' },
-  testRanges: { T: '30' },
+  parameters: { c: '(0, 1]', q: '(0, 1]', eta: 'q/L' },
+  testRanges: { T: '30', c: '[0.05, 1]' },
   symbols: {
     x: 'average of the points z',
     z: 'points that gradient steps lead to',

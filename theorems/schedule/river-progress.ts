@@ -10,7 +10,7 @@ export default theorem({
     'differ in V alone: that is all that a cooldown can gain.',
   source: 'wen2024, for the picture',
 
-  parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', s: '[0.1, 3]', sigma: '[0.1, 3]', a: '[-1, 1]^2' },
+  parameters: { T: '1..inf', eta: '[0, 1]^T', h: '[0.1, 2]', s: '(0, inf)', sigma: '(0, inf)', a: '[-1, 1]^2' },
   where: {
     'f(u)': 'h*u_2^2/2 - s*u_1',
     z: '~ signs^T',
@@ -36,7 +36,7 @@ export default theorem({
   // The first coordinate is deterministic, and no step amplifies the second one.
   samplingBound: '-s*a_1 - s^2*(sum_t eta_t) <= f(w_T) <= -s*a_1 - s^2*(sum_t eta_t) + h*(1 + sigma*(sum_t eta_t))^2/2',
 
-  testRanges: { T: '1..5' },
+  testRanges: { T: '1..5', s: '[0.1, 3]', sigma: '[0.1, 3]' },
   examples: cooldown(),
   mutants: {
     '-s*a_1 - s^2*T*eta_1 + h*V_T/2': {

@@ -14,7 +14,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer', 'additive-noise(sigma2)'],
   method: stochasticGradientDescent({ eta: 'c/(h*(1 + e*c*max(0, k - K)))' }),
-  parameters: { c: '(0, 1]', e: '[0, 0.9]', K: '0..20' },
+  parameters: { c: '(0, 1]', e: '[0, 1)', K: '0..inf' },
+  testRanges: { e: '[0, 0.9]', K: '0..20' },
   where: { eta: 'eta0 = c/h, eta+ = eta/(1 + e*h*eta*(k >= K))', r: 'r0 = 1, r+ = (1 - eta*h)^2*r' },
   symbols: {
     c: 'first step size times curvature',

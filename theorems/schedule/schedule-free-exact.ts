@@ -14,8 +14,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: scheduleFree,
-  parameters: { c: '[0.1, 10]', beta: '[0, 1]', eta: 'c*D/(G*sqrt(T + 1))' },
-  testRanges: { T: '1..30' },
+  parameters: { c: '(0, inf)', beta: '[0, 1]', eta: 'c*D/(G*sqrt(T + 1))' },
+  testRanges: { T: '1..30', c: '[0.1, 10]' },
   symbols: { c: 'rate over its best value' },
   claim: 'gap <= D*G/sqrt(T + 1) * (c + 1/c)/2 when k == T',
   proof: {

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['quadratic', 'convex', 'smooth(L)', 'minimizer'],
   method: scheduleFree,
-  parameters: { beta: '[0, 0.95]', a: '[0.01, 3]', eta: 'a/((1 - beta)*L)' },
-  testRanges: { T: '1..30' },
+  parameters: { beta: '[0, 1)', a: '(0, inf)', eta: 'a/((1 - beta)*L)' },
+  testRanges: { T: '1..30', beta: '[0, 0.95]', a: '[0.01, 3]' },
   symbols: {
     beta: '$\\beta$ share of the average in the point where gradients are taken',
     a: 'step size times (1 - beta) L',

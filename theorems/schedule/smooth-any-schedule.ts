@@ -17,7 +17,8 @@ export default theorem({
   source: 'drori2014',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
-  parameters: { c: '(0, 1]', p: '[0, 3]', b: '[0, 1]' },
+  parameters: { c: '(0, 1]', p: '[0, inf)', b: '[0, 1]' },
+  testRanges: { p: '[0, 3]' },
   symbols: {
     c: 'largest step times L',
     p: 'power of the decay',

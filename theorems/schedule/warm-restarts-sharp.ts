@@ -20,8 +20,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'sharp(s)'],
   method: cycles('q'),
-  parameters: { c: '[1.5, 6]', P: 'ceil(c*G^2/s^2)', q: 'G/(s*sqrt(P + 1))' },
-  testRanges: { T: '40..120' },
+  parameters: { c: '[1, inf)', P: 'ceil(c*G^2/s^2)', q: 'G/(s*sqrt(P + 1))' },
+  testRanges: { T: '40..120', c: '[1.5, 6]' },
   when: 'D > 0',
   symbols: {
     P: 'steps in a cycle',

@@ -19,8 +19,8 @@ export default theorem({
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent({ eta: 'c*D/(G*sqrt(N*Q))*min(1, (T - k)/m)' }),
-  parameters: { T: '2..inf', m: '2..41', c: '[0.2, 5]' },
-  testRanges: { T: '2..40' },
+  parameters: { T: '2..inf', m: '2..inf', c: '(0, inf)' },
+  testRanges: { T: '2..40', m: '2..41', c: '[0.2, 5]' },
   when: 'm <= T + 1',
   where: { N: '2*(T + 1) - m', Q: '1 + log((N - 1)/(m - 1))/2' },
   symbols: {

@@ -12,7 +12,8 @@ export default theorem({
     'In the eigenvectors of the Hessian, with the minimizer 0. The eigenvalues differ and the start has a part along each, so that all n steps are needed.',
   source: ['dixon1972', 'nazareth1979', 'nocedal2006, Theorem 6.4'],
 
-  parameters: { n: '1..6', e: '[0.2, 1]^n', z: '[0.3, 3]^n', phi: '[0, 1]' },
+  parameters: { n: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n', phi: '[0, 1]' },
+  testRanges: { n: '1..6', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
     'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',

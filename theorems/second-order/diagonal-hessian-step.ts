@@ -12,7 +12,15 @@ export default theorem({
   notes: 'The limit is attained when all features are equal.',
   source: 'liu2023sophia, for such steps',
 
-  parameters: { n: '1..3', d: '1..5', A: '[-2, 2]^(n x d)', b: '[-2, 2]^n', x: '[-3, 3]^d', eta: '(0, 2]' },
+  parameters: {
+    n: '1..inf',
+    d: '1..inf',
+    A: '(-inf, inf)^(n x d)',
+    b: '(-inf, inf)^n',
+    x: '(-inf, inf)^d',
+    eta: '(0, 2]',
+  },
+  testRanges: { n: '1..3', d: '1..5', A: '[-2, 2]^(n x d)', b: '[-2, 2]^n', x: '[-3, 3]^d' },
   when: 'lambdaMin(D) > 0.01',
   where: { 'f(w)': '|A*w - b|^2/2', D: 'diag(diag(∇²f(x)))' },
   symbols: { f: 'the loss', A: 'inputs', b: 'labels', x: 'weights', D: 'diagonal of the Hessian', eta: 'step size' },

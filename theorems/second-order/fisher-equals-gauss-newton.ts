@@ -8,7 +8,8 @@ export default theorem({
     'For any network and one example, hence for the mean over any. It holds wherever outputs are the natural parameters of the model.',
   source: ['martens2020', 'pascanu2014'],
 
-  parameters: { m: '2..4', d: '1..4', z: '[-3, 3]^m', J: '[-2, 2]^(m x d)' },
+  parameters: { m: '2..inf', d: '1..inf', z: '(-inf, inf)^m', J: '(-inf, inf)^(m x d)' },
+  testRanges: { m: '2..4', d: '1..4', z: '[-3, 3]^m', J: '[-2, 2]^(m x d)' },
   where: { p: 'exp(z)/sum_j exp(z_j)', 'l_y(u)': 'log(sum_j exp(u_j)) - u_y', g_y: "J'*∇l_y(z)", H: '∇²l_1(z)' },
   symbols: {
     m: 'classes',

@@ -14,6 +14,15 @@ export default theorem({
   source: ['dennis1983, Theorem 10.2.1', 'nocedal2006, Section 10.3'],
 
   parameters: {
+    n: '1..inf',
+    d: '1..inf',
+    A: '(-inf, inf)^(n x d)',
+    B: '(-inf, inf)^(n x d)',
+    c: '(-inf, inf)^n',
+    x: '(-inf, inf)^d',
+    lambda: '[0, inf)',
+  },
+  testRanges: {
     n: '1..4',
     d: '1..3',
     A: '[-3, 3]^(n x d)',

@@ -9,7 +9,8 @@ export default theorem({
     'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
   source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
 
-  parameters: { n: '1..6', m: '1..5', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
+  parameters: { n: '1..inf', m: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n' },
+  testRanges: { n: '1..6', m: '1..5', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
     'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',

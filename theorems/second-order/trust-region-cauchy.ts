@@ -10,7 +10,8 @@ export default theorem({
     'It is the lowest point of the model along -g within the radius R; any step at least as good inherits the bound. The Hessian B may curve down.',
   source: ['powell1970', 'nocedal2006, Lemma 4.3'],
 
-  parameters: { d: '1..5', A: '[-2, 2]^(d x d)', g: '[-2, 2]^d', R: '[0.01, 10]' },
+  parameters: { d: '1..inf', A: '(-inf, inf)^(d x d)', g: '(-inf, inf)^d', R: '(0, inf)' },
+  testRanges: { d: '1..5', A: '[-2, 2]^(d x d)', g: '[-2, 2]^d', R: '[0.01, 10]' },
   when: ['|g| > 0', '|B|_2 > 0'],
   where: {
     B: "A + A'",

@@ -26,14 +26,14 @@ export default theorem({
   assumes: ['finite-sum(n)', 'interpolation', 'convex@each', 'smooth(L)@each', 'minimizer'],
   method: stochasticLineSearch,
   parameters: {
-    c: '{0.5, 0.7, 0.9}',
-    b: '[0.3, 0.7]',
-    h: '[0.05, 20]',
+    c: '[0.5, 1)',
+    b: '(0, 1)',
+    h: '(0, inf)',
     cap: 'h/L',
     m: 'max(1, ceil(log(2*(1 - c)/h)/log(b)))',
     A: 'min(cap, 2*b*(1 - c)/L)',
   },
-  testRanges: { T: '1..3' },
+  testRanges: { T: '1..3', c: '{0.5, 0.7, 0.9}', b: '[0.3, 0.7]', h: '[0.05, 20]' },
   symbols: {
     c: 'share of the slope that a step must gain',
     b: 'factor by which a step that fails is shortened',

@@ -11,14 +11,15 @@ export default theorem({
   source: 'bach2013, Theorem 1',
 
   parameters: {
-    m: '1..3',
-    d: '1..2',
-    X: '[-2, 2]^(m x d)',
-    z: '[-2, 2]^d',
+    m: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(m x d)',
+    z: '(-inf, inf)^d',
     sigma: '[0, 1]',
     n: '1..8',
-    q: '[0.05, 0.9]',
+    q: '(0, 1)',
   },
+  testRanges: { m: '1..3', d: '1..2', X: '[-2, 2]^(m x d)', z: '[-2, 2]^d', q: '[0.05, 0.9]' },
   when: ['R > 0.1', '(2*m)^(n - 1) <= 128'],
   where: {
     R: 'max_j |X_j|',

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'strong-growth(rho)'],
   method: ['j = 1..B', 'x+ = x - eta*mean_j g_j(x)'],
-  parameters: { B: '1..4', eta: '1/(L*(1 + b/B))' },
-  testRanges: { T: '1..3' },
+  parameters: { B: '1..inf', eta: '1/(L*(1 + b/B))' },
+  testRanges: { T: '1..3', B: '1..4' },
   where: { b: 'rho - 1' },
   symbols: {
     B: 'examples in a batch [1]',

@@ -9,7 +9,8 @@ export default theorem({
     'second moment of $O(\\tau^{2 - p})$',
   source: 'zhang2020clipping',
 
-  parameters: { m: '1..5', d: '1..2', x: '[-10, 10]^(m x d)', p: '{1.1, 1.5, 2}', tau: '[0.1, 20]' },
+  parameters: { m: '1..inf', d: '1..inf', x: '(-inf, inf)^(m x d)', p: '(1, 2]', tau: '(0, inf)' },
+  testRanges: { m: '1..5', d: '1..2', x: '[-10, 10]^(m x d)', p: '{1.1, 1.5, 2}', tau: '[0.1, 20]' },
   where: { c_i: 'min(1, tau/|x_i|)', moment: 'mean_i |x_i|^p' },
   symbols: {
     x: 'values of a random vector, each as likely',

@@ -14,7 +14,8 @@ export default theorem({
     'larger threshold helps, and not a smaller step size.',
   source: 'koloskova2023, for the order',
 
-  parameters: { n: '1..6', d: '1..3', y: '[-5, 5]^(n x d)', w: '[0.01, 1]^n', tau: '[0.1, 10]' },
+  parameters: { n: '1..inf', d: '1..inf', y: '(-inf, inf)^(n x d)', w: '(0, inf)^n', tau: '(0, inf)' },
+  testRanges: { n: '1..6', d: '1..3', y: '[-5, 5]^(n x d)', w: '[0.01, 1]^n', tau: '[0.1, 10]' },
   when: ['|g| > 0.001', 'min_i |y_i| > 0'],
   where: {
     p: 'w/|w|_1',

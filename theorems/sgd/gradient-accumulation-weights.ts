@@ -10,7 +10,8 @@ export default theorem({
     'If each micro-batch is divided by its own number of tokens, short ones count too much, and the step can point the ' +
     'wrong way. The error is the covariance of sizes and gradients, over the mean size. Divide by the number of all tokens.',
 
-  parameters: { M: '2..6', d: '1..3', t: '1..100^M', g: '[-1, 1]^(M x d)' },
+  parameters: { M: '2..inf', d: '1..inf', t: '1..100^M', g: '(-inf, inf)^(M x d)' },
+  testRanges: { M: '2..6', d: '1..3', g: '[-1, 1]^(M x d)' },
   where: {
     P: 'sum_m t_m*g_m/sum_m t_m',
     A: 'mean_m g_m',

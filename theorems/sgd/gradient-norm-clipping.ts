@@ -8,7 +8,8 @@ export default theorem({
     'smooth loss is as Lipschitz as the gradient. Normalizing all gradients to one length has neither property.',
   source: ['pascanu2013, for the method', 'folklore: projections are firmly nonexpansive'],
 
-  parameters: { d: '1..5', x: '[-5, 5]^d', y: '[-5, 5]^d', c: '[0.1, 5]' },
+  parameters: { d: '1..inf', x: '(-inf, inf)^d', y: '(-inf, inf)^d', c: '(0, inf)' },
+  testRanges: { d: '1..5', x: '[-5, 5]^d', y: '[-5, 5]^d', c: '[0.1, 5]' },
   where: { u: 'x*c/max(c, |x|)', v: 'y*c/max(c, |y|)' },
   symbols: {
     x: 'a gradient',

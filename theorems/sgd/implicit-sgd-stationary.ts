@@ -13,7 +13,8 @@ export default theorem({
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: implicitSgd,
-  parameters: { q: '[0.01, 100]', eta: 'q/h' },
+  parameters: { q: '(0, inf)', eta: 'q/h' },
+  testRanges: { q: '[0.01, 100]' },
   where: { left: '(1 + q)^(-2*k)' },
   symbols: { q: 'step size times curvature', left: '$r$ what is left of the start' },
   claim: 'E[distSquared] = left*D^2 + (1 - left)*eta*sigma2/(h*(2 + q))',

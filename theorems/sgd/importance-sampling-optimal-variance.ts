@@ -6,7 +6,8 @@ export default theorem({
   notes: 'The estimate is unbiased if index i is sampled with probability p_i.',
   source: ['zhao2015', 'folklore: the inequality of Cauchy and Schwarz'],
 
-  parameters: { n: '1..6', d: '1..3', g: '[-2, 2]^(n x d)', w: '[0.05, 1]^n' },
+  parameters: { n: '1..inf', d: '1..inf', g: '(-inf, inf)^(n x d)', w: '(0, inf)^n' },
+  testRanges: { n: '1..6', d: '1..3', g: '[-2, 2]^(n x d)', w: '[0.05, 1]^n' },
   when: 'min_i |g_i| > 0',
   where: { 'V(p)': 'sum_i p_i*|g_i/(n*p_i) - mean_j g_j|^2', q_i: '|g_i|/sum_j |g_j|' },
   symbols: {

@@ -8,7 +8,8 @@ export default theorem({
     '\\frac{n - B}{n - 1}$ without',
   source: 'cochran1977',
 
-  parameters: { n: '2..4', d: '1..3', g: '[-3, 3]^(n x d)', B: '1..3' },
+  parameters: { n: '2..inf', d: '1..inf', g: '(-inf, inf)^(n x d)', B: '1..3' },
+  testRanges: { n: '2..4', d: '1..3', g: '[-3, 3]^(n x d)' },
   when: ['B <= n', 'n^B <= 27'],
   where: { mu: 'mean_j g_j', sigma2: 'mean_j |g_j - mu|^2', i_b: '~ 1..n', p: '~ permutation^n' },
   symbols: {

@@ -11,13 +11,14 @@ export default theorem({
   source: ['mandt2017', 'folklore: the discrete equation'],
 
   parameters: {
-    d: '1..3',
-    A: '[-0.7, 0.7]^(d x d)',
-    B: '[-1, 1]^(d x d)',
-    u: '[-1, 1]^d',
-    eta: '[0.05, 1.9]',
+    d: '1..inf',
+    A: '(-inf, inf)^(d x d)',
+    B: '(-inf, inf)^(d x d)',
+    u: '(-inf, inf)^d',
+    eta: '(0, inf)',
     k: '1..6',
   },
+  testRanges: { d: '1..3', A: '[-0.7, 0.7]^(d x d)', B: '[-1, 1]^(d x d)', u: '[-1, 1]^d', eta: '[0.05, 1.9]' },
   when: 'k*d <= 6',
   where: {
     H: "A*A'",

@@ -14,13 +14,14 @@ export default theorem({
   source: 'polyak1992',
 
   parameters: {
-    d: '1..3',
-    A: '[-0.7, 0.7]^(d x d)',
-    B: '[-1, 1]^(d x d)',
-    z: '[-2, 2]^d',
-    eta: '[0.05, 1.9]',
+    d: '1..inf',
+    A: '(-inf, inf)^(d x d)',
+    B: '(-inf, inf)^(d x d)',
+    z: '(-inf, inf)^d',
+    eta: '(0, inf)',
     k: '1..7',
   },
+  testRanges: { d: '1..3', A: '[-0.7, 0.7]^(d x d)', B: '[-1, 1]^(d x d)', z: '[-2, 2]^d', eta: '[0.05, 1.9]' },
   when: ['sigmaMin(A) > 0.1', '(k - 1)*d <= 6'],
   where: {
     H: "A*A'",

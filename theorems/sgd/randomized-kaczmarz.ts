@@ -10,7 +10,8 @@ export default theorem({
     'A step projects x on the equation <A_i, x> = b_i, and so multiplies x - x* by P_i. The trace of S is the mean squared distance to the solution. How many equations there are does not enter the rate.',
   source: 'strohmer2009, Theorem 2',
 
-  parameters: { n: '1..6', d: '1..3', A: '[-2, 2]^(n x d)', e: '[-2, 2]^d', k: '0..12' },
+  parameters: { n: '1..inf', d: '1..inf', A: '(-inf, inf)^(n x d)', e: '(-inf, inf)^d', k: '0..inf' },
+  testRanges: { n: '1..6', d: '1..3', A: '[-2, 2]^(n x d)', e: '[-2, 2]^d', k: '0..12' },
   when: ['n >= d', 'sigmaMin(A) > 0.01', 'min_i |A_i| > 0'],
   where: {
     p_i: '|A_i|^2/|A|_F^2',

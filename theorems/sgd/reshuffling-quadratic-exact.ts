@@ -14,7 +14,8 @@ export default theorem({
     'and eta V/(2 h) with replacement. A chosen order can beat reshuffling.',
   source: 'cha2023',
 
-  parameters: { n: '2..4', b: '[-3, 3]^n', h: '[0.1, 10]', q: '[0.001, 1.5]', eta: 'q/h', k: '1..4' },
+  parameters: { n: '2..4', b: '(-inf, inf)^n', h: '(0, inf)', q: '(0, 2)', eta: 'q/h', k: '1..4' },
+  testRanges: { b: '[-3, 3]^n', h: '[0.1, 10]', q: '[0.001, 1.5]' },
   when: ['n + k <= 5', 'V > 0.001'],
   where: {
     g_i: 'b_i - mean_j b_j',

@@ -16,7 +16,8 @@ export default theorem({
 
   assumes: ['falling(b)', 'unbiased', 'additive-noise(sigma2)'],
   method: stochasticGradientDescent,
-  parameters: { q: '[0.01, 2]', eta: 'q/b' },
+  parameters: { q: '(0, inf)', eta: 'q/b' },
+  testRanges: { q: '[0.01, 2]' },
   where: { growth: '(1 + q)^(2*k)' },
   symbols: { q: 'step size times curvature', growth: '$r$ what the steps make of a square' },
   claim: 'E[normSquared] = growth*normSquared0 + eta^2*sigma2*(growth - 1)/((1 + q)^2 - 1)',

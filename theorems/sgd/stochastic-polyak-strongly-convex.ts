@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)'],
   method: stochasticPolyak,
-  parameters: { c: '{0.5, 0.75, 1}', h: '[0.05, 20]', cap: 'h/L' },
-  testRanges: { T: '1..3' },
+  parameters: { c: '[0.5, inf)', h: '(0, inf)', cap: 'h/L' },
+  testRanges: { T: '1..3', c: '{0.5, 0.75, 1}', h: '[0.05, 20]' },
   where: { A: 'min(1/(2*c*L), cap)', noise: '2*cap*S/A' },
   symbols: {
     c: 'caution: longer steps for a smaller one',

@@ -21,8 +21,8 @@ export default theorem({
 
   assumes: ['weakly-convex(rho)', 'lipschitz@set', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd,
-  parameters: { eta: '[0.003/rho, 1/rho]' },
-  testRanges: { T: '1..60' },
+  parameters: { eta: '(0, inf)' },
+  testRanges: { T: '1..60', eta: '[0.003/rho, 1/rho]' },
   symbols: { V: 'gap of the Moreau envelope at the start' },
   where: { V: 'f(prox(f/(2*rho), x0)) + rho*|x0 - prox(f/(2*rho), x0)|^2 - f*' },
   claim: 'E[4*rho^2*mean_{j<k} |x_j - prox(f/(2*rho), x_j)|^2] <= 2*(V + rho*G^2*k*eta^2) / (k*eta) when k >= 1',

@@ -17,8 +17,8 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientFreeDescent,
-  parameters: { q: '[0.001, 1]', s: 'q*D', eta: '1/(4*(d + 4)*L)' },
-  testRanges: { T: '1..40' },
+  parameters: { q: '(0, inf)', s: 'q*D', eta: '1/(4*(d + 4)*L)' },
+  testRanges: { T: '1..40', q: '[0.001, 1]' },
   when: 'D > 0',
   symbols: { s: 'how far the second value is taken [X]', q: 'the same, in units of D' },
   claim: 'E[meanGap] <= 4*(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25 when k >= 1',

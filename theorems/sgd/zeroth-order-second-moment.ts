@@ -13,7 +13,8 @@ export default theorem({
     '3.',
   source: ['nesterov2017', 'folklore'],
 
-  parameters: { d: '1..4', g: '[-2, 2]^d', kappa: '1..3' },
+  parameters: { d: '1..inf', g: '(-inf, inf)^d', kappa: '1..inf' },
+  testRanges: { d: '1..4', g: '[-2, 2]^d', kappa: '1..3' },
   when: '(2*kappa)^d <= 256',
   where: { s: '~ signs^d', j: '~ (1..kappa)^d', u: 'sqrt(kappa)*s if j < 2 else 0' },
   symbols: {

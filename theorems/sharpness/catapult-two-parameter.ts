@@ -12,8 +12,8 @@ export default theorem({
 
   where: { 'f(x)': '(x_1*x_2)^2/2', q: 'eta*|x0|^2' },
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { x0: '[0.1, 3], [0.1, 3]', eta: '[0.01, 20]' },
-  testRanges: { T: '100' },
+  parameters: { x0: '[0.1, 3], [0.1, 3]', eta: '(0, inf)' },
+  testRanges: { T: '100', eta: '[0.01, 20]' },
   when: 'q < 4',
   symbols: { q: 'step size times the sharpness at the start' },
   falseClaims: {

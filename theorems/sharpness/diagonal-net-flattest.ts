@@ -11,7 +11,8 @@ export default theorem({
     'The sharpness is between that trace and an n-th of it.',
   source: 'woodworth2020, for the network',
 
-  parameters: { n: '1..4', d: '1..5', X: '[-2, 2]^(n x d)', u: '[-2, 2]^d', v: '[-2, 2]^d' },
+  parameters: { n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', u: '(-inf, inf)^d', v: '(-inf, inf)^d' },
+  testRanges: { n: '1..4', d: '1..5', X: '[-2, 2]^(n x d)', u: '[-2, 2]^d', v: '[-2, 2]^d' },
   where: {
     w: 'u^2 - v^2',
     y: 'X*w',

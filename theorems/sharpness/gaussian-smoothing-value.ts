@@ -12,7 +12,8 @@ export default theorem({
   source: 'nesterov2017, Theorem 1',
   assumes: ['smooth(L)', 'minimizer'],
   method: ['u ~ normal', 'x+ = x0 + s*u'],
-  parameters: { T: '1..1', q: '[0.05, 3]', s: 'q*D' },
+  parameters: { T: '1..1', q: '(0, inf)', s: 'q*D' },
+  testRanges: { q: '[0.05, 3]' },
   when: 'D > 0',
   symbols: { s: 'width of the blur [X]', q: 's/D' },
   claims: {

@@ -13,8 +13,23 @@ export default theorem({
   source: 'blanc2020, for the effect',
 
   parameters: {
-    ...{ n: '1..4', d: '1..3', X: '[-1, 1]^(n x d)', y: '[-2, 2]^n' },
-    ...{ u: '[-1.5, 1.5]^d', v: '[-1.5, 1.5]^d', s: '[0, 2]', eta: '(0, 0.5]' },
+    n: '1..inf',
+    d: '1..inf',
+    X: '[-1, 1]^(n x d)',
+    y: '(-inf, inf)^n',
+    u: '(-inf, inf)^d',
+    v: '(-inf, inf)^d',
+    s: '[0, inf)',
+    eta: '(0, inf)',
+  },
+  testRanges: {
+    n: '1..4',
+    d: '1..3',
+    y: '[-2, 2]^n',
+    u: '[-1.5, 1.5]^d',
+    v: '[-1.5, 1.5]^d',
+    s: '[0, 2]',
+    eta: '(0, 0.5]',
   },
   where: {
     i: '~ 1..n',

@@ -9,8 +9,8 @@ export default theorem({
   notes: 'Any examples of length at most 1 that a plane through 0 separates. The loss need not fall in each step.',
   source: 'wu2024, Theorem 1',
 
-  parameters: { n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', T: '1..inf', eta: '[0.1, 100]' },
-  testRanges: { T: '1..40' },
+  parameters: { n: '1..inf', d: '1..inf', r: '(-inf, inf)^(n x d)', u: '(-inf, inf)^d', T: '1..inf', eta: '(0, inf)' },
+  testRanges: { T: '1..40', n: '1..5', d: '1..4', r: '[-1, 1]^(n x d)', u: '[-1, 1]^d', eta: '[0.1, 100]' },
   when: 'gamma > 0.01',
   where: {
     z_i: 'sign(<r_i, u>)*r_i/max(1, |r_i|)',

@@ -16,16 +16,24 @@ export default theorem({
   source: ['cohen2021, for the phenomenon', 'folklore: instability by linearization'],
 
   parameters: {
-    d: '1..3',
+    d: '1..inf',
     T: '1..inf',
+    h: '[0, inf)^d',
+    s: '(-inf, inf)^d',
+    w: '(-inf, inf)^(T x d)',
+    eta: '(0, inf)',
+    M: '[0, 1]',
+    r: '(0, inf)',
+  },
+  testRanges: {
+    T: '1..6',
+    d: '1..3',
     h: '[0, 4]^d',
     s: '[-0.1, 0.1]^d',
     w: '[-1, 1]^(T x d)',
     eta: '[0.6, 1]',
-    M: '[0, 1]',
     r: '[0.01, 2]',
   },
-  testRanges: { T: '1..6' },
   where: {
     x_0: 's',
     'x_{t+1}': 'x_t - eta*(diag(h)*x_t + M/2*|x_t|^2*w_{t+1}/max(1, |w_{t+1}|))',

@@ -8,7 +8,8 @@ export default theorem({
     'cycle of two points p and q around a minimum, with p q = 1/eta and p^2 + q^2 = y + 1/eta.',
   source: 'chen2022',
 
-  parameters: { y: '[0.1, 10]', a: '(1, 2]', eta: 'a/y' },
+  parameters: { y: '(0, inf)', a: '(1, 2]', eta: 'a/y' },
+  testRanges: { y: '[0.1, 10]' },
   where: {
     'f(x)': '(x^2 - y)^2/4',
     'G(x)': 'x - eta*∇f(x)',

@@ -19,8 +19,8 @@ export default theorem({
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: sharpnessAwareMinimization,
-  parameters: { h: '(0, 2)', eta: 'h/L', s: '[0.01, 3]', rho: 's*D' },
-  testRanges: { T: '1..40' },
+  parameters: { h: '(0, 2)', eta: 'h/L', s: '(0, inf)', rho: 's*D' },
+  testRanges: { T: '1..40', s: '[0.01, 3]' },
   where: { m: '|x + x- - 2*x*|' },
   symbols: {
     rho: '$\\rho$ radius of the perturbation [X]',

@@ -15,13 +15,14 @@ export default theorem({
 
   parameters: {
     n: '2..4',
-    d: '1..3',
-    z: '[-1.5, 1.5]^(n x d)',
-    s: '[-1, 1]^d',
+    d: '1..inf',
+    z: '(-inf, inf)^(n x d)',
+    s: '(-inf, inf)^d',
     B: '1..3',
     k: '1..3',
-    eta: '[0.05, 2]',
+    eta: '(0, inf)',
   },
+  testRanges: { d: '1..3', z: '[-1.5, 1.5]^(n x d)', s: '[-1, 1]^d', eta: '[0.05, 2]' },
   when: ['B <= n', 'n + k <= 5', '|s| > 0.1'],
   where: {
     H_i: "z_i*z_i'",

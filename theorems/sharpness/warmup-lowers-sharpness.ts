@@ -15,8 +15,8 @@ export default theorem({
 
   where: { 'f(x)': '(x_1*x_2)^2/2' },
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { x0: '[0.1, 3], [0.001, 3]', eta: '[0.1, 20]' },
-  testRanges: { T: '1..200' },
+  parameters: { x0: '[0.1, 3], [0.001, 3]', eta: '(0, inf)' },
+  testRanges: { T: '1..200', eta: '[0.1, 20]' },
   when: 'eta*|x0|^2 <= 3',
   claim: 'eta*|x|^2 <= 1 + (|x0|^2/(2*x0_1*x0_2))^(1/k) when k >= 1',
   standing: 'conjectured: the bound',

@@ -12,7 +12,8 @@ export default theorem({
     'The tests use shrunken means of coin tosses.',
   source: 'bousquet2002, Theorem 12',
 
-  parameters: { n: '5..60', p: '[0.02, 0.98]', m: '[0, 1000]', beta: '1/(n + m)', delta: '{0.2, 0.1, 0.05}' },
+  parameters: { n: '5..inf', p: '(0, 1)', m: '[0, inf)', beta: '1/(n + m)', delta: '(0, 1)' },
+  testRanges: { n: '5..60', p: '[0.02, 0.98]', m: '[0, 1000]', delta: '{0.2, 0.1, 0.05}' },
   where: {
     U: '~ uniform^n',
     Z: 'U < p',

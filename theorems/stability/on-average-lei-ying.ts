@@ -15,9 +15,16 @@ export default theorem({
   source: 'lei2020, Theorem 2',
 
   parameters: {
-    ...{ n: '1..3', m: '2..3', d: '1..2', x: '[-2, 2]^(m x d)', a: '[0, 1]^m', W: '[-2, 2]^(27 x d)' },
-    ...{ L: '[0.1, 10]', gamma: '[0.01, 10]' },
+    n: '1..3',
+    m: '2..3',
+    d: '1..inf',
+    x: '(-inf, inf)^(m x d)',
+    a: '[0, 1]^m',
+    W: '(-inf, inf)^(27 x d)',
+    L: '(0, inf)',
+    gamma: '(0, inf)',
   },
+  testRanges: { d: '1..2', x: '[-2, 2]^(m x d)', W: '[-2, 2]^(27 x d)', L: '[0.1, 10]', gamma: '[0.01, 10]' },
   where: {
     'l(w, z)': 'L*a_z*sum_{j<=d} (1 - cos(w_j - x_{z,j}))',
     'A(s)': 'W_{1 + sum_{j<=n} m^(j - 1)*(s_j - 1)}',

@@ -34,8 +34,8 @@ export default theorem({
   source: 'hardt2016, Section 5',
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'minimizer'],
   experiment: learner,
-  parameters: { m: '{1, 2, 5, 10, 100}', h: '[0.01, 2]', eta: 'h/L' },
-  testRanges: { T: '1..3' },
+  parameters: { m: '1..inf', h: '(0, 2]', eta: 'h/L' },
+  testRanges: { T: '1..3', m: '{1, 2, 5, 10, 100}', h: '[0.01, 2]' },
   symbols: {
     m: 'examples in the sample',
     excess: '$f(\\bar x_T) - f^\\star$ risk of the average iterate above the least [F]',

@@ -13,7 +13,8 @@ export default theorem({
     'apart better than an answer above t s. The left side is exact, and far below delta: less noise would do.',
   source: ['dwork2014, Theorem A.1', 'balle2018', 'balle2018sampling'],
 
-  parameters: { eps: '[0.01, 0.999]', b: '[0.01, 7]', delta: '10^(-b)', q: '[0.001, 1]' },
+  parameters: { eps: '[0.01, 0.999]', b: '[0.01, 7]', delta: '10^(-b)', q: '(0, 1]' },
+  testRanges: { q: '[0.001, 1]' },
   where: {
     s: 'sqrt(2*log(1.25/delta))/eps',
     t: 'eps*s + 1/(2*s)',

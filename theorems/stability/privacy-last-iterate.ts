@@ -23,8 +23,8 @@ export default theorem({
     'a = (1 - c^2)*c^(T - k - 1)',
     'y+ = z + a/(a + (1 - c^(k + 1))*(1 - c^(T - k - 1)))*(x+ - z)',
   ],
-  parameters: { h: '[0.01, 1.9]', eta: 'h/L', c: 'max(0.01, abs(1 - eta*mu), abs(1 - eta*L))' },
-  testRanges: { T: '1..40' },
+  parameters: { h: '(0, 2)', eta: 'h/L', c: 'max(0.01, abs(1 - eta*mu), abs(1 - eta*L))' },
+  testRanges: { T: '1..40', h: '[0.01, 1.9]' },
   where: { S: 'sum_{j<k} |y_{j+1} - z_j|^2' },
   symbols: {
     delta: 'by how much the gradients of the two data sets differ [F/X]',

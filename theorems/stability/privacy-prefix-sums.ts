@@ -12,8 +12,8 @@ export default theorem({
     'The constant is (gamma + log 16)/pi with Euler’s gamma, rounded up.',
   source: ['fichtenberger2022', 'folklore: the sum is Landau’s constant, whose asymptotics are classical'],
 
-  parameters: { T: '1..inf', g: '[-1, 1]^T' },
-  testRanges: { T: '1..40' },
+  parameters: { T: '1..inf', g: '(-inf, inf)^T' },
+  testRanges: { T: '1..40', g: '[-1, 1]^T' },
   where: {
     a_0: '1',
     a_i: '(1 - 1/(2*i))*a_{i-1}',

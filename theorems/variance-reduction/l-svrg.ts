@@ -29,8 +29,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: looplessSvrg,
-  parameters: { m: '2..4', eta: '1/(6*L)' },
-  testRanges: { T: '1..4' },
+  parameters: { m: '2..inf', eta: '1/(6*L)' },
+  testRanges: { T: '1..4', m: '2..4' },
   symbols: { m: 'steps between full gradients, in the mean' },
   claim:
     'E[distSquared + 4*eta^2*m*referenceSpread] <= max(1 - eta*mu, 1 - 1/(2*m))^k*(D^2 + 4*eta^2*m*referenceSpread0)',

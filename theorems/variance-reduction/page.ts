@@ -18,8 +18,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: page,
-  parameters: { m: '1..4', b: '1..2', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)/b)))' },
-  testRanges: { T: '1..4' },
+  parameters: { m: '1..inf', b: '1..2', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)/b)))' },
+  testRanges: { T: '1..4', m: '1..4' },
   symbols: {
     m: 'steps from one full gradient to the next, in the mean',
     b: 'size of the batch',

@@ -8,7 +8,8 @@ export default theorem({
   notes: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
   source: 'yin2023',
 
-  parameters: { n: '2..6', g: '[-3, 3]^n', h: '[-3, 3]^n', alpha: '[-2, 2]' },
+  parameters: { n: '2..inf', g: '(-inf, inf)^n', h: '(-inf, inf)^n', alpha: '(-inf, inf)' },
+  testRanges: { n: '2..6', g: '[-3, 3]^n', h: '[-3, 3]^n', alpha: '[-2, 2]' },
   when: ['V(g) > 0.01', 'V(h) > 0.01'],
   where: {
     'V(v)': 'mean_{i<=n} (v_i - mean_{j<=n} v_j)^2',

@@ -16,8 +16,8 @@ export default theorem({
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: ['i ~ 1..n', 'x+ = x - eta*(∇f_i(x) - ∇f_i(w) + ∇f(w))', 'w+ = x+ if mod(k + 1, m) = 0 else w'],
-  parameters: { m: '1..6', h: '(0, 1]', eta: '2*h/(3*L*m^(2/3))' },
-  testRanges: { T: '1..5' },
+  parameters: { m: '1..inf', h: '(0, 1]', eta: '2*h/(3*L*m^(2/3))' },
+  testRanges: { T: '1..5', m: '1..6' },
   symbols: { m: 'steps in an epoch', h: 'step size as a fraction of the largest admissible one' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
   standing: 'conjectured: the constants',
