@@ -20,7 +20,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
       - run: npm ci
-      - run: npx tsx scripts/site/build.ts
+      - run: npm run docs
         env:
           DOCS_BASE: ${{ vars.DOCS_BASE || '/' }}
       - uses: actions/upload-pages-artifact@v3

@@ -1,6 +1,9 @@
-/** `npm run build`: generates the sources, and bundles the program and the page in one process. */
-await import('./generate.mjs');
-await import('./kernels.mjs');
-await import('./solver.mjs');
-await import('./bundle.mjs');
-await import('./page.mjs');
+/** `npm run build [TARGET...]`: builds the given targets of targets.mjs, by default the program. */
+import { build, TARGETS } from './targets.mjs';
+
+const names = process.argv.slice(2);
+if (!names.every((name) => Object.hasOwn(TARGETS, name))) {
+  console.error(`usage: npm run build [${Object.keys(TARGETS).join('|')}]...`);
+  process.exit(2);
+}
+await build(names.length > 0 ? names : ['program']);

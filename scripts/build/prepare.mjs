@@ -1,19 +1,6 @@
-/** The `prepare` script: builds the program and its type declarations at the same time, and then the Python types from both. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+/** The `prepare` script. A clone needs only the program, but a project that installs boundlab from Git needs the package. */
+import { realpathSync } from 'node:fs';
+import { build, ROOT } from './targets.mjs';
 
-const STAGES = [
-  ['npm run -s generate'],
-  [
-    'npm run -s build && node dist/cli/writeIndex.js',
-    'node node_modules/typescript-native/bin/tsc -p scripts/build/tsconfig.types.json --singleThreaded && node scripts/build/schemas.mjs',
-  ],
-  ['node scripts/build/pythonTypes.mjs'],
-];
-
-const run = async (command) => (await once(spawn(command, { shell: true, stdio: 'inherit' }), 'close'))[0] ?? 1;
-
-for (const commands of STAGES) {
-  const failure = (await Promise.all(commands.map(run))).find((status) => status !== 0);
-  if (failure) process.exit(failure);
-}
+const project = process.env.npm_config_local_prefix ?? ROOT;
+await build([realpathSync(project) === ROOT ? 'program' : 'package']);

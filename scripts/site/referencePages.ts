@@ -26,7 +26,7 @@ Units in brackets are in terms of F (function value) and X (distance).
 const SCHEMAS_INTRODUCTION = `# JSON Schemas
 
 Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run reference\` generates this page from them.
-The files are in \`dist/schemas\` after \`npm ci\`, and under \`/schemas/\` on the documentation site.
+The files are in \`dist/schemas\` after \`npm run build package\`, and under \`/schemas/\` on the documentation site.
 
 A field with \`?\` may be missing. Ignore fields that you do not know: a later version may add some. Renaming or dropping a field needs a new value of \`schema\`, such as \`boundlab/verdict@3\`.`;
 

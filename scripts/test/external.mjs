@@ -1,15 +1,15 @@
 /** `npm run test:external -- NAME [ARGUMENT...]`: runs a check that needs another program. */
 import { spawnSync } from 'node:child_process';
 
-/** For each check, the npm script that builds its inputs, and its command. */
+/** For each check, the targets of the build that it needs, and its command. */
 const CHECKS = {
-  package: { build: 'prepare', command: 'node scripts/test/package.mjs' },
-  python: { build: 'prepare', command: 'bash .ci/python' },
-  notebooks: { build: 'prepare', command: 'node scripts/test/notebooks.mjs' },
-  lean: { build: 'generate', command: 'node --import ./scripts/build/fromSource.mjs scripts/results/lean.mjs' },
-  slurm: { build: 'build', command: 'vitest run --config test/cli/cluster/real.config.ts realSlurm' },
-  kubernetes: { build: 'build', command: 'vitest run --config test/cli/cluster/real.config.ts realKubernetes' },
-  optimizers: { build: 'build', command: 'vitest run --config test/diagnostics/optimizers/real.config.ts' },
+  package: { build: 'package tools', command: 'node scripts/test/package.mjs' },
+  python: { build: 'package tools', command: 'bash .ci/python' },
+  notebooks: { build: 'package tools', command: 'node scripts/test/notebooks.mjs' },
+  lean: { build: 'sources', command: 'tsx scripts/results/lean.mjs' },
+  slurm: { build: 'index', command: 'vitest run --config test/cli/cluster/real.config.ts realSlurm' },
+  kubernetes: { build: 'index', command: 'vitest run --config test/cli/cluster/real.config.ts realKubernetes' },
+  optimizers: { build: 'index', command: 'vitest run --config test/diagnostics/optimizers/real.config.ts' },
 };
 
 const [name, ...args] = process.argv.slice(2);
@@ -19,7 +19,7 @@ if (!Object.hasOwn(CHECKS, name)) {
 }
 
 const { build, command } = CHECKS[name];
-const script = `npm run -s ${build} && ${command} "$@"`;
+const script = `npm run -s build ${build} && ${command} "$@"`;
 const { status, error } = spawnSync('sh', ['-c', script, name, ...args], { stdio: 'inherit' });
 if (error) throw error;
 process.exitCode = status ?? 1;

@@ -10,7 +10,7 @@ import { FileError, systemReason } from './usage.js';
 export const INDEX_PATH = fileURLToPath(new URL('../handbook.json', import.meta.url));
 export const INDEX_WRITER = fileURLToPath(new URL('../cli/writeIndex.js', import.meta.url));
 
-/** Writes the index if it is missing, which happens only in a clone after a rebuild. This parses all theorems. */
+/** Writes the index if it is missing, which happens only in a clone. This parses all theorems. */
 export function ensureIndex(): void {
   // The program that writes it exists only in the bundle.
   if (!existsSync(INDEX_PATH) && existsSync(INDEX_WRITER))
@@ -29,7 +29,7 @@ export function handbook(): HandbookIndex {
     throw new FileError({
       where: INDEX_PATH,
       problem: `cannot read the index of the handbook: ${systemReason(error)}`,
-      advice: 'Run `npm run prepare`.',
+      advice: 'Run `npm run build index`.',
     });
   }
   return index;

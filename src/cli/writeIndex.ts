@@ -8,6 +8,7 @@ import { INDEX_PATH, INDEX_WRITER } from './handbook.js';
 import { FileError } from './usage.js';
 
 function writeIndex(): void {
+  if (process.stderr.isTTY) console.error('Indexing the handbook, once for this build.');
   const program = readFileSync(INDEX_WRITER);
   const index = JSON.stringify(buildIndex());
   if (!program.equals(readFileSync(INDEX_WRITER)))

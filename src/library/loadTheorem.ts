@@ -3,8 +3,8 @@ import { BoundlabError, DefinitionError } from '../common/errors.js';
 import { lazyRecord } from '../common/lazy.js';
 import type { Theorem } from '../simulation/theorem.js';
 
-/** The default export of a file of the handbook. */
-export type DeferredTheorem = () => Theorem;
+/** The default export of a file of the handbook. It is already parsed under tsx, which ignores theorems/tsconfig.json. */
+export type DeferredTheorem = (() => Theorem) | Theorem;
 
 /** The core has the results of the surveys and the classical ones. All other theorems form the supplement. */
 export type Tier = 'core' | 'supplement';
@@ -25,7 +25,7 @@ export function loadTheorems(deferred: Readonly<Record<string, DeferredTheorem>>
 
 function load(id: string, deferred: DeferredTheorem): Theorem {
   try {
-    const theorem = deferred();
+    const theorem = typeof deferred === 'function' ? deferred() : deferred;
     ids.set(theorem, id);
     return theorem;
   } catch (error) {

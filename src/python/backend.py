@@ -1,4 +1,4 @@
-"""Builds the wheel (PEP 517) from this folder and the engine that `npm ci` has built in dist/.
+"""Builds the wheel (PEP 517) from this folder and the engine in dist/, which it first brings up to date.
 
 A standard backend cannot include files from outside this folder without a plugin, and pip would have to download both.
 """
@@ -6,6 +6,8 @@ A standard backend cannot include files from outside this folder without a plugi
 import base64
 import hashlib
 import json
+import shutil
+import subprocess
 import tomllib
 import zipfile
 from pathlib import Path
@@ -24,9 +26,8 @@ def build_sdist(sdist_directory, config_settings=None):
 
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
+    build_engine()
     manifest = ROOT / "dist/cli/serve.files.json"
-    if not all(path.exists() for path in [manifest, ROOT / "dist/handbook.json", HERE / "boundlab/_generated.py"]):
-        raise SystemExit(f"boundlab: the engine is not built. Run `npm ci` in {ROOT} first.")
     version = json.loads((ROOT / "package.json").read_text("utf-8"))["version"]
     info = f"boundlab-{version}.dist-info"
     package = [*sorted((HERE / "boundlab").glob("*.py")), HERE / "boundlab/py.typed"]
@@ -49,6 +50,13 @@ def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
             entry.external_attr = 0o100644 << 16
             wheel.writestr(entry, data, zipfile.ZIP_DEFLATED)
     return wheel_name
+
+
+def build_engine():
+    node = shutil.which("node")
+    if not node or not (ROOT / "node_modules").exists():
+        raise SystemExit(f"boundlab: cannot build the engine. Install Node.js, and run `npm ci` in {ROOT} first.")
+    subprocess.run([node, "scripts/build/build.mjs", "package"], cwd=ROOT, check=True)
 
 
 def metadata(version):

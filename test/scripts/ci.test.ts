@@ -49,7 +49,7 @@ it('runs every Vitest project once, except for the nightly project', () => {
   const { calls } = runWithStubs(report(1, 0), report(1, 0));
   const { scripts } = JSON.parse(read('package.json'));
   const commands = calls.join('\n').replaceAll('npm test', scripts.test);
-  const prefixes = [...commands.matchAll(/vitest run(?: --project "?(\w+)\*)?/g)].map(([, prefix = '']) => prefix);
+  const prefixes = [...commands.matchAll(/vitest run(?: --project "?([\w+]+)\*)?/g)].map(([, prefix = '']) => prefix);
   const projects = [...read('vitest.config.ts').matchAll(/name: '(.*?)'/g)].map(([, name]) => name);
   const selected = prefixes.flatMap((prefix) => projects.filter((name) => name.startsWith(prefix)));
   expect([...selected, 'nightly'].sort()).toEqual(projects.sort());
