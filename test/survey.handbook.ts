@@ -6,6 +6,7 @@ import { listSurvey, selectRows, survey, surveyKey } from '../src/api/survey.js'
 import { requirement } from '../src/problems/assumption.js';
 import { claimStatement } from '../src/simulation/describe.js';
 import { storedCells, storedTable, toStoredCell } from '../src/web/data/storedSurvey.js';
+import { surveyIds, theorems } from '../theorems/index.generated.js';
 import { read } from './docs/pages.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
@@ -49,4 +50,8 @@ it.each(rows)('reproduces the stored row %s', { timeout: 600_000 }, (row) => {
     const expected = rate && { ...rate, fitted: near(rate.fitted), boundSlope: near(rate.boundSlope) };
     expect(toStoredCell(entry), ADVICE).toEqual({ ...evidence, rate: expected });
   }
+});
+
+it('finds every theorem of the survey without parsing the handbook', () => {
+  expect(surveyIds).toEqual(Object.keys(theorems).filter((id) => theorems[id].survey?.length));
 });

@@ -148,3 +148,12 @@ describe('Arena', () => {
     expect(() => arena.floats(MEGABYTE)).toThrow(/arena: expected at most 1048576 bytes of vectors, got 83886/);
   });
 });
+
+it('keeps permanent buffers when a run ends and when cached data is evicted', () => {
+  const arena = new Arena(1 << 24, 0);
+  const first = arena.during(() => arena.permanently(() => arena.copyIn([1, 2])));
+  const second = arena.permanently(() => arena.copyIn([3]));
+  arena.keep(() => arena.floats(1000))();
+  expect([...first, ...second]).toEqual([1, 2, 3]);
+  expect(() => arena.floats((1 << 21) - 2000)).toThrow(RangeError);
+});
