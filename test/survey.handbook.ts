@@ -10,6 +10,7 @@ import { surveyIds, theorems } from '../theorems/index.generated.js';
 import { read } from './docs/pages.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
+import { assertProperty, surveyTheorems } from './support/surveyProperties.js';
 
 const ADVICE = 'Run npm run survey:store -- ROW.';
 
@@ -55,3 +56,5 @@ it.each(rows)('reproduces the stored row %s', { timeout: 600_000 }, (row) => {
 it('finds every theorem of the survey without parsing the handbook', () => {
   expect(surveyIds).toEqual(Object.keys(theorems).filter((id) => theorems[id].survey?.length));
 });
+
+it.each(surveyTheorems())('%s (%s)', (_, id) => assertProperty(id, 20));

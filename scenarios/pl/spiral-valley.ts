@@ -6,7 +6,7 @@ import { scenario } from '../../src/problems/scenario.js';
 
 /**
  * The smoothness and Polyak-Lojasiewicz (PL) constants of `spiral(1)`. The true values are 35.709... and 0.015889...,
- * and test/scenarios/pl.test.ts certifies these bounds.
+ * and test/scenarios/pl.slow.ts certifies these bounds.
  */
 export const SPIRAL_L = 35.71;
 export const SPIRAL_MU = 0.0158;

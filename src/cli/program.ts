@@ -41,7 +41,11 @@ function createProgram(setStatus: (status: number) => void): Command {
     .helpCommand(false)
     .showSuggestionAfterError()
     .exitOverride()
-    .configureOutput({ outputError: () => {}, writeOut: (text) => stdout().write(text) });
+    .configureOutput({
+      outputError: () => {},
+      writeOut: (text) => stdout().write(text),
+      writeErr: (text) => stderr().write(text),
+    });
   for (const { usage, description, examples, details, options, reportsInferred, load } of COMMANDS) {
     const command = addCommand(root, usage).description(description).exitOverride();
     if (details) command.addHelpText('after', `\n${details.join('\n')}`);

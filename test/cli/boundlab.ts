@@ -81,6 +81,10 @@ export function emptyFolder(): string {
 /** The bound in the theorem template. */
 export const BOUND = 'L*D^2 / (4*k*h + 2)';
 
+/** The source of a true theorem whose check takes milliseconds, for tests of options and messages. */
+export const CHEAP_THEOREM = `import { theorem } from 'boundlab';
+export default theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' });`;
+
 /** A search pattern and its replacement. */
 export type Edit = readonly [from: string | RegExp, to: string];
 

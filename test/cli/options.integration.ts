@@ -22,11 +22,6 @@ const INVALID: readonly (readonly [string, string])[] = [
   ],
   ['check gd', 'gd: error: no theorem has this id\n  hint: Did you mean "gd/*"?'],
   [
-    'show extragradient',
-    'extragradient: error: no theorem has this id\n  hint: Closest matches: operators/extragradient-monotone, operators/fast-extragradient, operators/extragradient-bilinear. boundlab list "extragradient" shows what they claim.',
-  ],
-  ['list nothing/*', 'nothing/*: error: no theorem matches this pattern\n  hint: boundlab list shows all.'],
-  [
     'worst-case gd/pl-linear --steps 0',
     'worst case of gd/pl-linear: error: the number of steps must be a positive integer, not 0',
   ],

@@ -60,7 +60,7 @@ it.each([
   `worst-case ${GD} --steps 1 --export`,
   `prove ${GD} --out`,
   `run ${GD} --tight --parquet`,
-  'check gd/pl-linear --quick --workers 1 --junit',
+  'check --where a>1 --claim a^2>=a --quick --workers 1 --junit',
 ])('replaces its own output, whatever the name: %s', async (command) => {
   const folder = emptyFolder();
   const args = [...command.split(' '), 'output'];

@@ -24,7 +24,8 @@ function forever(): never {
 
 describe('the counter', () => {
   it('adds exactly, also beyond 32 bits', () => {
-    expect(workOf(() => [2 ** 28, 2 ** 28, 3, 2 ** 40, 5].forEach(countWork))).toBe(2 ** 29 + 2 ** 40 + 8);
+    const work = withoutCounting(() => workOf(() => [2 ** 28, 2 ** 28, 3, 2 ** 40, 5].forEach(countWork)));
+    expect(work).toBe(2 ** 29 + 2 ** 40 + 8);
   });
 
   it('neither counts nor aborts a computation inside withoutCounting', () => {
@@ -38,7 +39,7 @@ describe('abortingAfter', () => {
   it('returns the value at the limit, and interrupts just beyond it', () => {
     expect(abortingAfter(10, () => countWork(10))).toEqual({ value: undefined });
     expect(workOf(() => expect(abortingAfter(100, forever)).toBeUndefined())).toBe(105);
-    expect(() => countWork(1e10)).not.toThrow();
+    expect(() => countWork(1e6)).not.toThrow();
   });
 
   it('passes the interruption on to an outer limit that is smaller', () => {

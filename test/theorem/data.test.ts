@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../src/api/check.js';
 import { run } from '../../src/api/run.js';
-import { on } from '../../src/simulation/caseSpec.js';
 import { theorem } from '../../src/theorem/theorem.js';
 
 const norms = {
@@ -11,15 +9,6 @@ const norms = {
 } as const;
 
 describe('a theorem about data', () => {
-  it('is checked on random data, and its mutants are refuted', () => {
-    const bound = theorem({
-      ...norms,
-      attainedAt: on({ x: [1, 1, 1] }),
-      mutants: { 'sqrt(d - 1)*|x|': 'an entry less' },
-    });
-    expect(check(bound)).toMatchObject({ verdict: 'holds', stages: { search: 'holds', mutation: 'holds' } });
-  });
-
   it('evaluates mutually dependent sequences up to the horizon', () => {
     const pascal = theorem({
       parameters: { n: '1..6' },

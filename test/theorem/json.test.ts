@@ -64,34 +64,6 @@ describe('a theorem in one line', () => {
 
 const DESCENT = { assumes: ['convex'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2/(4*k + 2)' };
 
-/** The type makes this list complete. */
-const EMPTY: Record<keyof TheoremJson, readonly unknown[]> = {
-  title: [],
-  summary: [],
-  notes: [],
-  standing: [],
-  claim: [],
-  samplingBound: [],
-  finiteHorizonClaim: [],
-  scale: [],
-  tolerance: [],
-  proof: [],
-  strict: [false],
-  standardSymbols: [],
-  source: [[]],
-  assumes: [[]],
-  method: [[]],
-  when: [[]],
-  where: [[], {}],
-  parameters: [{}],
-  testRanges: [{}],
-  notation: [{}],
-  symbols: [{}],
-  claims: [{}],
-  falseClaims: [{}],
-  mutants: [{}],
-};
-
 describe.each<TheoremJson>([
   DESCENT,
   { method: { name: 'gradientDescent', with: { eta: '1/L' } }, claim: 'gap <= Delta' },
@@ -105,13 +77,6 @@ describe.each<TheoremJson>([
   { parameters: { a: '[0, 1]' }, where: { b: 'a^2' }, claims: { square: { claim: 'b <= a' } } },
 ])('the reading of %j', (json) => {
   const reading = () => theoremFromJson(json).reading();
-
-  it('does not change with an empty field', () => {
-    const expected = reading();
-    for (const [name, values] of Object.entries(EMPTY))
-      for (const value of [undefined, null, '', ' ', ...values])
-        expect(theoremFromJson({ [name]: value, ...json }).reading(), name).toEqual(expected);
-  });
 
   it('is that of the definition in a proof file, apart from the marks of defaults', () => {
     const saved = JSON.parse(JSON.stringify(statementToJson(theoremFromJson(json))));

@@ -1,35 +1,12 @@
 /** Tests the `check` command: its text and JSON output, JUnit report and exit statuses. */
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../../src/testing/verdict.js';
-import { byRun } from '../../support/nightly.js';
-import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
-
-const TRUE = ['gd/convex-last-iterate-exact', 'model-compression/stochastic-rounding'];
-const KNOWN_FALSE = 'momentum/heavy-ball-counterexample';
-const MANY = [...TRUE, KNOWN_FALSE, 'gd/pl-linear'];
-
-const withoutTimings = (text: string): string => text.replace(/"seconds":[^,]+/g, '"seconds":0');
+import { emptyFolder, writeTheorem } from '../boundlab.js';
+import { expectOutput, KNOWN_FALSE, TRUE } from './checkFixtures.js';
 
 const STEP = 'x+ = x - ∇f(x)/L';
 const inline = (claim: string): string[] => [STEP, '--assume', 'convex', '--claim', claim];
-
-/** Runs `check` in a folder, and compares its output without timings to a file. */
-async function expectOutput(
-  name: string,
-  args: readonly string[],
-  status: number,
-  folder = emptyFolder(),
-): Promise<void> {
-  const ended = await boundlab(['check', ...args, '--quick', '--quiet'], folder);
-  expect(ended).toMatchObject({ status, stderr: '' });
-  const output = ended.stdout.replace(/\d+\.\d s\)/g, '_ s)');
-  await expect(output).toMatchFileSnapshot(`snapshots/check-${name}.txt`);
-  const prose = output.split('\n').filter((line) => !/boundlab |^ {2}claim \d/.test(line));
-  expect(prose.filter((line) => line.length > 100)).toEqual([]);
-}
 
 describe('the output of boundlab check', () => {
   it('reports a claim without a counterexample as HOLDS', async () => {
@@ -42,101 +19,9 @@ describe('the output of boundlab check', () => {
   it('reports a counterexample, with the inferred assumptions', () =>
     expectOutput('violated', inline('f(x) - f* <= L*D^2/(5*k + 2)'), 1));
 
-  it('gives the reason for an inconclusive verdict', () =>
-    expectOutput('inconclusive', inline('f(x) - f* <= L*D^2 when k < 0'), 3));
-
   it('passes a known false claim that is refuted, and saves no file', async () => {
     const folder = emptyFolder();
     await expectOutput('known-false', [KNOWN_FALSE], 0, folder);
     expect(readdirSync(folder)).toEqual([]);
-  });
-
-  it('summarizes many theorems', () => expectOutput('summary', MANY, 0));
-
-  it('prints one row per theorem with --verbose', () => expectOutput('verbose', [...MANY, '--verbose'], 0));
-
-  it('prints only the unexpected results of many theorems in full', async () => {
-    const folder = emptyFolder();
-    const path = writeTheorem(folder, 'too-small', [[BOUND, 'L*D^2 / (4*k*h + 2.1)']]);
-    await expectOutput('summary-failed', [...MANY, path], 1, folder);
-  });
-
-  it('prints progress on stderr', async () => {
-    const { stderr } = await boundlab(['check', ...TRUE]);
-    expect(stderr).toMatch(/^\[1\/2\] checked \S+ \(.* s\)\n\[2\/2\] checked \S+ \(.* s\)\n$/);
-  });
-});
-
-describe('boundlab check', () => {
-  it('prints one JSON line per verdict, identical for any number of workers', async () => {
-    const ids = [
-      ...byRun({ regular: ['gd/pl-linear'], nightly: ['gd/convex-*', 'model-compression/quantization-*'] }),
-      'sgd/high-probability-azuma',
-      'generalization/massart-finite-class',
-    ];
-    const [one, two] = await Promise.all(['1', '2'].map((n) => boundlab(['check', ...ids, '--json', '--workers', n])));
-    expect(withoutTimings(one.stdout)).toBe(withoutTimings(two.stdout));
-    const verdicts = jsonLines<Verdict>(one);
-    expect(verdicts.length).toBeGreaterThan(byRun({ regular: 2, nightly: 6 }));
-    for (const verdict of verdicts) {
-      expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });
-      expect(verdict.seconds).toBeGreaterThan(0);
-    }
-  });
-
-  it('gives the same output for the same seed, and different output for another', async () => {
-    const [a, b, c] = await Promise.all(
-      ['5', '5', '6'].map((seed) => boundlab(['check', TRUE[0], '--json', '--seed', seed])),
-    );
-    expect(withoutTimings(a.stdout)).toBe(withoutTimings(b.stdout));
-    expect(withoutTimings(a.stdout)).not.toBe(withoutTimings(c.stdout).replace('"seed":6', '"seed":5'));
-  });
-
-  it('puts the explanation of a violation into the JUnit report; exit status 1', async () => {
-    const folder = emptyFolder();
-    const path = writeTheorem(folder, 'too-small', [[BOUND, 'L*D^2 / (4*k*h + 2.1)']]);
-    const junit = join(folder, 'report.xml');
-    const { status, stdout } = await boundlab(['check', path, TRUE[1], '--junit', junit], folder);
-    expect(status).toBe(1);
-    expect(stdout).toContain('1 passed, 1 failed');
-    const xml = readFileSync(junit, 'utf8');
-    expect(xml).toContain('<testsuite name="boundlab" tests="2" failures="1" errors="0" skipped="0"');
-    expect(xml).toContain('<failure message="VIOLATED  too-small">');
-    expect(xml).toContain('boundlab replay too-small.counterexample.json');
-  });
-
-  it('names a mutant that survives; exit status 1', async () => {
-    const folder = emptyFolder();
-    const path = writeTheorem(folder, 'blunt', [["'L*D^2 / (2*k + 1)^2'", "'L*D^2 / (4*k*h + 1)'"]]);
-    const { status, stdout } = await boundlab(['check', path, '--quick'], folder);
-    expect(status).toBe(1);
-    expect(stdout).toMatch(/^MUTANT SURVIVED {2}blunt\.ts .*Mutants +2 of 3 killed/s);
-    expect(stdout).toContain('survived: "L*D^2/(4*k*h + 1)"');
-  });
-
-  it('passes a true claim that declares no mutant', async () => {
-    const folder = emptyFolder();
-    const path = writeTheorem(folder, 'untested', [
-      ['  attainedAt: [worstCase(1, 10), worstCase(0.5, 4)],\n', ''],
-      [/ {2}mutants: .*\n/, ''],
-      [/ {2}without: \{[\s\S]*?\n {2}\},\n/, ''],
-    ]);
-    const { status, stdout } = await boundlab(['check', path, '--quick'], folder);
-    expect(status).toBe(0);
-    expect(stdout).toMatch(/^HOLDS {2}untested\.ts /);
-  });
-
-  it('passes a true one-line theorem, and prints its inferred assumptions on stderr with --json', async () => {
-    const ended = await boundlab(['check', ...inline('gap <= L*D^2/(4*k + 2)'), '--quick', '--json', '--quiet']);
-    expect(ended).toMatchObject({ status: 0, stderr: 'Inferred assumptions: smooth(L), minimizer\n' });
-    expect(jsonLines<Verdict>(ended)).toMatchObject([{ verdict: 'holds' }]);
-  });
-
-  it('reports a run that overflows float64 as a violation', async () => {
-    const folder = emptyFolder();
-    const path = writeTheorem(folder, 'diverging', [["{ h: '(0, 1]'", "{ T: '190..200', h: '[50, 200]'"]]);
-    const { status, stdout } = await boundlab(['check', path, '--quiet'], folder);
-    expect(status).toBe(1);
-    expect(stdout).toMatch(/^VIOLATED {2}diverging\.ts/);
   });
 });

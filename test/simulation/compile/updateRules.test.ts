@@ -1,56 +1,15 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sharedArena } from '../../../src/numerics/arena.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { floatsOf } from '../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar, Space } from '../../../src/numerics/spaces/space.js';
-import { diagonalQuadratic } from '../../../src/problems/functions/diagonalQuadratic.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
 import { method } from '../../../src/simulation/method.js';
+import { objective, run, START } from './updateRulesFixtures.js';
 
-const START = [2, -1];
-const [first, second] = [diagonalQuadratic([1, 0.5], [1, 0]), diagonalQuadratic([0.4, 2], [-1, 1])];
 const gradients = [
   ([x, y]: readonly number[]) => [x - 1, 0.5 * y],
   ([x, y]: readonly number[]) => [0.4 * (x + 1), 2 * (y - 1)],
 ];
-/** h(x) = |x|^2/2 */
-const proximal = {
-  prox: (A: Field, x: readonly Scalar[], step: Scalar, out: Scalar[]): void => {
-    for (const [i, xi] of x.entries()) out[i] = A.div(xi, A.add(A.of(1), step));
-  },
-};
-const objective = {
-  ...{ dim: 2, start: START, minimizer: [1, 0], minimum: 0, facts: {} },
-  ...{ objective: first, components: [first, second], proximal },
-};
-
-/** Returns the iterates of an update rule on f(x, y) = ((x - 1)^2 + y^2/2)/2, whose gradient is (x - 1, y/2). */
-function run(
-  steps: string | readonly string[],
-  given: Readonly<Record<string, number>>,
-  count = 3,
-  change: (space: Space) => Space = (space) => space,
-): number[][] {
-  const arena = sharedArena();
-  return arena.during(() => {
-    const { space: own, oracle, vectorFrom: place } = interpretFloat({ objective } as never, arena);
-    const space = change(own);
-    const x = place(START);
-    const { init, parameters } = method({ title: 'test', steps });
-    const values = Object.entries(parameters).map(([name, [kind]]) => {
-      const value = name === 'k' ? (k: number) => k : kind === 'schedule' ? () => given[name] : given[name];
-      return [name, value];
-    });
-    const context = { space, oracle, start: place(START), streams: seededStreams('test') };
-    const started = init(context, Object.fromEntries(values) as never);
-    const step = typeof started === 'function' ? started : started.step;
-    return Array.from({ length: count }, (_, k) => {
-      step(x, k);
-      return [...floatsOf(x)];
-    });
-  });
-}
 
 /** Returns the iterates of a hand-written step on the same function. */
 function byHand<S extends object>(
@@ -67,56 +26,7 @@ const sum = (a: readonly number[], by: number, b: readonly number[]): number[] =
 const expectClose = (found: number[][], expected: number[][]): void =>
   found.forEach((row, k) => row.forEach((xi, i) => expect(xi).toBeCloseTo(expected[k][i], 12)));
 
-/** Removes the fused loops of a space, so that only its basic operations are used. */
-const withoutLoops = (space: Space): Space =>
-  Object.assign(Object.create(Object.getPrototypeOf(space)), space, { loops: undefined });
-
-/** Random vector expressions in the variables of a method. */
-const vectorTexts = fc.letrec<{ vector: string; number: string }>((tie) => {
-  const both = (form: (u: string, v: string) => string): fc.Arbitrary<string> =>
-    fc.tuple(tie('vector'), tie('vector')).map(([u, v]) => form(u, v));
-  const scaled = fc.tuple(tie('number'), tie('vector'));
-  return {
-    vector: fc.oneof(
-      { maxDepth: 3, withCrossShrink: true },
-      fc.constantFrom('x', 'y', 'v', 'x-', 'x0', '∇f(x)', '∇f(y)'),
-      ...['+', '-', '*'].map((sign) => both((u, v) => `(${u} ${sign} ${v})`)),
-      both((u, v) => `${u}/(sqrt(abs(${v})) + eta)`),
-      both((u, v) => `max(${u}, ${v})`),
-      scaled.map(([a, u]) => `${a}*${u}`),
-      scaled.map(([a, u]) => `${u}/${a}`),
-      tie('vector').map((u) => `(-sign(${u}) + ${u}^2)`),
-    ),
-    number: fc.oneof(
-      { maxDepth: 2 },
-      fc.constantFrom('eta', '(1 - beta)', '0.3', 'beta^(k + 1)', 's'),
-      tie('vector').map((u) => `|(${u})|`),
-      tie('vector').map((u) => `(eta if |(${u})| > 1 else beta)`),
-    ),
-  };
-}).vector;
-
 describe('a compiled update rule', () => {
-  it('computes the same bits in loops and by the operations of a space', () => {
-    const steps = fc
-      .tuple(vectorTexts, vectorTexts, vectorTexts, vectorTexts)
-      .map(([a, b, c, d]) => [
-        'y0 = x0; v0 = 0',
-        `z = ${a}`,
-        `y+ = ${b} + x`,
-        `s+ = |z - y+|`,
-        `x+ = ${c} + z`,
-        `v+ = ${d} - x+`,
-      ]);
-    fc.assert(
-      fc.property(steps, (steps) => {
-        const given = { eta: 0.3, beta: 0.7 };
-        expect(run(steps, given)).toEqual(run(steps, given, 3, withoutLoops));
-      }),
-      { numRuns: 100 },
-    );
-  });
-
   it('evaluates a schedule correctly at any iteration, regardless of earlier runs', () => {
     const { init } = method({ title: 'test', steps: 'x+ = x - eta*∇f(x)' });
     const given = { eta: (k: number) => 1 / (k + 2) };

@@ -266,7 +266,7 @@ describe('sampled claims', () => {
         },
       });
       const text = { experiment: run, claim: 'E[x] = 0', samplingBound: 'x >= 0 and E[x^2] <= 0', scale: '1' };
-      return check('test/mean', theorem(text), library).claims[0]!.verdict;
+      return check('test/mean', theorem(text), library, { runs: 4096 }).claims[0]!.verdict;
     };
     expect(verdictOf(0)).not.toBe('violated');
     expect(verdictOf(1e-6)).toBe('violated');

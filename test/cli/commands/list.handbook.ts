@@ -98,3 +98,13 @@ describe('boundlab builtins', () => {
     expect(stderr).toContain('Some theorems mention it: boundlab list "double descent".');
   });
 });
+
+it.each([
+  [
+    'show extragradient',
+    'extragradient: error: no theorem has this id\n  hint: Closest matches: operators/extragradient-monotone, operators/fast-extragradient, operators/extragradient-bilinear. boundlab list "extragradient" shows what they claim.',
+  ],
+  ['list nothing/*', 'nothing/*: error: no theorem matches this pattern\n  hint: boundlab list shows all.'],
+])('%s: an error on stderr, exit status 2', async (command, message) => {
+  expect(await boundlab(command.split(' '))).toEqual({ status: 2, stdout: '', stderr: `${message}\n` });
+});

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, ONE_ERROR, start, writeText, writeTheorem } from './boundlab.js';
+import { boundlab, CHEAP_THEOREM, emptyFolder, ONE_ERROR, start, writeText } from './boundlab.js';
 
 const CHECK_CLAIM = ['check', 'x+ = x - grad f(x)/L', '--assume', 'convex', '--claim'];
 const ID = 'gd/convex-last-iterate-exact';
@@ -47,8 +47,8 @@ it.each([
   ['in a worker', "import { isMainThread } from 'node:worker_threads'; if (!isMainThread) process.exit(0);", '2'],
 ])('gives status 2 if a theorem file calls process.exit %s', async (_, code, workers) => {
   const folder = emptyFolder();
-  const file = writeTheorem(folder, 'exits', [[/^/, `${code}\n`]]);
-  const { status, stderr } = await start(['check', file, ID, '--workers', workers], folder).ended;
+  const file = writeText(folder, 'exits.ts', `${code}\n${CHEAP_THEOREM}`);
+  const { status, stderr } = await start(['check', file, ID, '--quick', '--workers', workers], folder).ended;
   expect(stderr).toContain('error: the code called process.exit');
   expect(status).toBe(2);
 });

@@ -1,3 +1,4 @@
+/** Tests the diagnosis of recorded optimizers that differ from their papers. */
 import { describe, expect, it } from 'vitest';
 import { examineRecording, type OptimizerVerdict } from '../../../src/diagnostics/optimizers/examine.js';
 import { recordings } from './recordings.js';

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest';
+import type { Verdict } from '../../../src/testing/verdict.js';
+import { byRun } from '../../support/nightly.js';
+import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
+import { expectOutput, KNOWN_FALSE, TRUE, withoutTimings } from './checkFixtures.js';
+
+const MANY = [...TRUE, KNOWN_FALSE, 'gd/pl-linear'];
+
+describe('the output of boundlab check', () => {
+  it('summarizes many theorems', () => expectOutput('summary', MANY, 0));
+
+  it('prints one row per theorem with --verbose', () => expectOutput('verbose', [...MANY, '--verbose'], 0));
+
+  it('prints only the unexpected results of many theorems in full', async () => {
+    const folder = emptyFolder();
+    const path = writeTheorem(folder, 'too-small', [[BOUND, 'L*D^2 / (4*k*h + 2.1)']]);
+    await expectOutput('summary-failed', [...MANY, path], 1, folder);
+  });
+});
+
+describe('boundlab check', () => {
+  it('prints one JSON line per verdict, identical for any number of workers', async () => {
+    const ids = [
+      ...byRun({ regular: ['gd/pl-linear'], nightly: ['gd/convex-*', 'model-compression/quantization-*'] }),
+      'sgd/high-probability-azuma',
+      'generalization/massart-finite-class',
+    ];
+    const [one, two] = await Promise.all(['1', '2'].map((n) => boundlab(['check', ...ids, '--json', '--workers', n])));
+    expect(withoutTimings(one.stdout)).toBe(withoutTimings(two.stdout));
+    const verdicts = jsonLines<Verdict>(one);
+    expect(verdicts.length).toBeGreaterThan(byRun({ regular: 2, nightly: 6 }));
+    for (const verdict of verdicts) {
+      expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });
+      expect(verdict.seconds).toBeGreaterThan(0);
+    }
+  });
+});

@@ -1,0 +1,19 @@
+/** The theorems of the survey as named property tests. */
+import fc from 'fast-check';
+import { listSurvey, type SurveyTheorem } from '../../src/api/survey.js';
+import { property } from '../../src/fastCheck.js';
+import { METHODS, SETTINGS, TOPICS } from '../../src/simulation/surveyPosition.js';
+
+const nameOf = (cell: SurveyTheorem): string =>
+  'method' in cell ? `${METHODS[cell.method]}, ${SETTINGS[cell.setting]}` : TOPICS[cell.topic];
+
+/** Lists the theorems of some rows, each once, with a name such as 'SGD, convex'. Default: all rows. */
+export const surveyTheorems = (rows?: readonly string[]): [name: string, id: string][] =>
+  listSurvey(rows)
+    .filter((cell, i, all) => all.findIndex(({ id }) => id === cell.id) === i)
+    .map((cell) => [nameOf(cell), cell.id]);
+
+/** Tests a theorem's claims on problems and parameters that fast-check draws. */
+export function assertProperty(id: string, numRuns: number): void {
+  fc.assert(property(id), { numRuns });
+}
