@@ -9,7 +9,10 @@ export function listFiles(root, paths) {
     const found = statSync(join(root, path), { throwIfNoEntry: false });
     if (!found?.isDirectory()) return found ? [path] : [];
     const names = readdirSync(join(root, path)).filter((name) => !name.startsWith('.') && name !== '__pycache__');
-    return listFiles(root, names.sort().map((name) => `${path}/${name}`));
+    return listFiles(
+      root,
+      names.sort().map((name) => `${path}/${name}`),
+    );
   });
 }
 

@@ -26,7 +26,9 @@ const clone = mkdtempSync(join(base, 'boundlab-clone-'));
 process.on('exit', () => {
   for (const path of [folder, clone]) rmSync(path, { recursive: true, force: true });
 });
-const notCopied = ['.git', 'node_modules', 'scripts/tools', 'report', 'release', 'docs/.vitepress'].map((name) => join(root, name));
+const notCopied = ['.git', 'node_modules', 'scripts/tools', 'report', 'release', 'docs/.vitepress'].map((name) =>
+  join(root, name),
+);
 cpSync(root, clone, { recursive: true, filter: (path) => !notCopied.includes(path) });
 symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
 

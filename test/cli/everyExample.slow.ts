@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { exampleFiles } from '../docs/pages.js';
 import { everyNth } from '../support/nightly.js';
-import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES } from './examples.js';
+import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES, withoutLongSearch } from './examples.js';
 
 const folder = new ExampleFolder();
 
@@ -13,7 +13,7 @@ describe('each documented command', () => {
     'boundlab %s',
     { timeout: 120_000 },
     async (line) => {
-      const ended = await folder.run(line);
+      const ended = await folder.run(withoutLongSearch(line));
       expect(ended, ended.stderr).toMatchObject({
         status: expectedStatus(line),
         stderr: expect.not.stringContaining('    at '),

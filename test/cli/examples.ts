@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { COMMANDS } from '../../src/cli/commandTable.js';
 import { isGenerated, read, SITE_PAGES } from '../docs/pages.js';
+import { byRun } from '../support/nightly.js';
 import { boundlab, type Ended, MAIN } from './boundlab.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -73,6 +74,12 @@ export const DOC_EXAMPLES = runnable(
 /** Examples pass, except for replays of a counterexample and commands that a page shows with the verdict VIOLATED. */
 export const expectedStatus = (line: string): number =>
   line.startsWith('replay ') || PAGES.some((page) => page.includes(`boundlab ${line}\nVIOLATED`)) ? 1 : 0;
+
+/** Makes a check quick, since a test of its exit status needs no long search. The nightly run takes it as written. */
+export function withoutLongSearch(line: string): string {
+  const hasDefaultEffort = line.startsWith('check ') && !/--(quick|level|budget|evaluations|out)\b/.test(line);
+  return hasDefaultEffort ? byRun({ regular: `${line} --quick`, nightly: line }) : line;
+}
 
 /** Splits a command into arguments as a shell does. Only quotes are supported, which is enough for the examples. */
 export const splitWords = (line: string): string[] =>

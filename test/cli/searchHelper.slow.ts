@@ -29,7 +29,7 @@ const descent = method({
 export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: descent,
-  parameters: { eta: '1/L' },
+  parameters: { eta: '1/L', T: '1..8' },
   claim: 'gap <= L*D^2/(2*k + 2)',
 });
 `;

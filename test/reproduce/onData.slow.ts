@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { on, theorem } from '../../src/api/definers.js';
 import { loadFashionMnist } from '../../src/api/node/fashionMnist.js';
-import { reproduce } from '../../src/api/reproduce.js';
 import { explainReproduction } from '../../src/format/reproduction.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { stream } from '../../src/numerics/random.js';
@@ -15,6 +14,7 @@ import { coordinateSigns, spectralDented } from '../../src/scenarios.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { testAssumption } from '../../src/simulation/validateScenario.js';
 import { library } from '../support/library.js';
+import { measureRate } from './measureRate.js';
 
 const data = loadFashionMnist();
 const few = { ...data, rows: data.rows.slice(0, 100) };
@@ -109,7 +109,7 @@ it('labels estimated constants, and reports no violation from them', () => {
       sweep: { k: [10, 1e4] },
     },
   });
-  const result = reproduce(falseBound, { data: 'fashion-mnist', model: 'mlp' });
+  const result = measureRate(falseBound, { data: 'fashion-mnist', model: 'mlp' });
   expect(result.points.every(({ measured, bound }) => measured! > bound!)).toBe(true);
   expect(result).toMatchObject({ status: 'measured', data: { constants: 'estimated' } });
   expect(explainReproduction(result)).toMatch(/is not a\s+violation[\s\S]*ESTIMATED/);

@@ -9,7 +9,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { FIELDS, type TheoremForm } from '../../src/web/session/askProtocol.js';
 import { boundlab, writeText } from '../cli/boundlab.js';
-import { PAGES, splitWords } from '../cli/examples.js';
+import { PAGES, splitWords, withoutLongSearch } from '../cli/examples.js';
 import { hasChromium, startChromium } from '../support/browser.js';
 
 const COMMANDS = [...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? []))];
@@ -72,7 +72,8 @@ it('finds ten inline examples of check in the documentation, three of them stoch
 });
 
 describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
-  it.each(COMMANDS)('gives the verdict of boundlab check %s', async (command) => {
+  it.each(COMMANDS)('gives the verdict of boundlab check %s', async (documented) => {
+    const command = withoutLongSearch(`check ${documented}`).slice('check '.length);
     await enter(formOf(command));
     const { stdout } = await boundlab(['check', ...splitWords(command), '--quiet'], folder);
     expect(await verdict()).toBe(stdout.split('  ')[0]);
