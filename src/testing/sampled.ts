@@ -25,7 +25,7 @@ import {
   rowIndices,
 } from '../simulation/comparisonRecords.js';
 import type { Ensemble } from '../simulation/ensemble.js';
-import { buildSetup, floatField, measuredSymbols, type TestCase } from '../simulation/experiment.js';
+import { buildSetup, floatField, measuredSymbols, roughField, type TestCase } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../simulation/theorem.js';
@@ -189,17 +189,21 @@ function sampleUntilDecided(
 
 /** Returns the number of standard errors by which a mean or a frequency violates its bound. */
 function errorsBeyond(estimate: SampledMean | Tally): number {
+  if (estimate instanceof SampledMean && 'variance' in estimate.claim.knowledge) return sampleErrorsBeyond(estimate);
   const { mean, lower, upper } = estimate.assess(0);
   const is = estimate instanceof SampledMean ? estimate.claim.is : '<=';
   if (is === '=') return 0;
   const [excess, width] = is === '>=' ? [1 - mean, upper - mean] : [mean - 1, mean - lower];
   // A deterministic value has the standard error 0, so a rounding error would look significant.
-  if (!(excess > ROUNDING.precise)) return 0;
-  if (estimate instanceof Tally || !('variance' in estimate.claim.knowledge)) return (Z_LIMIT * excess) / width;
-  // The confidence limits use the declared variance, and a loose one would hide any excess.
-  const { n, sd } = moments(estimate.ratios());
-  const rounding = estimate.claim.floor / Math.sqrt(estimate.claim.knowledge.variance);
-  return excess > rounding ? (excess * Math.sqrt(n)) / sd : 0;
+  return excess > ROUNDING.precise ? (Z_LIMIT * excess) / width : 0;
+}
+
+/** The same with the variance of the sample. The confidence limits use the declared one, which may hide any excess. */
+function sampleErrorsBeyond({ values, claim: { is, bound, margin, floor } }: SampledMean): number {
+  const { n, mean, sd } = moments(values);
+  const deviation = { '<=': mean - bound, '>=': bound - mean, '=': Math.abs(mean - bound) }[is];
+  const excess = deviation - floor - margin * Math.max(Math.abs(bound), sd);
+  return excess > 0 ? (excess * Math.sqrt(n)) / sd : 0;
 }
 
 /** Describes a mean that exceeds its bound by many standard errors, but not significantly. */
@@ -554,6 +558,20 @@ function roundingOf({ underTest }: TestRunner, { instance }: TestCase): number {
   return oracle && !oracle.over ? ROUNDING.rough : ROUNDING.precise;
 }
 
+/** @throws {@link DefinitionError} if the probability is undefined, and not only by an overflow as in exp(n)*exp(-2*n). */
+function failureProbability(formula: Expr, scope: ReturnType<typeof rowScope>, where: string): number {
+  const delta = floatField.toNumber(compile(formula, floatField)(scope));
+  if (!Number.isNaN(delta)) return delta;
+  const values = freeSymbols(formula).map((symbol) => [symbol, roughField.of(floatField.toNumber(scope[symbol]))]);
+  const withoutOverflow = roughField.toNumber(compile(formula, roughField)(Object.fromEntries(values)));
+  if (!Number.isNaN(withoutOverflow)) return withoutOverflow;
+  throw new DefinitionError({
+    where,
+    problem: 'the bound on the probability is undefined for admissible parameters',
+    advice: 'Check the range of the parameters.',
+  });
+}
+
 /** Tallies of the event that the claim fails: in each compared row, or in any row of a run. */
 function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const where = `theorem ${runner.underTest.id}`;
@@ -563,9 +581,7 @@ function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: Expr }>;
-  const delta = A.toNumber(compile(quantifier.delta, A)(rowScope(scope, ensemble.rows(0)[0] ?? {}, A)));
-  // A bound such as exp(n)*exp(-2*n) is NaN if a factor overflows.
-  if (Number.isNaN(delta)) return [];
+  const delta = failureProbability(quantifier.delta, rowScope(scope, ensemble.rows(0)[0] ?? {}, A), where);
   const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const all = scopeOf(ensemble.rows(run)[index]);
     const floor = test.floor(ensemble.roundingErrors[index] ?? {});

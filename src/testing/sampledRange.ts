@@ -1,6 +1,6 @@
 /** Determines the range and the moments of a sampled quantity, and handles the values that leave that range. */
 
-import { MissingSamplingBound } from '../common/errors.js';
+import { DefinitionError, MissingSamplingBound } from '../common/errors.js';
 import { literal } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { comparisonRecords } from '../simulation/comparisonRecords.js';
@@ -35,8 +35,14 @@ export function evaluateSamplingBound(
   if (secondMoment && (range || isNonNegative)) return { secondMoment: evaluate(secondMoment) };
   // Whatever the sign, the second moment bounds the variance.
   const spread = variance ?? secondMoment;
-  if (spread) return { variance: Math.max(evaluate(spread), floor ** 2, Number.MIN_VALUE) };
-  return { range: range ? [evaluate(range[0]), evaluate(range[1])] : [0, Infinity] };
+  if (!spread) return { range: range ? [evaluate(range[0]), evaluate(range[1])] : [0, Infinity] };
+  const declared = evaluate(spread);
+  if (declared >= -floor) return { variance: Math.max(declared, floor ** 2, Number.MIN_VALUE) };
+  throw new DefinitionError({
+    where: 'samplingBound',
+    problem: `the bound on the moment is ${declared} for admissible parameters`,
+    advice: 'Give a nonnegative bound.',
+  });
 }
 
 /** After one value has left its range by a rounding error, others may do so by this multiple of that error. */

@@ -12,6 +12,7 @@ it.each([
   ['P[1/n*sum_{i=1}^n z_i - 1/2 >= eps] <= exp(-2*n*eps^2)', 'holds', COINS],
   ['P[z >= t] <= exp(-t^2/2)', 'holds', GAUSSIAN],
   ['P[z >= 0] <= exp(-1000 - t)', 'violated', GAUSSIAN],
+  ['P[z >= 0] <= exp(1000 + t)*exp(-1002 - t)', 'violated', GAUSSIAN],
   ['E[z^2] <= 2*exp(t^4)', 'holds', GAUSSIAN],
 ])('%s: %s', (claim, verdict, where) => {
   expect(verdictOf(where, claim)).toBe(verdict);
@@ -28,4 +29,8 @@ it('does not pass a claim whose bounds are all too small to confirm', () => {
 
 it('rejects a probability that is written as 0', () => {
   expect(() => verdictOf(GAUSSIAN, 'P[z >= t] <= 0')).toThrow('not strictly between 0 and 1');
+});
+
+it('rejects a probability that is undefined on a part of the hypotheses', () => {
+  expect(() => verdictOf(GAUSSIAN, 'P[z >= t] <= sqrt(1 - t) + 0.5')).toThrow('undefined for admissible');
 });

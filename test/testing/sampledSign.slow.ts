@@ -77,3 +77,18 @@ it.each([
     expect(checked('X', where, samplingBound).verdict).toBe('holds');
   },
 );
+
+it('rejects a negative variance', () => {
+  expect(() => checked('z', [], 'Var[z] <= -1')).toThrow('Give a nonnegative bound');
+});
+
+it.each(['E[X^2] <= 10^6', 'Var[X] <= 10^6'])(
+  'does not pass a false equality under the loose bound %s',
+  (samplingBound) => {
+    const where = ['1 <= a <= 2', 'z ~ N(0, 1)', 'X = a + z'];
+    const verdictOf = (claim: string) =>
+      check(theorem({ where, claim, samplingBound }), { quick: true, runs: 16_384 }).verdict;
+    expect(verdictOf('E[X] = a')).toBe('holds');
+    expect(verdictOf('E[X] = 2*a')).toBe('inconclusive');
+  },
+);
