@@ -50,6 +50,7 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
 const programs: Readonly<Record<string, string>> = {
   'asked-proofs': 'bench/askedProofs.ts',
   'missing-proofs': 'bench/proofReasons.ts',
+  power: 'bench/power.ts',
   'proof-search': 'bench/proofSearch.ts',
   rates: 'bench/rates.ts',
 };

@@ -122,6 +122,15 @@ const SETTING_FIELDS = [
 const pick = (fields: object, names: readonly string[]) =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => names.includes(name)));
 
+/** Returns a definition without its method, sources, proofs and test cases. */
+export function hypothesesAndClaims(spec: TheoremSpec<Rules>): TheoremSpec<Rules> {
+  const claims = Object.entries(spec.claims ?? {}).map(([name, claim]) => [name, pick(claim, CLAIM_FIELDS)]);
+  return {
+    ...pick(spec, [...SETTING_FIELDS, ...CLAIM_FIELDS]),
+    ...(spec.claims && { claims: Object.fromEntries(claims) }),
+  };
+}
+
 const conjectures = new WeakSet<Theorem>();
 
 /** Tests whether the claims of a theorem were taken over from another method. */
@@ -131,13 +140,7 @@ export function withMethod(original: Theorem, method: MethodText): AdaptableTheo
   const spec = specOf(original);
   if (!spec?.method)
     throw new DefinitionError({ where: original.title, problem: 'the theorem has no method to replace' });
-  const claims = Object.entries(spec.claims ?? {}).map(([name, claim]) => [name, pick(claim, CLAIM_FIELDS)]);
-  const conjecture = theorem({
-    ...pick(spec, [...SETTING_FIELDS, ...CLAIM_FIELDS]),
-    ...(spec.claims && { claims: Object.fromEntries(claims) }),
-    title: 'Your method',
-    method,
-  } as TheoremSpec<Rules>);
+  const conjecture = theorem({ ...hypothesesAndClaims(spec), title: 'Your method', method });
   conjectures.add(conjecture);
   return conjecture;
 }
