@@ -25,6 +25,7 @@ export interface Coefficients {
 export function computeCoefficients(piece: Piece, family: Family, term: Term, instance: Instance): Coefficients {
   const { scale, d, kappa } = instance;
   const shape = {
+    D: unitLength(instance),
     knot: instance.knot * unitLength(instance),
     // The PL constant is proportional to tail^2.
     tail: Math.max(instance.tail, 1 / Math.sqrt(kappa)),

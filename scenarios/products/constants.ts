@@ -25,7 +25,7 @@ export function deriveFacts(coefficients: Coefficients): Facts {
   if (groups.length > 1) Object.assign(facts, sumFacts(coefficients, mean.weight));
   if (!facts.minimizer) return facts;
   if (facts.convex) return { ...facts, proximable: [] };
-  const growsQuadratically = isSmooth(sides) && sides.every((side) => lastCurvature(side) > 0);
+  const growsQuadratically = isSmooth(sides) && sides.every((side) => leastSecant(side) > 0);
   return growsQuadratically ? { ...facts, ...growthFacts(coefficients, mean.weight) } : facts;
 }
 
@@ -88,13 +88,15 @@ function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
   return facts;
 }
 
+/** Returns the infimum of phi'(u)/u. */
+function leastSecant(side: HalfLine): number {
+  const { slope } = piecewiseQuadratic(side);
+  return Math.min(lastCurvature(side), ...side.knots.map((u) => slope(u) / u));
+}
+
 /** Both constants follow from phi'(u) >= secant*u and phi(u) <= curvature*u^2/2 on each side. */
 function growthFacts({ sides, spectrum }: Coefficients, meanWeight: number): Facts {
-  const bounds = sides.map((side) => {
-    const { slope } = piecewiseQuadratic(side);
-    const secant = Math.min(lastCurvature(side), ...side.knots.map((u) => slope(u) / u));
-    return { secant, curvature: largestCurvature([side]) };
-  });
+  const bounds = sides.map((side) => ({ secant: leastSecant(side), curvature: largestCurvature([side]) }));
   const mu = Math.min(...bounds.map(({ secant, curvature }) => secant ** 2 / curvature));
   const gamma = Math.min(...bounds.map(({ secant, curvature }) => (2 * secant) / curvature));
   return {

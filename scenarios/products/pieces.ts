@@ -2,13 +2,15 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import type { HalfLine } from '../../src/problems/functions/piecewiseQuadratic.js';
-import type { Row } from './fields.js';
+import type { FieldName, Row } from './fields.js';
 
 export interface Piece extends Row {
   /** The properties of f that are not derived from the knots and curvatures. */
   readonly facts?: Facts;
+  /** The scalings that differ from the usual ones. A piece that has some is left out of the ordinary random tests. */
+  readonly scaling?: Partial<Record<FieldName, readonly [number, number]>>;
   /** Returns one side of phi, with the steepness c in (0, 1]. The signs of its curvatures must be fixed. */
-  side(c: number, shape: { readonly knot: number; readonly tail: number }): HalfLine;
+  side(c: number, shape: { readonly knot: number; readonly tail: number; readonly D: number }): HalfLine;
 }
 
 export const PIECES: Readonly<Record<string, Piece>> = {
@@ -38,6 +40,14 @@ export const PIECES: Readonly<Record<string, Piece>> = {
     title: 'Non-convex well with flat shoulders',
     fields: ['asymmetry', 'knot', 'tail'],
     side: (c, { knot, tail }) => ({ knots: [knot, knot * (2 - tail)], curvatures: [c, -c, 0] }),
+  },
+  'double-well': {
+    title: 'Double well, started at its local maximum',
+    fields: ['asymmetry'],
+    // The run starts on the steeper side, and the wells are wide enough to hold it against the noise.
+    scaling: { D: [0.5, 1], asymmetry: [0, 1] },
+    // The slope vanishes at D and at 1.5*D. Workers that fall into different wells have a mean that is not stationary.
+    side: (c, { D }) => ({ knots: [D / 2, 1.25 * D], curvatures: [c, -c, c] }),
   },
   'kinked-parabola': {
     title: 'Parabola with a kink',

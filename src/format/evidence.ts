@@ -67,9 +67,10 @@ function testLines(verdict: Verdict): string[] {
   const asserted = assertedClaims(verdict);
   const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
   const longest = Math.max(search?.maxIterations ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
-  const { maxDimension = 0, maxConditionNumber = 0, maxIntegers = {} } = search ?? {};
+  const { maxDimension = 0, maxConditionNumber = 0, maxWorkers = 0, maxIntegers = {} } = search ?? {};
   const sizes = [
     ...(longest > 1 ? [plural(longest, 'iteration')] : []),
+    ...(maxWorkers > 1 ? [plural(maxWorkers, 'worker')] : []),
     ...(maxDimension > 1 ? [`dimension ${formatCount(maxDimension)}`] : []),
     ...Object.entries(maxIntegers).map(([name, value]) => `${name} = ${formatCount(value)}`),
     ...(maxConditionNumber > 1 ? [`condition number ${formatNumber(maxConditionNumber, 2)}`] : []),
@@ -201,7 +202,7 @@ export function warnings(verdict: Verdict): string[] {
   return [
     ...verdict.claims.flatMap(({ index, vacuous }) =>
       vacuous
-        ? `${claimPrefix(verdict, index)}vacuous in the tested range: the tests also pass for a method that does not move, and for one that steps uphill`
+        ? `${claimPrefix(verdict, index)}vacuous in the tested range: the tests also pass for a method that does not move`
         : [],
     ),
     ...verdict.mutants.flatMap(({ claim, killingTests }) =>

@@ -33,8 +33,11 @@ import { effortOf } from '../simulation/effort.js';
 import { scenarioLabel, type TestCase, theoremUnderTest } from '../simulation/experiment.js';
 import { scenarioCombinations, TestCaseArbitrary } from '../simulation/generateTestCase.js';
 import type { Library } from '../simulation/registry.js';
-import { TestRunner } from '../simulation/testRunner.js';
+import { type Entry, TestRunner } from '../simulation/testRunner.js';
+import type { Violation } from '../testing/claimResult.js';
 import { buildCounterexample } from '../testing/counterexample.js';
+import { testLongRuns } from '../testing/longRuns/stage.js';
+import { targets } from '../testing/search.js';
 import { testClaim } from '../testing/testClaim.js';
 
 /** The options of {@link property}. */
@@ -43,10 +46,22 @@ export interface PropertyOptions extends UserDefinitions {
   readonly seed?: number;
 }
 
+/** The draws that search long runs, counted from 0. Short runs come first, since their counterexamples are easier to read. */
+const LONG_RUNS = { first: 9, period: 100 };
+
+type Refutation = Violation & { readonly claim: number };
+
+const entryOf = (testCase: TestCase): Entry => ({
+  testCase,
+  scenario: scenarioLabel(testCase.instance),
+  origin: 'drawn',
+});
+
 /**
  * Returns a theorem as a fast-check property: its claims hold on every test case that satisfies its hypotheses.
  *
- * This is the stage of `check` that tests at random. A failure is confirmed in high precision or by a statistical test.
+ * These are the random tests and the long runs of `check`. The tenth draw, and every hundredth after it, searches long
+ * runs of tiny problems. A failure is confirmed in high precision or by a statistical test.
  * Asymptotic claims, claims about `sup[...]` and mutants need `check`.
  *
  * @throws {@link InstanceError} if the theorem has no claim that single test cases can refute.
@@ -64,23 +79,40 @@ export function property(theorem: TheoremInput, options: PropertyOptions = {}): 
       problem: 'the theorem has no claim that a single test case can refute',
       advice: 'Use `check`, or the matcher toHold.',
     });
-  return fc.property(new TestCaseArbitrary(underTest, scenarioCombinations(underTest)), (testCase) => {
+  const arbitrary = new TestCaseArbitrary(underTest, scenarioCombinations(underTest));
+  const refutations = new WeakMap<TestCase, Refutation>();
+  const fail = (refutation: Refutation): never => {
+    const counterexample = buildCounterexample(underTest, refutation, { seed, level: 'default', displayName });
+    const lines = counterexampleLines('Counterexample', counterexample);
+    throw new Error([`violated: ${claimStatement(definition.claims[refutation.claim])}`, ...lines].join('\n'));
+  };
+  const ordinary = fc.property(arbitrary, (testCase) => {
+    const refutation = refutations.get(testCase);
+    if (refutation) fail(refutation);
     const runner = new TestRunner(underTest, seed, effortOf({}));
-    const entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' } as const;
-    const results = claims.map(([index, claim]) => ({ index, ...testClaim(runner, claim, [entry]) }));
+    const results = claims.map(([index, claim]) => ({ index, ...testClaim(runner, claim, [entryOf(testCase)]) }));
     const { index = 0, violation } = results.find(({ verdict }) => verdict === 'violated') ?? {};
-    if (violation) {
-      const counterexample = buildCounterexample(
-        underTest,
-        { ...violation, claim: index },
-        { seed, level: 'default', displayName },
-      );
-      const lines = counterexampleLines('Counterexample', counterexample);
-      throw new Error([`violated: ${claimStatement(definition.claims[index])}`, ...lines].join('\n'));
-    }
+    if (violation) fail({ ...violation, claim: index });
     // A test case that decides nothing does not count as a run.
     fc.pre(results.some(({ verdict }) => verdict === 'holds'));
   });
+  const withLongRuns: Pick<typeof ordinary, 'generate' | 'shrink'> = {
+    generate(random, runId) {
+      const drawn = ordinary.generate(random, runId);
+      // With the option `unbiased`, fast-check does not number its draws.
+      if ((runId ?? random.nextInt(0, LONG_RUNS.period - 1)) % LONG_RUNS.period !== LONG_RUNS.first) return drawn;
+      const runner = new TestRunner(underTest, seed, effortOf({}));
+      const round = random.nextInt(0, 2 ** 30);
+      const [found] = testLongRuns(runner, targets(definition.claims), drawn.value.map(entryOf), { round }).refuted;
+      if (!found) return drawn;
+      const [claim, violation] = found;
+      const { testCase } = violation.record.entry;
+      refutations.set(testCase, { ...violation, claim });
+      return new fc.Value([testCase], undefined);
+    },
+    shrink: (drawn) => (refutations.has(drawn.value[0]) ? fc.Stream.nil() : ordinary.shrink(drawn)),
+  };
+  return Object.assign(Object.create(ordinary), withLongRuns);
 }
 
 /** The constants of a problem are also fields of their own, under their symbols. Those that are not assumed may be missing. */

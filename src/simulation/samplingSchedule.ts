@@ -10,6 +10,14 @@ export const MAX_CHECKS = 10_000;
 export const ALPHA_CHECK = 1e-10;
 
 /**
+ * The largest number of statistical tests of one claim in each stage of a check. The adversarial search has two halves.
+ */
+export const MAX_TESTS = { randomTests: 11, longRuns: 3, largeSizes: 4, adversarialSearch: 10 } as const;
+
+/** The tests of a claim share its level in equal parts. */
+export const TESTS_PER_CLAIM = Object.values<number>(MAX_TESTS).reduce((sum, tests) => sum + tests);
+
+/**
  * The level at which a violation is confirmed on new seeds. This guards against defects of the generator and rounding,
  * which no e-value covers.
  */

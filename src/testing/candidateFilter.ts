@@ -10,6 +10,7 @@ import { UnsupportedError } from '../common/errors.js';
 import { isOutOfWork } from '../common/work.js';
 import { hash } from '../numerics/random.js';
 import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
+import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
@@ -24,8 +25,6 @@ const ROUNDS = [
   { survivors: 8, maxRuns: 256 },
   { survivors: 3, maxRuns: 2048 },
 ] as const;
-/** The maximum number of statistical tests in one search. */
-const MAX_TESTS = 5;
 /** A candidate is tested if mean/bound minus one standard error exceeds this. */
 const MIN_RATIO = 0.9;
 /** The work of one test, in addition to that of the search. */
@@ -86,7 +85,7 @@ export class CandidateFilter {
     });
     let open: string | undefined;
     for (const candidate of highest(finalists)) {
-      if (this.tests >= MAX_TESTS || !(candidate.ratio > MIN_RATIO) || isOutOfWork()) break;
+      if (this.tests >= MAX_TESTS.adversarialSearch / 2 || !(candidate.ratio > MIN_RATIO) || isOutOfWork()) break;
       const found = attempt(() => this.test(candidate));
       if (found?.violation) return { violation: found.violation };
       if (found?.isOff) open ??= found.reason;

@@ -346,8 +346,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
     testMethod: result.testMethods.join(', '),
     reason: result.reason ?? byWorstCase ?? whyUndecided,
     flags: result.flags,
-    ...(holds &&
-      isVacuous(runner, claim, evidenceOfClaim.entries, searched.record?.maxIterations) && { vacuous: true }),
+    ...(holds && isVacuous(runner, claim, evidenceOfClaim.entries) && { vacuous: true }),
     ...(insensitiveConstants.length > 0 && { insensitiveConstants }),
   };
 }

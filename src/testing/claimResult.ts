@@ -48,6 +48,8 @@ export interface Violation {
   readonly bound: string;
   readonly digits: number;
   readonly arithmetic?: Counterexample['arithmetic'];
+  /** Whether the search that found the test case has made it as small as is affordable. */
+  readonly isShrunk?: boolean;
 }
 
 /** The reason for `inconclusive` if a test cannot finish within its budget. */

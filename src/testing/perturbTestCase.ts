@@ -5,6 +5,8 @@
  */
 
 import {
+  DefinitionError,
+  FormulaError,
   InstanceError,
   MissingSamplingBound,
   RecursionDepthError,
@@ -90,6 +92,16 @@ export function attempt<T>(make: () => T | undefined): T | undefined {
     return make();
   } catch (error) {
     if (SKIPPED_ERRORS.some((kind) => error instanceof kind)) return undefined;
+    throw error;
+  }
+}
+
+/** The same far from the test ranges, where a bound, a function or a subscript that overflows is no error in the theorem. */
+export function attemptFarOut<T>(make: () => T | undefined): T | undefined {
+  try {
+    return attempt(make);
+  } catch (error) {
+    if (error instanceof DefinitionError || error instanceof FormulaError) return undefined;
     throw error;
   }
 }

@@ -26,7 +26,7 @@ import {
 } from '../simulation/comparisonRecords.js';
 import type { Ensemble } from '../simulation/ensemble.js';
 import { buildSetup, floatField, measuredSymbols, roughField, type TestCase } from '../simulation/experiment.js';
-import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, Z_LIMIT } from '../simulation/samplingSchedule.js';
+import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, TESTS_PER_CLAIM, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
@@ -109,7 +109,8 @@ export function testBySampling(
   }
   if (cells.length === 0) return undefined;
   const testMethods = [`sampled ${quantifier.kind === 'in-expectation' ? 'mean' : 'probability'}`];
-  const { resolution, alpha } = runner.effort;
+  const { resolution } = runner.effort;
+  const alpha = runner.effort.alpha / TESTS_PER_CLAIM;
   const isMean = quantifier.kind === 'in-expectation';
   const demanded = isMean ? resolution.expectation : resolution.probability;
   const estimates = cells.map((cell) => cell.estimate);

@@ -20,6 +20,7 @@ import {
   scenarioCombinations,
   supplementaryCombinations,
 } from '../simulation/generateTestCase.js';
+import { claimedHorizons } from '../simulation/hypotheses.js';
 import { scenarioNamed } from '../simulation/registry.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import { type Claim, isQualitativeLimit, type Theorem } from '../simulation/theorem.js';
@@ -320,7 +321,7 @@ class Search {
 
   private lengthened(start: TestCase, { ratioOf, canAfford }: AscentObjective): TestCase {
     const { underTest } = this.runner;
-    const longest = underTest.theorem.horizon[1] * (underTest.theorem.hasOpenHorizon ? LENGTHENING : 1);
+    const longest = extendedHorizon(underTest.theorem, LENGTHENING);
     let [best, ratio] = [start, ratioOf(start) ?? 0];
     while (best.parameters.T < longest) {
       const next = withHorizon(best, Math.min(longest, 4 * best.parameters.T));
@@ -465,12 +466,19 @@ function halvings(first: number): number[] {
   return counts;
 }
 
-/** Extends the range of horizons if the theorem is claimed for all of them. */
+/**
+ * Multiplies the longest horizon of the random tests, as far as the hypotheses allow. A custom experiment keeps its
+ * horizon, since it may enumerate its paths without counting that work.
+ */
+function extendedHorizon(theorem: Theorem, factor: number): number {
+  const [, longest] = theorem.horizon;
+  return theorem.method || theorem.system ? Math.min(factor * longest, claimedHorizons(theorem)[1]) : longest;
+}
+
 function prolonged(theorem: Theorem): Theorem {
-  if (!theorem.hasOpenHorizon) return theorem;
-  const [low, high] = theorem.horizon;
   const isAveraged = theorem.claims.some(({ quantifier }) => quantifier.kind !== 'every-run');
-  return { ...theorem, horizon: [low, (isAveraged ? LONGER.averaged : LONGER.alone) * high] };
+  const longest = extendedHorizon(theorem, isAveraged ? LONGER.averaged : LONGER.alone);
+  return { ...theorem, horizon: [theorem.horizon[0], longest] };
 }
 
 /** Tests whether the noise, network or compressor of a test case is the trivial one. */

@@ -8,6 +8,7 @@ import {
   comparisonRecords,
   leastOf,
 } from '../simulation/comparisonRecords.js';
+import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';
@@ -76,14 +77,11 @@ function sampleMeans(runner: TestRunner, claim: Claim, entries: readonly Entry[]
   return { ...atOneStep, verdict: 'inconclusive', reason, violation: undefined };
 }
 
-/** The maximum number of retries for a claim that applied to no test case, or only to runs in which its measure was constant. */
-const MAX_RETRIES = 10;
-
 /** Returns `first`, or the result on new random test cases if none of the earlier ones met the condition of the claim. */
 export function retryUntilApplicable(runner: TestRunner, claim: Claim, first: ClaimResult): ClaimResult {
   const { underTest, seed, effort } = runner;
   let result = first;
-  for (let round = 1; result.unmet && round <= MAX_RETRIES && !isOutOfWork(); round++)
+  for (let round = 1; result.unmet && round < MAX_TESTS.randomTests && !isOutOfWork(); round++)
     result = testClaim(runner, claim, drawPool(underTest, seed, effort, round));
   return result;
 }

@@ -9,6 +9,8 @@ import type { Method, MethodContext, Step } from '../simulation/method.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
+import { findSuspect } from './longRuns/race.js';
+import { attemptFarOut } from './perturbTestCase.js';
 import { decreasesWithSteps } from './rates.js';
 import { estimateRatios } from './sampled.js';
 
@@ -27,31 +29,31 @@ const MUTANTS: Readonly<Record<'still' | 'uphill', (step: Step, context: MethodC
 
 /** A sampled claim kills a mutant if this many runs put its mean this many standard errors above the bound. */
 const SAMPLING = { runs: 16, errors: 3 };
-/** The number of test cases that are also run for the longest horizon of the search, and the largest such horizon. */
-const LONG = { count: 6, horizon: 4096 };
+/** The number of test cases on which the bound is examined for a decrease. */
+const EXAMINED = 6;
+const ONE_RUN = { run: 0, mode: 'every-run', outside: true } as const;
 
 /**
- * Returns whether a claim with a decreasing bound holds on all test cases both for a method that does not move and for
- * one that takes each step in the opposite direction.
- *
- * @param longestRun - The largest horizon at which the claim itself was tested.
+ * Returns whether a claim with a decreasing bound also passes the random tests and the long runs if the method does
+ * not move. A quantity that is then 0, such as the length of a step, is tested with reversed steps instead.
  */
-export function isVacuous(runner: TestRunner, claim: Claim, pool: readonly Entry[], longestRun = 0): boolean {
+export function isVacuous(runner: TestRunner, claim: Claim, pool: readonly Entry[]): boolean {
   const { underTest, seed, effort } = runner;
   const { method } = underTest.theorem;
   if (!method || method.outside || claim.is !== '<=' || claim.expected !== 'holds') return false;
-  const horizonOf = ({ testCase }: Entry): number => testCase.parameters.T;
   // A method that makes no progress falls behind a bound late.
-  const entries = pool.toSorted((a, b) => horizonOf(b) - horizonOf(a));
-  if (!entries.slice(0, LONG.count).some(({ testCase }) => decreasesWithSteps(underTest, claim, testCase)))
-    return false;
-  const T = Math.min(longestRun, LONG.horizon);
-  const longer = entries
-    .slice(0, T > horizonOf(entries[0]) ? LONG.count : 0)
-    .map((entry) => ({ ...entry, testCase: { ...entry.testCase, parameters: { ...entry.testCase.parameters, T } } }));
-  return mutantRunners(underTest, seed, effort).every(
-    (mutant) => ![...entries, ...longer].some((entry) => isOutOfWork() || fails(mutant, claim, entry)),
-  );
+  const entries = pool.toSorted((a, b) => b.testCase.parameters.T - a.testCase.parameters.T);
+  const longest = entries.slice(0, EXAMINED);
+  if (!longest.some(({ testCase }) => decreasesWithSteps(underTest, claim, testCase))) return false;
+  const [still, uphill] = mutantRunners(underTest, seed, effort);
+  const mutant = entries.every((entry) => vanishes(still, claim, entry)) ? uphill : still;
+  if (entries.some((entry) => isOutOfWork() || fails(mutant, claim, entry))) return false;
+  return findSuspect(mutant.underTest, [claim], { seed, work: effort.longRuns, pool }) === undefined;
+}
+
+function vanishes(runner: TestRunner, claim: Claim, entry: Entry): boolean {
+  const records = attemptFarOut(() => comparisonRecords(runner, claim, entry, ONE_RUN));
+  return records?.every(({ comparison }) => comparison.left === 0) ?? false;
 }
 
 /** Returns runners for the method that does not move and for the reversed method, in this order. */
@@ -64,7 +66,9 @@ export function mutantRunners(underTest: TheoremUnderTest, seed: number, effort:
 
 function withStep({ title, latex, parameters, init }: Method, mutate: (typeof MUTANTS)['still']): Method {
   return {
-    ...{ title, latex, parameters },
+    title,
+    latex,
+    parameters,
     init(context, values) {
       const started = init(context, values);
       return typeof started === 'function'
@@ -81,7 +85,7 @@ export function fails(runner: TestRunner, claim: Claim, entry: Entry): boolean {
   try {
     if (claim.quantifier.kind !== 'every-run' && runner.isRandom(entry.testCase))
       return estimateRatios(runner, claim, entry, SAMPLING.runs, SAMPLING.errors).some(({ ratio }) => ratio > 1);
-    return comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', outside: true }).some(
+    return comparisonRecords(runner, claim, entry, ONE_RUN).some(
       ({ comparison: { outcome, ratio } }) =>
         outcome === 'undefined' || (outcome === 'violated' && ratio > 1 + FLOAT_MARGIN),
     );

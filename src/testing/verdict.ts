@@ -98,7 +98,7 @@ export interface ClaimVerdict {
   readonly testMethod: string;
   readonly reason?: string;
   readonly flags: readonly string[];
-  /** Set if the tests of this claim also pass for a method that does not move, and for one that steps uphill. */
+  /** Set if the tests of this claim also pass for a method that does not move. */
   readonly vacuous?: true;
   /** The result for a claim with an unspecified constant. */
   readonly order?: OrderResult;
@@ -244,7 +244,9 @@ export interface TestedSizes {
   /** The number of coordinates of a problem, or the length of a list of data. */
   readonly maxDimension?: number;
   readonly maxConditionNumber?: number;
-  /** For a theorem about data: the sizes of its arrays and its other integers, by name. */
+  /** The number of workers that have their own copy of the iterate. */
+  readonly maxWorkers?: number;
+  /** The integer parameters of a method, or the sizes of the arrays and the other integers of a theorem about data. */
   readonly maxIntegers?: Readonly<Record<string, number>>;
 }
 
@@ -272,6 +274,7 @@ export interface TestedRange {
 /** A part of a check with its own share of the total work. */
 export type BudgetPart =
   | 'random tests'
+  | 'long runs'
   | 'search at large sizes'
   | 'adversarial search'
   | 'O(...) claims'
