@@ -9,7 +9,7 @@ import { METHODS, SETTINGS, type SurveyMethod, type SurveySetting, TOPICS } from
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
 export type TableEntry = SurveyTheorem &
-  Partial<Pick<SurveyEntry, 'verdict' | 'proved' | 'vacuous' | 'stored'>> & {
+  Partial<Pick<SurveyEntry, 'verdict' | 'proved' | 'maxIterations' | 'maxWorkers' | 'vacuous' | 'stored'>> & {
     readonly rate?: Pick<Reproduction, 'variable' | 'fitted' | 'boundSlope' | 'status' | 'caveat'>;
   };
 
@@ -50,12 +50,15 @@ export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
       'evidence. A linear rate is measured as iterations against the condition number κ, and a floor against a parameter such as the step size.',
   ],
   ['paper, ours, conjecture', 'the bound is published, derived by us, or stated by us without a derivation.'],
-  ['proved, tested', 'a proof was verified in exact arithmetic, or property-based tests found no counterexample.'],
+  [
+    'proved, tested',
+    'a proof was verified in exact arithmetic, or property-based tests found no counterexample. The longest horizon T and the most workers need not occur together.',
+  ],
   ['†', 'no control shows that the exponent comes from the method. For example, plain SGD has the same one.'],
   ['faster', 'the method beats the order of its bound on the measured problem.'],
   ['real data', 'measured on Fashion-MNIST, where the exponent is reported but not tested.'],
   ['observation', 'a figure of a real network illustrates the theorem, but does not test it.'],
-  ['vacuous', 'at the sizes that were run, the bound guarantees no progress.'],
+  ['vacuous', 'a method that does not move also satisfies the bound, in the tests or on the measured problem.'],
   ['not encoded, none known', 'we recall a published result that the handbook lacks, or we know of none.'],
 ];
 
@@ -95,7 +98,11 @@ function describeCell(entries: readonly TableEntry[], cite: Cite, recalled?: str
 function describeEntry(entry: TableEntry, cite: Cite): CellItem {
   const { rate, verdict } = entry;
   if (entry.implied) return { entry, heading: 'follows from PL', notes: [], warnings: [] };
-  const outcomes = { holds: entry.proved ? 'proved' : 'tested', violated: 'FAILED', inconclusive: 'INCONCLUSIVE' };
+  const outcomes = {
+    holds: entry.proved ? 'proved' : describeTests(entry),
+    violated: 'FAILED',
+    inconclusive: 'INCONCLUSIVE',
+  };
   const isObservation = rate?.status === 'measured' && rate.boundSlope === null;
   const warnings = {
     'special case': 'method' in entry && entry.partial,
@@ -116,6 +123,12 @@ function describeEntry(entry: TableEntry, cite: Cite): CellItem {
     evidence: `${ORIGINS[entry.standing]}, ${verdict ? outcomes[verdict] : 'not run'}`,
     warnings: Object.entries(warnings).flatMap(([warning, applies]) => (applies ? warning : [])),
   };
+}
+
+function describeTests({ maxIterations, maxWorkers }: TableEntry): string {
+  if (maxIterations === undefined) return 'tested';
+  const workers = maxWorkers === undefined ? '' : ` and ${maxWorkers} workers`;
+  return `tested to T=${maxIterations}${workers}`;
 }
 
 const twoDecimals = (value: number): string => (Math.abs(value) < 0.005 ? 0 : value).toFixed(2);

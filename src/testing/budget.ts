@@ -7,14 +7,14 @@ import type { BudgetPart } from './verdict.js';
 /** The fractions of the total. A part that finishes early passes nothing on, so the parts can run in any order. */
 const SHARES: Readonly<Record<BudgetPart, number>> = {
   'random tests': 0.25,
-  // The screening takes only `effort.longRuns`. The rest is for the tests of its suspects.
-  'long runs': 0.2,
   'search at large sizes': 0.1,
   'adversarial search': 0.2,
   'O(...) claims': 0.2,
   'mutation tests': 0.2,
   shrinking: 0.03,
   warnings: 0.02,
+  // Like a confirmation, this comes on top of the total. Without a suspect, only `effort.longRuns` of it is used.
+  'long runs': 0.2,
 };
 
 export const shareOf = ({ work }: Effort, part: BudgetPart): number => SHARES[part] * work;

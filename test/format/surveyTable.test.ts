@@ -31,6 +31,8 @@ it.each([
   ['FAILED', { verdict: 'violated' }],
   ['not run', { verdict: undefined }],
   ['tested', { proved: false }],
+  ['T=4096', { proved: false, maxIterations: 4096 }],
+  ['workers', { proved: false, maxIterations: 4096, maxWorkers: 8 }],
   ['conjecture', { standing: 'conjectured' }],
   ['vacuous', { vacuous: true }],
   ['special case', { partial: true }],

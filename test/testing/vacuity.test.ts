@@ -1,4 +1,4 @@
-/** A convergence claim is vacuous if it also holds for a method that does not move and for one that steps uphill. */
+/** A convergence claim is vacuous if it also holds for a method that does not move. */
 import { describe, expect, it } from 'vitest';
 import { effortOf } from '../../src/simulation/effort.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
@@ -13,15 +13,10 @@ const SUBGRADIENT: TestText = {
   claim: 'gap <= 100*G*D/sqrt(T) when k = T',
 };
 
-function isVacuousWith(changes: Partial<TestText>, longestRun?: number): boolean {
+function isVacuousWith(changes: Partial<TestText>): boolean {
   const underTest = stated({ ...SUBGRADIENT, ...changes });
   const effort = effortOf({});
-  return isVacuous(
-    new TestRunner(underTest, 1, effort),
-    underTest.theorem.claims[0],
-    drawPool(underTest, 1, effort),
-    longestRun,
-  );
+  return isVacuous(new TestRunner(underTest, 1, effort), underTest.theorem.claims[0], drawPool(underTest, 1, effort));
 }
 
 describe('vacuity', () => {
@@ -33,15 +28,20 @@ describe('vacuity', () => {
     expect(isVacuousWith({ claim: 'gap <= 5*G*D/sqrt(T) when k = T' })).toBe(false);
   });
 
-  it('is ruled out by a failure of the method that steps uphill', () => {
+  it('is detected although the method that steps uphill fails', () => {
     // The initial gap is at most G*D, which is below this bound up to T = 100.
-    expect(isVacuousWith({ claim: 'gap <= 10*G*D/sqrt(T) when k = T' })).toBe(false);
+    expect(isVacuousWith({ claim: 'gap <= 10*G*D/sqrt(T) when k = T' })).toBe(true);
   });
 
-  it('takes the longest run of the search into account', () => {
-    const loose = { method: 'x+ = x - D/(G*T)*∇f(x)', claim: 'gap <= 30*G*D/sqrt(T) when k = T' };
+  it('takes the long runs into account, which a test range does not limit', () => {
+    const loose = { claim: 'gap <= 30*G*D/sqrt(T) when k = T' };
     expect(isVacuousWith(loose)).toBe(true);
-    expect(isVacuousWith(loose, 4096)).toBe(false);
+    expect(isVacuousWith({ ...loose, parameters: {}, testRanges: { T: '1..50' } })).toBe(false);
+  });
+
+  it('is judged by reversed steps if the left side vanishes at rest', () => {
+    const descent = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' };
+    expect(isVacuousWith({ ...descent, claim: '|x_k - x_{k-1}|^2 <= D^2/k when k >= 1' })).toBe(false);
   });
 
   it('does not concern a bound that claims no convergence', () => {

@@ -24,7 +24,7 @@ const NEGLIGIBLE = 1e-11;
 /** Ratios are capped, so that one huge value does not inflate a standard error. */
 const MAX_RATIO = 100;
 /** The number of runs that estimate a mean, and the standard errors by which it must exceed the bound. */
-const SAMPLE = { least: 6, most: 64, errors: 3 };
+const SAMPLE = { least: 12, most: 96, errors: 3.5 };
 
 /** A test case with the runs that all claims share. */
 export interface Trial {

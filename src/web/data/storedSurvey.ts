@@ -9,15 +9,16 @@ import type { ReportInput } from './input.js';
 import { withDigits } from './rounded.js';
 import { rateEntries } from './storedRates.js';
 
-type StoredCell = Pick<TableEntry, 'verdict' | 'proved' | 'vacuous' | 'rate'>;
+type StoredCell = Pick<TableEntry, 'verdict' | 'proved' | 'maxIterations' | 'maxWorkers' | 'vacuous' | 'rate'>;
 
 /** `npm run survey:store` writes them at seed 1, and test/survey.handbook.ts compares them with new runs. */
 export const storedCells = stored as Readonly<Record<string, StoredCell>>;
 
-export function toStoredCell({ verdict, proved, vacuous, rate }: SurveyEntry): StoredCell {
-  if (!rate) return { verdict, proved, vacuous };
+export function toStoredCell({ verdict, proved, maxIterations, maxWorkers, vacuous, rate }: SurveyEntry): StoredCell {
+  const evidence = { verdict, proved, maxIterations, maxWorkers, vacuous };
+  if (!rate) return evidence;
   const { variable, fitted, boundSlope, status, caveat } = rate;
-  return { verdict, proved, vacuous, rate: withDigits({ variable, fitted, boundSlope, status, caveat }, 4) };
+  return { ...evidence, rate: withDigits({ variable, fitted, boundSlope, status, caveat }, 4) };
 }
 
 /** Combines the current theorem files with stored results. A theorem without one is shown as not run. */
