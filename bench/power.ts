@@ -8,9 +8,10 @@ import { check } from '../src/testing/check.js';
 import { library } from '../test/support/library.js';
 import { DEVELOPMENT_SET } from './power/development.js';
 import { buildFalseTheorem, type FalseTheorem } from './power/falseTheorem.js';
+import { HELD_OUT_SET } from './power/heldOut.js';
 import { table } from './table.js';
 
-const SETS = { development: DEVELOPMENT_SET };
+const SETS = { development: DEVELOPMENT_SET, 'held-out': HELD_OUT_SET };
 const DEFAULT_SEEDS = [1, 2, 3, 4, 5];
 /** A theorem counts as refuted if this fraction of the seeds refutes it. */
 const REQUIRED_FRACTION = 4 / 5;
