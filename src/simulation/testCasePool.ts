@@ -5,9 +5,11 @@
  * for each part. The theorem's own examples are its tight cases, which attain its bounds. The effort says how many test
  * cases to generate.
  */
+
 import * as fc from 'fast-check';
 import { hash } from '../numerics/random.js';
 import { requirement } from '../problems/assumption.js';
+import { readUpperCurvature } from '../problems/conditions/upperCurvature.js';
 import { chooseCombinations } from './chooseScenarios.js';
 import type { Effort } from './effort.js';
 import { buildSetup, factsOf, resolveDeclaredCase, scenarioLabel, type TheoremUnderTest } from './experiment.js';
@@ -19,8 +21,10 @@ import {
   scenarioCombinations,
   TestCaseArbitrary,
 } from './generateTestCase.js';
+import { factNames } from './registry.js';
 import type { Entry } from './testRunner.js';
 import { type DeclaredCase, needsExactMeans } from './theorem.js';
+import { estimatedHypothesis } from './writtenHypotheses.js';
 
 /**
  * Returns the theorem's own examples, and the same number of generated test cases for each combination of scenarios.
@@ -37,18 +41,20 @@ export function drawPool(underTest: TheoremUnderTest, seed: number, effort: Effo
   const withAttempts = attemptBudget();
   const generated: Entry[] = [];
   let failure: NeverFits | undefined;
-  const draw = (combination: ScenarioCombination): void => {
+  const draw = (combination: ScenarioCombination, size = count): void => {
     const combinationSeed = hash(seed, id, combination.name, 'round', round);
     try {
       generated.push(
-        ...withAttempts((attempts) => sampleCombination(underTest, combination, combinationSeed, count, attempts)),
+        ...withAttempts((attempts) => sampleCombination(underTest, combination, combinationSeed, size, attempts)),
       );
     } catch (error) {
       if (!(error instanceof NeverFits)) throw error;
       failure ??= error;
     }
   };
-  for (const combination of combinations) draw(combination);
+  const indefinite = indefiniteQuadratics(underTest);
+  for (const combination of combinations) if (combination.name !== indefinite?.name) draw(combination);
+  if (indefinite) draw(indefinite, Math.max(count, INDEFINITE_COUNT));
   for (const { assumes } of theorem.claims) {
     const isCovered = (): boolean => generated.some((entry) => satisfies(underTest, entry, assumes));
     if (assumes.length === 0 || isCovered()) continue;
@@ -58,6 +64,18 @@ export function drawPool(underTest: TheoremUnderTest, seed: number, effort: Effo
   }
   if (generated.length === 0 && failure) throw failure;
   return [...examples, ...generated];
+}
+
+/** In about half of the indefinite quadratics, the eigenvalue of the largest magnitude is negative. */
+const INDEFINITE_COUNT = 12;
+
+/** Only these problems are certified to satisfy an upper bound L on the Hessian without being L-smooth. */
+function indefiniteQuadratics(underTest: TheoremUnderTest): ScenarioCombination | undefined {
+  const estimated = estimatedHypothesis(underTest.theorem);
+  if (!estimated || !readUpperCurvature(requirement(estimated).property)) return undefined;
+  return combinationsSatisfying(underTest, ['quadratic']).find(({ parts }) =>
+    parts.every(([, , scenario]) => !factNames(underTest.library, scenario).has('convex')),
+  );
 }
 
 /** Whether a test case has the properties that some assumptions name. */

@@ -3,6 +3,7 @@
  *
  * They are certified if the hypothesis follows from the problem's properties (`problems/conditions/certificates.ts`).
  * If no property implies it, they are estimated at random points, and a failing test is then no counterexample.
+ * An upper bound on the Hessian is certified on quadratics, and estimated on other problems.
  */
 
 import { UnsupportedError } from '../common/errors.js';
@@ -22,6 +23,7 @@ import {
 import type { BoundDirection } from '../problems/conditions/constants.js';
 import type { SizeBound } from '../problems/conditions/sizeBounds.js';
 import { oraclesIn } from '../problems/conditions/targets.js';
+import { largestCurvature, readUpperCurvature } from '../problems/conditions/upperCurvature.js';
 import type { Facts } from '../problems/facts.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { findViolation } from './spotCheckCondition.js';
@@ -85,10 +87,29 @@ export const hasMonotoneConstants = memoizeByText((fact): boolean => {
   return !isWrittenOut(fact) || !contains(conditionAssumption(fact).holds![0].holds, mayChangeSign);
 });
 
-/** Returns a hypothesis of a theorem that its test problems are not certain to satisfy, if there is one. */
-export function estimatedHypothesis({ assumptions, claims, problem }: Theorem): string | undefined {
+/** One test problem with all of its properties. */
+export interface KnownProblem {
+  readonly setup: ProblemSetup;
+  readonly facts: Facts;
+}
+
+/** Returns the certificate of an upper bound on the Hessian of a quadratic. */
+function curvatureCertificate({ property }: Requirement, { setup, facts }: KnownProblem) {
+  const bound = readUpperCurvature(property);
+  const curvature = bound && largestCurvature(setup, facts);
+  return bound && curvature !== undefined ? { bound, factors: [curvature] } : undefined;
+}
+
+/** Returns a hypothesis of a theorem that some test problem, or the given one, is not certain to satisfy. */
+export function estimatedHypothesis(
+  { assumptions, claims, problem }: Theorem,
+  known?: () => KnownProblem,
+): string | undefined {
   const texts = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
-  return texts.find((text) => isEstimated(requirement(text)));
+  return texts.find((text) => {
+    const need = requirement(text);
+    return isEstimated(need) && !(known && curvatureCertificate(need, known()));
+  });
 }
 
 /**
@@ -110,9 +131,12 @@ export function computeHypothesis(
   const directions = new Map(constants.map(({ symbol, is }) => [symbol, is]));
   const inOrder = (values: Values | undefined) => values && constants.map(({ symbol }) => values[symbol]);
   const hasAll = (needs: readonly string[]): boolean => needs.every((fact) => fact in facts);
-  if (isEstimated(need))
-    return premisesOf(need.fact).some(hasAll) ? inOrder(estimate(need.property, setup, drawn, directions)) : undefined;
   const sizes = { d: problem.dim, n: problem.components?.length ?? Number.NaN };
+  if (isEstimated(need)) {
+    const certificate = curvatureCertificate(need, { setup, facts });
+    if (certificate) return inOrder(solve(certificate.bound, certificate.factors, { ...sizes, ...drawn }, directions));
+    return premisesOf(need.fact).some(hasAll) ? inOrder(estimate(need.property, setup, drawn, directions)) : undefined;
+  }
   const known: KnownValues = { facts, constants: { ...problem.constants, ...noise?.constants, ...sizes } };
   const choices = certificatesFor(need)
     .filter(({ needs }) => hasAll(needs))

@@ -4,12 +4,15 @@
  */
 
 import { BoundlabError } from '../common/errors.js';
+import { type ComposedInstance, theoremUnderTest } from '../simulation/experiment.js';
 import { doubtfulAssumption } from '../simulation/hypotheses.js';
+import type { Library } from '../simulation/registry.js';
 import type { OtherReading, Theorem } from '../simulation/theorem.js';
+import { doubtfulAssumptionOn } from './hypothesisGate.js';
 import type { Verdict } from './verdict.js';
 
 /** Checks a theorem. If its reading is a guess, a violation counts only if it also occurs under the other readings. */
-export function withoutGuesses(theorem: Theorem, check: (reading: Theorem) => Verdict): Verdict {
+export function withoutGuesses(theorem: Theorem, library: Library, check: (reading: Theorem) => Verdict): Verdict {
   const verdict = check(theorem);
   const isUnexpected = verdict.claims.some((claim) => claim.verdict === 'violated' && claim.expected === 'holds');
   if (isUnexpected && theorem.estimatedConstants?.length)
@@ -18,7 +21,7 @@ export function withoutGuesses(theorem: Theorem, check: (reading: Theorem) => Ve
       `the claim is violated with the estimate of ${theorem.estimatedConstants.join(' and ')}, which may be wrong. ` +
         'If you know the value, write it in the assumption and in the formulas, as in smooth(8)',
     );
-  const unmet = isUnexpected && doubtfulAssumption(theorem);
+  const unmet = isUnexpected && doubtAboutCounterexample(theorem, library, verdict);
   if (unmet) return undecided(verdict, `the claim fails on a test case, but ${unmet}`);
   const isSpared = ({ theorem: reading }: OtherReading): boolean => {
     try {
@@ -33,6 +36,16 @@ export function withoutGuesses(theorem: Theorem, check: (reading: Theorem) => Ve
   return other
     ? undecided(verdict, `the claim is violated ${other.difference}. Say which is meant: ${other.advice}`)
     : verdict;
+}
+
+function doubtAboutCounterexample(
+  theorem: Theorem,
+  library: Library,
+  { id, counterexample }: Verdict,
+): string | undefined {
+  const doubt = doubtfulAssumption(theorem);
+  if (!doubt || !counterexample) return doubt;
+  return doubtfulAssumptionOn(theoremUnderTest(id, theorem, library), counterexample.instance as ComposedInstance);
 }
 
 function undecided(verdict: Verdict, reason: string): Verdict {

@@ -13,7 +13,14 @@ import { conjuncts, contains, isApply } from '../language/ir/traverse.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { rowScope } from '../simulation/compare.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
-import { type Precision, prepare } from '../simulation/experiment.js';
+import {
+  buildSetup,
+  type ComposedInstance,
+  factsOf,
+  type Precision,
+  prepare,
+  type TheoremUnderTest,
+} from '../simulation/experiment.js';
 import { brokenIteration, describeHypothesis, doubtfulAssumption } from '../simulation/hypotheses.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import { HYPOTHESIS_ROUNDING } from '../simulation/tolerances.js';
@@ -34,7 +41,7 @@ export function testHypotheses(runner: TestRunner, record: ComparisonRecord, isE
   if (record.entry.origin === 'case') return undefined;
   const gate = new Gate(runner, record, isExtreme);
   const { theorem } = runner.underTest;
-  const unmet = doubtfulAssumption(theorem);
+  const unmet = doubtfulAssumptionOn(runner.underTest, record.entry.testCase.instance);
   if (unmet) return { outcome: 'unknown', reason: `the claim fails on a test case, but ${unmet}` };
   let objection: Objection | undefined;
   for (const hypothesis of theorem.statement.hypotheses) {
@@ -47,6 +54,14 @@ export function testHypotheses(runner: TestRunner, record: ComparisonRecord, isE
       };
   }
   return objection;
+}
+
+/** Explains why a problem may not satisfy the assumptions of a theorem, unless it is certified to. */
+export function doubtfulAssumptionOn(underTest: TheoremUnderTest, instance: ComposedInstance): string | undefined {
+  return doubtfulAssumption(underTest.theorem, () => {
+    const setup = buildSetup(underTest, instance);
+    return { setup, facts: factsOf(underTest.library, setup) };
+  });
 }
 
 type Truth = 'true' | 'false' | 'undecided';

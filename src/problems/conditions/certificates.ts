@@ -228,7 +228,7 @@ const rowsOf = memoizeByText((axis) => {
 });
 
 /** Returns a condition for each way to replace its points by different ones from a list. */
-function renamings(condition: CheckedCondition, points: readonly Variable[]): CheckedCondition[] {
+export function renamings(condition: CheckedCondition, points: readonly Variable[]): CheckedCondition[] {
   const own = pointsIn(condition);
   const choices = own.reduce<Variable[][]>(
     (partial) =>
