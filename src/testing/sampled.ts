@@ -582,13 +582,13 @@ function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
   const { scope } = ensemble;
   const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: Expr }>;
-  const delta = failureProbability(quantifier.delta, rowScope(scope, ensemble.rows(0)[0] ?? {}, A), where);
   const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const all = scopeOf(ensemble.rows(run)[index]);
     const floor = test.floor(ensemble.roundingErrors[index] ?? {});
     return test.applies(all) ? test.compare(test.left(all), test.right(all), all, floor).outcome : 'holds';
   };
   const cellOf = (index: number, at: Cell['at'], outcomes: (run: number) => Comparison['outcome'][]): Cell => {
+    const delta = failureProbability(quantifier.delta, rowScope(scope, ensemble.rows(0)[index] ?? {}, A), where);
     const estimate = new Tally(delta);
     const addRun = (run: number): void => {
       const all = outcomes(run);
