@@ -33,14 +33,15 @@ const recomputationRow = ({ recomputed, notRecomputedBecause }: Counterexample):
 export const atText = (at: Counterexample['at'], notation?: Notation): string =>
   Object.keys(at).length > 0 ? ` at ${formatValues(inUserSymbols(at, notation))}` : '';
 
-/** Splits a sampled left side, 'mean 0.51' or 'frequency 0.2', into the statistic and its value. */
-function sampledStatistic(measured: string): { statistic?: string; value: string } {
-  const [, statistic, value = measured] = /^(mean|frequency) (?:beyond )?(.*)$/.exec(measured) ?? [];
+/** Splits a left side such as 'mean 0.51', 'frequency 0.2' or 'probability 0.25' into the statistic and its value. */
+function splitStatistic(measured: string): { statistic?: string; value: string } {
+  const [, statistic, value = measured] = /^(mean|frequency|probability) (?:beyond )?(.*)$/.exec(measured) ?? [];
   return { statistic, value };
 }
 
 function confirmation({ measured, digits, arithmetic }: Counterexample): string {
-  if (sampledStatistic(measured).statistic)
+  const { statistic } = splitStatistic(measured);
+  if (statistic && statistic !== 'probability')
     return `statistical test, confirmed with new seeds${arithmetic ? ` and ${digits} digits` : ', in float64 only'}`;
   return arithmetic ? `confirmed with ${digits} digits and ${arithmetic} arithmetic` : 'computed in float64 only';
 }
@@ -101,11 +102,11 @@ export function sideRows({ measured, bound }: Sides, relation: Relation, isViola
       ['left side', String(Number(measured) !== 0)],
       ['right side', String(Number(bound) !== 0)],
     ];
-  const { statistic, value } = sampledStatistic(measured);
+  const { statistic, value } = splitStatistic(measured);
   const { measured: left, bound: right } = sidesText({ measured: value, bound });
-  if (statistic === 'frequency')
+  if (statistic === 'frequency' || statistic === 'probability')
     return [
-      ['observed', `the event fails with frequency ${left}`],
+      ['observed', `the event fails with ${statistic} ${left}`],
       ['claimed', `it fails with probability at most ${right}`],
     ];
   const excess = isViolated ? excessText(new Decimal(value), new Decimal(bound), relation) : undefined;
@@ -136,7 +137,12 @@ function formatDecimal(x: Decimal, digits: number): string {
 
 /** Rounds both sides to 6 significant digits, or to as many as it takes to tell them apart. */
 export function sidesText({ measured, bound }: Sides): Sides {
-  if (sampledStatistic(measured).statistic) return { measured, bound: formatNumber(Number(bound)) };
+  const { statistic, value } = splitStatistic(measured);
+  if (statistic === 'probability') {
+    const sides = sidesText({ measured: value, bound });
+    return { ...sides, measured: `${statistic} ${sides.measured}` };
+  }
+  if (statistic) return { measured, bound: formatNumber(Number(bound)) };
   const [left, right] = [new Decimal(measured), new Decimal(bound)];
   const differ = left.isFinite() && right.isFinite() && !left.eq(right);
   let digits = DIGITS;

@@ -32,7 +32,10 @@ export const maxRatio = ({ relation, tightness }: ClaimVerdict): number | undefi
 export function ratioText(claim: ClaimVerdict): string | undefined {
   const ratio = maxRatio(claim);
   if (ratio === undefined) return undefined;
-  if (claim.testMethod === 'sampled probability') return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
+  if (claim.testMethod.includes('sampled probability'))
+    return `largest failure frequency/allowed: ${formatRatio(ratio)}`;
+  if (claim.testMethod.includes('exact probability'))
+    return `largest failure probability/allowed: ${formatRatio(ratio)}`;
   const text = `largest ${claim.relation === '>=' ? 'bound/measured' : 'measured/bound'}: ${formatRatio(ratio)}`;
   if (claim.testMethod === 'sampled mean') return `${text} (sample mean)`;
   return isAttained(ratio) ? `${text} (the bound is attained)` : text;
@@ -75,12 +78,14 @@ function testLines(verdict: Verdict): string[] {
     ...Object.entries(maxIntegers).map(([name, value]) => `${name} = ${formatCount(value)}`),
     ...(maxConditionNumber > 1 ? [`condition number ${formatNumber(maxConditionNumber, 2)}`] : []),
   ];
+  const uses = (method: string): boolean => asserted.some(({ testMethod }) => testMethod.includes(method));
   return [
     `${plural(instances, 'instance')}${origin}${sizes.length > 0 ? `, up to ${sizes.join(', ')}` : ''}`,
     ...(ratio ? [ratio] : []),
-    ...(asserted.some(({ testMethod }) => testMethod.includes('exact expectation'))
+    ...(uses('exact expectation')
       ? [`expectations computed exactly${intervals.length > 0 ? ' where possible' : ''}`]
       : []),
+    ...(uses('exact probability') ? ['probabilities computed exactly on small instances'] : []),
     ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
   ];
 }
@@ -107,12 +112,12 @@ function rangeLines(verdict: Verdict): string[] {
 /** States the sample size, and the size of a violation that the confidence intervals leave possible. */
 function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]): string {
   const isTooRare = ({ claim, mean, upper }: SampledInterval): boolean =>
-    claims[claim].testMethod === 'sampled probability' && mean === 0 && upper > 2;
+    claims[claim].testMethod.includes('sampled probability') && mean === 0 && upper > 2;
   const margins = intervals
     .filter((interval) => !isTooRare(interval))
     .map(({ claim, lower, upper }) => {
       const { relation, testMethod } = claims[claim];
-      if (relation === '<=' || testMethod === 'sampled probability') return upper - 1;
+      if (relation === '<=' || testMethod.includes('sampled probability')) return upper - 1;
       return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
     });
   const margin = Math.max(...margins);

@@ -13,6 +13,7 @@ import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { claimText } from './describe.js';
 import { pathWeight } from './enumerate.js';
+import { failureEvents } from './exactProbability.js';
 import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 import { averagedIn, type Claim, type Measurements } from './theorem.js';
@@ -30,6 +31,8 @@ export interface ComparisonRecord {
 /** The symbols that identify a row and are not measured. */
 const INDICES = ['k', 'i', 'j', 't'];
 
+export const usesRowIndex = (formula: Expr): boolean => freeSymbols(formula).some((symbol) => INDICES.includes(symbol));
+
 export function rowIndices(measurements: Measurements, A: Field): Record<string, number> {
   const { k, i, j, t } = measurements;
   if (typeof k === 'number' && (i ?? j ?? t) === undefined) return { k };
@@ -41,8 +44,8 @@ export function rowIndices(measurements: Measurements, A: Field): Record<string,
   return at;
 }
 
-/** What is compared with the bound if no statistical test is needed: a single run, or an exact expectation. */
-export type ComparisonMode = 'every-run' | 'expectation';
+/** What is compared with the bound if no statistical test is needed: a single run, or an exact expectation or probability. */
+export type ComparisonMode = 'every-run' | 'expectation' | 'probability';
 
 /**
  * Compares a claim with the rows of one run, or with the exact expectation of a test case. `options.only` repeats
@@ -85,6 +88,11 @@ export function comparisonRecords(
     if (exact instanceof UnsupportedError) throw exact;
     const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
     compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, collect);
+  } else if (mode === 'probability') {
+    for (const event of failureEvents(runner, claim, entry.testCase, precision)) {
+      const at = rowIndices(event.row, event.A);
+      if (step === undefined || at.k === step) collect(event.compare(), event.index, at);
+    }
   } else {
     const direct = options.isRough
       ? runner.rough(entry.testCase, selectedSteps)

@@ -116,8 +116,17 @@ export class TestRunner {
       const moments = affine
         ? this.byMoments(testCase, precision, at)
         : new UnsupportedError('the claim is not affine in the measured quantities');
-      return moments instanceof UnsupportedError ? this.byEnumeration(testCase, precision, moments, at) : moments;
+      if (!(moments instanceof UnsupportedError)) return moments;
+      const found = this.byEnumeration(testCase, precision, at);
+      return found instanceof UnsupportedError ? new UnsupportedError(`${moments.message}; ${found.message}`) : found;
     });
+  }
+
+  /** @throws UnsupportedError if the sample paths cannot be enumerated. */
+  paths(testCase: TestCase, precision: Precision = 'float64'): readonly RunPath[] {
+    const found = this.byEnumeration(testCase, precision);
+    if (found instanceof UnsupportedError) throw found;
+    return found.paths;
   }
 
   ensemble(testCase: TestCase): Ensemble {
@@ -175,10 +184,9 @@ export class TestRunner {
   private byEnumeration(
     testCase: TestCase,
     precision: Precision,
-    moments: UnsupportedError,
-    at: readonly number[] | undefined,
+    at?: readonly number[],
   ): ExactExpectation | UnsupportedError {
-    const found = getOrCompute(this.enumerated, this.cacheKey(testCase, precision, at), () =>
+    return getOrCompute(this.enumerated, this.cacheKey(testCase, precision, at), () =>
       catchUnsupported((): ExactExpectation => {
         const prepared = this.prepare(testCase, precision);
         const paths: RunPath[] = [];
@@ -194,7 +202,6 @@ export class TestRunner {
         return { technique: 'enumeration', paths };
       }),
     );
-    return found instanceof UnsupportedError ? new UnsupportedError(`${moments.message}; ${found.message}`) : found;
   }
 
   private prepare(testCase: TestCase, mode: Parameters<typeof prepare>[2]): Prepared {

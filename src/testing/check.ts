@@ -29,6 +29,7 @@ import { type DeterministicEngines, DeterministicStages } from './deterministicS
 import { refutedByClimbing } from './hillClimbing.js';
 import { findInsensitiveConstants } from './insensitiveConstants.js';
 import { mutationStage, testAblation, testMutant } from './mutationTesting.js';
+import { withProbabilityRestarts } from './probabilityRestarts.js';
 import { testUnits } from './rescale.js';
 import { type EarlierResults, type SearchStage, searchStage } from './searchStage.js';
 import type { SearchHelper } from './searchTasks.js';
@@ -185,7 +186,9 @@ function checkStages(
   const results = budget.run('random tests', () =>
     mapWithinBudget(theorem.claims, (claim) => {
       const result = retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
-      return claim.expected === 'violated' ? refutedByClimbing(runner, claim, result) : result;
+      return claim.expected === 'violated'
+        ? refutedByClimbing(runner, claim, result)
+        : withProbabilityRestarts(runner, claim, result);
     }),
   );
   const outcomes = results.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));

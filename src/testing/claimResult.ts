@@ -41,7 +41,7 @@ export interface ClaimResult {
 
 /** A confirmed violation of a claim. */
 export interface Violation {
-  /** What was compared: one run, an exact expectation, or (`sampled`) a mean or a frequency over many runs. */
+  /** What was compared: one run, an exact expectation or probability, or (`sampled`) a mean or a frequency over many runs. */
   readonly mode: ComparisonMode | 'sampled';
   readonly record: ComparisonRecord;
   readonly measured: string;

@@ -13,20 +13,20 @@ import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { conjuncts, isApply } from '../language/ir/traverse.js';
 import { iterationText } from '../language/print/notation.js';
-import type { Scalar } from '../numerics/spaces/space.js';
 import type { Comparison } from '../simulation/compare.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
+  usesRowIndex,
 } from '../simulation/comparisonRecords.js';
-import { measuredSymbols, type Precision, preciseField } from '../simulation/experiment.js';
+import { failureEvents } from '../simulation/exactProbability.js';
+import { measuredSymbols, type Precision } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import type { Claim } from '../simulation/theorem.js';
 import {
   ACCUMULATED_ERROR,
-  AGREEMENT_TOLERANCE,
   EXPERIMENT_ERROR,
   EXTERNAL_ULPS,
   FLOAT_MARGIN,
@@ -35,6 +35,8 @@ import {
 } from '../simulation/tolerances.js';
 import { confirmationLimit } from './budget.js';
 import { FLOAT_DIGITS, type Violation } from './claimResult.js';
+import { probabilityText, survivesRounding } from './confirmProbability.js';
+import { haveSameExcess, isAtLeast } from './excess.js';
 import { testHypotheses } from './hypothesisGate.js';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
 import { instanceScale } from './instanceScale.js';
@@ -80,7 +82,7 @@ export function decide(
 ): Decision {
   const isClear = records.some(({ comparison }) => comparison.ratio > 1 + FLOAT_MARGIN);
   const finished = abortingAfter(confirmationLimit(runner.effort, isClear), () =>
-    decideExcess(runner, claim, records, mode),
+    mode === 'probability' ? decideProbability(runner, claim, records) : decideExcess(runner, claim, records, mode),
   );
   const decision = finished?.value ?? decideTooLarge(runner, claim, records, mode);
   return (decision.outcome !== 'holds' && testHypotheses(runner, records[0])) || decision;
@@ -96,6 +98,7 @@ function decideTooLarge(
   mode: ComparisonMode,
 ): Decision {
   noteCutShort();
+  if (mode === 'probability') return { outcome: 'unknown', reason: TOO_LARGE };
   const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(TOO_LARGE));
   return decision.outcome === 'violated' ? { outcome: 'unknown', reason: TOO_LARGE } : decision;
 }
@@ -142,6 +145,43 @@ function decideExcess(
     if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
   }
   return decideUnconfirmed(runner, claim, suspects[0], mode);
+}
+
+/** A probability within rounding of its bound holds, because the weights of the paths may be float64 values. */
+function decideProbability(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): Decision {
+  let result: Decision = { outcome: 'holds' };
+  for (const record of records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome))) {
+    const decision = catchUnsupported(() => decideEvent(runner, claim, record));
+    if (decision instanceof UnsupportedError) return { outcome: 'unknown', reason: decision.message };
+    if (decision.outcome === 'violated') return decision;
+    if (decision.outcome === 'unknown') result = decision;
+  }
+  return result;
+}
+
+function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord): Decision {
+  const mode = 'probability';
+  const eventIn = (precision: Precision, tested: Claim) =>
+    failureEvents(runner, tested, record.entry.testCase, precision).find(({ index }) => index === record.index);
+  const [{ precision, digits }, ...directed] = ARITHMETICS.slice(0, REQUIRED_AGREEMENTS);
+  const undecided: Decision = {
+    outcome: 'unknown',
+    reason: `rounding decides whether the probability ${locationOf(record, claim)} exceeds its bound`,
+  };
+  const snapped = eventIn(precision, claim);
+  if (!snapped) return undecided;
+  const comparison = snapped.compare();
+  if (comparison.outcome === 'undefined') return { outcome: 'unknown', reason: undefinedReason(record, claim) };
+  if (comparison.outcome !== 'violated') return { outcome: 'holds' };
+  // Conditions on the indices remain, because they select the rows of an event about all of them.
+  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition) || usesRowIndex(condition));
+  const float = eventIn('float64', claim);
+  const others = directed.flatMap((arithmetic) => eventIn(arithmetic.precision, unconditional) ?? []);
+  if (!float || others.length < directed.length || !survivesRounding(float, [snapped, ...others])) return undecided;
+  if (!survivesLooserConstants(runner, unconditional, [record], { mode, precision })(record, comparison))
+    return undecided;
+  const sides = { measured: probabilityText(comparison), bound: comparison.rightText };
+  return { outcome: 'violated', violation: { mode, record, ...sides, digits, arithmetic: 'stochastic' } };
 }
 
 /** Intervals with more digits may still show that a closed formula holds. */
@@ -236,22 +276,9 @@ function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly Comp
   return true;
 }
 
-const excessOf = ({ excess }: Comparison): Scalar => preciseField.literal(String(excess));
-
-/** Whether the excess of `a` is at least this fraction of the excess of `b`. */
-const isAtLeast = (fraction: number, a: Comparison, b: Comparison): boolean =>
-  preciseField.compare(excessOf(a), preciseField.mul(preciseField.of(fraction), excessOf(b))) >= 0;
-
 function isConfirmed({ history }: Suspect): boolean {
   const last = history.slice(-REQUIRED_AGREEMENTS).map(({ comparison }) => comparison);
-  return (
-    last.length === REQUIRED_AGREEMENTS &&
-    last.every((comparison) => comparison?.outcome === 'violated') &&
-    last.every(
-      (other) =>
-        isAtLeast(1 - AGREEMENT_TOLERANCE, other!, last[0]!) && isAtLeast(1 - AGREEMENT_TOLERANCE, last[0]!, other!),
-    )
-  );
+  return last.length === REQUIRED_AGREEMENTS && haveSameExcess(last);
 }
 
 function isRounding({ history }: Suspect): boolean {

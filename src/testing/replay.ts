@@ -18,6 +18,7 @@ import {
 } from '../simulation/theorem.js';
 import { claimNumber, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { decide } from './confirm.js';
+import { hasExactProbability, probabilityText } from './confirmProbability.js';
 import { describeCase } from './describeTestCase.js';
 import { withExplicitConstant } from './scaling/asymptoticStage.js';
 import { testClaim } from './testClaim.js';
@@ -107,7 +108,9 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
     params: testCase.parameters,
     description: describeCase(underTest, testCase, mode === 'every-run' ? { seed, index: run } : undefined),
   };
-  if (mode) return { ...header, run, ...compareAgain(runner, claim, { entry, run, mode, at: options.at }) };
+  const compared = mode && compareAgain(runner, claim, { entry, run, mode, at: options.at });
+  const needsSampling = mode === 'probability' && compared?.verdict === 'inconclusive';
+  if (compared && !needsSampling) return { ...header, run, ...compared };
   const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
   return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
 }
@@ -118,6 +121,7 @@ function comparisonMode(runner: TestRunner, claim: Claim, entry: Entry): Compari
     case 'in-expectation':
       return runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? undefined : 'expectation';
     case 'with-probability':
+      return hasExactProbability(runner, claim, entry.testCase) ? 'probability' : undefined;
     case 'almost-surely':
       return undefined;
     default:
@@ -135,10 +139,13 @@ function compareAgain(
   );
   if (!found) throw noSuchComparison(claim, at);
   const decided = decide(runner, claim, [found], mode);
+  // Snapping keeps a path at the threshold of an event on the right side of it.
+  const precision = mode === 'probability' ? '60 digits, snapped' : 'precise';
   const exactly = catchUnsupported(() =>
-    comparisonRecords(runner, claim, entry, { run, mode, precision: 'precise', only: [found] }),
+    comparisonRecords(runner, claim, entry, { run, mode, precision, only: [found] }),
   );
-  const sides = [sidesOf('float64', found), ...(exactly instanceof UnsupportedError ? [] : exactly.map(precisely))];
+  const precise = exactly instanceof UnsupportedError ? [] : exactly;
+  const sides = [sidesOf('float64', found, mode), ...precise.map((record) => sidesOf('60 digits', record, mode))];
   const reason =
     decided.outcome === 'unknown' ? decided.reason : exactly instanceof UnsupportedError ? exactly.message : undefined;
   return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };
@@ -155,12 +162,9 @@ function hasIndices(record: ComparisonRecord, at: Readonly<Record<string, number
   return Object.entries(at).every(([symbol, value]) => record.at[symbol] === value);
 }
 
-function precisely(record: ComparisonRecord): ReplayedSides {
-  return sidesOf('60 digits', record);
-}
-
-function sidesOf(arithmetic: string, { comparison: { leftText, rightText, ratio } }: ComparisonRecord): ReplayedSides {
-  return { arithmetic, measured: leftText, bound: rightText, ratio };
+function sidesOf(arithmetic: string, { comparison }: ComparisonRecord, mode: ComparisonMode): ReplayedSides {
+  const measured = mode === 'probability' ? probabilityText(comparison) : comparison.leftText;
+  return { arithmetic, measured, bound: comparison.rightText, ratio: comparison.ratio };
 }
 
 function noSuchComparison(claim: Claim, at: Readonly<Record<string, number>> | undefined): InstanceError {

@@ -22,6 +22,7 @@ import { auditTestCase } from '../simulation/validateScenario.js';
 import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';
 import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
+import { hasExactProbability } from './confirmProbability.js';
 import { attempt } from './perturbTestCase.js';
 import { estimateRatios } from './sampled.js';
 
@@ -247,10 +248,11 @@ const isClear = ({ comparison }: ComparisonRecord): boolean => comparison.ratio 
 const isSuspect = ({ comparison: { outcome } }: ComparisonRecord): boolean =>
   outcome === 'violated' || outcome === 'undefined';
 
-/** Returns how a claim is compared on a test case: directly, by an exact expectation, or by sampling. */
+/** Returns how a claim is compared on a test case: directly, by an exact expectation or probability, or by sampling. */
 export function routeOf(runner: TestRunner, claim: Claim, testCase: TestCase): ComparisonMode | 'sampled' {
   const { kind } = claim.quantifier;
-  if (kind === 'with-probability' || kind === 'almost-surely') return 'sampled';
+  if (kind === 'with-probability') return hasExactProbability(runner, claim, testCase) ? 'probability' : 'sampled';
+  if (kind === 'almost-surely') return 'sampled';
   if (kind !== 'in-expectation') return 'every-run';
   return runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError ? 'sampled' : 'expectation';
 }

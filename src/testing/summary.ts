@@ -44,7 +44,9 @@ export function tightnessOf(
   const isLowerBound = claim.is === '>=' && claim.quantifier.kind === 'in-expectation';
   const means = result.sampled?.intervals.map(({ mean }) => (isLowerBound ? 1 / mean : mean)) ?? [];
   const exact = [result.best, further].flatMap((record) => record?.comparison.ratio ?? []);
-  const ratios = (exact.length > 0 ? exact : means).concat(farRatio ?? []);
+  // A tail bound is usually tightest on instances that are too large to enumerate.
+  const usesSamples = exact.length === 0 || claim.quantifier.kind === 'with-probability';
+  const ratios = (usesSamples ? [...exact, ...means] : exact).concat(farRatio ?? []);
   return ratios.length === 0 ? null : finite(Math.max(...ratios));
 }
 

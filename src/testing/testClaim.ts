@@ -23,10 +23,13 @@ import {
   type Violation,
 } from './claimResult.js';
 import { decide, PRECISE_DIGITS } from './confirm.js';
+import { hasExactProbability } from './confirmProbability.js';
 import { VISIBLE } from './earliestViolation.js';
 import { describeLimitTrend } from './limitTrend.js';
 import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
+
+export const EXACT_PROBABILITY = 'exact probability by enumeration';
 
 /** The result if no comparison was made. */
 const UNTESTED: ClaimResult = { ...UNMET, testMethods: [], flags: [], tallies: new Map() };
@@ -40,15 +43,10 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
     case 'limit':
       return testDirectly(runner, claim, entries, 'every-run');
     case 'in-expectation': {
-      const exact: Entry[] = [];
-      const others: Entry[] = [];
-      // Half of the work is kept for comparing and sampling.
-      withBudget(workLeft() / 2, () => {
-        for (const entry of entries) {
-          if (exact.length + others.length > 0 && isOutOfWork()) break;
-          (runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError ? others : exact).push(entry);
-        }
-      });
+      const { exact, others } = splitByExactness(
+        entries,
+        ({ testCase }) => !(runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError),
+      );
       const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
       const sampled = sampleMeans(runner, claim, samplingOrder(others));
@@ -56,9 +54,36 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
       return direct && !direct.unmet ? combineResults(direct, sampled) : sampled;
     }
     case 'with-probability':
+      return testProbabilityClaim(runner, claim, entries);
     case 'almost-surely':
       return testBySampling(runner, claim, samplingOrder(entries), runner.effort.sampled) ?? UNTESTED;
   }
+}
+
+/** Finds the test cases that need no sampling. Half of the work is kept for comparing and sampling. */
+function splitByExactness(entries: readonly Entry[], isExact: (entry: Entry) => boolean) {
+  const exact: Entry[] = [];
+  const others: Entry[] = [];
+  withBudget(workLeft() / 2, () => {
+    for (const entry of entries) {
+      if (exact.length + others.length > 0 && isOutOfWork()) break;
+      (isExact(entry) ? exact : others).push(entry);
+    }
+  });
+  return { exact, others };
+}
+
+function testProbabilityClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
+  const { exact } = splitByExactness(entries, ({ testCase }) => hasExactProbability(runner, claim, testCase));
+  const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'probability') : UNTESTED;
+  if (direct.verdict === 'violated') return direct;
+  // Sampling repeats only a few runs in high precision, so it may confirm an excess that the enumeration could not.
+  const others = direct.verdict === 'holds' ? entries.filter((entry) => !exact.includes(entry)) : entries;
+  const sampled = testBySampling(runner, claim, samplingOrder(others), runner.effort.sampled);
+  if (!sampled) return direct;
+  if (direct.unmet) return sampled;
+  if (direct.verdict === 'inconclusive') return sampled.verdict === 'violated' ? sampled : direct;
+  return combineResults(direct, sampled);
 }
 
 /**
@@ -306,6 +331,7 @@ function unique(flags: readonly string[]): string[] {
 
 function describeTestMethod(runner: TestRunner, claim: Claim, { testCase }: Entry, mode: ComparisonMode): string {
   if (mode === 'every-run') return 'every run';
+  if (mode === 'probability') return EXACT_PROBABILITY;
   const exact = runner.exact(testCase, averagedIn(claim));
   return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.technique}`;
 }

@@ -20,7 +20,7 @@ it.each([
 
 it('refutes a tail bound that falls too fast', () => {
   const claim = 'P[1/n*sum_{i=1}^n z_i - 1/2 >= eps] <= exp(-20*n*eps^2)';
-  expect(check(theorem({ where: COINS, claim })).verdict).toBe('violated');
+  expect(verdictOf(COINS, claim)).toBe('violated');
 });
 
 it('does not pass a claim whose bounds are all too small to confirm', () => {

@@ -386,7 +386,9 @@ function worstCaseOf(node: Node): { of: Node; tuned?: string } | undefined {
 
 /** Returns 1 - p: delta for 1 - delta, and 0.1 for 0.9. */
 function complement(p: Expr): Expr {
-  if (p.op === 'literal') return literal(Number((1 - Number(p.digits)).toPrecision(12)), p.span);
+  // With at most 15 decimals, rounding the difference makes it exact.
+  const decimals = p.op === 'literal' ? /^0?\.(\d{1,15})$/.exec(p.digits)?.[1] : undefined;
+  if (decimals) return literal(Number((1 - Number(`0.${decimals}`)).toFixed(decimals.length)), p.span);
   return isApply(p, 'subtract') && isLiteral(p.args[0], 1) ? p.args[1] : apply('subtract', [literal(1), p]);
 }
 
