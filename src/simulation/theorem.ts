@@ -454,6 +454,8 @@ export interface Theorem {
    */
   readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
     readonly twoRunsOf?: ConfiguredMethod;
+    /** The symbols whose values are unbiased estimates of their expectations. */
+    readonly estimates?: readonly string[];
   };
   /** Set if `observe` evaluates a method that is a system of indexed equations. */
   readonly system?: {

@@ -20,6 +20,7 @@ import {
 import { longRunExperiment, longRunSymbols } from './asymptotics.js';
 import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
 import { type Default, isHypothesis } from './defaults.js';
+import { expectAveragedEstimates } from './estimates.js';
 import { type Evidence, testCase } from './evidence.js';
 import { parameterNames, type Setting, testedHorizons } from './hypotheses.js';
 import { standardNames } from './names.js';
@@ -48,6 +49,7 @@ export function assemble(
   const longRun = used.some((one) => isOfLongRun(context, one)) ? tuned : undefined;
   const iterated = longRun ? undefined : tuned;
   const observed = longRun ? longRunExperiment(longRun, used) : (spec.experiment ?? data?.experiment);
+  expectAveragedEstimates(claims, observed?.observe);
   const measures = measuresOf(context, used, iterated);
   const isNonNegative = (symbol: string): boolean =>
     system?.isNonNegative(symbol) ?? measures.some((measure) => measure.symbol === symbol && !measure.signed);

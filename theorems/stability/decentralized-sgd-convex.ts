@@ -1,8 +1,9 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
 import { type Mixing, mixedSgd, nodes } from './nodes.js';
+import { GAP } from './symbols.js';
 
 /** A ring in which each node gives the weight w (1 - v) to the next node and w v to the previous one. */
 const ringWeights: Mixing = (to, from, M, _, number) => {
@@ -38,23 +39,24 @@ export default theorem({
     M: 'number of nodes [1]',
     n: 'number of examples per node',
     separation:
-      '$\\frac{1}{M} \\sum_i \\mathbb{E}[\\|w_i - v_i\\|]$ distance of the last weights w and v for two samples that differ in one example, on average over nodes and orders [X]',
-    first:
-      '$\\mathbb{E}[\\|w_1 - v_1\\|]$ expected distance of the two runs at the node that holds the replaced example [X]',
+      '$\\frac{1}{M} \\sum_i \\|w_i - v_i\\|$ distance of the last weights w and v for two samples that differ in one example, on average over the nodes [X]',
+    first: '$\\|w_1 - v_1\\|$ distance of the two runs at the node that holds the replaced example [X]',
   },
   claims: {
     average: {
-      claim: 'separation <= 2*G*eta*T/(M*n)',
+      claim: 'E[separation] <= 2*G*eta*T/(M*n)',
+      samplingBound: '0 <= separation <= ∞',
       standing:
         'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/n, and then adds at most 2 eta G to that sum.',
       attainedAt: [flip(1, 0.5), flip(4, 0.1)],
       mutants: {
         'G*eta*T/(M*n)': 'half the bound',
-        'first <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node',
+        'E[first] <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node',
       },
     },
     gap: {
-      claim: 'gap <= 2*G^2*eta*T/(M*n)',
+      claim: 'E[gap] <= 2*G^2*eta*T/(M*n)',
+      samplingBound: '-G^2*eta*T/M <= gap <= ∞',
       summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
@@ -62,7 +64,8 @@ export default theorem({
       mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
     node: {
-      claim: 'first <= 2*G*eta*T/n',
+      claim: 'E[first] <= 2*G*eta*T/n',
+      samplingBound: '0 <= first <= ∞',
       summary: 'the node that holds the replaced example',
       standing: 'derived: One distance is at most the sum that the first claim bounds.',
       attainedAt: flip(4, 0),

@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { entropySgd } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION } from './symbols.js';
 
 const method = entropySgd({ eta: 'eta', gamma: 'gamma', tau: 'tau', alpha: 'alpha', eps: 'eps', M: 'K' });
 const runs = neighbouringDatasetRuns(method);
@@ -14,7 +15,7 @@ export default theorem({
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
   notes:
     'The bound is ours, and does not grow with the number of Langevin steps. The source has a bound for ' +
-    'non-convex losses under a condition on the Hessian: see sharpness/local-entropy-curvature. The exact ' +
+    'non-convex losses under a condition on the Hessian: see sharpness/local-entropy-curvature. The ' +
     'tests use one example in each inner loop, and the demonstration a new one in each Langevin step. The ' +
     'argument covers both.',
   source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
@@ -26,6 +27,7 @@ export default theorem({
   where: ['gamma > 0', '0 < eta <= 1/gamma', '0 < tau <= 1/(gamma + L/2)', '0 < alpha <= 1', 'eps >= 0', 'K ∈ ℕ'],
   symbols: {
     gap: GAP,
+    separation: SEPARATION,
     gamma: '$\\gamma$ scope [F/X^2]',
     tau: '$\\tau$ step size of the Langevin steps [X^2/F]',
     alpha: '$\\alpha$ weight of the newest Langevin iterate [1]',
@@ -34,11 +36,20 @@ export default theorem({
   },
   claims: {
     gap: {
-      claim: 'gap <= 2*G^2*eta*T/n',
+      claim: 'E[gap] <= 2*G^2*eta*T/n',
+      samplingBound: '-G^2*eta*T <= gap <= ∞',
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
       tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
+    },
+    distance: {
+      claim: 'E[separation] <= 2*G*eta*T/n',
+      samplingBound: '0 <= separation <= ∞',
+      summary: 'the expected distance of two runs with the same thermal noise',
+      standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
+      tightness: { 0.99: signs() },
+      mutants: { 'G*eta*T/n': 'half the bound' },
     },
   },
 
@@ -48,7 +59,7 @@ export default theorem({
 
 /** The losses w and -w. */
 function signs() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: 0.25,
     gamma: 4,
     tau: 0.2,

@@ -4,8 +4,6 @@ import { trainTestGap } from 'boundlab/math';
 import type { ConfiguredMethod } from '../../src/simulation/method.js';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 
-export const GAP = '$\\delta$ risk minus empirical risk, on average over samples and orders [F]';
-
 /** Trains logistic regression on 48 to 4,800 examples, which M workers share. A sweep over T has 1,000 examples. */
 export function gapDemo(
   method: ConfiguredMethod,

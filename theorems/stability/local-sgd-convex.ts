@@ -2,8 +2,9 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { localGradientDescent } from 'boundlab/methods';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
 import { nodes } from './nodes.js';
+import { GAP } from './symbols.js';
 
 /** Every H steps all workers take the mean of their weights. */
 const workers = nodes((to, from, M, t, number) => ((t + 1) % number('H') === 0 ? 1 / M : Number(to === from)));
@@ -28,19 +29,20 @@ export default theorem({
     M: 'number of workers [1]',
     n: 'number of examples per worker',
     H: 'number of local steps per round',
-    ofMean:
-      "$\\mathbb{E}[\\|w_T - w'_T\\|]$ mean distance of the averaged weights of two samples that differ in one example [X]",
+    ofMean: "$\\|w_T - w'_T\\|$ distance of the averaged weights of two samples that differ in one example [X]",
   },
   claims: {
     distance: {
-      claim: 'ofMean <= 2*G*eta*T/(M*n)',
+      claim: 'E[ofMean] <= 2*G*eta*T/(M*n)',
+      samplingBound: '0 <= ofMean <= ∞',
       standing:
         'derived: Periodic averaging is mixing with doubly stochastic matrices, so the argument of stability/decentralized-sgd-convex applies.',
       attainedAt: [flip(1), flip(4)],
       mutants: { 'G*eta*T/(M*n)': 'half the bound', '2*G*eta*(T - 1)/(M*n)': 'omits the last iteration' },
     },
     gap: {
-      claim: 'gap <= 2*G^2*eta*T/(M*n)',
+      claim: 'E[gap] <= 2*G^2*eta*T/(M*n)',
+      samplingBound: '-G^2*eta*T/M <= gap <= ∞',
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',

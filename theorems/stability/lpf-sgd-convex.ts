@@ -1,7 +1,8 @@
 import { method, on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION } from './symbols.js';
 
 const lpfSgd = method({ title: 'LPF-SGD', steps: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'] })({ eta: 'eta' });
 const runs = neighbouringDatasetRuns(lpfSgd);
@@ -25,19 +26,20 @@ export default theorem({
   symbols: {
     s: 'standard deviation of the perturbation of each weight [X]',
     gap: GAP,
-    separation:
-      "$\\mathbb{E}[\\|w_T - w'_T\\|]$ distance of the runs on two samples that differ in one example, on average over their orders [X]",
+    separation: SEPARATION,
   },
   claims: {
     distance: {
-      claim: 'separation <= 2*G*eta*T/n',
+      claim: 'E[separation] <= 2*G*eta*T/n',
+      samplingBound: '0 <= separation <= ∞',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
       attainedAt: signs(),
       mutants: { 'G*eta*T/n': 'half the bound' },
     },
     gap: {
-      claim: 'gap <= 2*G^2*eta*T/n',
+      claim: 'E[gap] <= 2*G^2*eta*T/n',
+      samplingBound: '-G^2*eta*T <= gap <= ∞',
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
@@ -49,7 +51,7 @@ export default theorem({
   testRanges: { T: '1..3', s: '[0, 2]' },
   without: {
     convex: {
-      counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [0, 1], place: 1, by: 2 }), {
+      counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [1, 0], by: 2, test: 1 }), {
         eta: '2/L',
         s: 0,
         T: 7,
@@ -62,7 +64,7 @@ export default theorem({
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 function signs() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: '1/L',
     s: 1,
     T: 3,

@@ -1,27 +1,34 @@
 import { experiment, on, theorem } from 'boundlab';
-import { addScaled, dot, mean, norm, outcomes, type Rows, rows, tabulate } from 'boundlab/math';
+import { addScaled, dot, mean, norm, outcomesOrSample, type Rows, rows, tabulate } from 'boundlab/math';
+import { countWork } from '../../src/common/work.js';
 import { smoothed } from './smoothed.js';
+
+/** The work of one iteration of both runs. */
+const WORK_PER_STEP = 250;
 
 /**
  * The smoothed loss is l(w, a) = E[h(<w + s u, a>)] for a standard normal u, unit inputs a, and a piecewise linear h
  * with values in [0, 1]. SGD with step sizes c/t runs on all inputs but the last, and again with the last input in
- * place of the first. The result is averaged over all orders of the examples.
+ * place of the first. The losses are compared on the input `test`.
  */
 const neighbours = experiment({
-  instance: { values: '[0, 1]^3', m: '3..4', d: '1..3', inputs: '[-1, 1]^(m x d)', start: '[-1, 2]^d' },
+  instance: { values: '[0, 1]^3', m: '3..inf', d: '1..3', inputs: '[-1, 1]^(m x d)', start: '[-1, 2]^d', test: '0..3' },
+  testRanges: { m: '3..4' },
+  estimates: ['change'],
   only: { 'inputs that are not 0': ({ inputs }) => inputs.every((a) => norm(a) > 0.01) },
-  run({ values, inputs, start }, { number }) {
+  run({ values, inputs, start, test }, { number, random }) {
     const { value, slope, bend } = smoothed(values, number('s'));
     const all = inputs.map((a) => a.map((ai) => ai / norm(a)));
-    const [n, c] = [all.length - 1, number('c')];
+    const n = all.length - 1;
+    const c = number('c');
     const last = (sample: Rows, order: readonly number[]) =>
       order.reduce((w, i, t) => addScaled(w, (-c / (t + 1)) * slope(dot(w, sample[i])), sample[i]), start);
-    const ends = outcomes(tabulate(n, Number), number('T')).map((order) => [
-      last(all, order),
-      last(all.with(0, all[n]), order),
-    ]);
-    const changes = all.map((a) => mean(ends.map(([w, v]) => Math.abs(value(dot(w, a)) - value(dot(v, a))))));
-    return { n, change: Math.max(...changes), curvature: Math.abs(bend(dot(start, all[0]))) };
+    const orders = outcomesOrSample(tabulate(n, Number), number('T'), random);
+    countWork(WORK_PER_STEP * orders.length * number('T'));
+    const ends = orders.map((order) => [last(all, order), last(all.with(0, all[n]), order)]);
+    const a = all[test % all.length];
+    const changes = ends.map(([w, v]) => Math.abs(value(dot(w, a)) - value(dot(v, a))));
+    return { n, change: mean(changes), curvature: Math.abs(bend(dot(start, all[0]))) };
   },
 });
 
@@ -52,12 +59,12 @@ export default theorem({
     c: 'first step size; the t-th is c/t',
     beta: '$\\beta$ smoothness constant of the smoothed loss',
     curvature: '$K$ curvature of the smoothed loss at any point',
-    change:
-      "$\\max_z \\mathbb{E}[|\\ell(w_T, z) - \\ell(w'_T, z)|]$ largest expected change of the smoothed loss on an example",
+    change: "$|\\ell(w_T, z) - \\ell(w'_T, z)|$ change of the smoothed loss on an arbitrary example z",
   },
   claims: {
     stable: {
-      claim: 'change <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
+      claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
+      samplingBound: '0 <= change <= ∞',
       standing:
         'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is beta-smooth by the second claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
       tightness: { 0.5: stuck() },
@@ -72,7 +79,7 @@ export default theorem({
       claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the curvature of the smoothed loss',
       standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
-      attainedAt: on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1] })),
+      attainedAt: on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 })),
       mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
     },
   },
@@ -82,7 +89,7 @@ export default theorem({
 
 /** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
 function stuck() {
-  return on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9] }), {
+  return on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9], test: 0 }), {
     s: 0.05,
     T: 1,
     c: 1,

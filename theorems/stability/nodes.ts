@@ -1,57 +1,95 @@
+/** Measures the stability of SGD on several nodes that mix their weights. */
 import { experiment, method } from 'boundlab';
-import { addScaled, dot, mean, meanVector, norm, outcomes, sum, tabulate } from 'boundlab/math';
+import { addScaled, dot, mean, meanVector, norm, outcomes, outcomesOrSample, sum, tabulate } from 'boundlab/math';
+import { countWork } from '../../src/common/work.js';
+import type { ExperimentContext } from '../../src/library/experiments/experiment.js';
 import type { Vector } from '../../src/numerics/spaces/space.js';
 import { examplesOf } from './examples.js';
 
 /** An entry of the mixing matrix of M nodes at iteration t. */
 export type Mixing = (to: number, from: number, M: number, t: number, number: (letter: string) => number) => number;
 
-type Context = { machine: Parameters<typeof examplesOf>[0]; number: (symbol: string) => number };
+type Context = ExperimentContext<unknown>;
 type Table = readonly (readonly number[])[];
+
+/** Expectations are exact if the nodes have at most so many sequences of draws. */
+const MAX_ORDERS = 1024;
+/** The work of one iteration, for each node and for each pair of nodes. */
+const WORK = { node: 60, link: 12 };
 
 /** Returns one iteration of all nodes: a step of SGD on the examples at the positions `drawn`, followed by mixing. */
 function stepper(mixing: Mixing, M: number, { machine, number }: Context) {
   const { count, slope } = examplesOf(machine);
   const eta = number('eta');
+  const matrices: Table[] = [];
   return (examples: Table, x: Table, drawn: readonly number[], t: number): number[][] => {
+    countWork(M * (WORK.node + WORK.link * M));
+    matrices[t] ??= tabulate(M, (to) => tabulate(M, (from) => mixing(to, from, M, t, number)));
     const alone = x.map((w, node) => addScaled(w, -eta, slope(examples[node][drawn[node]] % count, w)));
-    const zeros = alone[0].map(() => 0);
-    return tabulate(M, (to) =>
-      alone.reduce((all, w, from) => addScaled(all, mixing(to, from, M, t, number), w), zeros),
+    return matrices[t].map((shares) =>
+      alone[0].map((_, j) => alone.reduce((all, w, from) => all + shares[from] * w[j], 0)),
     );
   };
 }
 
 /**
- * Runs M nodes with n examples each, which take an SGD step and then mix their weights. Measures the expected distance
- * between the runs on two samples that differ in the first example of the first node.
+ * Runs M nodes with n examples each, which take an SGD step and then mix their weights. Estimates the expected distance
+ * between the runs on two samples that differ in the first example of the first node. Short runs average over all orders
+ * of the examples, and long runs draw one.
  */
 export const nodes = (mixing: Mixing) =>
   experiment({
-    instance: { M: '1..3', n: '1..3', sample: '0..2^(M x n)', by: '0..2' },
-    only: { 'few enough examples for all their orders': ({ sample }) => sample.flat().length <= 6 },
+    instance: { M: '1..8', n: '1..inf', sample: '0..2^(M x n)', by: '0..2' },
+    testRanges: { M: '1..3', n: '1..3' },
+    // These would have too many orders for the exact tests.
+    only: { 'not three nodes of three examples': ({ sample }) => sample.length !== 3 || sample[0].length !== 3 },
+    estimates: ['gap', 'separation', 'first', 'ofMean'],
     variant: { mixing },
-    run({ sample, by }, { setup, machine, number, variant: { mixing } }) {
-      const [M, n, T] = [sample.length, sample[0].length, number('T')];
+    run({ sample, by }, context) {
+      const { setup, number, random, variant } = context;
+      const M = sample.length;
+      const n = sample[0].length;
+      const T = number('T');
       const { start } = setup.objective!;
-      const draws = outcomes(tabulate(n, Number), M);
-      const stepped = stepper(mixing, M, { machine, number });
-      const other = sample.with(0, sample[0].with(0, by));
-      let pairs = [tabulate(2, () => tabulate(M, () => start))];
-      for (let t = 0; t < T; t++)
-        pairs = pairs.flatMap(([x, y]) =>
-          draws.map((drawn) => [stepped(sample, x, drawn, t), stepped(other, y, drawn, t)]),
-        );
-      const apart = pairs.map(([x, y]) => x.map((w, node) => addScaled(w, -1, y[node])));
+      const isExact = n <= 3 && Math.max(2, n) ** (M * T) <= MAX_ORDERS;
+      const step = stepper(variant.mixing, M, context);
+      const positions = tabulate(n, Number);
+      const draws = tabulate(T, () => outcomesOrSample(positions, M, random, isExact ? MAX_ORDERS : 1));
+      const train = (examples: Table): Table[] => {
+        let states: Table[] = [tabulate(M, () => start)];
+        for (let t = 0; t < T; t++)
+          states = states.flatMap((x) => draws[t].map((drawn) => step(examples, x, drawn, t)));
+        return states;
+      };
+      const others = train(replaceFirst(sample, 0, by));
+      const apart = train(sample).map((x, order) => x.map((w, node) => addScaled(w, -1, others[order][node])));
       return {
-        ...{ M, n },
-        gap: expectedGap(mixing, M, n, start, { machine, number }),
+        M,
+        n,
+        gap: isExact ? expectedGap(variant.mixing, M, n, start, context) : sampledGap(train, M, n, context),
         separation: mean(apart.map((ways) => mean(ways.map(norm)))),
         first: mean(apart.map(([way]) => norm(way))),
         ofMean: mean(apart.map((ways) => norm(meanVector(ways)))),
       };
     },
   });
+
+const replaceFirst = (sample: Table, node: number, by: number): Table => sample.with(node, sample[node].with(0, by));
+
+/**
+ * Estimates {@link expectedGap} without bias by the replace-one identity: it is the mean increase of the loss on an example
+ * when that example is drawn anew. In two of the four cases the example stays the same.
+ */
+function sampledGap(train: (examples: Table) => Table[], M: number, n: number, { machine, random }: Context): number {
+  const { count, loss } = examplesOf(machine);
+  const sample = tabulate(M, () => tabulate(n, () => random.index(2)));
+  const node = random.index(M);
+  const lossDifference = (example: number): number => {
+    const models = train(replaceFirst(sample, node, example)).map(meanVector);
+    return mean(models.map((w) => loss(0, w) - loss(1 % count, w)));
+  };
+  return (lossDifference(1) - lossDifference(0)) / 4;
+}
 
 /**
  * The exact expected generalization gap of the mean of the nodes, if each example is component 0 or 1 with equal probability.

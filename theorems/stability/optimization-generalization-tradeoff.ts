@@ -5,6 +5,7 @@ import { examplesOf } from './examples.js';
 
 /** The components are the population. SGD on a sample of m of them: the risk of the average of its iterates above the least. */
 const learner = experiment({
+  estimates: ['excess'],
   variant: { copies: false },
   run(_, { setup, machine, number, random, variant: { copies } }) {
     const { count, loss, slope } = examplesOf(machine);

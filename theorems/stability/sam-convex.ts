@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { stochasticSam } from 'boundlab/methods';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION } from './symbols.js';
 
 const sam = stochasticSam({ eta: 'eta' });
 const runs = neighbouringDatasetRuns(sam);
@@ -26,19 +27,20 @@ export default theorem({
   symbols: {
     rho: 'radius of the ascent step [X]',
     gap: GAP,
-    separation:
-      "$\\mathbb{E}[\\|w_T - w'_T\\|]$ distance of the runs on two samples that differ in one example, on average over their orders [X]",
+    separation: SEPARATION,
   },
   claims: {
     distance: {
-      claim: 'separation <= eta*T*(2*G + L*rho*(T - 1))/n',
+      claim: 'E[separation] <= eta*T*(2*G + L*rho*(T - 1))/n',
+      samplingBound: '0 <= separation <= ∞',
       standing:
         'derived: A step is within eta L rho of the nonexpansive step of SGD. So a common example adds at most 2 eta L rho to the distance, and only if the replaced one was drawn before, which at iteration t has probability at most t/n. The replaced example has probability 1/n and adds at most 2 eta G. Sum over t < T.',
       attainedAt: signs(),
       mutants: { 'G*eta*T/n': 'half the bound of SGD' },
     },
     gap: {
-      claim: 'gap <= G*eta*T*(2*G + L*rho*(T - 1))/n',
+      claim: 'E[gap] <= G*eta*T*(2*G + L*rho*(T - 1))/n',
+      samplingBound: '-G^2*eta*T <= gap <= ∞',
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
@@ -50,7 +52,7 @@ export default theorem({
   testRanges: { T: '1..3', rho: '[0, 2]' },
   without: {
     convex: {
-      counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [0, 1], place: 1, by: 2 }), {
+      counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [1, 0], by: 2, test: 1 }), {
         eta: '2/L',
         rho: 0,
         T: 7,
@@ -63,7 +65,7 @@ export default theorem({
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 function signs() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: '1/L',
     rho: 0,
     T: 3,

@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION } from './symbols.js';
 
 const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
 const sgd = heavy('mu');
@@ -29,12 +30,12 @@ export default theorem({
   symbols: {
     gap: GAP,
     theta: '$\\theta$ relative effect of the momentum',
-    separation:
-      "$\\mathbb{E}[\\|w_T - w'_T\\|]$ distance of the runs on two samples that differ in one example, on average over their orders [X]",
+    separation: SEPARATION,
   },
   claims: {
     distance: {
-      claim: 'separation <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
+      claim: 'E[separation] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
+      samplingBound: '0 <= separation <= ∞',
       standing: 'conjectured',
       tightness: { 0.99: signs(0) },
       mutants: {
@@ -43,7 +44,8 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'gap <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
+      claim: 'E[gap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
+      samplingBound: '-G^2/mu*(1 + theta)/(1 - theta) <= gap <= ∞',
       summary: 'the expected generalization gap',
       standing: 'conjectured: it is G times the first claim',
       tightness: { 0.49: signs(0) },
@@ -74,7 +76,7 @@ export default theorem({
 
 /** Linear losses: both examples have the loss w, and the replacement has the loss -w. */
 function signs(beta: number) {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: [0, 0], place: 0, by: 1 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: [0, 0], by: 1, test: 0 }), {
     eta: '(1 - beta)/(L + mu)',
     mu: '10*L',
     beta,

@@ -1,12 +1,12 @@
 import { on, theorem } from 'boundlab';
-
+import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
-import { exactStability, UNIFORM_STABILITY } from './uniformStability.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION, STABILITY } from './symbols.js';
 
 const method = sgdWithWeightDecay({ lambda: 'mu' });
-const sgd = exactStability(method);
+const sgd = neighbouringDatasetRuns(method);
 
 export default theorem({
   title: 'Uniform stability of SGD, strongly convex',
@@ -24,19 +24,20 @@ export default theorem({
   experiment: sgd,
   where: ['mu > 0', '0 < eta <= 1/(L + mu)'],
   symbols: {
-    stability: UNIFORM_STABILITY,
+    stability: STABILITY,
     gap: GAP,
-    separation:
-      "$\\mathbb{E}[\\|w_T - w'_T\\|]$ distance of the runs on two samples that differ in one example, on average over their orders [X]",
+    separation: SEPARATION,
   },
   claims: {
     uniform: {
-      claim: 'stability <= 2*G^2/(mu*n)',
+      claim: 'E[stability] <= 2*G^2/(mu*n)',
+      samplingBound: '0 <= stability <= ∞',
       standing: 'derived: The losses f_i are G-Lipschitz, so multiply the second claim by G.',
       tightness: { 0.99: signs(2, 10, 3) },
     },
     finite: {
-      claim: 'separation <= 2*G/(mu*n)*(1 - (1 - eta*mu)^T)',
+      claim: 'E[separation] <= 2*G/(mu*n)*(1 - (1 - eta*mu)^T)',
+      samplingBound: '0 <= separation <= ∞',
       summary: 'the expected distance of the two runs after T iterations',
       standing:
         'derived: A step on a common example contracts the distance by 1 - eta mu. With probability 1/n the examples differ, which adds at most 2 eta G. Unroll the recursion.',
@@ -47,7 +48,8 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'gap <= 2*G^2/(mu*n)',
+      claim: 'E[gap] <= 2*G^2/(mu*n)',
+      samplingBound: '-G^2/mu <= gap <= ∞',
       summary: 'the expected generalization gap',
       standing:
         'derived: Uniform stability bounds the expected generalization gap: see stability/replace-one-identity.',
@@ -61,7 +63,7 @@ export default theorem({
     convex: {
       counterexample: on(
         hilltops({ linearTerms: [0, 0.5, -0.5], start: 0 }),
-        sgd({ sample: [0, 0, 1], place: 2, by: 2 }),
+        sgd({ sample: [1, 0, 0], by: 2, test: 1 }),
         {
           eta: '1/(L + mu)',
           mu: '0.01*L',
@@ -78,7 +80,7 @@ export default theorem({
 function signs(n: number, q: number, T: number) {
   return on(
     linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-    sgd({ sample: Array(n).fill(0), place: 0, by: 1 }),
+    sgd({ sample: Array(n).fill(0), by: 1, test: 0 }),
     {
       eta: '1/(L + mu)',
       mu: `${q}*L`,

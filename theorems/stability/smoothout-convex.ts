@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { smoothOut } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, gapDemo } from './gapDemo.js';
+import { gapDemo } from './gapDemo.js';
+import { GAP, SEPARATION } from './symbols.js';
 
 const method = smoothOut({ eta: 'eta', a: 'a' });
 const runs = neighbouringDatasetRuns(method);
@@ -22,14 +23,23 @@ export default theorem({
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
   where: ['0 < eta <= 2/L', 'a >= 0'],
-  symbols: { gap: GAP, a: 'largest perturbation of a coordinate [X]' },
+  symbols: { gap: GAP, separation: SEPARATION, a: 'largest perturbation of a coordinate [X]' },
   claims: {
     gap: {
-      claim: 'gap <= 2*G^2*eta*T/n',
+      claim: 'E[gap] <= 2*G^2*eta*T/n',
+      samplingBound: '-G^2*eta*T <= gap <= ∞',
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
       tightness: { 0.49: signs() },
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
+    },
+    distance: {
+      claim: 'E[separation] <= 2*G*eta*T/n',
+      samplingBound: '0 <= separation <= ∞',
+      summary: 'the expected distance of two runs with the same perturbations',
+      standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
+      attainedAt: signs(),
+      mutants: { 'G*eta*T/n': 'half the bound' },
     },
   },
 
@@ -39,7 +49,7 @@ export default theorem({
 
 /** The losses w and -w. */
 function signs() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], place: 0, by: 1 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: 1,
     a: 1,
     T: 3,

@@ -1,10 +1,14 @@
 /** Experiments that compare two runs of a method, for contraction and for algorithmic stability. */
 
-import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { countWork } from '../../common/work.js';
+import { parseFormula } from '../../language/check/formula.js';
+import { freeSymbols } from '../../language/ir/formula.js';
+import { type Streams, seededStreams } from '../../numerics/random.js';
+import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { ConfiguredMethod, Method } from '../../simulation/method.js';
 import { gradientDescent } from '../methods/gradientSteps.js';
-import { experiment } from './experiment.js';
-import { outcomes } from './outcomes.js';
+import { type ExperimentContext, experiment } from './experiment.js';
+import { outcomesOrSample } from './outcomes.js';
 import { tabulate } from './vectors.js';
 
 const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
@@ -38,65 +42,133 @@ export function coupledRuns(of: Method | ConfiguredMethod) {
   return runs;
 }
 
+/** The samples of the generalization gap are enumerated if they have at most three examples. */
+const MAX_REMAINDERS = 4;
+const WORK_PER_EXAMPLE = 10;
+
 /**
- * Builds an experiment for algorithmic stability. It runs a method, and also gradient descent, on a sample of two or three
- * examples and on a copy with one example replaced. Both runs have the same initial point and the same random draws.
- * Expectations are exact: they average over all orders of the examples, and the generalization gap `gap` also over all samples
- * of two examples.
+ * Builds an experiment for algorithmic stability. It runs a method on a `sample` of components, and on a copy whose first
+ * example is replaced `by` another. Both runs start at 0 and draw the same positions. Any other random numbers of the
+ * method are fixed by the instance, so the expectations are conditional on them.
+ *
+ * Three results are for use inside `E[...]`. They are exact means for short runs on small samples, and otherwise come from
+ * one random order of the examples:
+ * - `separation`: the distance of the last iterates.
+ * - `stability`: the absolute difference of their losses on the example `test`.
+ * - `gap`: the generalization gap, if each example is component 0 or 1 with equal probability. By the replace-one identity, it
+ *   is a difference of the losses of coupled runs. On G-Lipschitz losses, its size is at most G/2 times their distance.
+ *
+ * `largest` is the largest distance among the orders, `n` the size of the sample, and `sumEta` the sum of the step sizes.
+ * With `.but({ fullBatch: true })`, `fullBatch` is the distance for gradient descent with the same step sizes.
  *
  * @example
  * neighbouringDatasetRuns(stochasticGradientDescent({ eta: '1/L' }));
  * @see Hardt, Recht and Singer (2016), arXiv:1509.01240.
  */
 export function neighbouringDatasetRuns(of: Method | ConfiguredMethod) {
-  const { method, with: parameters } = tuned(of);
+  const configured = tuned(of);
+  const { eta = 'eta' } = configured.with;
   return experiment({
-    instance: { n: '2..3', sample: '0..2^n', place: '0..2', by: '0..2' },
+    instance: { n: '2..inf', sample: '0..2^n', by: '0..2', test: '0..2' },
+    testRanges: { n: '2..3' },
+    estimates: ['separation', 'stability', 'gap'],
+    variant: { fullBatch: false },
     precision: 'any',
-    run({ sample: drawn, place: position, by }, { machine, path, A, formula, number }) {
-      const { space, oracle } = machine();
-      const n = drawn.length;
-      const sample = drawn.map((z) => z % oracle.components);
-      const other = sample.with(position % n, by % oracle.components);
-      const orders = outcomes(tabulate(n, Number), number('T'));
-      const add = (terms: readonly Scalar[]): Scalar => terms.reduce((sum, term) => A.add(sum, term), A.of(0));
-      const mean = (terms: readonly Scalar[]): Scalar => A.div(add(terms), A.of(terms.length));
-      // The last iterate depends only on the sequence of examples, so runs on different samples can be reused.
-      const runs = new Map<string, { end: Vector; losses: Scalar[] }>();
-      const run = (examples: readonly number[], order: readonly number[]) => {
-        const draws = order.map((position) => examples[position]);
-        const key = String(draws);
-        const cached = runs.get(key);
-        if (cached) return cached;
-        const end = path(method, parameters, { examples: draws, order: draws.map((_, t) => t) }).at(-1)!;
-        const result = { end, losses: [0, 1].map((z) => oracle.componentValue(z, end)) };
-        runs.set(key, result);
-        return result;
-      };
-      const apart = (one: Vector, two: Vector): Scalar => {
-        const difference = space.zeros();
-        space.copy(difference, one);
-        space.subtractScaled(difference, A.of(1), two);
-        return A.sqrt(space.dot(difference, difference));
-      };
-      const distances = orders.map((order) => apart(run(sample, order).end, run(other, order).end));
-      const gaps = outcomes([0, 1], n).flatMap((examples) =>
-        orders.map((order) => {
-          const { losses } = run(examples, order);
-          return A.sub(mean(losses), mean(examples.map((z) => losses[z])));
-        }),
+    run({ sample: indices, by, test }, context) {
+      const { A, machine, lastIterate, number, random, variant } = context;
+      const { components } = machine().oracle;
+      const n = indices.length;
+      const sample = indices.map((z) => z % components);
+      const other = sample.with(0, by % components);
+      const train = createTrainer(configured, seededStreams(...indices, by, test), context);
+
+      const allOrders = outcomesOrSample(tabulate(n, Number), number('T'), random);
+      // In all other orders, the two runs coincide.
+      const orders = allOrders.filter((order) => order.includes(0));
+      const meanOverOrders = (terms: readonly Scalar[]): Scalar => A.div(total(A, terms), A.of(allOrders.length));
+      const pairs = orders.map((order) => [train(sample, order), train(other, order)]);
+      const distances = pairs.map(([one, two]) => distance(context, one.weights, two.weights));
+      const lossChanges = pairs.map(([one, two]) => A.sub(one.loss(test), two.loss(test)));
+
+      const remainders = outcomesOrSample([0, 1 % components], n - 1, random, MAX_REMAINDERS);
+      const gaps = remainders.flatMap((remainder) =>
+        orders.map((order) =>
+          replaceOneGap(A, train([0, ...remainder], order), train([1 % components, ...remainder], order)),
+        ),
       );
-      const { eta = 'eta' } = parameters;
-      const fullBatchEnd = (examples: readonly number[]): Vector =>
-        path(gradientDescent, { eta }, { examples }).at(-1)!;
+
+      const descend = (examples: readonly number[]): Vector => lastIterate(gradientDescent, { eta }, { examples });
       return {
         n,
-        fullBatch: apart(fullBatchEnd(sample), fullBatchEnd(other)),
-        separation: mean(distances),
-        largest: distances.reduce((most, distance) => (A.compare(distance, most) > 0 ? distance : most)),
-        gap: mean(gaps),
-        sumEta: add(tabulate(number('T'), (k) => formula(eta, { k }))),
+        separation: meanOverOrders(distances),
+        stability: meanOverOrders(lossChanges.map((change) => larger(A, change, A.sub(A.of(0), change)))),
+        gap: A.div(meanOverOrders(gaps), A.of(remainders.length)),
+        largest: distances.reduce((most, next) => larger(A, most, next), A.of(0)),
+        sumEta: sumOverIterations(context, eta),
+        ...(variant.fullBatch && { fullBatch: distance(context, descend(sample), descend(other)) }),
       };
     },
   });
 }
+
+type Context = ExperimentContext<unknown>;
+
+/** The last iterate of a run. */
+interface Model {
+  readonly weights: Vector;
+  loss(example: number): Scalar;
+}
+
+/** Returns a function that runs the method. Samples and orders that give the same sequence of examples share one run. */
+function createTrainer(
+  { method, with: parameters }: ConfiguredMethod,
+  streams: Streams,
+  { machine, lastIterate }: Context,
+) {
+  const { oracle } = machine();
+  const models = new Map<string, Model>();
+  return (sample: readonly number[], order: readonly number[]): Model => {
+    const examples = order.map((position) => sample[position]);
+    const key = examples.join('');
+    countWork(WORK_PER_EXAMPLE * examples.length);
+    const cached = models.get(key);
+    if (cached) return cached;
+    const weights = lastIterate(method, parameters, { examples, order: examples.map((_, t) => t), streams });
+    const losses: Scalar[] = [];
+    const model: Model = {
+      weights,
+      loss: (z) => (losses[z] ??= oracle.componentValue(z % oracle.components, weights)),
+    };
+    models.set(key, model);
+    return model;
+  };
+}
+
+/**
+ * Returns the mean increase of the loss on the first example when it is drawn anew, given the models for its values 0 and 1.
+ * In two of the four cases the example stays the same.
+ */
+function replaceOneGap(A: Field, withZero: Model, withOne: Model): Scalar {
+  const onZero = A.sub(withOne.loss(0), withZero.loss(0));
+  const onOne = A.sub(withZero.loss(1), withOne.loss(1));
+  return A.div(A.add(onZero, onOne), A.of(4));
+}
+
+function sumOverIterations({ A, formula, number }: Context, schedule: string): Scalar {
+  const T = number('T');
+  if (!freeSymbols(parseFormula(schedule)).includes('k')) return A.mul(A.of(T), formula(schedule));
+  const terms = tabulate(T, (k) => formula(schedule, { k }));
+  return total(A, terms);
+}
+
+function distance({ A, machine }: Context, one: Vector, two: Vector): Scalar {
+  const { space } = machine();
+  const difference = space.zeros();
+  space.copy(difference, one);
+  space.subtractScaled(difference, A.of(1), two);
+  return A.sqrt(space.dot(difference, difference));
+}
+
+const total = (A: Field, terms: readonly Scalar[]): Scalar => terms.reduce((sum, term) => A.add(sum, term), A.of(0));
+
+const larger = (A: Field, a: Scalar, b: Scalar): Scalar => (A.compare(a, b) > 0 ? a : b);

@@ -5,8 +5,9 @@
  * changes, to show that the claim fails for a modified experiment.
  */
 
+import { countWork } from '../../common/work.js';
 import { parseFormula } from '../../language/check/formula.js';
-import { compile } from '../../language/ir/formula.js';
+import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Stream, Streams } from '../../numerics/random.js';
 import { matrices } from '../../numerics/spaces/matrices.js';
@@ -76,10 +77,16 @@ export interface PathOptions {
   readonly workers?: number;
   /** The number of iterations. Default: the horizon T. */
   readonly steps?: number;
+  /** The source of the method's random numbers. Default: the streams of the run. */
+  readonly streams?: Streams;
 }
 
 interface Definition<F extends Fields, V> {
   readonly instance?: F;
+  /** Narrower ranges of the instance, from which random tests draw. Long runs use longer arrays, up to `instance`. */
+  readonly testRanges?: { readonly [K in keyof F]?: string };
+  /** The results that are unbiased estimates of an expectation. A claim may use them only linearly inside `E[...]`. */
+  readonly estimates?: readonly string[];
   /** Conditions on instances, by their description. */
   readonly only?: Readonly<Record<string, (instance: Instance<F>) => boolean>>;
   readonly variant?: V;
@@ -116,7 +123,7 @@ export interface Experiment<F extends Fields = never, V = never> {
 export function experiment<const F extends Fields, V extends object = Record<never, never>>(
   definition: Definition<F, V>,
 ): Experiment<F, V> {
-  const { instance, only, variant = {} as V, precision, run } = definition;
+  const { instance, testRanges, estimates, only, variant = {} as V, precision, run } = definition;
   const observe = (setup: ProblemSetup, context: ObserveContext): Observation => {
     const own = (setup.own ?? {}) as Instance<F>;
     const runContext = new Context(context, setup, variant);
@@ -130,7 +137,10 @@ export function experiment<const F extends Fields, V extends object = Record<nev
   const testCaseOf = (own: Instance<F>): CaseSpec => ({ scenarios: [], own, values: {} });
   const but = (changes: Partial<V>): Experiment<F, V> =>
     experiment({ ...definition, variant: { ...variant, ...changes } });
-  return Object.assign(testCaseOf, { but, shape: instance && shapeOf(instance, only), precision, observe });
+  const tested = instance && shapeOf<F>({ ...instance, ...testRanges }, only);
+  const claimed = instance && testRanges && shapeOf(instance, only);
+  const shape = tested && claimed ? { ...tested, hypothesis: () => claimed } : tested;
+  return Object.assign(testCaseOf, { but, shape, precision, observe: Object.assign(observe, { estimates }) });
 }
 
 const numbersByInstance = new WeakMap<object, Measurements>();
@@ -145,6 +155,9 @@ function numbersOf(own: object): Measurements {
   numbersByInstance.set(own, numbers);
   return numbers;
 }
+
+/** The work of starting a method, and of creating the scope of a formula. */
+const WORK = { start: 1500, scope: 30 };
 
 /** Most runs use little of the context, so its functions are created on access. */
 class Context<V> implements ExperimentContext<V> {
@@ -174,6 +187,7 @@ class Context<V> implements ExperimentContext<V> {
   get formula(): ExperimentContext<V>['formula'] {
     const { A, constants } = this;
     return (text, symbols = {}) => {
+      countWork(WORK.scope);
       const scope = Object.create(constants) as Record<string, Scalar>;
       for (const [name, value] of Object.entries(symbols))
         scope[name] = typeof value === 'number' ? A.of(value) : value;
@@ -259,7 +273,9 @@ class Context<V> implements ExperimentContext<V> {
     options: PathOptions = {},
     visit?: (x: Vector) => void,
   ): Vector {
-    const { machine, number, streams } = this;
+    countWork(WORK.start);
+    const { machine, number } = this;
+    const { streams = this.streams } = options;
     const { start = new Array<number>(number('d')).fill(0), examples, order, workers, steps = number('T') } = options;
     const { space, oracle, vectorFrom } = machine();
     const x = vectorFrom(start);
@@ -284,7 +300,9 @@ class Context<V> implements ExperimentContext<V> {
     const bound = bindMethod(method, parameters);
     return Object.fromEntries(
       Object.entries(method.parameters).map(([name, [kind]]) => {
-        const value = compile(parameterFormula(bound, name), A);
+        const formula = parameterFormula(bound, name);
+        const value = compile(formula, A);
+        if (kind === 'schedule' && !freeSymbols(formula).includes('k')) return [name, () => value(constants)];
         if (kind === 'schedule')
           return [name, (k: number) => value(Object.assign(Object.create(constants), { k: A.of(k) }))];
         return [name, kind === 'integer' ? A.toNumber(value(constants)) : value(constants)];
@@ -334,18 +352,26 @@ function limitOf(M: Rows, b: readonly number[], from: readonly number[], rate: n
 /** Returns the oracle of the mean of some components. Its stochastic gradient is the gradient of one of them. */
 function sampled(oracle: Oracle, space: Space, examples: readonly number[], position?: () => number): Oracle {
   const one = space.zeros();
+  let counts: Map<number, number> | undefined;
   const next = (stream: Stream): number => examples[position ? position() : stream.index(examples.length)];
   return Object.assign(Object.create(oracle) as Oracle, {
     sample: (x: Vector, out: Vector, stream: Stream) => oracle.component(next(stream), x, out),
     newSample: () => sampledFrom({ value: oracle.componentValue, gradient: oracle.component }, next),
     gradient(x: Vector, out: Vector) {
       space.scale(out, space.scalar.of(0));
-      for (const example of examples) {
+      counts ??= countOccurrences(examples);
+      for (const [example, count] of counts) {
         oracle.component(example, x, one);
-        space.addScaled(out, space.scalar.div(space.scalar.of(1), space.scalar.of(examples.length)), one);
+        space.addScaled(out, space.scalar.div(space.scalar.of(count), space.scalar.of(examples.length)), one);
       }
     },
   });
+}
+
+function countOccurrences(examples: readonly number[]): Map<number, number> {
+  const counts = new Map<number, number>();
+  for (const example of examples) counts.set(example, (counts.get(example) ?? 0) + 1);
+  return counts;
 }
 
 /** Returns an oracle whose components are workers. Each samples from its own part of the examples. */

@@ -1,6 +1,12 @@
 /** Exact expectations by enumeration and quadrature. */
 
+import { countWork } from '../../common/work.js';
+import type { Stream } from '../../numerics/random.js';
 import { tabulate } from './vectors.js';
+
+const WORK_PER_ENTRY = 10;
+/** The largest number of sequences that {@link outcomesOrSample} lists. */
+const MAX_OUTCOMES = 1024;
 
 /**
  * Lists all sequences of n options.
@@ -9,9 +15,30 @@ import { tabulate } from './vectors.js';
  * outcomes([0, 1], 2); // [[0, 0], [1, 0], [0, 1], [1, 1]]
  */
 export function outcomes<T>(options: readonly T[], n: number): T[][] {
+  // Counting first lets a budget abort the enumeration before it fills the memory.
+  countWork(Math.min(2 ** 40, WORK_PER_ENTRY * n * options.length ** n));
   return tabulate(options.length ** n, (code) =>
     tabulate(n, (i) => options[Math.floor(code / options.length ** i) % options.length]),
   );
+}
+
+/**
+ * Lists all sequences of n options if there are few, and otherwise one uniformly random sequence. In both cases, a mean
+ * over the list is an unbiased estimate of the expectation.
+ *
+ * @param limit - The largest number of sequences to list. Default 1024.
+ * @example
+ * experiment({
+ *   estimates: ['distance'],
+ *   run: (_, { number, random }) => ({
+ *     distance: mean(outcomesOrSample([1, -1], number('T'), random).map((steps) => Math.abs(sum(steps)))),
+ *   }),
+ * });
+ */
+export function outcomesOrSample<T>(options: readonly T[], n: number, random: Stream, limit = MAX_OUTCOMES): T[][] {
+  if (options.length ** n <= limit) return outcomes(options, n);
+  countWork(WORK_PER_ENTRY * n);
+  return [tabulate(n, () => options[random.index(options.length)])];
 }
 
 /**

@@ -16,7 +16,9 @@ import type { Violation } from '../claimResult.js';
 import { attemptFarOut } from '../perturbTestCase.js';
 import { confirmExcess } from '../scaling/confirmExcess.js';
 import type { Target } from '../searchObjective.js';
+import { BrokenMeasurement } from '../statistics/sampledMean.js';
 import type { TestedSizes } from '../verdict.js';
+import { extendedLengths } from './experiments.js';
 import { hasLongRuns, race } from './race.js';
 import type { Trial } from './trial.js';
 
@@ -28,6 +30,8 @@ const MAX_SHRINKING_HORIZON = 32;
 export interface LongRuns {
   /** The violations, by the index of the claim. */
   readonly refuted: ReadonlyMap<number, Violation>;
+  /** Why a suspect could not be tested, by the index of the claim. */
+  readonly open: ReadonlyMap<number, string>;
   /** The sizes of each test case. */
   readonly sizes: readonly TestedSizes[];
 }
@@ -48,18 +52,27 @@ export function testLongRuns(
   const { underTest, seed } = runner;
   const targets = allTargets.filter(({ claim }) => hasLongRuns(underTest, claim));
   const refuted = new Map<number, Violation>();
-  if (targets.length === 0) return { refuted, sizes: [] };
+  const open = new Map<number, string>();
+  if (targets.length === 0) return { refuted, open, sizes: [] };
   const testCounts = targets.map(() => 0);
   const onSuspect = (position: number, testCase: TestCase): boolean => {
     const { index, claim } = targets[position];
     testCounts[position]++;
-    const violation = confirmLongRun(runner, claim, testCase);
+    let violation: Violation | undefined;
+    try {
+      violation = confirmLongRun(runner, claim, testCase);
+    } catch (error) {
+      // A broken method may also break a sampling bound, which must not hide the violations of other claims.
+      if (!(error instanceof BrokenMeasurement)) throw error;
+      open.set(index, `the sampling bound fails in a run of ${testCase.parameters.T} iterations: ${error.problem}`);
+      return true;
+    }
     if (violation) refuted.set(index, violation);
     return violation !== undefined || testCounts[position] === MAX_TESTS.longRuns;
   };
   const claims = targets.map(({ claim }) => claim);
   const trials = race(underTest, claims, { seed: hash(seed, round), work, pool, onSuspect });
-  return { refuted, sizes: trials.map((trial) => sizesOf(underTest.theorem, trial)) };
+  return { refuted, open, sizes: trials.map((trial) => sizesOf(underTest.theorem, trial)) };
 }
 
 /** Returns a violation if high precision or a statistical test confirms one. */
@@ -81,6 +94,10 @@ function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers
     .filter(([name, rule]) => rule.kind === 'range' && rule.isInteger && !isOfFamily(theorem, name))
     .filter(([name]) => name in parameters)
     .map(([name]) => [name, parameters[name]]);
-  const maxIntegers = { ...theorem.counts?.(instance.own), ...Object.fromEntries(integers) };
+  const maxIntegers = {
+    ...theorem.counts?.(instance.own),
+    ...extendedLengths(theorem, instance.own),
+    ...Object.fromEntries(integers),
+  };
   return { maxIterations: parameters.T, maxWorkers: workers, maxIntegers };
 }

@@ -24,7 +24,7 @@ const NEGLIGIBLE = 1e-11;
 /** Ratios are capped, so that one huge value does not inflate a standard error. */
 const MAX_RATIO = 100;
 /** The number of runs that estimate a mean, and the standard errors by which it must exceed the bound. */
-const SAMPLE = { least: 12, most: 96, errors: 3.5 };
+const SAMPLE = { least: 12, leastOfEstimates: 20, most: 96, errors: 3.5 };
 
 /** A test case with the runs that all claims share. */
 export interface Trial {
@@ -86,11 +86,13 @@ export class Screen {
    */
   exceeds(trial: Trial, claim: number, threshold: number, limit: number): boolean {
     const end = workDone() + limit;
+    // An experiment's estimate is not averaged over iterations, so a few runs often exceed a tight bound by chance.
+    const least = this.underTest.theorem.observe?.estimates ? SAMPLE.leastOfEstimates : SAMPLE.least;
     while (meanRatio(trial, claim) > threshold) {
       if (!this.isSampled(trial, claim)) return true;
       const { n, mean, sd } = moments(Float64Array.from(trial.ratios, (run) => Math.min(10, run[claim])));
-      if (n >= SAMPLE.least && mean - (SAMPLE.errors * sd) / Math.sqrt(n) > 1) return true;
-      const isSpent = n >= SAMPLE.most || (n >= SAMPLE.least && workDone() > end);
+      if (n >= least && mean - (SAMPLE.errors * sd) / Math.sqrt(n) > 1) return true;
+      const isSpent = n >= SAMPLE.most || (n >= least && workDone() > end);
       if (isSpent || !this.addRun(trial, 4 * trial.work)) break;
     }
     return false;
