@@ -1,6 +1,9 @@
 /** Variants of decentralized SGD whose mixing weights change in each iteration. */
 
-import type { Scalar, Vector } from '../../numerics/spaces/space.js';
+import { memoizeByText } from '../../common/lazy.js';
+import { allocateShares, matchingOf, SHARES_PER_MATCHING } from '../../numerics/matchings.js';
+import type { Stream } from '../../numerics/random.js';
+import type { Scalar, Scalars, Vector } from '../../numerics/spaces/space.js';
 import { type MethodContext, method, type Schedule } from '../../simulation/method.js';
 
 /** The weight that node i gives to another node j. The remainder to 1 is the weight of node i itself. */
@@ -48,9 +51,30 @@ function listNeighborhoods({ space, oracle }: Pick<MethodContext, 'space' | 'ora
   return oracle.weights.map((row, i) => [i, ...[...row.keys()].filter((j) => j !== i && compare(row[j], of(0)) > 0)]);
 }
 
+/** All runs on a graph share one allocation. The key is the JSON of the arguments. */
+const sharesOf = memoizeByText((key) => allocateShares(...(JSON.parse(key) as Parameters<typeof allocateShares>)));
+
+/** Single precision hides the differences between the arithmetics. */
+function toFloat32({ lift }: Scalars, value: Scalar): number {
+  let rounded = Number.NaN;
+  const read = lift((A, known) => {
+    rounded = Math.fround(A.toNumber(known));
+    return known;
+  });
+  read(value);
+  return rounded;
+}
+
+/** Returns true with the probability share/total. Cancelling powers of two leaves fewer sample paths to enumerate. */
+function drawWithShare(random: Stream, share: number, total: number): boolean {
+  if (share === 0) return false;
+  return share % 2 === 0 && total % 2 === 0 ? drawWithShare(random, share / 2, total / 2) : random.index(total) < share;
+}
+
 /**
  * MATCHA: decentralized SGD on random matchings. The links (i, j) with equal i + j modulo n form a matching. In each iteration,
- * each matching is active independently with probability 1/m, and its links then have the weights `alpha*W_ij`.
+ * each matching is active independently with its own probability, and its links then have the weights `alpha*W_ij`. The
+ * probabilities have a mean of at most 1/m, and are optimized for the connectivity of the expected graph.
  * Parameters: `eta` (step size), `alpha` (factor of the link weights), `m` (inverse of the communication budget).
  *
  * @see Wang et al. (2019), arXiv:1905.09435.
@@ -65,10 +89,12 @@ export const matcha = method({
   init(context, { eta, alpha, m }) {
     const { of, mul } = context.space.scalar;
     const { weights } = context.oracle;
+    const rounded = weights.map((row) => row.map((weight) => toFloat32(context.space.scalar, weight)));
+    const shares = sharesOf(JSON.stringify([rounded, m]));
     const random = context.streams.of('links');
     return stepThenMix(context, eta, (nodes) => {
-      const isActive = nodes.map(() => random.index(m) === 0);
-      return (i, j) => (isActive[(i + j) % nodes.length] ? mul(alpha, weights[i][j]) : of(0));
+      const isActive = shares.map((share) => drawWithShare(random, share, m * SHARES_PER_MATCHING));
+      return (i, j) => (isActive[matchingOf(i, j, nodes.length)] ? mul(alpha, weights[i][j]) : of(0));
     });
   },
 });
