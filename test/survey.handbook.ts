@@ -40,6 +40,21 @@ it('counts no theorem in a column whose class is larger than its assumptions all
   expect(misplaced.map(surveyKey)).toEqual([]);
 });
 
+it('shows a published bound in at least 39 cells', () => {
+  const cells = listSurvey().flatMap((cell) =>
+    'method' in cell && cell.standing === 'published' && !cell.implied && !cell.partial
+      ? `${cell.method} ${cell.setting}`
+      : [],
+  );
+  expect(new Set(cells).size).toBeGreaterThanOrEqual(39);
+});
+
+it('prefers a published claim to that of a demonstration, and credits a known result', () => {
+  const originOf = (id: string) => listSurvey().find((cell) => cell.id === id)?.origin;
+  expect(originOf('distributed/local-sgd-identical-convex')).toBe('paper');
+  expect(originOf('networks/ntk-two-layer-lazy-training')).toBe('after Du et al. 2019');
+});
+
 const near = (slope: number | null) => (slope === null ? null : expect.closeTo(slope, 2));
 
 const rows = byRun({ regular: ['newton'], nightly: selectRows([]) });

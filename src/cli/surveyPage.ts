@@ -7,7 +7,7 @@ import { ratesOf, type SurveyEntry, surveyKey } from '../api/survey.js';
 import { escaped } from '../common/escaped.js';
 import { explainReproduction, formatExponent } from '../format/reproduction.js';
 import { itemParts, surveyHtml } from '../format/surveyHtml.js';
-import { type CellItem, describeCoverage, PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
+import { type CellItem, PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
 import { type Figure, resultsFigure } from '../plots/index.js';
 import { type ThemeName, themeOf } from '../plots/theme.js';
@@ -95,7 +95,7 @@ export function surveyPage(table: SurveyTable, entries: readonly SurveyEntry[]):
 <h1>Optimization for deep learning, checked and measured</h1>
 <p><b>${summarizeSurvey(entries)}</b> A cell gives the order of the bound, the measured power law with the bound’s exponent in parentheses, and the evidence. It links to its claim and its figure.</p>
 ${surveyHtml(table, (entry) => `#${surveyKey(entry)}`)}
-<p>${PROVENANCE} ${table.methods.length > 0 ? describeCoverage(table) : ''}</p>
+<p>${PROVENANCE}</p>
 ${sections.join('\n')}
 </main>
 <script>${plotlyScript()}</script>

@@ -1,11 +1,10 @@
 /** Decides what each cell of the survey's tables says. The terminal, the README and the pages all show these texts. */
 
-import { surveyGaps } from '../../theorems/surveyGaps.js';
 import type { Reproduction } from '../api/reproduce.js';
 import { rowOf, type SurveyEntry, type SurveyTheorem } from '../api/survey.js';
 import { GREEK } from '../common/greek.js';
 import { ownValue } from '../common/suggestions.js';
-import { METHODS, SETTINGS, type SurveyMethod, type SurveySetting, TOPICS } from '../simulation/surveyPosition.js';
+import { METHODS, type MethodPosition, SETTINGS, type SurveySetting, TOPICS } from '../simulation/surveyPosition.js';
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
 export type TableEntry = SurveyTheorem &
@@ -37,7 +36,18 @@ export interface SurveyTable {
   readonly notes: readonly string[];
 }
 
-export const SETTING_NAMES: readonly string[] = Object.values(SETTINGS);
+const BOUNDED: Readonly<Record<SurveySetting, string>> = {
+  'strongly-convex': 'gap or distance',
+  convex: 'gap',
+  pl: 'gap',
+  'non-convex': '‖∇f‖²',
+  generalization: 'test − train loss',
+};
+
+/** The name of each column, with the quantity that its theorems bound. */
+export const SETTING_NAMES: readonly string[] = (Object.keys(SETTINGS) as SurveySetting[]).map(
+  (setting) => `${SETTINGS[setting]}: ${BOUNDED[setting]}`,
+);
 
 export const PROVENANCE =
   'The rows are our reconstruction of the surveys by Wang and Choromanska (arXiv:2501.14458) and Sun ' +
@@ -49,7 +59,11 @@ export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
     'the order of the bound; the measured power law, with the exponent of the bound in the same experiment in parentheses; the origin and the ' +
       'evidence. A linear rate is measured as iterations against the condition number κ, and a floor against a parameter such as the step size.',
   ],
-  ['paper, ours, conjecture', 'the bound is published, derived by us, or stated by us without a derivation.'],
+  ['gap, n, τ', 'f(x) − f*; the number of workers, or of examples in the last column; the largest delay.'],
+  [
+    'paper, after, ours, conjecture',
+    'the bound is published, a known result with our constants, derived by us, or stated by us without a derivation.',
+  ],
   [
     'proved, tested',
     'a proof was verified in exact arithmetic, or property-based tests found no counterexample. The longest horizon T and the most workers need not occur together.',
@@ -59,10 +73,8 @@ export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
   ['real data', 'measured on Fashion-MNIST, where the exponent is reported but not tested.'],
   ['observation', 'a figure of a real network illustrates the theorem, but does not test it.'],
   ['vacuous', 'a method that does not move also satisfies the bound, in the tests or on the measured problem.'],
-  ['not encoded, none known', 'we recall a published result that the handbook lacks, or we know of none.'],
+  ['none', 'the handbook has no theorem for this cell. The literature may have one.'],
 ];
-
-const ORIGINS = { published: 'paper', derived: 'ours', proved: 'ours', conjectured: 'conjecture' } as const;
 
 /** Returns the numbers of some notes, and appends those that are new. */
 type Cite = (...texts: (string | undefined)[]) => number[];
@@ -82,17 +94,16 @@ export function surveyTable(rows: readonly string[], entries: readonly TableEntr
     name,
     cells: (Object.keys(SETTINGS) as SurveySetting[]).map((setting) => {
       const inCell = inRow(row).filter((entry) => 'method' in entry && entry.setting === setting);
-      return describeCell(inCell, cite, surveyGaps[row as SurveyMethod]?.[setting]);
+      return describeCell(inCell, cite);
     }),
   }));
   const topics = selected(TOPICS).map(([row, name]) => ({ name, cells: [describeCell(inRow(row), cite)] }));
   return { methods, topics, notes };
 }
 
-function describeCell(entries: readonly TableEntry[], cite: Cite, recalled?: string): CellItem[] {
-  if (entries.length > 0) return entries.map((entry) => describeEntry(entry, cite));
-  if (recalled === undefined) return [{ heading: 'none known', notes: [], warnings: [] }];
-  return [{ heading: 'not encoded', notes: cite(`${recalled} (from memory)`), warnings: [] }];
+function describeCell(entries: readonly TableEntry[], cite: Cite): CellItem[] {
+  if (entries.length === 0) return [{ heading: 'none', notes: [], warnings: [] }];
+  return entries.map((entry) => describeEntry(entry, cite));
 }
 
 function describeEntry(entry: TableEntry, cite: Cite): CellItem {
@@ -104,6 +115,8 @@ function describeEntry(entry: TableEntry, cite: Cite): CellItem {
     inconclusive: 'INCONCLUSIVE',
   };
   const isObservation = rate?.status === 'measured' && rate.boundSlope === null;
+  const { baseline, rateCaveat }: Partial<MethodPosition> = entry;
+  const origin = baseline ? `${entry.origin} (${baseline})` : entry.origin;
   const warnings = {
     'special case': 'method' in entry && entry.partial,
     faster: rate?.status === 'faster',
@@ -117,10 +130,10 @@ function describeEntry(entry: TableEntry, cite: Cite): CellItem {
   return {
     entry,
     heading: 'method' in entry ? entry.order : entry.title,
-    notes: cite(entry.note),
+    notes: cite(entry.note, rate && rateCaveat),
     // An observation need not follow a power law.
-    slope: rate && !isObservation ? describeSlope(rate) : undefined,
-    evidence: `${ORIGINS[entry.standing]}, ${verdict ? outcomes[verdict] : 'not run'}`,
+    slope: rate && !isObservation ? describeSlope(rate, hasCaveat(entry)) : undefined,
+    evidence: `${origin}, ${verdict ? outcomes[verdict] : 'not run'}`,
     warnings: Object.entries(warnings).flatMap(([warning, applies]) => (applies ? warning : [])),
   };
 }
@@ -131,35 +144,21 @@ function describeTests({ maxIterations, maxWorkers }: TableEntry): string {
   return `tested to T=${maxIterations}${workers}`;
 }
 
+/** A rate on real data has no controls. */
+const hasCaveat = (entry: TableEntry): boolean =>
+  entry.rate?.caveat !== undefined || entry.rate?.status === 'measured' || 'rateCaveat' in entry;
+
 const twoDecimals = (value: number): string => (Math.abs(value) < 0.005 ? 0 : value).toFixed(2);
 
-function describeSlope({ variable, fitted, boundSlope, caveat }: NonNullable<TableEntry['rate']>): CellItem['slope'] {
+function describeSlope(
+  { variable, fitted, boundSlope }: NonNullable<TableEntry['rate']>,
+  isMarked: boolean,
+): CellItem['slope'] {
   if (fitted === null) return undefined;
   const ofBound = boundSlope === null ? '' : ` (${twoDecimals(boundSlope)})`;
   return {
     base: ownValue(GREEK, variable) ?? variable,
     exponent: twoDecimals(fitted),
-    suffix: ofBound + (caveat ? '†' : ''),
+    suffix: ofBound + (isMarked ? '†' : ''),
   };
-}
-
-/** Counts the cells with a theorem for their entire class, and the methods with a convex and a non-convex theorem. */
-export function describeCoverage({ methods }: SurveyTable): string {
-  const filled = methods.map(({ cells }) =>
-    cells.flatMap((cell) =>
-      cell.flatMap(({ entry }) => (entry && 'method' in entry && !entry.partial ? [entry] : [])).slice(0, 1),
-    ),
-  );
-  const withBoth = filled
-    .map((row) => row.map(({ setting }) => setting))
-    .filter((row) => row.includes('non-convex') && (row.includes('convex') || row.includes('strongly-convex')));
-  const cells = filled.flat();
-  const own = cells.filter(({ implied }) => !implied);
-  const published = own.filter(({ standing }) => standing === 'published').length;
-  const conjectured = own.filter(({ standing }) => standing === 'conjectured').length;
-  return (
-    `${cells.length} of ${methods.length * SETTING_NAMES.length} cells have a theorem for their class: ${published} published, ` +
-    `${own.length - published - conjectured} derived by us, ${conjectured} conjectured, and ${cells.length - own.length} implied by the PL case. ` +
-    `Methods with both a (strongly) convex and a non-convex theorem: ${withBoth.length} of ${methods.length}.`
-  );
 }

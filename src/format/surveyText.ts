@@ -2,7 +2,7 @@
 
 import { ratesOf, type SurveyEntry, surveyOutcome } from '../api/survey.js';
 import { COLUMNS, plural } from '../common/layout.js';
-import { type CellItem, describeCoverage, LEGEND, PROVENANCE, SETTING_NAMES, type SurveyTable } from './surveyTable.js';
+import { type CellItem, LEGEND, PROVENANCE, SETTING_NAMES, type SurveyTable } from './surveyTable.js';
 import { bold, wrapped } from './table.js';
 
 const METHOD_WIDTHS = [12, 18, 18, 18, 18, 17];
@@ -55,7 +55,7 @@ export function formatSurveyFooter(table: SurveyTable, entries: readonly SurveyE
   const paragraphs = [
     [table.notes.map((note, i) => `[${i + 1}] ${note}`).join('; ')],
     LEGEND.map(([term, meaning]) => `${term}: ${meaning}`),
-    [PROVENANCE, table.methods.length > 0 ? describeCoverage(table) : ''],
+    [PROVENANCE],
     [summarizeSurvey(entries), ...new Set(entries.flatMap(nextCommand))],
   ];
   const hanging = (text: string): string => wrapped(text, COLUMNS, '  ').trimStart();
@@ -80,7 +80,7 @@ export function summarizeSurvey(entries: readonly SurveyEntry[]): string {
   const rates = [...byName.values()];
   return [
     `${count(entries) - failed} of ${plural(count(entries), 'theorem')} passed with seed ${entries[0].seed}.`,
-    `Measured rates: ${rates.length}, of which ${rates.filter(({ caveat }) => caveat).length} with a caveat (†).`,
+    `Measured rates: ${rates.length}.`,
     ...(stored > 0 ? [`Stored by an earlier run, and not repeated: ${plural(stored, 'theorem')}.`] : []),
   ].join(' ');
 }

@@ -60,18 +60,24 @@ export type SurveyTopic = keyof typeof TOPICS;
 export interface MethodPosition {
   readonly method: SurveyMethod;
   readonly setting: SurveySetting;
-  /** The order of the bound in at most 14 characters, such as '1/k', '1/√T', 'linear' or 'linear + floor'. */
+  /** The order of the bound in at most 17 characters, such as '1/k', '1/√(nT)' or 'linear + floor'. */
   readonly order: string;
-  /** The claim that the cell shows. Default: the claim of the first demonstration, or else the first claim. */
+  /** The claim that the cell shows. Default: the first published claim, or else the first claim. */
   readonly claim?: string;
+  /** For a known result with our constants: the key of its source in the bibliography. */
+  readonly after?: string;
+  /** For a bound that shows no gain from the method: what it amounts to, such as 'SGD’s bound + penalty'. */
+  readonly baseline?: string;
+  /** Why the measured exponent is not evidence for the order, if the controls cannot tell. */
+  readonly rateCaveat?: string;
   /** A restriction that the reader of the table must know, such as 'near the minimizer'. */
   readonly note?: string;
-  /** Marks a lemma or a special case, which does not count as a theorem for the class. The note says which. */
+  /** Marks a lemma or a special case of the class. The note says which. */
   readonly partial?: true;
 }
 
 /** A row of the table of results on neural networks. */
-export interface TopicPosition extends Pick<MethodPosition, 'claim' | 'note'> {
+export interface TopicPosition extends Pick<MethodPosition, 'claim' | 'after' | 'note'> {
   readonly topic: SurveyTopic;
 }
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { Reproduction } from '../../src/api/reproduce.js';
 import { type SurveyEntry, surveyOutcome } from '../../src/api/survey.js';
 import { cellHtml } from '../../src/format/surveyHtml.js';
-import { describeCoverage, surveyTable } from '../../src/format/surveyTable.js';
+import { surveyTable } from '../../src/format/surveyTable.js';
 import { formatSurveyRows } from '../../src/format/surveyText.js';
 
 const rate = { variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
@@ -18,7 +18,16 @@ const entry: SurveyEntry = {
     title: 'A',
     statement: '',
   },
-  ...{ standing: 'published', seed: 1, verdict: 'holds', proved: true, vacuous: false, rate, furtherRates: [] },
+  ...{
+    standing: 'published',
+    origin: 'paper',
+    seed: 1,
+    verdict: 'holds',
+    proved: true,
+    vacuous: false,
+    rate,
+    furtherRates: [],
+  },
 };
 const tableWith = (changes: object) => surveyTable(['sam'], [{ ...entry, ...changes }]);
 
@@ -33,7 +42,10 @@ it.each([
   ['tested', { proved: false }],
   ['T=4096', { proved: false, maxIterations: 4096 }],
   ['workers', { proved: false, maxIterations: 4096, maxWorkers: 8 }],
-  ['conjecture', { standing: 'conjectured' }],
+  ['conjecture', { origin: 'conjecture' }],
+  ['penalty', { baseline: 'SGD’s bound + penalty' }],
+  ['†', { rateCaveat: 'a transient' }],
+  ['†', { rate: { ...rate, status: 'measured' } }],
   ['vacuous', { vacuous: true }],
   ['special case', { partial: true }],
   ['stored', { stored: true }],
@@ -45,11 +57,6 @@ it.each([
   };
   expect(shows(changes)).toEqual([true, true]);
   expect(shows({})).toEqual([false, false]);
-});
-
-it('counts a cell once, and a special case not at all', () => {
-  expect(describeCoverage(surveyTable(['sam'], [entry, entry]))).toMatch(/^1 of 5 cells/);
-  expect(describeCoverage(tableWith({ partial: true }))).toMatch(/^0 of 5 cells/);
 });
 
 it('fails if any rate exceeds its bound, and is inconclusive if one is', () => {

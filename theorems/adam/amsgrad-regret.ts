@@ -18,7 +18,7 @@ export default theorem({
     'of Reddi et al. needs a momentum that decreases to 0.',
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
   tier: 'core',
-  survey: { method: 'adam', setting: 'convex', order: 'regret √T', note: 'AMSGrad, since Adam can diverge' },
+  survey: { method: 'adam', setting: 'convex', order: 'regret √(T log T)', note: 'AMSGrad, since Adam can diverge' },
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: amsGrad('max(v, s+)'),

@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { adjacentLeaderSgd } from 'boundlab/methods';
 import { noNoise, pair, shiftedQuadratics, splitQuadratic, star } from 'boundlab/scenarios';
+import { NO_LEADERS } from '../surveyNotes.js';
 
 export default theorem({
   title: 'Adjacent leader decentralized SGD (AL-DSGD): non-convex, convex, PL',
@@ -9,8 +10,9 @@ export default theorem({
     '$\\frac{2\\Delta}{\\eta k} + \\frac{2\\eta L\\sigma^2}{n} + 4(\\eta L + ' +
     '\\omega\\sqrt{n})^2\\frac{\\sigma^2 + \\zeta^2}{(1 - \\rho)^2}$',
   notes:
-    'The bounds are ours. The update follows the implementation of the authors, in which the corrective force' +
-    ' amounts to larger weights of the two leaders. The graph is fixed here, the losses that select the ' +
+    'The bounds are ours: those of D-PSGD plus a penalty, so they are best without leaders. The update follows ' +
+    'the implementation of the authors, in which the corrective force amounts to larger weights of the two leaders. ' +
+    'Their second idea, a graph that changes between iterations, is missing here. The losses that select the ' +
     'leaders are exact, and omega is smaller than in their experiments. With heterogeneous data, a fixed ' +
     'omega leaves a floor at any step size. The rate 1/sqrt(T) needs omega to shrink with the step size.',
   source: 'he2024, for the method',
@@ -19,23 +21,28 @@ export default theorem({
     {
       method: 'al-dsgd',
       setting: 'non-convex',
-      order: '1/√T + floor',
+      order: '1/√(nT) + floor',
       claim: 'nonconvex',
-      note: 'fixed graph, small weights of the leaders',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rateCaveat: NO_LEADERS,
     },
     {
       method: 'al-dsgd',
       setting: 'convex',
-      order: '1/√T + floor',
+      order: '1/√(nT) + floor',
       claim: 'convex',
-      note: 'fixed graph, small weights of the leaders',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rateCaveat: NO_LEADERS,
     },
     {
       method: 'al-dsgd',
       setting: 'pl',
       order: 'linear + floor',
       claim: 'pl',
-      note: 'fixed graph, small weights of the leaders',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
     },
   ],
 

@@ -2,6 +2,7 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { decentralizedSgd } from 'boundlab/methods';
 import { gaussian, noNoise, pair, tiltedCopies } from 'boundlab/scenarios';
+import { NETWORK_TERM } from '../surveyNotes.js';
 
 export default theorem({
   title: 'Decentralized SGD (D-PSGD), smooth non-convex',
@@ -17,7 +18,7 @@ export default theorem({
     'terms have no factor n.',
   source: 'lian2017, Theorem 1',
   tier: 'core',
-  survey: { method: 'd-psgd', setting: 'non-convex', order: '1/√T' },
+  survey: { method: 'd-psgd', setting: 'non-convex', order: '1/√(nT)', rateCaveat: NETWORK_TERM },
 
   assumes: [
     'finite-sum(n)',

@@ -1,5 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { noNoise, pair, rademacher, tiltedQuadratics } from 'boundlab/scenarios';
+import { NETWORK_TERM } from '../surveyNotes.js';
 
 export default theorem({
   title: 'Decentralized SGD, convex and strongly convex',
@@ -11,7 +12,7 @@ export default theorem({
     'network. Heterogeneity is measured only at the minimizer.',
   source: 'koloskova2020',
   tier: 'core',
-  survey: { method: 'd-psgd', setting: 'convex', order: '1/√T' },
+  survey: { method: 'd-psgd', setting: 'convex', order: '1/√(nT)', after: 'koloskova2020', rateCaveat: NETWORK_TERM },
 
   assumes: [
     'finite-sum(n)',

@@ -1,22 +1,37 @@
 import { on, theorem } from 'boundlab';
 import { matcha } from 'boundlab/methods';
 import { noNoise, pair, rademacher, shiftedQuadratics, tiltedCopies } from 'boundlab/scenarios';
+import { NETWORK_TERM } from '../surveyNotes.js';
 
 export default theorem({
   title: 'MATCHA with random matchings: non-convex, convex and PL',
   summary:
-    'If each matching is active with probability $1/m$, the expected mean squared gradient is at most ' +
+    'If the matchings are active with a mean probability of $1/m$, the expected mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n}$ plus a network term of order $\\eta^2m^2/(1 - ' +
     '\\rho)^2$',
   notes:
     'The bounds are ours. The communication budget 1/m enters only the term of second order in the step size.' +
-    ' All matchings have the same probability here, whereas the source optimizes the probabilities; the ' +
-    'argument then holds with the smallest of them.',
-  source: 'wang2019matcha, for the method',
+    ' Each matching has its own probability, optimized for connectivity as in the source. The bounds use only ' +
+    'that this mixes at least as well as equal probabilities; decentralized/gossip-matcha has the exact contraction.',
+  source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
   tier: 'core',
   survey: [
-    { method: 'matcha', setting: 'non-convex', order: '1/√T', claim: 'nonconvex' },
-    { method: 'matcha', setting: 'convex', order: '1/√T', claim: 'convex' },
+    {
+      method: 'matcha',
+      setting: 'non-convex',
+      order: '1/√(nT)',
+      claim: 'nonconvex',
+      after: 'koloskova2020',
+      rateCaveat: NETWORK_TERM,
+    },
+    {
+      method: 'matcha',
+      setting: 'convex',
+      order: '1/√(nT)',
+      claim: 'convex',
+      after: 'koloskova2020',
+      rateCaveat: NETWORK_TERM,
+    },
     { method: 'matcha', setting: 'pl', order: 'linear + floor', claim: 'pl' },
   ],
 
@@ -40,7 +55,7 @@ export default theorem({
     'B = eta*L*sigma2/n + 4*(eta*L)^2*(sigma2/p + 4*zeta2/p^2)',
   ],
   symbols: {
-    m: 'inverse of the probability that a matching is active',
+    m: 'inverse of the mean probability that a matching is active',
     alpha: '$\\alpha$ factor of the link weights [1]',
     p: 'expected fraction of the squared consensus error that a round removes',
     B: 'floor of the squared gradient norm',

@@ -10,7 +10,7 @@ export default theorem({
   notes: 'The bound is ours, and shows no gain from several workers.',
   source: 'zhang2015, for the method',
   tier: 'core',
-  survey: { method: 'easgd', setting: 'convex', order: '1/√T' },
+  survey: { method: 'easgd', setting: 'convex', order: '1/√T', baseline: 'SGD’s bound + penalty' },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),

@@ -10,7 +10,7 @@ export default theorem({
     'elastic step follows the gradient step. The moving rate alpha = 2/(p + 2) minimizes zeta, and hence the bound.',
   source: ['wang2021cooperative', 'zhang2015, for the method'],
   tier: 'core',
-  survey: { method: 'easgd', setting: 'non-convex', order: '1/√T' },
+  survey: { method: 'easgd', setting: 'non-convex', order: '1/√(nT)' },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
@@ -37,7 +37,7 @@ export default theorem({
   },
   claim:
     'E[meanGradSquared] <= 2*Delta/(etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2) when k >= 1',
-  standing: 'wang2021cooperative',
+  standing: 'wang2021cooperative, Theorem 1',
 
   testRanges: {
     T: '1..6',

@@ -8,6 +8,7 @@ import {
   spectralQuadratic,
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
+import { LARGER_STEP } from '../surveyNotes.js';
 
 export default theorem({
   title: 'GRAWA: non-convex, convex and PL',
@@ -17,8 +18,9 @@ export default theorem({
   notes:
     'The bounds are ours; the source has its own for convex and non-convex losses. With a pull proportional ' +
     'to the step size, the rates are 1/sqrt(T) and, for the convex gap, T^(-1/3). The argument works for any ' +
-    'weights of the center, so it shows no gain from those of GRAWA. Here the workers communicate in every ' +
-    'iteration, and the weights use exact gradients.',
+    'weights of the center, so it shows no gain from those of GRAWA, and its floor grows with the number of ' +
+    'workers. The method of the source communicates periodically and asynchronously. Here the workers ' +
+    'communicate in every iteration, and the weights use exact gradient norms.',
   source: 'dimlioglu2024, for the method',
   tier: 'core',
   survey: [
@@ -27,21 +29,25 @@ export default theorem({
       setting: 'non-convex',
       order: '1/√T',
       claim: 'nonconvex',
-      note: 'pull proportional to the step size',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
     },
     {
       method: 'grawa',
       setting: 'convex',
       order: '1/T^(1/3)',
       claim: 'convex',
-      note: 'pull proportional to the step size',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      rateCaveat: LARGER_STEP,
     },
     {
       method: 'grawa',
       setting: 'pl',
       order: 'linear + floor',
       claim: 'pl',
-      note: 'pull proportional to the step size',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
     },
   ],
 
@@ -111,8 +117,8 @@ export default theorem({
       on: ({ T }) =>
         on(spectralSoftAbsolute({ d: 20, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), {
           p: 3,
-          eta: T ** (-2 / 3) / 2,
-          alpha: T ** (-2 / 3),
+          eta: 0.5 / Math.sqrt(T),
+          alpha: 1 / Math.sqrt(T),
         }),
       sweep: { T: [50, 5e4] },
       points: 5,

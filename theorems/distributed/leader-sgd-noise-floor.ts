@@ -9,10 +9,10 @@ export default theorem({
     '$\\mathbb{E}[f(x_k)] - f^* \\le (1 - \\eta\\mu)^k\\Delta + \\frac{\\eta\\kappa\\sigma^2}{2}$',
   notes:
     'The source states the limit eta kappa sigma^2/2. The leader is the worker with the smallest loss, and x ' +
-    'is the first worker.',
+    'is the first worker. ' +
+    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019',
   tier: 'core',
-  survey: { method: 'leader-sgd', setting: 'strongly-convex', order: 'linear + floor' },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: leaderSgd,

@@ -9,10 +9,17 @@ export default theorem({
     '$\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2$',
   notes:
     'The leader x is the worker with the smallest loss. The source shows that the gradients of the leaders ' +
-    'have a subsequence that tends to 0; this is the quantitative form with noise.',
+    'have a subsequence that tends to 0; this is the quantitative form with noise. ' +
+    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019',
   tier: 'core',
-  survey: { method: 'leader-sgd', setting: 'non-convex', order: '1/√T' },
+  survey: {
+    method: 'leader-sgd',
+    setting: 'non-convex',
+    order: '1/√T',
+    baseline: 'SGD’s bound',
+    note: 'the exact loss selects the leader in every step',
+  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [

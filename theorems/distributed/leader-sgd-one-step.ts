@@ -9,9 +9,17 @@ export default theorem({
     '\\frac{\\eta^2L\\sigma^2}{2}$',
   notes:
     'The inequality holds for any point z; the tests place it on the line through the first gradient. Two ' +
-    'leaders, as on a network, act like one leader at their weighted mean.',
+    'leaders, as on a network, act like one leader at their weighted mean. The bound was compared with the ' +
+    'poster of the authors, which omits the limits on the step size.',
   source: ['teng2019', 'he2024, for two leaders'],
   tier: 'core',
+  survey: {
+    method: 'leader-sgd',
+    setting: 'strongly-convex',
+    order: 'linear + floor',
+    claim: 'step',
+    note: 'one step toward a given leader',
+  },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0 - b/L*∇f(x0)', 'z+ = z', 'x+ = x - eta*(g(x) + lambda*(x - z))'],

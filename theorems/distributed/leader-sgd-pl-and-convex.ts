@@ -7,6 +7,7 @@ import {
   spectralQuadratic,
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
+import { LARGER_STEP } from '../surveyNotes.js';
 
 export default theorem({
   title: 'Leader SGD under the PL inequality and on convex losses',
@@ -15,12 +16,27 @@ export default theorem({
     '$(1 - \\eta\\mu)^k\\Delta + \\frac{\\eta L\\sigma^2}{2\\mu}$',
   notes:
     'The bounds are ours. The leader x is the worker with the smallest loss. For a fixed pull and the best ' +
-    'step size, the convex bound is of order T^(-1/3).',
+    'step size, the convex bound is of order T^(-1/3). ' +
+    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019, for the method',
   tier: 'core',
   survey: [
-    { method: 'leader-sgd', setting: 'pl', order: 'linear + floor' },
-    { method: 'leader-sgd', setting: 'convex', order: '1/T^(1/3)', claim: 'convex' },
+    {
+      method: 'leader-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound',
+      note: 'the exact loss selects the leader in every step',
+    },
+    {
+      method: 'leader-sgd',
+      setting: 'convex',
+      order: '1/T^(1/3)',
+      claim: 'convex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'the exact loss selects the leader in every step',
+      rateCaveat: LARGER_STEP,
+    },
   ],
 
   assumes: ['smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
@@ -83,7 +99,7 @@ export default theorem({
       on: ({ T }) =>
         on(spectralSoftAbsolute({ d: 20, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), {
           p: 3,
-          eta: T ** (-2 / 3) / 2,
+          eta: 0.5 / Math.sqrt(T),
           lambda: 1,
         }),
       sweep: { T: [50, 5e4] },

@@ -12,7 +12,6 @@ export default theorem({
     'for bounded gradients.',
   source: ['koloskova2020', 'yu2019'],
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√T' },
 
   assumes: [
     'finite-sum(n)',

@@ -20,7 +20,7 @@ export default theorem({
     'rate O(1/sqrt(M T)) of mini-batch SGD.',
   source: 'khaled2020',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'convex', order: '1/√T', note: 'identical data' },
+  survey: { method: 'local-sgd', setting: 'convex', order: '1/√(nT)', note: 'identical data' },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,

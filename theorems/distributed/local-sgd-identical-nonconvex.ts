@@ -12,6 +12,7 @@ export default theorem({
     'With a step size of order sqrt(M/T), up to sqrt(T)/M^(3/2) local steps keep the rate O(1/sqrt(M T)).',
   source: ['wang2021cooperative', 'yu2019'],
   tier: 'core',
+  survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√(nT)', note: 'identical data' },
 
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
@@ -27,7 +28,7 @@ export default theorem({
     published: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       assumes: ['bounded-below'],
-      standing: 'wang2021cooperative',
+      standing: 'wang2021cooperative, Corollary 2',
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
         eta: '1/(L*H)',
         H: 1,

@@ -11,7 +11,7 @@ export default theorem({
     'The tests use inputs with distinct first coordinates.',
   source: 'yun2019, Theorem 1',
   tier: 'core',
-  survey: { topic: 'landscape' },
+  survey: { topic: 'landscape', after: 'yun2019' },
 
   parameters: {
     ...{ n: '3..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },

@@ -11,7 +11,7 @@ export default theorem({
     'such as Xavier’s; the claim is a deterministic form with an explicit constant.',
   source: 'shamir2019',
   tier: 'core',
-  survey: { topic: 'vanishing-gradients' },
+  survey: { topic: 'vanishing-gradients', after: 'shamir2019' },
 
   method: 'x+ = x - eta*∇f(x)',
   parameters: { d: '3..inf', y: '(0, inf)', x0: '[-1, 1]', eta: '(0, 1]' },

@@ -12,7 +12,7 @@ export default theorem({
     'loss.',
   source: 'venturi2019',
   tier: 'core',
-  survey: { topic: 'landscape' },
+  survey: { topic: 'landscape', after: 'venturi2019' },
 
   parameters: {
     ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },

@@ -9,7 +9,7 @@ export default theorem({
   notes:
     'With e_l = |U_l|/|W_l| in spectral norms, and in units of |x| times the product of the |W_l|. The change U_l may come from pruning, from rounding, or from anything else.',
   source: 'neyshabur2018, Lemma 2',
-  survey: { topic: 'pruning' },
+  survey: { topic: 'pruning', after: 'neyshabur2018' },
 
   parameters: { k: '1..inf', x: '(-inf, inf)^3', w: '(-inf, inf)^(k x 9)', u: '(-inf, inf)^(k x 9)' },
   testRanges: { k: '1..4', x: '[-3, 3]^3', w: '[-2, 2]^(k x 9)', u: '[-1, 1]^(k x 9)' },
@@ -34,7 +34,8 @@ export default theorem({
     z: 'outputs of the perturbed layers',
   },
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
-  standing: 'conjectured',
+  standing:
+    'derived: ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
 
   attainedAt: [chain(1, 0.5), chain(4, 0.3)],
   mutants: {

@@ -52,7 +52,7 @@ export default theorem({
     'have norm at most 1. Here the added layers have the weights 1 and -1; in the source they are random too.',
   source: 'pensia2020, Theorem 1',
   tier: 'core',
-  survey: { topic: 'lottery-tickets' },
+  survey: { topic: 'lottery-tickets', after: 'pensia2020' },
 
   experiment: networks,
   parameters: {

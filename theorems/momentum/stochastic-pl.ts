@@ -11,7 +11,7 @@ export default theorem({
     'the floor are those of SGD up to constants, so the bound shows no acceleration.',
   source: 'liu2020momentum',
   tier: 'core',
-  survey: { method: 'momentum', setting: 'pl', order: 'linear + floor' },
+  survey: { method: 'momentum', setting: 'pl', order: 'linear + floor', baseline: 'SGD’s bound' },
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - alpha*m+'],

@@ -10,7 +10,7 @@ export default theorem({
     'The source states this as an upper bound, with the factor gamma^2 of the learned scale, which is part of g here.',
   source: 'santurkar2018, Theorem 4.1',
   tier: 'core',
-  survey: { topic: 'normalization' },
+  survey: { topic: 'normalization', after: 'santurkar2018' },
 
   parameters: { m: '2..inf', x: '(-inf, inf)^m', g: '(-inf, inf)^m' },
   where: { 'mu(u)': 'mean_i u_i', 's(u)': '|u - mu(u)|/sqrt(m)', 'z(u)': '(u - mu(u))/s(u)', 'f(u)': '<g, z(u)>' },

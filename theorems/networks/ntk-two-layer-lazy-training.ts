@@ -14,7 +14,7 @@ export default theorem({
     'networks/ntk-two-layer-kernel-concentration.',
   source: 'du2019, Theorem 4.1',
   tier: 'core',
-  survey: { topic: 'infinite-width', claim: 'lazy' },
+  survey: { topic: 'infinite-width', claim: 'lazy', after: 'du2019' },
 
   parameters: {
     ...{

@@ -15,7 +15,13 @@ export default theorem({
     'Hessian, the source also shows a later superlinear phase.',
   source: 'jin2024',
   tier: 'core',
-  survey: { method: 'bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact line search' },
+  survey: {
+    method: 'bfgs',
+    setting: 'strongly-convex',
+    order: 'linear',
+    note: 'exact line search',
+    rateCaveat: 'on this quadratic BFGS terminates after about d iterations, so the exponent is no rate',
+  },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactBfgs,

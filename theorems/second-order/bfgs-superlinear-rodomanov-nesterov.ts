@@ -11,6 +11,7 @@ export default theorem({
     'kappa^2.',
   source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
   tier: 'core',
+  survey: { method: 'bfgs', setting: 'strongly-convex', order: 'superlinear', note: 'quadratics', partial: true },
 
   parameters: { n: '2..inf', k: '1..inf', a: '(0, 1]^n', z: '(-inf, inf)^n', phi: '[0, 1]' },
   where: {

@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { entropySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { SCALING_ALONE } from '../surveyNotes.js';
 
 export default theorem({
   title: 'Entropy-SGD: non-convex, convex and PL',
@@ -15,9 +16,31 @@ export default theorem({
   source: 'chaudhari2017, for the method',
   tier: 'core',
   survey: [
-    { method: 'entropy-sgd', setting: 'non-convex', order: '1/√T + floor', claim: 'nonconvex', note: 'scope γ ≥ 3L' },
-    { method: 'entropy-sgd', setting: 'convex', order: '1/√T + floor', claim: 'convex', note: 'scope γ ≥ 3L' },
-    { method: 'entropy-sgd', setting: 'pl', order: 'linear + floor', claim: 'pl', note: 'scope γ ≥ 3L' },
+    {
+      method: 'entropy-sgd',
+      setting: 'non-convex',
+      order: '1/√T + floor',
+      claim: 'nonconvex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+    },
+    {
+      method: 'entropy-sgd',
+      setting: 'convex',
+      order: '1/√T + floor',
+      claim: 'convex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+    },
+    {
+      method: 'entropy-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      claim: 'pl',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rateCaveat: SCALING_ALONE,
+    },
   ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],

@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { lpfSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { SCALING_ALONE } from '../surveyNotes.js';
 
 export default theorem({
   title: 'LPF-SGD with stochastic gradients: non-convex, convex and PL',
@@ -13,9 +14,22 @@ export default theorem({
   source: 'bisla2022, for the method',
   tier: 'core',
   survey: [
-    { method: 'lpf-sgd', setting: 'non-convex', order: '1/√T + floor', claim: 'nonconvex' },
-    { method: 'lpf-sgd', setting: 'convex', order: '1/√T + floor', claim: 'convex' },
-    { method: 'lpf-sgd', setting: 'pl', order: 'linear + floor', claim: 'pl' },
+    {
+      method: 'lpf-sgd',
+      setting: 'non-convex',
+      order: '1/√T + floor',
+      claim: 'nonconvex',
+      baseline: 'SGD’s bound + penalty',
+    },
+    { method: 'lpf-sgd', setting: 'convex', order: '1/√T + floor', claim: 'convex', baseline: 'SGD’s bound + penalty' },
+    {
+      method: 'lpf-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      claim: 'pl',
+      baseline: 'SGD’s bound + penalty',
+      rateCaveat: SCALING_ALONE,
+    },
   ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],

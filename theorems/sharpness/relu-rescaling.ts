@@ -11,7 +11,7 @@ export default theorem({
     'is unbounded for general losses; the explicit bound for the squared loss is ours.',
   source: 'dinh2017',
   tier: 'core',
-  survey: { topic: 'flatness' },
+  survey: { topic: 'flatness', claim: 'sharpness', after: 'dinh2017' },
 
   parameters: {
     n: '1..inf',

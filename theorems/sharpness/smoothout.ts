@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { smoothOut } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { SCALING_ALONE } from '../surveyNotes.js';
 
 export default theorem({
   title: 'SmoothOut: non-convex, convex and PL',
@@ -12,9 +13,28 @@ export default theorem({
   source: 'wen2018, for the method',
   tier: 'core',
   survey: [
-    { method: 'smoothout', setting: 'non-convex', order: '1/√T + floor', claim: 'nonconvex' },
-    { method: 'smoothout', setting: 'convex', order: '1/√T + floor', claim: 'convex' },
-    { method: 'smoothout', setting: 'pl', order: 'linear + floor', claim: 'pl' },
+    {
+      method: 'smoothout',
+      setting: 'non-convex',
+      order: '1/√T + floor',
+      claim: 'nonconvex',
+      baseline: 'SGD’s bound + penalty',
+    },
+    {
+      method: 'smoothout',
+      setting: 'convex',
+      order: '1/√T + floor',
+      claim: 'convex',
+      baseline: 'SGD’s bound + penalty',
+    },
+    {
+      method: 'smoothout',
+      setting: 'pl',
+      order: 'linear + floor',
+      claim: 'pl',
+      baseline: 'SGD’s bound + penalty',
+      rateCaveat: SCALING_ALONE,
+    },
   ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
