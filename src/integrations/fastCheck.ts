@@ -98,19 +98,19 @@ export function property(theorem: TheoremInput, options: PropertyOptions = {}): 
   });
   const withLongRuns: Pick<typeof ordinary, 'generate' | 'shrink'> = {
     generate(random, runId) {
-      const drawn = ordinary.generate(random, runId);
+      const generated = ordinary.generate(random, runId);
       // With the option `unbiased`, fast-check does not number its draws.
-      if ((runId ?? random.nextInt(0, LONG_RUNS.period - 1)) % LONG_RUNS.period !== LONG_RUNS.first) return drawn;
+      if ((runId ?? random.nextInt(0, LONG_RUNS.period - 1)) % LONG_RUNS.period !== LONG_RUNS.first) return generated;
       const runner = new TestRunner(underTest, seed, effortOf({}));
       const round = random.nextInt(0, 2 ** 30);
-      const [found] = testLongRuns(runner, targets(definition.claims), drawn.value.map(entryOf), { round }).refuted;
-      if (!found) return drawn;
+      const [found] = testLongRuns(runner, targets(definition.claims), generated.value.map(entryOf), { round }).refuted;
+      if (!found) return generated;
       const [claim, violation] = found;
       const { testCase } = violation.record.entry;
       refutations.set(testCase, { ...violation, claim });
       return new fc.Value([testCase], undefined);
     },
-    shrink: (drawn) => (refutations.has(drawn.value[0]) ? fc.Stream.nil() : ordinary.shrink(drawn)),
+    shrink: (generated) => (refutations.has(generated.value[0]) ? fc.Stream.nil() : ordinary.shrink(generated)),
   };
   return Object.assign(Object.create(ordinary), withLongRuns);
 }

@@ -4,7 +4,7 @@ import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 type Weights = readonly (readonly number[])[];
 
 /** Probabilities are multiples of the budget divided by this number, so that every arithmetic draws the same links. */
-export const SHARES_PER_MATCHING = 16;
+export const MEAN_RATE = 16;
 const ITERATIONS = 60;
 /** An allocation replaces an earlier one only if it is better by this factor, which rounding cannot fake. */
 const LEAST_GAIN = 1.001;
@@ -17,27 +17,27 @@ export const matchingOf = (i: number, j: number, nodes: number): number => (i + 
  * probabilities. The result is never worse than those, and favors the links on which the connectivity depends.
  *
  * @param m - The mean probability of the nonempty matchings is at most 1/m.
- * @returns For each matching, its probability times `m*SHARES_PER_MATCHING`, which is an integer.
+ * @returns The rate of each matching: its probability times `m*MEAN_RATE`, which is an integer.
  * @see Wang et al. (2019), arXiv:1905.09435.
  */
-export function allocateShares(weights: Weights, m: number): number[] {
+export function optimizeRates(weights: Weights, m: number): number[] {
   const totalWeights = sumByMatching(weights, () => 1);
-  const equal = totalWeights.map((total) => (total > 0 ? SHARES_PER_MATCHING : 0));
+  const equal = totalWeights.map((total) => (total > 0 ? MEAN_RATE : 0));
   if (m === 1 || weights.length <= 2) return equal;
-  const caps = equal.map((share) => m * share);
-  let best = { shares: equal as number[], value: 0 };
+  const caps = equal.map((rate) => m * rate);
+  let best = { rates: equal as number[], value: 0 };
   let position: number[] = equal;
   for (let k = 1; k <= ITERATIONS; k++) {
-    const shares = position.map(Math.floor);
-    const { value, vector } = fiedlerPair(weights, shares);
-    if (value > LEAST_GAIN * best.value) best = { shares, value };
+    const rates = position.map(Math.floor);
+    const { value, vector } = fiedlerPair(weights, rates);
+    if (value > LEAST_GAIN * best.value) best = { rates, value };
     const gradient = sumByMatching(weights, (i, j) => (vector[i] - vector[j]) ** 2);
-    const stepSize = SHARES_PER_MATCHING / (Math.sqrt(k) * Math.hypot(...gradient));
+    const stepSize = MEAN_RATE / (Math.sqrt(k) * Math.hypot(...gradient));
     if (!Number.isFinite(stepSize)) break;
-    const ascended = position.map((share, j) => share + stepSize * gradient[j]);
+    const ascended = position.map((rate, j) => rate + stepSize * gradient[j]);
     position = project(ascended, caps, sum(equal));
   }
-  return best.shares;
+  return best.rates;
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -51,13 +51,13 @@ function sumByMatching(weights: Weights, term: (i: number, j: number) => number)
 }
 
 /** Returns the least eigenvalue of the expected Laplacian on the vectors with mean 0, and its eigenvector. */
-function fiedlerPair(weights: Weights, shares: readonly number[]): { value: number; vector: number[] } {
+function fiedlerPair(weights: Weights, rates: readonly number[]): { value: number; vector: number[] } {
   const laplacian = weights.map((row, i) => {
-    const links = row.map((weight, j) => (i === j ? 0 : -weight * shares[matchingOf(i, j, row.length)]));
+    const links = row.map((weight, j) => (i === j ? 0 : -weight * rates[matchingOf(i, j, row.length)]));
     return links.with(i, -sum(links));
   });
   // Adding a constant to all entries moves the eigenvalue of the constant vector above the others.
-  const shifted = new Matrix(laplacian).add(2 * Math.max(...shares));
+  const shifted = new Matrix(laplacian).add(2 * Math.max(...rates));
   const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(shifted, { assumeSymmetric: true });
   const value = Math.min(...realEigenvalues);
   return { value, vector: eigenvectorMatrix.getColumn(realEigenvalues.indexOf(value)) };

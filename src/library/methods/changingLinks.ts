@@ -1,7 +1,7 @@
 /** Variants of decentralized SGD whose mixing weights change in each iteration. */
 
 import { memoizeByText } from '../../common/lazy.js';
-import { allocateShares, matchingOf, SHARES_PER_MATCHING } from '../../numerics/matchings.js';
+import { MEAN_RATE, matchingOf, optimizeRates } from '../../numerics/matchings.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Scalars, Vector } from '../../numerics/spaces/space.js';
 import { type MethodContext, method, type Schedule } from '../../simulation/method.js';
@@ -51,8 +51,8 @@ function listNeighborhoods({ space, oracle }: Pick<MethodContext, 'space' | 'ora
   return oracle.weights.map((row, i) => [i, ...[...row.keys()].filter((j) => j !== i && compare(row[j], of(0)) > 0)]);
 }
 
-/** All runs on a graph share one allocation. The key is the JSON of the arguments. */
-const sharesOf = memoizeByText((key) => allocateShares(...(JSON.parse(key) as Parameters<typeof allocateShares>)));
+/** All runs on a graph use one allocation. The key is the JSON of the arguments. */
+const ratesOf = memoizeByText((key) => optimizeRates(...(JSON.parse(key) as Parameters<typeof optimizeRates>)));
 
 /** Single precision hides the differences between the arithmetics. */
 function toFloat32({ lift }: Scalars, value: Scalar): number {
@@ -65,10 +65,10 @@ function toFloat32({ lift }: Scalars, value: Scalar): number {
   return rounded;
 }
 
-/** Returns true with the probability share/total. Cancelling powers of two leaves fewer sample paths to enumerate. */
-function drawWithShare(random: Stream, share: number, total: number): boolean {
-  if (share === 0) return false;
-  return share % 2 === 0 && total % 2 === 0 ? drawWithShare(random, share / 2, total / 2) : random.index(total) < share;
+/** Returns true with the probability rate/total. Cancelling powers of two leaves fewer sample paths to enumerate. */
+function bernoulli(random: Stream, rate: number, total: number): boolean {
+  if (rate === 0) return false;
+  return rate % 2 === 0 && total % 2 === 0 ? bernoulli(random, rate / 2, total / 2) : random.index(total) < rate;
 }
 
 /**
@@ -90,10 +90,10 @@ export const matcha = method({
     const { of, mul } = context.space.scalar;
     const { weights } = context.oracle;
     const rounded = weights.map((row) => row.map((weight) => toFloat32(context.space.scalar, weight)));
-    const shares = sharesOf(JSON.stringify([rounded, m]));
+    const rates = ratesOf(JSON.stringify([rounded, m]));
     const random = context.streams.of('links');
     return stepThenMix(context, eta, (nodes) => {
-      const isActive = shares.map((share) => drawWithShare(random, share, m * SHARES_PER_MATCHING));
+      const isActive = rates.map((rate) => bernoulli(random, rate, m * MEAN_RATE));
       return (i, j) => (isActive[matchingOf(i, j, nodes.length)] ? mul(alpha, weights[i][j]) : of(0));
     });
   },
