@@ -708,7 +708,10 @@ export const book: ReadingOrder = {
         'generalization/pac-bayes-catoni',
         'generalization/pac-bayes-mcallester',
       ],
-      'Does a flat minimum promise a small risk?': ['generalization/pac-bayes-gaussian-perturbation-flatness'],
+      'Does a flat minimum promise a small risk?': [
+        'generalization/pac-bayes-sam',
+        'generalization/pac-bayes-gaussian-perturbation-flatness',
+      ],
       'Does a model that keeps little of its data overfit?': [
         'generalization/information-xu-raginsky-selection',
         'generalization/information-noisy-gradient-step',
@@ -740,11 +743,15 @@ export const book: ReadingOrder = {
         'stability/entropy-sgd-convex',
         'stability/smoothout-convex',
         'stability/sam-convex',
+        'stability/sam-strongly-convex',
       ],
       'Does that hold for momentum and for many machines?': [
+        'stability/sgd-momentum-projected',
         'stability/sgd-momentum',
         'stability/local-sgd-convex',
+        'stability/decentralized-sgd-per-node',
         'stability/decentralized-sgd-convex',
+        'stability/matcha-convex',
       ],
       'How long should one train?': [
         'stability/optimization-generalization-tradeoff',

@@ -30,7 +30,7 @@ const leadersWithoutGossip = method({
   },
 });
 
-const periodicSum: Mixing = (to, from, _, t, number) => ((t + 1) % number('H') === 0 ? 1 : Number(to === from));
+const periodicSum: Mixing = (to, from, { t, number }) => ((t + 1) % number('H') === 0 ? 1 : Number(to === from));
 
 const NO_SYNCHRONIZATION = { 'x+ if mod(k + 1, H) = 0 else y_i': 'y_i' };
 const NO_SECOND_MOMENT = { 'beta2*v + g(x)^2': '(1 - beta2^(k + 1))/(1 - beta2)*g(x)^2' };

@@ -34,7 +34,7 @@ function changeClaim(original: Theorem, name: string, { experiment, bound }: Cha
 const runsOf = (update: string) =>
   neighbouringDatasetRuns(method({ title: 'SmoothOut', steps: ['u ~ uniform', update] })({ eta: 'eta', a: 'a' }));
 const withMomentum = runsOf('x+ = x - eta*g(x + a*(2*u - 1)) + 0.9*(x - x-)');
-const addingServer = nodes((to, from, _, t, number) => Number((t + 1) % number('H') === 0 || to === from));
+const addingServer = nodes((to, from, { t, number }) => Number((t + 1) % number('H') === 0 || to === from));
 
 it.each<[string, string, Theorem, Change]>([
   ['gap', 'SmoothOut with momentum', smoothOut, { experiment: withMomentum }],

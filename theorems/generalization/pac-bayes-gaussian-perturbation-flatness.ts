@@ -43,17 +43,16 @@ const lines = experiment({
 });
 
 export default theorem({
-  title: 'PAC-Bayes bound for sharpness-aware minimization',
+  title: 'PAC-Bayes bound for sharpness-aware minimization, fixed prior',
   summary:
     'With probability $1 - \\delta$, the risk under Gaussian weight noise is at most the largest training ' +
     'error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\|w\\|^2/\\rho^2)/n})$ for $k$ weights',
   notes:
     'The maximum is the objective of SAM. This is the argument of the source with a fixed prior. The source ' +
     'adapts the prior to |w| by a union bound, which puts |w|^2/rho^2 inside a logarithm, and assumes that ' +
-    'the noise does not lower the risk. The tests use linear classifiers.',
+    'the noise does not lower the risk: see generalization/pac-bayes-sam. The tests use linear classifiers.',
   source: ['foret2021, Theorem 1', 'maurer2004'],
   tier: 'core',
-  survey: { method: 'sam', setting: 'generalization', order: '1/√n', note: 'linear classifiers' },
 
   experiment: lines,
   parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },

@@ -2,18 +2,12 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
 import { gapDemo } from './gapDemo.js';
-import { type Mixing, mixedSgd, nodes } from './nodes.js';
+import { mixedSgd, nodes, ringWeights } from './nodes.js';
 import { GAP } from './symbols.js';
 
-/** A ring in which each node gives the weight w (1 - v) to the next node and w v to the previous one. */
-const ringWeights: Mixing = (to, from, M, _, number) => {
-  const [w, v] = [number('w'), number('v')];
-  const away = (links: number): number => Number((to + links + M) % M === from);
-  return (1 - w) * away(0) + w * ((1 - v) * away(1) + v * away(-1));
-};
 const ring = nodes(ringWeights);
-const THIRDS: Readonly<Record<string, number>> = { w: 2 / 3, v: 0.5 };
-const onRing = mixedSgd((to, from, M) => ringWeights(to, from, M, 0, (symbol) => THIRDS[symbol]));
+const THIRDS = { w: 2 / 3, v: 0.5 };
+const onRing = mixedSgd(ringWeights, THIRDS, 'mean');
 
 export default theorem({
   title: 'Stability of decentralized SGD, smooth convex',
@@ -23,10 +17,9 @@ export default theorem({
   notes:
     'The claim on the expected generalization gap has the bound of the source, ' +
     'which does not depend on the graph. The tests use directed and undirected rings. A single node can be up ' +
-    'to M times less stable.',
+    'to M times less stable, but has the same bound on its gap: see stability/decentralized-sgd-per-node.',
   source: 'lebars2024',
   tier: 'core',
-  survey: { method: 'd-psgd', setting: 'generalization', order: 'ηT/n', note: 'convex losses' },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: ring,
@@ -40,7 +33,7 @@ export default theorem({
     n: 'number of examples per node',
     separation:
       '$\\frac{1}{M} \\sum_i \\|w_i - v_i\\|$ distance of the last weights w and v for two samples that differ in one example, on average over the nodes [X]',
-    first: '$\\|w_1 - v_1\\|$ distance of the two runs at the node that holds the replaced example [X]',
+    atNode: '$\\|w_1 - v_1\\|$ distance of the two runs at the node that holds the replaced example [X]',
   },
   claims: {
     average: {
@@ -51,7 +44,7 @@ export default theorem({
       attainedAt: [flip(1, 0.5), flip(4, 0.1)],
       mutants: {
         'G*eta*T/(M*n)': 'half the bound',
-        'E[first] <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node',
+        'E[atNode] <= 2*G*eta*T/(M*n)': 'claims the bound on the average for a single node',
       },
     },
     gap: {
@@ -64,8 +57,8 @@ export default theorem({
       mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
     node: {
-      claim: 'E[first] <= 2*G*eta*T/n',
-      samplingBound: '0 <= first <= ∞',
+      claim: 'E[atNode] <= 2*G*eta*T/n',
+      samplingBound: '0 <= atNode <= ∞',
       summary: 'the node that holds the replaced example',
       standing: 'derived: One distance is at most the sum that the first claim bounds.',
       attainedAt: flip(4, 0),

@@ -14,13 +14,22 @@ export default theorem({
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 1/\\gamma$ and inner steps $\\tau \\le ' +
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
   notes:
-    'The bound is ours, and does not grow with the number of Langevin steps. The source has a bound for ' +
-    'non-convex losses under a condition on the Hessian: see sharpness/local-entropy-curvature. The ' +
-    'tests use one example in each inner loop, and the demonstration a new one in each Langevin step. The ' +
-    'argument covers both.',
+    'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
+    'inner loop, and the demonstration a new one in each Langevin step. The argument covers both. ' +
+    'Chaudhari et al. compare the stability with that of SGD on non-convex losses (arXiv version 5, Lemma 2 and ' +
+    'equation (9)). That statement cannot be tested. It rests on a saddle-point approximation, so it holds only ' +
+    'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], ' +
+    'and no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies ' +
+    'the smoothness constant of the lemma.',
   source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
   tier: 'core',
-  survey: { method: 'entropy-sgd', setting: 'generalization', order: 'ηT/n', note: 'convex losses' },
+  survey: {
+    method: 'entropy-sgd',
+    setting: 'generalization',
+    order: 'ηT/n',
+    claim: 'gap',
+    note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
+  },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,

@@ -7,7 +7,7 @@ import { nodes } from './nodes.js';
 import { GAP } from './symbols.js';
 
 /** Every H steps all workers take the mean of their weights. */
-const workers = nodes((to, from, M, t, number) => ((t + 1) % number('H') === 0 ? 1 / M : Number(to === from)));
+const workers = nodes((to, from, { M, t, number }) => ((t + 1) % number('H') === 0 ? 1 / M : Number(to === from)));
 
 export default theorem({
   title: 'Stability of local SGD, smooth convex',
@@ -18,7 +18,13 @@ export default theorem({
     'M workers take steps of SGD on n examples each, and average their weights every H steps. The bound is that of one machine with M n examples, whatever H is.',
   source: 'hardt2016',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'generalization', order: 'ηT/n', note: 'convex losses' },
+  survey: {
+    method: 'local-sgd',
+    setting: 'generalization',
+    order: 'ηT/(Mn)',
+    claim: 'gap',
+    note: 'convex losses, M nodes of n examples',
+  },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: workers,

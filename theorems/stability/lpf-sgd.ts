@@ -36,28 +36,32 @@ export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',
   summary:
     'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
-    '\\sqrt{2/\\pi}/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
+    '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
     'c/(\\beta c + 1)}/n)$',
   notes:
     'Wider smoothing gives a smaller power of T. Without smoothing, a loss with kinks has no such bound, ' +
     'which is the comparison with SGD that the source makes. The tests use linear models with piecewise ' +
-    'linear losses in [0, 1].',
+    'linear losses in [0, 1]. For a G-Lipschitz, L-smooth loss the source has beta = min(G/sigma, L); here G = 1 and L ' +
+    'is infinite. The statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS ' +
+    'version was not seen.',
   source: ['bisla2022', 'hardt2016, Theorem 3.12'],
   tier: 'core',
   survey: {
     method: 'lpf-sgd',
     setting: 'generalization',
     order: 'T^q/n, q < 1',
-    note: 'non-convex losses, tested on linear models',
+    claim: 'stable',
+    note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
   },
 
   experiment: neighbours,
-  parameters: { c: '(0, inf)', s: '(0, inf)', beta: 'sqrt(2/pi)/s' },
+  parameters: { c: '(0, inf)', s: '(0, inf)', beta: '1/s', b: 'sqrt(2/pi)/s' },
   symbols: {
     s: '$\\sigma$ standard deviation of the noise in each weight',
     n: 'number of examples',
     c: 'first step size; the t-th is c/t',
     beta: '$\\beta$ smoothness constant of the smoothed loss',
+    b: 'smallest smoothness constant that is valid for all such losses',
     curvature: '$K$ curvature of the smoothed loss at any point',
     change: "$|\\ell(w_T, z) - \\ell(w'_T, z)|$ change of the smoothed loss on an arbitrary example z",
   },
@@ -65,8 +69,7 @@ export default theorem({
     stable: {
       claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      standing:
-        'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is beta-smooth by the second claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
+      standing: 'bisla2022, proof of Theorem 3 in the supplement of a 2021 submission',
       tightness: { 0.5: stuck() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
@@ -76,16 +79,42 @@ export default theorem({
       },
     },
     smooth: {
-      claim: 'curvature <= sqrt(2/pi)/s',
+      claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
+      standing: 'bisla2022, Theorem 1 in the supplement of a 2021 submission',
+      tightness: { 0.79: kink() },
+      mutants: { '3/4*beta': 'three quarters of the bound' },
+    },
+    'sharper stability': {
+      claim: 'E[change] <= (1 + 1/(b*c))/(n - 1)*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))',
+      samplingBound: '0 <= change <= ∞',
+      summary: 'a smaller power of T, from the tight smoothness constant',
+      standing:
+        'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
+      tightness: { 0.5: stuck() },
+      mutants: {
+        '(1 + 1/(b*c))/(n - 1)^2*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))': {
+          counterexample: stuck(),
+          reason: 'an extra factor 1/n',
+        },
+      },
+    },
+    'tight smoothness': {
+      claim: 'curvature <= sqrt(2/pi)/s',
+      summary: 'the tight bound on the curvature',
       standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
-      attainedAt: on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 })),
+      attainedAt: kink(),
       mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
     },
   },
 
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 });
+
+/** The initial point is at the kink of an absolute value. */
+function kink() {
+  return on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 }));
+}
 
 /** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
 function stuck() {

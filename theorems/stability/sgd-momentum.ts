@@ -15,12 +15,11 @@ export default theorem({
     'neighboring samples stay within $\\frac{2G}{\\mu n} \\cdot \\frac{1 + \\theta}{1 - \\theta}$ in expectation',
   notes:
     'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
-    'times the bound. Ramezani-Kebrya et al. prove a bound of order 1/n for small momentum; this one allows ' +
-    'any momentum, with our constants. On general convex losses, Attia and Koren show that Nesterov momentum ' +
+    'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
+    'one is ours, and allows any. On general convex losses, Attia and Koren show that Nesterov momentum ' +
     'is exponentially unstable.',
   source: ['ramezani2024', 'attia2021'],
   tier: 'core',
-  survey: { method: 'momentum', setting: 'generalization', order: '1/n', note: 'strongly convex losses' },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: sgd,
@@ -36,7 +35,7 @@ export default theorem({
     distance: {
       claim: 'E[separation] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
       samplingBound: '0 <= separation <= ∞',
-      standing: 'conjectured',
+      standing: 'derived: docs/explanation/derivations.md#stability-with-momentum',
       tightness: { 0.99: signs(0) },
       mutants: {
         '2*G/(mu*n)': { counterexample: signs(0.2), reason: 'the bound without momentum' },
@@ -47,7 +46,8 @@ export default theorem({
       claim: 'E[gap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
       samplingBound: '-G^2/mu*(1 + theta)/(1 - theta) <= gap <= ∞',
       summary: 'the expected generalization gap',
-      standing: 'conjectured: it is G times the first claim',
+      standing:
+        'derived: The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
       tightness: { 0.49: signs(0) },
       mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound without momentum' },
     },

@@ -7,15 +7,30 @@ export default theorem({
     'On $L$-smooth $G$-Lipschitz losses in $[0, 1]$ with step sizes $c/t$, SGD on $m$ examples is uniformly ' +
     'stable with $\\epsilon \\le \\frac{1 + 1/(Lc)}{m - 1}(2cG^2)^{\\frac{1}{Lc + 1}}T^{\\frac{Lc}{Lc + 1}}$',
   notes:
-    'x is trained on the first m examples, and y on the same sample with its first example replaced. For ' +
-    'losses in [0, B] the minimum on the left has no effect, and B = 1 is the theorem of the source.',
+    'x is trained on m examples that cycle through the first n - 1 components. For y, the last component replaces ' +
+    'the first example. For losses in [0, B] the minimum on the left has no effect, and B = 1 is the theorem of the ' +
+    'source. It is numbered as on arXiv; in the proceedings it is 3.8.',
   source: 'hardt2016, Theorem 3.12',
   tier: 'core',
+  survey: {
+    method: 'sgd',
+    setting: 'generalization',
+    order: 'T^q/n, q < 1',
+    claim: 'uniform',
+    note: 'non-convex losses in [0, 1], step sizes c/t',
+  },
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each'],
-  method: ['i ~ 1..m', 'x+ = x - c/(k + 1)*∇f_i(x)', 'y0 = x0', 'j = n if i = 1 else i', 'y+ = y - c/(k + 1)*∇f_j(y)'],
+  method: [
+    's ~ 1..m',
+    'i = 1 + mod(s - 1, n - 1)',
+    'x+ = x - c/(k + 1)*∇f_i(x)',
+    'y0 = x0',
+    'j = n if s = 1 else i',
+    'y+ = y - c/(k + 1)*∇f_j(y)',
+  ],
   parameters: { m: '2..inf', q: '(0, inf)', c: 'q/L', b: '(0, inf)', B: 'b*G^2/L' },
-  when: 'm < n',
+  when: 'n >= 2',
   symbols: {
     m: 'examples in a sample',
     c: 'first step size; the t-th is c/t [X^2/F]',
@@ -23,12 +38,16 @@ export default theorem({
     B: 'range of the losses [F]',
     b: 'range of the losses in units of G^2/L',
   },
-  claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
-  standing: 'hardt2016, Theorem 3.12',
+  claims: {
+    uniform: {
+      claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
+      standing: 'hardt2016, Theorem 3.12',
+      tightness: { 0.45: opposed() },
+      mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
+    },
+  },
 
   testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
-  tightness: { 0.45: opposed() },
-  mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
 });
 
 /** Linear losses, of which the last has the opposite slope. */

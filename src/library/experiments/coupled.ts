@@ -60,6 +60,7 @@ const WORK_PER_EXAMPLE = 10;
  *
  * `largest` is the largest distance among the orders, `n` the size of the sample, and `sumEta` the sum of the step sizes.
  * With `.but({ fullBatch: true })`, `fullBatch` is the distance for gradient descent with the same step sizes.
+ * With `.but({ weightDecay: 'mu' })`, the losses of `stability` include mu/2 |x|^2. The method must add the gradient of that term.
  *
  * @example
  * neighbouringDatasetRuns(stochasticGradientDescent({ eta: '1/L' }));
@@ -72,7 +73,7 @@ export function neighbouringDatasetRuns(of: Method | ConfiguredMethod) {
     instance: { n: '2..inf', sample: '0..2^n', by: '0..2', test: '0..2' },
     testRanges: { n: '2..3' },
     estimates: ['separation', 'stability', 'gap'],
-    variant: { fullBatch: false },
+    variant: { fullBatch: false, weightDecay: '' },
     precision: 'any',
     run({ sample: indices, by, test }, context) {
       const { A, machine, lastIterate, number, random, variant } = context;
@@ -88,7 +89,9 @@ export function neighbouringDatasetRuns(of: Method | ConfiguredMethod) {
       const meanOverOrders = (terms: readonly Scalar[]): Scalar => A.div(total(A, terms), A.of(allOrders.length));
       const pairs = orders.map((order) => [train(sample, order), train(other, order)]);
       const distances = pairs.map(([one, two]) => distance(context, one.weights, two.weights));
-      const lossChanges = pairs.map(([one, two]) => A.sub(one.loss(test), two.loss(test)));
+      const testLoss = ({ loss, weights }: Model): Scalar =>
+        variant.weightDecay ? A.add(loss(test), penalty(context, variant.weightDecay, weights)) : loss(test);
+      const lossChanges = pairs.map(([one, two]) => A.sub(testLoss(one), testLoss(two)));
 
       const remainders = outcomesOrSample([0, 1 % components], n - 1, random, MAX_REMAINDERS);
       const gaps = remainders.flatMap((remainder) =>
@@ -159,6 +162,11 @@ function sumOverIterations({ A, formula, number }: Context, schedule: string): S
   if (!freeSymbols(parseFormula(schedule)).includes('k')) return A.mul(A.of(T), formula(schedule));
   const terms = tabulate(T, (k) => formula(schedule, { k }));
   return total(A, terms);
+}
+
+function penalty({ A, machine, formula }: Context, weightDecay: string, weights: Vector): Scalar {
+  const squaredNorm = machine().space.dot(weights, weights);
+  return A.div(A.mul(formula(weightDecay), squaredNorm), A.of(2));
 }
 
 function distance({ A, machine }: Context, one: Vector, two: Vector): Scalar {

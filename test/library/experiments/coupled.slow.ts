@@ -54,6 +54,19 @@ it.each([
   expectMeans(unequal, data, { ofMean: (1.5 * T) / n, gap: T / (2 * n) });
 });
 
+it('adds the weight decay to the losses of the stability', () => {
+  // The runs end at -2, and at 2, 0, 0 or -2. With the loss w + 2 w^2, the changes are 4, 6, 6 and 0.
+  const data = on(sgd({ sample: [0, 0], by: 1, test: 0 }), { T: 2 });
+  expectMeans(sgd.but({ weightDecay: '4' }), data, { stability: 4 });
+});
+
+it.each([2, 30])('measures a single node after %d iterations', (T) => {
+  // The first node keeps its weights, and the second stays at 0. The parameter eta = 1 selects the first.
+  const isolated = nodes((to, from) => Number(to === 0 && from === 0), 'eta');
+  const data = on(isolated({ sample: tabulate(2, () => [0, 0]), by: 1 }), { T });
+  expectMeans(isolated, data, { atNode: T, influence: T, gap: T / 4 });
+});
+
 it.each(['separation <= T', 'E[separation^2] <= T', 'P[gap <= T] >= 1/2', 'E[gap] <= separation'])(
   'rejects "%s", which mistakes an estimate for its expectation',
   (claim) => expect(() => theorem({ ...SETTING, experiment: sgd, claim })).toThrow('only estimates the expectation'),

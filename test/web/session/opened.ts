@@ -7,8 +7,8 @@ import { Session } from '../../../src/web/session/session.js';
 
 export const session = new Session(library, () => 0);
 
-export function answer(theorem: string, more: Partial<Request> = {}): LiveAnswer {
-  const reply = session.answer({ number: 1, theorem, seed: 1, runs: 20, claim: 0, controlValues: {}, ...more });
+export function answer(theorem: string, more: Partial<Request> = {}, from = session): LiveAnswer {
+  const reply = from.answer({ number: 1, theorem, seed: 1, runs: 20, claim: 0, controlValues: {}, ...more });
   if (reply.kind === 'failure') throw new Error(`${theorem}: ${reply.message}`);
   return reply;
 }

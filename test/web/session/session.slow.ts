@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { library } from '../../../src/api/handbook.js';
 import { run } from '../../../src/api/run.js';
+import { on, theorem } from '../../../src/index.js';
+import { linearLosses } from '../../../src/scenarios.js';
 import type { ControlValues } from '../../../src/web/session/control.js';
+import { Session } from '../../../src/web/session/session.js';
 import { groupOf } from '../../../src/web/session/testCaseGroup.js';
 import { answer, session } from './opened.js';
 
@@ -17,7 +21,17 @@ describe('Session', () => {
   });
 
   it('leaves out of a sweep the values at which the method indexes a missing component', () => {
-    const { sweep } = answer('stability/sgd-nonconvex-decaying-step', { sweep: 'parameters.m' });
+    const subset = theorem({
+      assumes: ['finite-sum(n)', 'lipschitz(G)@each'],
+      method: ['i ~ 1..m', 'x+ = x - eta*∇f_i(x)'],
+      parameters: { m: '2..inf', eta: '(0, 1]' },
+      when: 'm < n',
+      claim: 'E[|x - x0|] <= eta*G*k',
+      testRanges: { T: '1..3', m: '2..3' },
+      attainedAt: on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, eta: 1, T: 1 }),
+    });
+    const own = new Session({ ...library, theorems: { subset } }, () => 0);
+    const { sweep } = answer('subset', { sweep: 'parameters.m' }, own);
     expect(sweep?.at).toContain(2);
     expect(sweep?.at).not.toContain(6);
   });

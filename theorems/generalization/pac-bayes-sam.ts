@@ -1,0 +1,100 @@
+import { experiment, on, theorem } from 'boundlab';
+import { normalCdf, sum, tabulate } from 'boundlab/math';
+
+/**
+ * A linear classifier that can memorize its sample. An input is one of k unit vectors, and its label is 1 with probability p.
+ * The weight of an input is a constant times the sign of the sum of its labels. A weight of 0 predicts at random.
+ */
+const majorityVotes = experiment({
+  instance: { p: '[0.5, 1]' },
+  run({ p }, { random, number }) {
+    const n = number('n');
+    const k = number('k');
+    const rho = number('rho');
+    const votes = tabulate(k, () => 0);
+    for (let example = 0; example < n; example++) votes[random.index(k)] += random.uniform() < p ? 1 : -1;
+    const margins = votes
+      .filter((vote) => vote !== 0)
+      .map(Math.abs)
+      .sort((a, b) => b - a);
+    const trained = 1 / 2 - sum(margins) / (2 * n);
+    const advantage = ((p - 1 / 2) * sum(votes.map(Math.sign))) / k;
+    return [0, Math.ceil(k / 10), 1000 * k].map((flips) => {
+      // A perturbation of norm rho can change the signs of exactly `flips` weights of this size.
+      const size = rho / Math.sqrt(flips + 0.9);
+      return {
+        length: size * Math.sqrt(margins.length),
+        risk: 1 / 2 - advantage,
+        perturbed: 1 / 2 - advantage * (2 * normalCdf(size / rho) - 1),
+        trained,
+        ballMax: trained + sum(margins.slice(0, flips)) / n,
+      };
+    });
+  },
+});
+
+export default theorem({
+  title: 'PAC-Bayes bound for sharpness-aware minimization',
+  summary:
+    'If Gaussian noise on the $k$ weights does not decrease the risk, then with probability $1 - \\delta$ the risk is at most ' +
+    'the largest training error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\log(1 + \\|w\\|^2/\\rho^2))/n})$',
+  notes:
+    'The maximum is the objective of SAM, but the bound holds for all weights, however they were trained. It is the ' +
+    'statement in Appendix A.1 of arXiv version 3, for losses in [0, 1]. The term 8 log(6n + 3k) is unspecified in ' +
+    'the theorem, and explicit at the end of its proof. The tests use linear classifiers that can memorize random ' +
+    'labels. For these, the assumption on the noise does not depend on its variance.',
+  source: 'foret2021, Theorem 2',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'generalization',
+    order: '√(d/n)',
+    claim: 'risk',
+    note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+  },
+
+  experiment: majorityVotes,
+  parameters: { n: '2..inf', k: '1..inf', rho: '(0, inf)', delta: '(0, 1)' },
+  where: {
+    C: 'k*log(1 + length^2/rho^2*(1 + sqrt(log(n)/k))^2)',
+    U: '4*log(n/delta) + 8*log(6*n + 3*k)',
+  },
+  symbols: {
+    n: 'number of examples',
+    k: 'number of weights',
+    rho: '$\\rho$ radius of the ball, fixed before the data',
+    length: '$\\|w\\|$ norm of the weights',
+    C: 'complexity of the weights',
+    U: 'terms for the confidence level and the union bound',
+    risk: '$R_w$ probability of an error on a new example',
+    perturbed: '$\\mathbb{E}[R_{w + \\xi}]$ risk with Gaussian noise on the weights',
+    trained: 'training error',
+    ballMax: '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
+  },
+  claims: {
+    risk: {
+      claim: 'P[for all length: risk <= ballMax + sqrt((C + U)/(n - 1))] >= 1 - delta when risk <= perturbed',
+      standing: 'foret2021, Theorem 2',
+      mutants: {
+        'trained + sqrt((C + U)/(n - 1))': {
+          counterexample: randomLabels(),
+          reason: 'uses the training error at w instead of its maximum over the ball',
+        },
+        'ballMax + sqrt(U/(n - 1))': {
+          counterexample: randomLabels(),
+          reason: 'omits the norm of the weights, although scaling them up makes any classifier flat',
+        },
+        'ballMax + sqrt((C/k + U)/(n - 1))': {
+          counterexample: randomLabels(),
+          reason: 'omits the number of weights in front of the logarithm',
+        },
+      },
+    },
+  },
+
+  testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
+});
+
+function randomLabels() {
+  return on(majorityVotes({ p: 0.5 }), { n: 1500, k: 2000, rho: 1, delta: 0.05 });
+}
