@@ -73,8 +73,10 @@ export class Evaluation {
     if (more.length > 0) return { what: `${more.length + 1} function values of the run are unknown`, by: 1 };
     if (open !== undefined) {
       this.values.set(open, 0);
-      const above = sdp.constraints.filter(({ form }) => form.free.some(([m]) => m === open));
-      this.values.set(open, Math.min(...above.map(({ form }) => -this.read(form).value)));
+      const limits = sdp.constraints.flatMap(({ form }) =>
+        form.free.filter(([m]) => m === open).map(([, coefficient]) => -this.read(form).value / coefficient),
+      );
+      this.values.set(open, Math.min(...limits));
     }
     if (this.roots.length === 0) return undefined;
     const matrix = new Matrix(this.roots.map((i) => this.roots.map((j) => this.gram[i][j])));
