@@ -1,8 +1,9 @@
-/** Generates the reference of commands, built-in names and JSON Schemas. */
+/** Generates the reference of commands, built-in names, JSON Schemas and errata. */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { errataSections } from './errataPage.js';
 import { schemaSections } from './schemaPages.js';
 import { escapeCell } from './tables.js';
 
@@ -71,12 +72,13 @@ function builtinSections(): string[] {
   );
 }
 
-/** Writes the three pages into a folder. */
+/** Writes the pages into a folder. */
 export function writeReferencePages(folder: string): void {
   const pages = {
     'cli.md': [CLI_INTRODUCTION, ...helpSections([])],
     'builtins.md': [BUILTINS_INTRODUCTION, ...builtinSections()],
     'schemas.md': [SCHEMAS_INTRODUCTION, ...schemaSections()],
+    'errata.md': errataSections(),
   };
   for (const [name, sections] of Object.entries(pages)) writeFileSync(join(folder, name), `${sections.join('\n\n')}\n`);
 }

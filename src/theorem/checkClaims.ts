@@ -18,7 +18,7 @@ import { standardNames } from './names.js';
 import { readProof } from './proofFields.js';
 import { reasonedLines } from './proofSketch.js';
 import { withSamplingBound } from './samplingBound.js';
-import { FALSE_CLAIM_FIELDS, type FalseClaimSpec, type ParsedClaim } from './theoremSpec.js';
+import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec, type ParsedClaim } from './theoremSpec.js';
 
 export interface NamedClaim extends ParsedClaim, ReadClaim {}
 
@@ -150,6 +150,7 @@ function falseClaims(context: CheckedTheorem): EngineClaim[] {
     const where = context.at(`falseClaims["${text}"]`);
     const spec: FalseClaimSpec = typeof one === 'string' ? { source: one } : one;
     checkFields(spec, FALSE_CLAIM_FIELDS, where);
+    if (spec.erratum) checkFields(spec.erratum, ERRATUM_FIELDS, `${where}.erratum`);
     if (!spec.source)
       throw new DefinitionError({ where, problem: 'the false claim has no source', advice: 'Say who published it.' });
     const claim = context.reader.read(context.reader.parse({ text, where }));

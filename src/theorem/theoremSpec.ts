@@ -109,6 +109,22 @@ export interface ClaimSpec<P, V = object> {
 export interface FalseClaimSpec
   extends Pick<ClaimSpec<never>, 'assumes' | 'samplingBound' | 'scale' | 'finiteHorizonClaim' | 'tolerance'> {
   readonly source: Source;
+  /** The entry on the page of errata. A false claim of the handbook needs one unless it is folklore. */
+  readonly erratum?: ErratumSpec;
+}
+
+/** The description of an error in a publication. Each field is plain text, with formulas between backticks. */
+export interface ErratumSpec {
+  /** The exact version of the source that was read. */
+  readonly version: string;
+  /** The method and the hypotheses of the statement, and how we read them. */
+  readonly setting: string;
+  /** A counterexample that a reader can check by hand. */
+  readonly counterexample: string;
+  /** The cause of the error and its repair. It introduces the theorem's first true claim. */
+  readonly correction: string;
+  /** Whether the source's main result survives. */
+  readonly consequence: string;
 }
 
 /** An ablation: evidence that the claim fails without an assumption, a condition or a part of the method. */
@@ -263,11 +279,20 @@ export const LINE_FIELDS: Readonly<Record<keyof ReasonedLine, Check>> = {
 const { assumes, samplingBound, scale, finiteHorizonClaim, tolerance } = CLAIM_FIELDS;
 export const FALSE_CLAIM_FIELDS: Readonly<Record<keyof FalseClaimSpec, Check>> = {
   source: text,
+  erratum: record,
   assumes,
   samplingBound,
   scale,
   finiteHorizonClaim,
   tolerance,
+};
+
+export const ERRATUM_FIELDS: Readonly<Record<keyof ErratumSpec, Check>> = {
+  version: text,
+  setting: text,
+  counterexample: text,
+  correction: text,
+  consequence: text,
 };
 
 export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> = {

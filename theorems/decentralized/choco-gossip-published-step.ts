@@ -34,7 +34,27 @@ export default theorem({
   claim: 'rate = 1 - gamma*(1 - lambda2)',
   standing:
     'derived: Without compression an iteration multiplies by I - gamma (I - W). Its eigenvalues 1 - gamma (1 - lambda_i) are positive, so lambda_2 gives the rate.',
-  falseClaims: { 'rate^2 <= 1 - s^2/82': 'koloskova2019, Theorem 2' },
+  falseClaims: {
+    'rate^2 <= 1 - s^2/82': {
+      source: 'koloskova2019, Theorem 2',
+      erratum: {
+        version: 'The ICML 2019 paper, arXiv:1902.00340. We did not record the revision.',
+        setting:
+          'The mixing matrix W has the spectral gap s, and `beta` is the largest eigenvalue of I − W. Without ' +
+          'compression, the step size of CHOCO-Gossip is `gamma = s^2/(8*s + s^2 + 4*beta^2 + 2*s*beta^2)`. In the ' +
+          'long run, an iteration multiplies the distance to consensus by `rate`.',
+        counterexample:
+          'Take a path of nine nodes with the weight 1/3 on each edge. Then s = (2/3)(1 − cos 20°) = 0.0402, β = ' +
+          '1.293 and γ = 0.000226. The squared rate is (1 − γs)² = 1 − 0.0000182, and the bound is 1 − 0.0000197.',
+        correction:
+          'The numerator of the step size should have s in place of s². For the printed step size, our corrected ' +
+          'rate uses the second largest eigenvalue of W:',
+        consequence:
+          'The stated rate survives with the step size of the proof, and passes our tests as ' +
+          '`decentralized/choco-gossip`.',
+      },
+    },
+  },
 
   examples: line,
   mutants: { '1 - gamma': 'a network that agrees at once' },

@@ -14,7 +14,6 @@ export default theorem({
     'the one in the summary and T >= M it is at most 2 G D sqrt(M/T).',
   source: 'mishchenko2022asgd',
   tier: 'core',
-  survey: { method: 'downpour', setting: 'convex', order: '1/√T' },
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: orderedAsynchronousSgd({ m: anyOf('M') }),

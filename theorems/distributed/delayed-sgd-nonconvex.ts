@@ -12,7 +12,6 @@ export default theorem({
     'Karimireddy: the delay affects only the higher-order term. The constants are ours.',
   source: ['stich2020', 'agarwal2011'],
   tier: 'core',
-  survey: { method: 'downpour', setting: 'non-convex', order: '1/√T' },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: delayedGradientDescent,

@@ -13,7 +13,12 @@ export default theorem({
     'of Stich and Karimireddy, with our constants. Step sizes of order 1/(M L) are necessary.',
   source: ['dean2012, for the method', 'stich2020'],
   tier: 'core',
-  survey: { method: 'downpour', setting: 'pl', order: 'linear + floor' },
+  survey: {
+    method: 'downpour',
+    setting: 'pl',
+    order: 'q^(k/τ)+floor',
+    note: 'round-robin order with the delay τ; q < 1 depends on L/μ',
+  },
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: roundRobinSgd,

@@ -1,2 +1,12 @@
 /** Returns a formula for an arbitrary index in 1..count per iteration, encoded in the digits of the parameter o. */
 export const anyOf = (count: string): string => `1 + mod(floor(o*${count}^(k + 1)), ${count})`;
+
+/**
+ * Returns a formula for 1 plus the delay of the gradient with a given number. The first 11 digits of the parameter o
+ * in base tau + 1 are tau minus the delays. They repeat, so that long runs have delays too.
+ */
+export const delayIndex = (gradient: string): string =>
+  `tau + 1 - mod(floor(o*(tau + 1)^(1 + mod(${gradient}, 11))), tau + 1)`;
+
+/** The value of o for which every delay is tau. */
+export const LONGEST_DELAYS = 0;

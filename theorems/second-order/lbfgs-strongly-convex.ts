@@ -13,7 +13,7 @@ export default theorem({
     ' much faster.',
   source: 'liu1989',
   tier: 'core',
-  survey: { method: 'l-bfgs', setting: 'strongly-convex', order: 'linear' },
+  survey: { method: 'l-bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact gradients and a line search' },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),

@@ -12,7 +12,12 @@ export default theorem({
     'points.',
   source: 'foret2021, for the method',
   tier: 'core',
-  survey: { method: 'sam', setting: 'convex', order: '1/√T + floor' },
+  survey: {
+    method: 'sam',
+    setting: 'convex',
+    order: '1/√T + floor',
+    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+  },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: stochasticSam,

@@ -14,7 +14,12 @@ export default theorem({
     'and the constants are ours.',
   source: ['si2023', 'andriushchenko2022, without normalization'],
   tier: 'core',
-  survey: { method: 'sam', setting: 'non-convex', order: '1/√T' },
+  survey: {
+    method: 'sam',
+    setting: 'non-convex',
+    order: '1/√T + floor',
+    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: stochasticSam,

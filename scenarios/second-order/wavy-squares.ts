@@ -1,0 +1,45 @@
+/** A non-convex PL function with the oracle of cubic regularization. */
+
+import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
+import { regularizedStep, smallest } from '../../src/problems/functions/cubic.js';
+import { wavySquare } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { WAVY_MU } from '../pl/wavy-square.js';
+
+/**
+ * The non-convex PL function `f(x) = sum_i weights_i*(x_i^2 + 3*sin(x_i)^2)`. Its Hessian is diagonal with the entries
+ * `weights_i*(2 + 6*cos(2*x_i))`, and so is Lipschitz with 12 times the largest weight.
+ */
+export const wavySquares = scenario({
+  title: 'Non-convex PL function with known curvature',
+  formula: 'f(x) = sum_i weights_i*(x_i^2 + 3*sin(x_i)^2)',
+  satisfies: 'pl minimizer hessian-lipschitz regularizable',
+  onlyFor: [['pl'], ['regularizable']],
+  instance: record({ weights: list('d', positive(0.1, 10)), start: list('d', real(-10, 10)) }, { d: [1, 3] }),
+
+  build({ weights, start }) {
+    const curvatures = (A: Field, x: readonly Scalar[]): Scalar[] =>
+      weights.map((weight, i) => {
+        const wave = A.mul(A.of(6), A.cos(A.mul(A.of(2), x[i])));
+        return A.mul(A.of(weight), A.add(A.of(2), wave));
+      });
+    return {
+      dim: start.length,
+      start,
+      minimizer: start.map(() => 0),
+      minimum: 0,
+      objective: separable(wavySquare, weights),
+      leastCurvature: (A, x) => smallest(A, curvatures(A, x)),
+      cubicStep: (A, x, g, M, out) => regularizedStep(A, curvatures(A, x), g, M, out),
+      facts: {
+        pl: [roundedDown(WAVY_MU * Math.min(...weights))],
+        minimizer: [],
+        'hessian-lipschitz': [roundedUp(12 * Math.max(...weights))],
+        regularizable: [],
+      },
+    };
+  },
+});

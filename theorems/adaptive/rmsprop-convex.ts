@@ -1,0 +1,58 @@
+import { on, theorem } from 'boundlab';
+import { linearOnBox } from 'boundlab/scenarios';
+import { LARGEST_BETA } from './decayFactors.js';
+
+export default theorem({
+  title: 'RMSProp, convex: O(√T) regret',
+  summary:
+    'For convex losses with bounded gradients on a box, RMSProp with $1 - 1/t \\le \\beta_t \\le 1 - c/t$ and ' +
+    'step sizes $\\alpha/\\sqrt{t}$ has regret $O(\\sqrt{T})$',
+  notes:
+    'Round t is iteration k + 1. For c = 1 the method is AdaGrad. The theorem does not cover a constant beta, ' +
+    'for which the regret can be linear: see adam/reddi-online-counterexample.',
+  source: 'mukkamala2017, Theorem 4.1',
+  tier: 'core',
+  survey: { method: 'rmsprop', setting: 'convex', order: 'regret √T', claim: 'regret', note: 'β tends to 1; on a box' },
+
+  assumes: ['online-losses', 'box(Dinf)'],
+  method: ['v+ = beta_k*v + (1 - beta_k)*∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))'],
+  where: ['0 < c <= 1', '1 - 1/(k + 1) <= beta_k <= 1 - c/(k + 1)', 'delta > 0', 'alpha > 0'],
+  symbols: {
+    alpha: 'step size [X]',
+    delta: 'damping [F/X]',
+    beta: 'decay factor of the second moment',
+    c: 'lower bound on (k + 1)(1 - beta)',
+  },
+  claims: {
+    regret: {
+      claim: 'regret <= (Dinf^2/(2*alpha) + alpha*(2 - c)/c)*sum_i (sqrt(k*v[i]) + delta)',
+      standing: 'mukkamala2017, Theorem 4.1',
+      tightness: { 0.85: alternating() },
+      mutants: {
+        'Dinf^2/(2*alpha)*sum_i (sqrt(k*v[i]) + delta)': {
+          counterexample: alternating(),
+          reason: 'omits the term that dominates for large step sizes',
+        },
+        '(Dinf^2/(2*alpha) + alpha*(2 - c)/c)*sum_i sqrt(k*v[i])': {
+          counterexample: damped(),
+          reason: 'omits the damping, which slows the method',
+        },
+      },
+    },
+  },
+
+  testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
+});
+
+function alternating() {
+  return on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [1] }), LARGEST_BETA, {
+    c: 1,
+    alpha: 8,
+    delta: 0.01,
+    T: 1000,
+  });
+}
+
+function damped() {
+  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), LARGEST_BETA, { c: 1, alpha: 1, delta: 100, T: 20 });
+}

@@ -1,0 +1,68 @@
+import { on, theorem } from 'boundlab';
+import { squaredOnInterval } from 'boundlab/scenarios';
+
+export default theorem({
+  title: 'SC-Adagrad, strongly convex: logarithmic regret',
+  summary:
+    'For $\\mu$-strongly convex losses on a box and $\\alpha \\ge G_\\infty^2/\\mu$, AdaGrad without the ' +
+    'square root has regret $O(\\log T)$',
+  notes:
+    'The source defines strong convexity without the factor 1/2, so its constant is mu/2. It also allows ' +
+    'other convex sets, and one constant for each coordinate.',
+  source: 'mukkamala2017, Theorem 3.1',
+  tier: 'core',
+  survey: {
+    method: 'adagrad',
+    setting: 'strongly-convex',
+    order: 'regret log T',
+    claim: 'regret',
+    note: 'the variant SC-Adagrad, on a box',
+  },
+
+  assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
+  method: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(v+ + delta))'],
+  where: ['delta > 0', 'alpha >= Ginf^2/mu'],
+  symbols: {
+    Ginf: '$G_\\infty$ bound on the entries of the gradients [F/X]',
+    alpha: 'step size [F]',
+    delta: 'damping [F^2/X^2]',
+  },
+  claims: {
+    regret: {
+      claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/2*sum_i log(1 + v[i]/delta)',
+      standing: 'mukkamala2017, Theorem 3.1, equation (7)',
+      tightness: { 0.5: damped() },
+      mutants: {
+        'alpha/2*sum_i log(1 + v[i]/delta)': {
+          counterexample: damped(),
+          reason: 'omits the term of the initial distance, although a large damping slows the method',
+        },
+        'd*delta*Dinf^2/(2*alpha) + alpha/4*sum_i log(1 + v[i]/delta)': {
+          counterexample: alternating(),
+          reason: 'halves the logarithmic term',
+        },
+      },
+    },
+  },
+
+  testRanges: { alpha: '[Ginf^2/mu, 10*Ginf^2/mu]', delta: '[0.01*Ginf^2, 10*Ginf^2]' },
+  without: {
+    alpha: {
+      counterexample: on(squared([-1]), { alpha: 0.1, delta: 0.01, T: 10 }),
+      reason: 'with 1/40 of the smallest admissible step size, the iterates stay far from the minimizer',
+    },
+  },
+});
+
+/** Squared distances to the targets in turn, on [-1, 1] from x = 1. */
+function squared(targets: number[]) {
+  return squaredOnInterval({ mu: 1, radius: 1, targets, start: 1 });
+}
+
+function damped() {
+  return on(squared([-1]), { alpha: 'Ginf^2/mu', delta: 100, T: 200 });
+}
+
+function alternating() {
+  return on(squared([-1, 1]), { alpha: 'Ginf^2/mu', delta: 1, T: 200 });
+}

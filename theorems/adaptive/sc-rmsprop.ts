@@ -1,0 +1,78 @@
+import { on, theorem } from 'boundlab';
+import { squaredOnInterval } from 'boundlab/scenarios';
+import { LARGEST_BETA } from './decayFactors.js';
+
+export default theorem({
+  title: 'SC-RMSProp, strongly convex: logarithmic regret',
+  summary:
+    'For $\\mu$-strongly convex losses on a box, $1 - 1/t \\le \\beta_t \\le 1 - c/t$ and $\\alpha \\ge (2 - ' +
+    'c)G_\\infty^2/\\mu$, RMSProp without the square root has regret $O(\\log T)$',
+  notes:
+    'Round t is iteration k + 1, and the damping is constant. The variable u is the smallest value of t v_t ' +
+    'so far, which only the bound uses. The source defines strong convexity without the factor 1/2, so its ' +
+    'constant is mu/2. ' +
+    'The condition delta <= 1 and the last term depend on the scale of the losses, which causes a warning on units.',
+  source: 'mukkamala2017, Theorem 4.2',
+  tier: 'core',
+  survey: {
+    method: 'rmsprop',
+    setting: 'strongly-convex',
+    order: 'regret log T',
+    claim: 'regret',
+    note: 'the variant SC-RMSProp, on a box',
+  },
+
+  assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
+  method: [
+    'v+ = beta_k*v + (1 - beta_k)*∇l(x)^2',
+    'x+ = proj(x - alpha*∇l(x)/((k + 1)*v+ + delta))',
+    'u0 = 0',
+    'u+ = v+ if k = 0 else min(u, (k + 1)*v+)',
+  ],
+  where: [
+    '0 < c <= 1',
+    '1 - 1/(k + 1) <= beta_k <= 1 - c/(k + 1)',
+    '0 < delta <= 1',
+    'alpha >= (2 - c)*Ginf^2/mu',
+    'logarithms = sum_i (log(1 + k*v[i]/delta) + (1 - c)*(1 + log(k))/(delta + u[i]))',
+  ],
+  symbols: {
+    Ginf: '$G_\\infty$ bound on the entries of the gradients [F/X]',
+    alpha: 'step size [F]',
+    delta: 'damping [F^2/X^2]',
+    beta: 'decay factor of the second moment',
+    c: 'lower bound on (k + 1)(1 - beta)',
+  },
+  claims: {
+    regret: {
+      claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/(2*c)*logarithms when k >= 1',
+      standing: 'mukkamala2017, Theorem 4.2',
+      tightness: { 0.5: damped() },
+      mutants: {
+        'alpha/(2*c)*logarithms': {
+          counterexample: damped(),
+          reason: 'omits the term of the initial distance, although a large damping slows the method',
+        },
+        'd*delta*Dinf^2/(2*alpha) + alpha/(4*c)*logarithms': {
+          counterexample: squared(1, [-1, 1]),
+          reason: 'halves the logarithmic terms',
+        },
+      },
+    },
+  },
+});
+
+/** Squared distances to the targets in turn, on [-1, 1] from x = 1. */
+function squared(mu: number, targets: number[]) {
+  return on(squaredOnInterval({ mu, radius: 1, targets, start: 1 }), LARGEST_BETA, {
+    c: 1,
+    alpha: 'Ginf^2/mu',
+    delta: 1,
+    T: 200,
+  });
+}
+
+/** The damping is 25 times the largest squared gradient. */
+function damped() {
+  return squared(0.1, [-1]);
+}

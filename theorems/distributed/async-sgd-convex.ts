@@ -1,0 +1,67 @@
+import { on, theorem } from 'boundlab';
+import { varyingDelaySgd } from 'boundlab/methods';
+import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
+import { delayIndex, LONGEST_DELAYS } from './orders.js';
+
+export default theorem({
+  title: 'Asynchronous SGD with bounded delays, smooth convex',
+  summary:
+    'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(\\sqrt{2}\\tau + 1)}$, the expected gap of the ' +
+    'averaged iterate is at most $\\frac{D^2}{\\eta(k + 1)} + (1 + \\sqrt{2})\\eta\\sigma^2$',
+  notes:
+    'The variables z hold the last tau + 1 iterates. The source allows any delays up to tau; here they are ' +
+    'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
+    'threshold, which is tau here.',
+  source: 'feyzmahdavian2023, Theorem 14',
+  tier: 'core',
+  survey: {
+    method: 'downpour',
+    setting: 'convex',
+    order: '1/√T + τ/T',
+    claim: 'rate',
+    note: 'periodic delays up to τ',
+  },
+
+  assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
+  method: varyingDelaySgd({ m: delayIndex('k') }),
+  parameters: { tau: '0..inf', o: '[0, 1)' },
+  where: ['0 < eta <= 1/(L*(sqrt(2)*tau + 1))'],
+  symbols: { tau: '$\\tau$ longest delay in iterations', o: 'the delays, encoded in its digits in base tau + 1' },
+  claims: {
+    rate: {
+      claim: 'E[f(mean_{j<=k} x_j) - f*] <= D^2/(eta*(k + 1)) + (1 + sqrt(2))*eta*sigma2',
+      standing: 'feyzmahdavian2023, Theorem 14',
+      mutants: {
+        'D^2/(eta*(k + 1))': { counterexample: parabola(0.01, 1, { tau: 0, T: 1 }), reason: 'omits the noise term' },
+        'L*D^2/(k + 1) + (1 + sqrt(2))*eta*sigma2': {
+          counterexample: delayed(),
+          reason: 'claims the rate of the step size 1/L, whatever the delay is',
+        },
+      },
+    },
+  },
+
+  testRanges: { T: '1..8', tau: '0..3' },
+  examples: delayed(),
+  without: {
+    eta: {
+      counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),
+      reason: 'the step size 1/L diverges with the delay 3',
+    },
+  },
+});
+
+/** x^2/2 with the noise ±B, the longest delays and the largest admissible step size. */
+function parabola(start: number, B: number, at: { tau: number; T: number }) {
+  const noise = B > 0 ? rademacher({ B }) : noNoise({ sigma2: 0 });
+  return on(
+    quadratic({ spectrum: [1], start: [start] }),
+    noise,
+    { o: LONGEST_DELAYS, eta: '1/(L*(sqrt(2)*tau + 1))' },
+    at,
+  );
+}
+
+function delayed() {
+  return parabola(1, 0, { tau: 8, T: 40 });
+}

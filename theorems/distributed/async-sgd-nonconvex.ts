@@ -1,0 +1,84 @@
+import { on, theorem } from 'boundlab';
+import { noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
+import { delayIndex, LONGEST_DELAYS } from './orders.js';
+
+export default theorem({
+  title: 'Asynchronous mini-batch SGD with bounded delays, non-convex',
+  summary:
+    'If a step sums $M$ gradients with delays up to $\\tau$, and $LM\\eta + 2(LM\\tau\\eta)^2 \\le 1$, the ' +
+    'expected mean squared gradient is at most $\\frac{2\\Delta}{M\\eta k} + \\eta L\\sigma^2(1 + ' +
+    '2LM\\tau\\eta)$',
+  notes:
+    'Each gradient has its own delay. The variables z hold the last tau + 1 iterates. The source allows any ' +
+    'delays up to tau; here they are chosen before the run, and repeat after 11 gradients. The source also ' +
+    'allows varying step sizes. The limit on eta solves the condition of the summary, and the best step size ' +
+    'gives O(1/sqrt(M T) + tau/T).',
+  source: 'lian2015, Theorem 1',
+  tier: 'core',
+  survey: {
+    method: 'downpour',
+    setting: 'non-convex',
+    order: '1/√(MT) + τ/T',
+    claim: 'rate',
+    note: 'M gradients per step; constant step size; periodic delays up to τ',
+  },
+
+  assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
+  method: [
+    'i = 1..tau + 1',
+    'j = 1..M',
+    `x+ = x - eta*sum_j g_j(z_{${delayIndex('k*M + j')}})`,
+    'z_i+ = x+ if i = 1 else z_{i-1}',
+  ],
+  parameters: { M: '1..inf', tau: '0..inf', o: '[0, 1)' },
+  where: ['0 < eta <= 2/(L*M*(1 + sqrt(1 + 8*tau^2)))'],
+  symbols: {
+    M: 'number of gradients in a step',
+    tau: '$\\tau$ longest delay in iterations',
+    o: 'the delays, encoded in its digits in base tau + 1',
+  },
+  claims: {
+    rate: {
+      claim: 'E[meanGradSquared] <= 2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta) when k >= 1',
+      standing: 'lian2015, Theorem 1',
+      attainedAt: parabola(1, 0, { tau: 0, M: 2, T: 1 }),
+      mutants: {
+        '2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta)/M': {
+          counterexample: parabola(0.01, 1, { tau: 0, M: 2, T: 4 }),
+          reason: 'divides the noise term by M, although a step sums the gradients',
+        },
+      },
+    },
+  },
+
+  testRanges: { T: '1..6', tau: '0..3', M: '1..2' },
+  examples: parabola(1, 0, { tau: 3, M: 2, T: 40 }),
+  without: {
+    eta: {
+      counterexample: on(parabola(1, 0, { tau: 3, M: 1, T: 60 }), { eta: '1/L' }),
+      reason: 'the step size 1/L diverges with the delay 3',
+    },
+  },
+  demo: {
+    on: on(spectralDented({ d: 8, spread: 4, start: 1 }), noNoise({ sigma2: 0 }), {
+      M: 2,
+      o: LONGEST_DELAYS,
+      eta: '2/(L*M*(1 + sqrt(1 + 8*tau^2)))',
+      T: 10_000,
+    }),
+    sweep: { tau: [1, 100] },
+    xLabel: 'tau (delay)',
+    note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
+  },
+});
+
+/** x^2/2 with the noise ±B, the longest delays and the largest admissible step size. */
+function parabola(start: number, B: number, at: { tau: number; M: number; T: number }) {
+  const noise = B > 0 ? rademacher({ B }) : noNoise({ sigma2: 0 });
+  return on(
+    quadratic({ spectrum: [1], start: [start] }),
+    noise,
+    { o: LONGEST_DELAYS, eta: '2/(L*M*(1 + sqrt(1 + 8*tau^2)))' },
+    at,
+  );
+}

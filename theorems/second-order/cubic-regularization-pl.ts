@@ -1,0 +1,52 @@
+import { on, theorem } from 'boundlab';
+import { cubicNewton } from 'boundlab/methods';
+import { cubicBowl, wavySquares } from 'boundlab/scenarios';
+
+export default theorem({
+  title: 'Cubic regularization of Newton’s method under the PL condition',
+  summary:
+    'With an $M$-Lipschitz Hessian and the PL inequality, the gap decreases linearly until it is below ' +
+    '$\\frac{\\mu^3}{2592 M^2}$',
+  notes:
+    'From then on the convergence is superlinear. The source calls such functions gradient dominated, and ' +
+    'also allows a line search for the regularization parameter, which equals M here.',
+  source: 'nesterov2006, Theorem 7',
+  survey: {
+    method: 'newton',
+    setting: 'pl',
+    order: 'linear',
+    claim: 'linear',
+    note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
+  },
+
+  assumes: ['pl(mu)', 'hessian-lipschitz(M)', 'regularizable', 'minimizer'],
+  method: cubicNewton,
+  where: ['w = mu^3/(2592*M^2)', 's = w^(1/4)/(w^(1/4) + Delta^(1/4))'],
+  symbols: { w: 'gap at which the superlinear phase starts [F]', s: 'rate of the linear phase' },
+  claims: {
+    linear: {
+      claim: 'gap <= Delta*exp(-k*s) when k >= 1 and gap_{k-1} >= w',
+      standing: 'nesterov2006, Theorem 7',
+      mutants: {
+        'Delta*exp(-k)': { counterexample: far(), reason: 'claims a rate that does not depend on the initial gap' },
+      },
+    },
+    superlinear: {
+      claim: 'gap+ <= w*(gap/w)^(4/3) when gap < w',
+      summary: 'below w, the gap converges with the order 4/3',
+      standing: 'nesterov2006, Theorem 7',
+      mutants: { 'w*(gap/w)^3': { counterexample: near(), reason: 'claims convergence of order 3' } },
+    },
+  },
+
+  testRanges: { T: '1..10' },
+  examples: [far(), near()],
+});
+
+function far() {
+  return on(wavySquares({ weights: [1], start: [10] }), { T: 10 });
+}
+
+function near() {
+  return on(cubicBowl({ curvatures: [1], M: 1, start: [0.001] }), { T: 2 });
+}

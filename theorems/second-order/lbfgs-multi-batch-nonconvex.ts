@@ -1,0 +1,57 @@
+import { on, theorem } from 'boundlab';
+import { growingVariance, quadratic } from 'boundlab/scenarios';
+import { boundedMatrixStep } from './boundedMatrix.js';
+
+export default theorem({
+  title: 'Multi-batch L-BFGS, smooth non-convex',
+  summary:
+    'With matrices $aI \\preceq H_k \\preceq bI$, a second moment of at most $\\sigma^2 + B\\|\\nabla f\\|^2$ ' +
+    'and $\\eta < \\frac{a}{b^2 BL}$, the expected mean squared gradient is at most $\\frac{\\eta ' +
+    'b^2\\sigma^2 L}{a} + \\frac{2\\Delta}{\\eta a k}$',
+  notes:
+    'By Lemma 3.3 of the source, such a and b exist for L-BFGS if it skips pairs of small curvature. The ' +
+    'bound uses no other property of the matrices. The tests use the matrices with the eigenvalue b along the ' +
+    'last step and a on its complement. For runs of L-BFGS itself, see second-order/lbfgs-nonconvex.',
+  source: 'berahas2016, Theorem 3.4',
+  survey: {
+    method: 'l-bfgs',
+    setting: 'non-convex',
+    order: '1/k + floor',
+    claim: 'rate',
+    note: 'stochastic gradients; tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
+  },
+
+  assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'second-moment-growth(0, B, sigma2)'],
+  method: boundedMatrixStep('eta', 'g(x)'),
+  parameters: { a: '(0, inf)', b: '[a, inf)' },
+  where: ['0 < eta < a/(b^2*B*L)'],
+  symbols: {
+    a: 'lower bound on the eigenvalues [1]',
+    b: 'upper bound on the eigenvalues [1]',
+    B: 'growth of the second moment with the squared gradient [1]',
+  },
+  claims: {
+    rate: {
+      claim: 'E[meanGradSquared] <= eta*b^2*sigma2*L/a + 2*Delta/(eta*a*k) when k >= 1',
+      standing: 'berahas2016, Theorem 3.4',
+      tightness: { 0.98: parabola(1, 0) },
+      mutants: {
+        'eta*b^2*sigma2*L/(2*a) + 2*Delta/(eta*a*k)': {
+          counterexample: parabola(0.01, 1),
+          reason: 'halves the noise floor',
+        },
+        'eta*b^2*sigma2*L/a + Delta/(eta*a*k)': {
+          counterexample: parabola(1, 0),
+          reason: 'halves the term of the initial gap',
+        },
+      },
+    },
+  },
+
+  testRanges: { T: '1..5', a: '[0.2, 1]', b: '[a, 5*a]' },
+});
+
+function parabola(start: number, variance: 0 | 1) {
+  const noise = growingVariance({ gap: 1, gradient: 1, constant: 1, hasGap: 0, hasGradient: 0, hasConstant: variance });
+  return on(quadratic({ spectrum: [1], start: [start] }), noise, { a: 1, b: 1, eta: 0.99, T: 5 });
+}

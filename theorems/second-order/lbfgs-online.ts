@@ -1,0 +1,63 @@
+import { on, theorem } from 'boundlab';
+import { scheduledLbfgs } from 'boundlab/methods';
+import { quadratic } from 'boundlab/scenarios';
+
+export default theorem({
+  title: 'Online L-BFGS, strongly convex: corrected O(1/k) bound',
+  summary:
+    'With step sizes $\\epsilon/(k + t_0)$, large enough $\\epsilon$ and $t_0$, and gradients bounded along ' +
+    'the run, the gap of L-BFGS on a smooth strongly convex function is $O(1/k)$',
+  notes:
+    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
+    'here, and stochastic in the source.',
+  source: 'mokhtari2015, Theorem 7',
+
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: scheduledLbfgs({ eta: 'eps/(k + t0)' }),
+  where: ['m ∈ ℕ', 'eps > 0', 't0 > 0', 'C = (d + m)*L', 'c = mu*(mu/C)^(d + m - 1)', 'G = max_{j<=k} |∇f(x_j)|'],
+  symbols: {
+    m: 'memory',
+    eps: '$\\epsilon$ scale of the step sizes [1]',
+    t0: '$t_0$ offset of the step sizes [1]',
+    C: 'upper bound on the eigenvalues of the Hessian approximation',
+    c: 'lower bound on those eigenvalues',
+    G: 'largest gradient norm of the run so far [F/X]',
+  },
+  claim: 'gap <= max(eps^2*C*L*G^2/(2*c^2*(2*mu*eps - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps',
+  standing:
+    'derived: Let t = k + t0, q = 2 mu eps/C and B = L (eps G/c)^2/2, and let Q be the maximum in the claim. The source shows that the eigenvalues of H lie between 1/C and 1/c, so gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise Q/(t + 1) >= B/q^2 >= G^2/(2 mu), because C >= 2 c, and this bounds every gap by strong convexity.',
+  falseClaims: {
+    'gap <= max((eps*t0)^2*C*L*G^2/(2*c^2*(2*mu*eps*t0 - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps*t0': {
+      source: 'mokhtari2015, Theorem 7',
+      erratum: {
+        version: 'Journal of Machine Learning Research, volume 16 (2015).',
+        setting:
+          'The function is μ-strongly convex and L-smooth in d dimensions. The method is L-BFGS with memory m and ' +
+          'the step sizes `eps/(k + t0)`. The source assumes that G² bounds the second moment of the gradients at ' +
+          'every point, which no strongly convex function allows. Our reading is that G bounds the gradients along ' +
+          'the run. We state the case of exact gradients, where G is their largest norm so far.',
+        counterexample:
+          'Take f = x²/2 from x = 1 with m = 1, `eps = 0.1` and `t0 = 20`. Then H = G = 1, C = 2 and c = 1/2. After ' +
+          'one step x = 0.995 and the gap is 0.495, but the bound is max(8, 10)/21 = 0.476.',
+        correction:
+          'The step size is misprinted: the discussion of Assumption 3 has `eps*t0/(k + t0)`. Our correction keeps ' +
+          'the printed step size, and replaces `eps*t0` by `eps` in the bound and its condition, which is ' +
+          'equivalent:',
+        consequence: 'The order 1/k survives with the intended step sizes.',
+      },
+    },
+  },
+
+  testRanges: { T: '1..12', m: '1..3', eps: '[0.1, 100]', t0: '[1, 100]' },
+  examples: [parabola(2, 40, 12), parabola(0.1, 20, 1)],
+  mutants: {
+    't0*Delta/(t0 + k)': {
+      counterexample: parabola(2, 1, 1),
+      reason: 'omits the term of the gradients, although the first step can overshoot',
+    },
+  },
+});
+
+function parabola(eps: number, t0: number, T: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), { m: 1, eps, t0, T });
+}

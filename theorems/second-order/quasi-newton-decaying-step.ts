@@ -1,0 +1,65 @@
+import { on, theorem } from 'boundlab';
+import { quadratic } from 'boundlab/scenarios';
+import { boundedMatrixStep } from './boundedMatrix.js';
+
+export default theorem({
+  title: 'Quasi-Newton method with step sizes β/k: corrected O(1/k) bound',
+  summary:
+    'On smooth strongly convex functions, with matrices $aI \\preceq H_k \\preceq bI$, $\\beta > ' +
+    '\\frac{1}{2a\\mu}$ and gradients bounded along the run, the gap is $O(1/k)$',
+  notes:
+    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
+    'here, and stochastic in the source. The tests use the matrices with the eigenvalue b along the last step ' +
+    'and a on its complement.',
+  source: 'byrd2016, Theorem 3.2',
+
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: boundedMatrixStep('beta/(k + 1)', '∇f(x)'),
+  parameters: { a: '(0, inf)', b: '[a, inf)' },
+  where: ['beta > 1/(2*a*mu)', 'G = max_{j<=k} |∇f(x_j)|'],
+  symbols: {
+    a: 'lower bound on the eigenvalues [1]',
+    b: 'upper bound on the eigenvalues [1]',
+    beta: 'first step size [X^2/F]',
+    G: 'largest gradient norm of the run so far [F/X]',
+  },
+  claim: 'gap <= max(L*(b*beta*G)^2/min(2*(2*a*mu*beta - 1), 1), Delta)/(k + 1)',
+  standing:
+    'derived: Let t = k + 1, q = 2 a mu beta and B = L (b beta G)^2/2, and let Q be the maximum in the claim. The descent lemma gives gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise gap+ <= B/t^2 <= 2 B/(t + 1) <= Q/(t + 1).',
+  falseClaims: {
+    'gap <= max(L*(b*beta*G)^2/(2*(2*a*mu*beta - 1)), Delta)/(k + 1)': {
+      source: 'byrd2016, Theorem 3.2',
+      erratum: {
+        version: 'The preprint of 17 February 2015, not the journal version.',
+        setting:
+          'The function is μ-strongly convex and L-smooth. The method is `x+ = x - beta/(k + 1)*H*∇f(x)`, and the ' +
+          'eigenvalues of H lie between a and b. Our k + 1 is the source’s k. The source assumes that G² bounds the ' +
+          'second moment of the gradients at every point, which no strongly convex function allows. Our reading is ' +
+          'that G bounds the gradients along the run. We state the case of exact gradients, where G is their ' +
+          'largest norm so far.',
+        counterexample:
+          'Take f = x²/2 from x = 1 with β = 2. L-BFGS has H = 1, so the iterates are 1, −1, 0, and a = b = G = 1. ' +
+          'After one step the gap is 1/2, and the bound is 1/3. With the strict eigenvalue bounds 0.99 and 1.01 for ' +
+          'both H and the Hessian, the bound is 0.353.',
+        correction:
+          'The induction multiplies its hypothesis by 1 − 2aμβ/(k + 1), which is negative in the first step for ' +
+          'every admissible β. Our correction limits the denominator to 1, which covers the steps with a negative ' +
+          'factor:',
+        consequence: 'The order 1/k survives. Only the constant changes, and only for aμβ > 3/4.',
+      },
+    },
+  },
+
+  testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]', beta: '[0.51/(a*mu), 4/(a*mu)]' },
+  examples: parabola(2),
+  mutants: {
+    'Delta/(k + 1)': {
+      counterexample: parabola(2),
+      reason: 'omits the term of the gradients, although the first step can overshoot',
+    },
+  },
+});
+
+function parabola(beta: number) {
+  return on(quadratic({ spectrum: [1], start: [1] }), { a: 1, b: 1, beta, T: 1 });
+}

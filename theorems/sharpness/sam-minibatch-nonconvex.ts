@@ -1,0 +1,52 @@
+import { on, theorem } from 'boundlab';
+import { shiftedQuadratics, uniformSampling } from 'boundlab/scenarios';
+
+export default theorem({
+  title: 'Unnormalized mini-batch SAM, smooth non-convex',
+  summary:
+    'With $L$-smooth components, batch size $b$, $\\eta = \\frac{1}{L\\sqrt{T}}$ and $\\rho = \\frac{1}{L ' +
+    'T^{1/4}}$, the expected mean squared gradient is at most $\\frac{4L\\Delta + 8\\sigma^2/b}{\\sqrt{T}}$',
+  notes:
+    'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
+    'ascent step with a fixed radius, see sharpness/sam-stochastic-nonconvex.',
+  source: 'andriushchenko2022, Theorem 2',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'non-convex',
+    order: '1/√T',
+    claim: 'rate',
+    note: 'unnormalized ascent step that tends to 0',
+  },
+
+  assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'uniform-sampling', 'dissimilarity(sigma2)'],
+  method: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
+  where: ['b ∈ ℕ', 'eta = 1/(L*sqrt(T))', 'rho = 1/(L*T^(1/4))'],
+  symbols: { b: 'batch size', rho: 'step size of the ascent step [X^2/F]' },
+  claims: {
+    rate: {
+      claim: 'E[mean_{t<T} |∇f(x_t)|^2] <= 4*L*Delta/sqrt(T) + 8*sigma2/(b*sqrt(T))',
+      standing: 'andriushchenko2022, Theorem 2',
+      tightness: { 0.49: on(parabolas(1, 0), { b: 1, T: 1 }) },
+      mutants: {
+        '4*L*Delta/sqrt(T)': { counterexample: on(parabolas(0.01, 1), { b: 2, T: 3 }), reason: 'omits the noise term' },
+        '4*L*Delta/T + 8*sigma2/(b*sqrt(T))': {
+          counterexample: noiseless(),
+          reason: 'claims that the term of the initial gap decreases like 1/T',
+        },
+      },
+    },
+  },
+
+  testRanges: { T: '1..4', b: '1..2' },
+  examples: noiseless(),
+});
+
+/** The components x^2/2 + shift*x and x^2/2 - shift*x. */
+function parabolas(start: number, shift: number) {
+  return on(shiftedQuadratics({ spectrum: [1], shifts: [[shift]], start: [start] }), uniformSampling({}));
+}
+
+function noiseless() {
+  return on(parabolas(1, 0), { b: 1, T: 64 });
+}
