@@ -59,7 +59,10 @@ export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
     'the order of the bound; the measured power law, with the exponent of the bound in the same experiment in parentheses; the origin and the ' +
       'evidence. A linear rate is measured as iterations against the condition number κ, and a floor against a parameter such as the step size.',
   ],
-  ['gap, n, τ', 'f(x) − f*; the number of workers, or of examples in the last column; the largest delay.'],
+  [
+    'gap, n, τ',
+    'f(x) − f*; the number of workers; the largest delay. In the last column, each of M workers has n examples.',
+  ],
   [
     'paper, after, ours, conjecture',
     'the bound is published, a known result with our constants, derived by us, or stated by us without a derivation.',

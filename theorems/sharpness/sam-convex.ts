@@ -16,6 +16,7 @@ export default theorem({
     method: 'sam',
     setting: 'convex',
     order: '1/√T + floor',
+    baseline: 'SGD’s bound + penalty',
     note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
   },
 

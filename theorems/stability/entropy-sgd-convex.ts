@@ -27,6 +27,7 @@ export default theorem({
     method: 'entropy-sgd',
     setting: 'generalization',
     order: 'ηT/n',
+    baseline: 'SGD’s bound',
     claim: 'gap',
     note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
   },

@@ -22,6 +22,7 @@ export default theorem({
     method: 'local-sgd',
     setting: 'generalization',
     order: 'ηT/(Mn)',
+    baseline: 'SGD’s bound',
     claim: 'gap',
     note: 'convex losses, M nodes of n examples',
   },

@@ -17,7 +17,14 @@ export default theorem({
     'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
   source: ['hardt2016, for the argument', 'bisla2022, for the method'],
   tier: 'core',
-  survey: { method: 'lpf-sgd', setting: 'generalization', order: 'ηT/n', claim: 'gap', note: 'convex losses' },
+  survey: {
+    method: 'lpf-sgd',
+    setting: 'generalization',
+    order: 'ηT/n',
+    baseline: 'SGD’s bound',
+    claim: 'gap',
+    note: 'convex losses',
+  },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,

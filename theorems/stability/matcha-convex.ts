@@ -24,6 +24,7 @@ export default theorem({
     method: 'matcha',
     setting: 'generalization',
     order: 'ηT/(Mn)',
+    baseline: 'D-PSGD’s bound',
     claim: 'gap',
     note: 'convex losses, M nodes of n examples, nonnegative mixing weights',
   },

@@ -18,7 +18,14 @@ export default theorem({
     'ascent step is discontinuous, which causes the term in rho. We do not know whether that term is tight.',
   source: ['hardt2016, for the argument', 'foret2021, for the method'],
   tier: 'core',
-  survey: { method: 'sam', setting: 'generalization', order: 'η(T + ρT²)/n', claim: 'gap', note: 'convex losses' },
+  survey: {
+    method: 'sam',
+    setting: 'generalization',
+    order: 'η(T + ρT²)/n',
+    baseline: 'SGD’s bound + penalty',
+    claim: 'gap',
+    note: 'convex losses',
+  },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,

@@ -18,7 +18,14 @@ export default theorem({
     'which is how it is tested.',
   source: ['hardt2016, for the argument', 'wen2018, for the method'],
   tier: 'core',
-  survey: { method: 'smoothout', setting: 'generalization', order: 'ηT/n', claim: 'gap', note: 'convex losses' },
+  survey: {
+    method: 'smoothout',
+    setting: 'generalization',
+    order: 'ηT/n',
+    baseline: 'SGD’s bound',
+    claim: 'gap',
+    note: 'convex losses',
+  },
 
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
