@@ -31,7 +31,7 @@ import type { Functions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';
 import { NoNoise } from '../functions/noNoise.js';
 import { minus } from '../gram/gramVector.js';
-import { valueIn } from '../query/symbols.js';
+import { STARTS, valueIn } from '../query/symbols.js';
 import { coordinatesOf } from './coordinates.js';
 import { interpolantOf } from './interpolants.js';
 import { operatorInterpolantOf } from './operatorInterpolants.js';
@@ -116,7 +116,7 @@ export function worstFunction(
   const inFloats = simulated(underTest, pep, testCase);
   // If the worst case is 0, an excess may be the rounding error of the run.
   const isBeyond = inFloats && (pep.least ? -1 : 1) * (measured(pep, inFloats) - target) > 2 * LOSS * Math.abs(target);
-  const seen = (isBeyond && simulated(underTest, pep, testCase, 'precise')) || inFloats;
+  const seen = (isBeyond && simulated(underTest, pep, withInitialLimits(pep, testCase), 'precise')) || inFloats;
   if (seen === undefined && functions.sum)
     throw new UnsupportedError('the sum of the constructed components is not in its function class');
   // The constants are outside the scenario's ranges, so the method is run directly, without a test case.
@@ -135,6 +135,16 @@ export function worstFunction(
     trial: testCase,
     replay: runLine(displayName, { instance: testCase.instance, params: parameters, outside }),
   };
+}
+
+/**
+ * In a PEP, D and Delta are upper limits. If the bound depends on the run, the worst case may start closer to the
+ * minimizer, and its run is comparable only with the same limits in the bound.
+ */
+function withInitialLimits({ measuredRight, symbols }: FormulatedPep, testCase: TestCase): TestCase {
+  if (measuredRight === 'none') return testCase;
+  const overrides = Object.fromEntries(STARTS.filter((name) => name in symbols).map((name) => [name, symbols[name]]));
+  return { ...testCase, instance: { ...testCase.instance, overrides } };
 }
 
 /**
