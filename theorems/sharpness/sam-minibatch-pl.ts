@@ -43,6 +43,7 @@ export default theorem({
 
   testRanges: { T: '1..4', b: '1..2' },
   examples: on(parabolas(1, 0), { b: 1, T: 6 }),
+  demo: { on: on(parabolas(1, 1), { b: 2 }), sweep: { k: [20, 2e4] }, runs: 128 },
 });
 
 /** The components x^2/2 + shift*x and x^2/2 - shift*x. */
