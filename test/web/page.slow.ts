@@ -62,6 +62,7 @@ const REFUTED = ALL.filter((id) => theorems[id].claims.some(({ expected }) => ex
 const QUERIES = {
   'Polyak-Lojasiewicz': 'gd/pl-linear',
   'cosine annealing': 'schedule/cosine-against-linear',
+  'hevy ball': 'momentum/heavy-ball-quadratic',
   nestrov: 'momentum/nesterov-convex',
   '1608.04636': 'gd/pl-linear',
   'L D^2/(2k)': EXACT,
@@ -334,7 +335,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     const first = page.locator('#find table .name').first();
     for (const [typed, summary] of [
       ['L D^2/(2k)', HEADLINE],
-      ['hevy ball', theorems[ERRATUM].title],
+      ['hevy ball', theorems[QUERIES['hevy ball']].title],
     ]) {
       await page.getByRole('searchbox').fill(typed);
       await soon(() => first.textContent()).toBe(summary);
