@@ -4,7 +4,7 @@ import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 import { delayIndex, LONGEST_DELAYS } from './orders.js';
 
 export default theorem({
-  title: 'Asynchronous SGD with bounded delays, smooth convex',
+  title: 'Asynchronous SGD with a maximum delay, smooth convex',
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(\\sqrt{2}\\tau + 1)}$, the expected gap of the ' +
     'averaged iterate is at most $\\frac{D^2}{\\eta(k + 1)} + (1 + \\sqrt{2})\\eta\\sigma^2$',

@@ -3,7 +3,7 @@ import { noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenari
 import { delayIndex, LONGEST_DELAYS } from './orders.js';
 
 export default theorem({
-  title: 'Asynchronous mini-batch SGD with bounded delays, non-convex',
+  title: 'Asynchronous SGD with a delay for each gradient, non-convex',
   summary:
     'If a step sums $M$ gradients with delays up to $\\tau$, and $LM\\eta + 2(LM\\tau\\eta)^2 \\le 1$, the ' +
     'expected mean squared gradient is at most $\\frac{2\\Delta}{M\\eta k} + \\eta L\\sigma^2(1 + ' +

@@ -4,7 +4,7 @@ import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 import { delayIndex, LONGEST_DELAYS } from './orders.js';
 
 export default theorem({
-  title: 'Asynchronous SGD with bounded delays, strongly convex',
+  title: 'Asynchronous SGD with a maximum delay, strongly convex',
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(2\\tau + 1)}$, the expected squared distance to ' +
     'the minimizer is at most $e^{-\\eta\\mu k/2} D^2 + \\frac{2\\eta\\sigma^2}{\\mu}$',

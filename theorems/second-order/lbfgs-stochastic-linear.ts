@@ -3,7 +3,7 @@ import { svrgLbfgs } from 'boundlab/methods';
 import { pulledQuadratics } from 'boundlab/scenarios';
 
 export default theorem({
-  title: 'Stochastic L-BFGS with variance reduction: linear rate',
+  title: 'Stochastic L-BFGS with SVRG gradients: linear rate',
   summary:
     'For smooth strongly convex components, a small step size and long enough epochs, L-BFGS with the ' +
     'gradients of SVRG converges linearly in expectation',
