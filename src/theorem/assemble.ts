@@ -31,6 +31,9 @@ import { unitsOfParameters } from './runs/units.js';
 import { checkScalar, definingLines } from './subject.js';
 import { parseHorizons } from './testRanges.js';
 
+/** The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array literal. */
+const listSources = (source: string | readonly string[] = []): string[] => [source].flat();
+
 export function assemble(
   context: CheckedTheorem,
   { claims, worstCaseClaims, asymptoticClaims }: EngineClaims,
@@ -57,7 +60,7 @@ export function assemble(
     title: spec.title ?? spec.claim ?? 'without a title',
     summary: spec.summary,
     notes: spec.notes,
-    sources: [spec.source ?? []].flat(),
+    sources: listSources(spec.source),
     tier: spec.tier,
     survey: spec.survey && [spec.survey].flat(),
     informativeFrom: spec.informativeFrom && testCase(context, spec.informativeFrom, context.at('informativeFrom')),

@@ -84,8 +84,9 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
     ? new OwnFunction({ fields, where: formulas, parameters, hypotheses, assumes }, at)
     : undefined;
 
-  const assumed = [spec, ...Object.values(claims), ...Object.values(falseClaims)].flatMap((owner) =>
-    typeof owner === 'string' ? [] : standardNames(owner.assumes),
+  const detailedFalseClaims = Object.values(falseClaims).filter((claim) => typeof claim !== 'string');
+  const assumed = [spec, ...Object.values(claims), ...detailedFalseClaims].flatMap((owner) =>
+    standardNames(owner.assumes),
   );
   const stated = constantsIn(assumed);
   const symbolOf = (name: string): string => {
