@@ -18,7 +18,7 @@ it.each([
   'a = g(x) if k = 0 else 2*g(x); b = 2*g(x) if k = 0 else 4*g(x)',
   'a = g(x) if k >= 0 else x; b = 2*g(x)',
   'b = 2*g(x); a = g(x) if k >= 0 else x',
-  'a = (g(x) if k >= 0 else x) if k < 99 else x; b = 2*g(x)',
+  'a = (g(x) if k >= 0 else x) if k + 1 > 0 else x; b = 2*g(x)',
   'c = |g(x)| if k >= 0 else 1; a = c*x; b = 2*|g(x)|*x',
   'y = x; a = g(y) if k >= 0 else x; b = 2*g(x)',
   'j = 1..2; u_j = g_j(x); a = mean_j u_j; b = mean_j (2*u_j)',
