@@ -65,7 +65,7 @@ export const scheduledLbfgs = method({
  * @see Moritz, Nishihara and Jordan (2016), "A linearly-convergent stochastic L-BFGS algorithm".
  */
 export const svrgLbfgs = method({
-  title: 'L-BFGS with variance reduction',
+  title: 'L-BFGS with SVRG gradients',
   latex:
     'y_{t+1} = y_t - \\eta H_t (\\nabla f_{S_t}(y_t) - \\nabla f_{S_t}(x_k) + \\nabla f(x_k)),\\; y_0 = x_k,\\; x_{k+1} = y_j,\\; j \\sim \\{0, \\dots, N - 1\\}',
   parameters: {
