@@ -13,7 +13,7 @@ import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
 import { at } from '../problems/scenario.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
-import { runControls } from '../reproduce/controls.js';
+import { type ControlResult, runAblation, runControls } from '../reproduce/controls.js';
 import { dataProblem, type ModelName, population } from '../reproduce/dataProblem.js';
 import {
   countDemos,
@@ -22,9 +22,10 @@ import {
   hasExplicitBound,
   NoExperiment,
   parseDemo,
+  readDemo,
   sweepsIterations,
 } from '../reproduce/definition.js';
-import { meanInterval } from '../reproduce/fit.js';
+import { exponentOf, meanInterval } from '../reproduce/fit.js';
 import { observeCurves } from '../reproduce/observation.js';
 import { assumesMinimizer, isStochastic, moveToData, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
 import { planDemo, rateClaims } from '../reproduce/plan.js';
@@ -37,6 +38,7 @@ import {
   TOLERANCE,
   testBound,
 } from '../reproduce/rules.js';
+import { compareWithBound, runUntilDecided, testSeparation } from '../reproduce/separation.js';
 import { describeNoise, describeSetting, parameterValues } from '../reproduce/setting.js';
 import { leftSideTitle } from '../reproduce/sharedMeasure.js';
 import { refineIfAffordable, Sweep } from '../reproduce/sweep.js';
@@ -44,6 +46,7 @@ import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { Counterexample } from '../testing/verdict.js';
+import type { AxisScale, DemoSpec } from '../theorem/demoSpec.js';
 import { type Control, reporter } from './control.js';
 import { type DataProblem, loadProblem } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
@@ -76,9 +79,12 @@ export interface Reproduction {
   /** The number of demonstrations that the theorem has. */
   readonly demoCount: number;
   readonly claim: string;
-  /** Only `bound exceeded` (on this problem) and `violated` (in the quick check) refute the theorem. On real data the slope is `measured`, but not tested. */
-  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'violated' | 'inconclusive' | 'measured';
-  /** Why the result is inconclusive, or where the bound is exceeded. */
+  /**
+   * `separated` means that the method satisfies the bound and its ablation does not. Only `bound exceeded` (on this problem)
+   * and `violated` (in the quick check) are evidence against the theorem. On real data the slope is `measured`, but not tested.
+   */
+  readonly status: 'separated' | 'same rate' | 'faster' | 'bound exceeded' | 'violated' | 'inconclusive' | 'measured';
+  /** Why the result is inconclusive, where the bound is exceeded, or where the ablation ends. */
   readonly reason?: string;
   /** For `violated`: the counterexample of the quick check. */
   readonly counterexample?: Counterexample;
@@ -88,6 +94,9 @@ export interface Reproduction {
   readonly variable: string;
   readonly xLabel: string;
   readonly yLabel: string;
+  /** Default 'log'. */
+  readonly xScale?: AxisScale;
+  readonly yScale?: AxisScale;
   /** The measured slope on log-log axes. */
   readonly fitted: number | null;
   /** The half-width of the 95% interval of `fitted`. It is null for a single run. */
@@ -185,6 +194,14 @@ export function reproduceClaim(id: string, claim: Claim, seed: number, control?:
   return planned.points.length > 0 ? [planned] : [];
 }
 
+/** Runs a demonstration of a handbook theorem that stands in another file. */
+export function reproduceDemo(id: string, spec: DemoSpec, seed: number, control?: Control): Reproduction {
+  const { theorem, library } = resolveTheorem(id, {}, []);
+  const underTest = theoremUnderTest(id, theorem, library);
+  const demo = readDemo(underTest, spec, `the experiment for ${id}`);
+  return { ...measureFirst(underTest, [demo.stated], demo, { seed }, control), demoCount: 1 };
+}
+
 /** Measures the first of the claims that an experiment fits. */
 function measureFirst(
   underTest: TheoremUnderTest,
@@ -204,7 +221,8 @@ function measureFirst(
   let firstFailure: Reproduction | undefined;
   for (const claim of claims) {
     try {
-      return { ...header(claim), ...demonstrate(declared ?? planDemo(underTest, claim), options, control) };
+      const measure = declared?.ablation ? separate : demonstrate;
+      return { ...header(claim), ...measure(declared ?? planDemo(underTest, claim), options, control) };
     } catch (error) {
       // A formula can leave its domain at the sizes that a plan chooses.
       const isUnfit = !declared && error instanceof FormulaError;
@@ -223,43 +241,82 @@ const NOT_MEASURED: Measurement = {
   ...{ points: [], initial: null, vacuous: false, controls: [], setting: [], problem: [], constants: {}, runs: 0 },
 };
 
+function expectOwnProblem({ where }: Demo, { data, model }: ReproduceOptions): void {
+  if (data === undefined && model === undefined) return;
+  throw new DefinitionError({
+    where,
+    problem: 'this demonstration has its own data and model',
+    advice: 'Omit --data and --model.',
+  });
+}
+
+function expectSeveralRuns(runs: number | undefined): void {
+  if (runs !== 1) return;
+  throw new DefinitionError({ where: 'runs', problem: 'an interval needs at least 2 runs', advice: 'Use 4 or more.' });
+}
+
 function observe(demo: Demo, options: ReproduceOptions, control?: Control): Measurement {
+  expectOwnProblem(demo, options);
   const { seed = 1, runs = demo.spec.runs ?? DEFAULT_RUNS } = options;
-  if (options.data !== undefined || options.model !== undefined)
-    throw new DefinitionError({
-      where: demo.where,
-      problem: 'this observation has its own data and model',
-      advice: 'Omit --data and --model.',
-    });
-  const progress = reporter(control);
-  const data = loadFashionMnist();
-  const report = (message: string, fraction: number): void => progress(message, undefined, fraction);
-  const [main, ...controls] = observeCurves(demo, data, { seed, runs, report });
+  const report = fractionReporter(control);
+  let data: LabeledData | undefined;
+  const images = (): LabeledData => (data ??= loadFashionMnist());
+  const { method, controls, comparison } = runUntilDecided(runs, (count) =>
+    observeCurves(demo, images, { seed, runs: count, report }),
+  );
+  const judgment = comparison && testSeparation(demo, comparison, controls[0]);
+  const isLogLog = demo.spec.xScale !== 'linear' && demo.spec.yScale !== 'linear';
   return {
     ...NOT_MEASURED,
     ...labelsOf(demo),
-    status: 'measured',
-    caveat: 'an observation does not test the theorem',
-    fitted: finite(main.fitted),
+    ...(judgment ?? { status: 'measured', caveat: 'an observation does not test the theorem' }),
+    fitted: isLogLog ? finite(exponentOf(method.points)) : null,
+    boundSlope: isLogLog ? finite(exponentOf(method.points, 'bound')) : null,
     fittedPoints: demo.fittedPoints,
-    points: main.points.map(({ x, measured }) => ({ x, measured: finite(measured), bound: null })),
-    controls: controls.map((curve) => ({ ...curve, fitted: finite(curve.fitted) })),
-    setting: [`Measured on ${data.title}: ${main.name}`, ...(demo.spec.note ? [demo.spec.note] : [])],
-    runs,
+    points: method.points.map(({ x, measured, bound }, i) => ({
+      ...{ x, measured: finite(measured), bound: finite(bound) },
+      ...meanInterval(method.samples[i]),
+    })),
+    controls: controls.map(({ name, points }) =>
+      controlOf({ name, points, runs: method.samples[0].length, fitted: isLogLog ? exponentOf(points) : Number.NaN }),
+    ),
+    setting: [data && `Measured on ${data.title}: ${method.name}`, demo.spec.note].flatMap((line) => line ?? []),
+    runs: method.samples[0].length,
   };
+}
+
+/** Tests the bound on the method, and on the ablation that the demonstration names. */
+function separate(demo: Demo, options: ReproduceOptions, control?: Control): Measurement {
+  expectOwnProblem(demo, options);
+  const { seed = 1, runs = demo.spec.runs ?? DEFAULT_RUNS } = options;
+  expectSeveralRuns(runs);
+  const report = fractionReporter(control);
+  const { sweep, comparison } = runUntilDecided(runs, (count) => {
+    const sweep = new Sweep(demo, { seed, runs: count, report });
+    const samples = sweep.first(demo.values.length);
+    const initial = demo.underTest.theorem.method && demo.swept === 'k' ? sweep.initialValue() : undefined;
+    return { sweep, comparison: compareWithBound(demo, samples, sweep.statistic(), initial) };
+  });
+  const ablation = runAblation(sweep, demo.ablation!);
+  const judgment = testSeparation(demo, comparison, ablation ?? { name: demo.ablation!.drops, points: [] });
+  return {
+    ...describeSweep(sweep, fitSweep(sweep), ablation ? [ablation] : []),
+    ...judgment,
+    ...(demo.spec.note !== undefined && { note: demo.spec.note }),
+  };
+}
+
+function fractionReporter(control?: Control): (message: string, fraction: number) => void {
+  const report = reporter(control);
+  return (message, fraction) => report(message, undefined, fraction);
 }
 
 function demonstrate(given: Demo, options: ReproduceOptions, control?: Control): Measurement {
   const report = reporter(control);
   const { demo, data } = chooseProblem(given, options, report);
   const runs = options.runs ?? (data && !demo.spec.experiment ? 1 : demo.spec.runs);
-  if (runs === 1 && !data)
-    throw new DefinitionError({
-      where: 'runs',
-      problem: 'an interval needs at least 2 runs',
-      advice: 'Use 4 or more.',
-    });
-  const progress = (message: string, fraction: number): void => report(message, undefined, fraction);
+  if (!data) expectSeveralRuns(runs);
+  const progress = fractionReporter(control);
   // Runs that the caller asks for raise the limit.
   const workLimit = demo.workLimit && demo.workLimit * Math.max(1, (runs ?? 0) / DEFAULT_RUNS);
   const sweepWith = (count: number, values = demo.values) =>
@@ -282,30 +339,40 @@ function demonstrate(given: Demo, options: ReproduceOptions, control?: Control):
   const measurement: Measurement = {
     ...judgment,
     ...(caveat !== undefined && { caveat }),
-    ...labelsOf(demo),
-    fitted: finite(fit.fitted),
-    interval: finite(fit.interval),
-    boundSlope: finite(fit.boundSlope),
-    fittedPoints: demo.fittedPoints,
-    points: pointsOf(sweep, fit),
+    ...describeSweep(sweep, fit, controls),
     initial: finite(initial),
     vacuous: initial !== undefined && fit.points.every(({ bound }) => bound >= initial),
-    controls: controls.map(({ name, runs, fitted, points }) => ({
-      name,
-      runs,
-      fitted: finite(fitted),
-      points: points.map(({ x, measured }) => ({ x, measured })),
-    })),
-    setting: describeSetting(sweep),
-    noise: describeNoise(sweep),
-    problem: problemOf(sweep),
-    constants: sweep.constants(),
-    runs: sweep.isRandom ? sweep.options.runs : 1,
     ...(note !== undefined && { note }),
     ...(data && { data }),
   };
   return data?.constants === 'unknown' ? withoutBound(measurement) : measurement;
 }
+
+function describeSweep(sweep: Sweep, fit: Fit, controls: readonly ControlResult[]): Omit<Measurement, 'status'> {
+  return {
+    ...labelsOf(sweep.demo),
+    fitted: finite(fit.fitted),
+    interval: finite(fit.interval),
+    boundSlope: finite(fit.boundSlope),
+    fittedPoints: sweep.demo.fittedPoints,
+    points: pointsOf(sweep, fit),
+    initial: null,
+    vacuous: false,
+    controls: controls.map(controlOf),
+    setting: describeSetting(sweep),
+    noise: describeNoise(sweep),
+    problem: problemOf(sweep),
+    constants: sweep.constants(),
+    runs: sweep.isRandom ? sweep.options.runs : 1,
+  };
+}
+
+const controlOf = ({ name, runs, fitted, points }: Omit<ControlResult, 'kind' | 'isCutShort'>) => ({
+  name,
+  runs,
+  fitted: finite(fitted),
+  points: points.map(({ x, measured }) => ({ x, measured })),
+});
 
 const pointsOf = (sweep: Sweep, fit: Fit): Reproduction['points'] =>
   fit.points.map(({ x, measured, bound }, i) => ({
@@ -412,7 +479,7 @@ function labelsOf({
   swept,
   claim,
   underTest,
-}: Demo): Pick<Reproduction, 'variable' | 'measure' | 'xLabel' | 'yLabel'> {
+}: Demo): Pick<Reproduction, 'variable' | 'measure' | 'xLabel' | 'yLabel' | 'xScale' | 'yScale'> {
   const { symbolInfo } = underTest.theorem;
   const variable = spec.against ?? swept;
   const description = standardSymbol(variable, symbolInfo)?.description;
@@ -425,6 +492,8 @@ function labelsOf({
     xLabel: spec.xLabel ?? (description ? `${variable} (${description})` : variable),
     yLabel:
       spec.yLabel ?? (spec.stepsTo ? `iterations to relative accuracy ${spec.stepsTo.toExponential()}` : measured),
+    ...(spec.xScale && { xScale: spec.xScale }),
+    ...(spec.yScale && { yScale: spec.yScale }),
   };
 }
 

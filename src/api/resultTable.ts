@@ -57,6 +57,9 @@ export interface ResultTable {
   readonly title: string;
   readonly xLabel: string;
   readonly yLabel: string;
+  /** Set if the experiment chooses the scales of its figure. */
+  readonly xScale?: Reproduction['xScale'];
+  readonly yScale?: Reproduction['yScale'];
   /** The problem, the noise and the parameters, in words. */
   readonly setting: readonly string[];
   /** The measure at the initial point, if a bound above it would guarantee no progress. */
@@ -136,7 +139,20 @@ export function rateTable(rate: ReproductionPlot & Partial<Reproduction>, name =
   const notes = [rate.reason, rate.caveat, rate.vacuous && 'the bound is above the initial value'];
   const note = notes.filter(Boolean).join('; ') || null;
   const setting = [...rate.setting, ...(data ? [`Constants: ${data.constants}`] : [])];
-  return tabulate({ title, xLabel, yLabel, setting, initial, variable, measure: rate.measure ?? yLabel, seed }, [
+  const hasOwnScales = status === 'separated' || rate.xScale !== undefined || rate.yScale !== undefined;
+  const scales = hasOwnScales && { xScale: rate.xScale ?? 'log', yScale: rate.yScale ?? 'log' };
+  const heading = {
+    title,
+    xLabel,
+    yLabel,
+    ...scales,
+    setting,
+    initial,
+    variable,
+    measure: rate.measure ?? yLabel,
+    seed,
+  };
+  return tabulate(heading, [
     { ...common, name, status, note, claim, fitted, interval, boundSlope, points: toPoints(rate.points) },
     ...rate.controls.map((control) => ({
       ...common,

@@ -32,10 +32,15 @@ export function explainReproduction(result: Reproduction): string {
   const examples = [points[0], points.at(-1)!].map(({ x, measured, bound }) => ({
     verbatim: `${variable} = ${short(x)}: measured ${short(measured)}, bound ${short(bound)}`,
   }));
+  const hasSlopes = status !== 'separated' && result.xScale !== 'linear' && result.yScale !== 'linear';
   const rows: LabeledRow[] = [
     why,
-    ['Rate', `${result.yLabel} against ${variable}`, rateText(result), fitText(result)],
-    ['Controls', ...controls.map(controlText)],
+    [
+      hasSlopes ? 'Rate' : 'Measured',
+      `${result.yLabel} against ${variable}`,
+      ...(hasSlopes ? [rateText(result), fitText(result)] : []),
+    ],
+    ['Controls', ...controls.map(hasSlopes ? controlText : lastValueText)],
     ['Bound', boundText(result), ...examples],
     ['Vacuous', ...(result.vacuous ? [vacuityText(result)] : [])],
     ['Setting', ...result.setting, ...constantsText(result)],
@@ -47,6 +52,9 @@ export function explainReproduction(result: Reproduction): string {
 
 const controlText = ({ name, fitted }: Reproduction['controls'][number]): string =>
   `${name}: ${fitted === null ? 'no slope can be fitted' : `slope ${formatExponent(fitted)}`}`;
+
+const lastValueText = ({ name, points }: Reproduction['controls'][number]): string =>
+  `${name}: ends at ${short(points.at(-1)?.measured ?? null)}`;
 
 function rateText({ fitted, interval, boundSlope }: Reproduction): string {
   const error = interval === null ? '' : ` +- ${interval.toFixed(3)}`;

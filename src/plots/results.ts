@@ -48,7 +48,7 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   const theme = typeof options.theme === 'object' ? { ...themeOf(), ...options.theme } : themeOf(options.theme);
   const byCurve = table.curves.map(({ name }) => table.rows.filter(({ curve }) => curve === name));
   const methods = byCurve.filter((_, i) => table.curves[i].role === 'method');
-  const view = chooseView(methods, options.scales ?? chooseScales(table, methods));
+  const view = chooseView(methods, logAxes(table, methods, options.scales));
   const data = table.curves.flatMap((curve, i) => {
     const color = [theme.measured, theme.violated][i] ?? theme.series[i % theme.series.length];
     const rows = byCurve[i].filter(({ x }) => !view.logX || x > 0);
@@ -203,8 +203,13 @@ function decaysGeometrically(rows: Rows): boolean {
   return points.length > 2 && quality((k) => k) > quality(Math.log);
 }
 
-function chooseView(methods: readonly Rows[], scales: Scales): View {
-  const [logX, logY] = [scales === 'log-log', scales !== 'linear'];
+function logAxes(table: ResultTable, methods: readonly Rows[], chosen?: Scales): Pick<View, 'logX' | 'logY'> {
+  if (chosen === undefined && table.xScale) return { logX: table.xScale === 'log', logY: table.yScale === 'log' };
+  const scales = chosen ?? chooseScales(table, methods);
+  return { logX: scales === 'log-log', logY: scales !== 'linear' };
+}
+
+function chooseView(methods: readonly Rows[], { logX, logY }: Pick<View, 'logX' | 'logY'>): View {
   const positive = (rows: Rows, side: 'value' | 'bound'): number[] =>
     rows.map((row) => row[side] ?? 0).filter((value) => value > 0);
   const values = positive(methods.flat(), 'value');

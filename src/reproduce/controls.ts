@@ -8,7 +8,7 @@ import { formatNumber } from '../common/layout.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { buildSetup, factsOf, floatField, type Prepared, prepare, type TestCase } from '../simulation/experiment.js';
 import type { Method, Step, Views } from '../simulation/method.js';
-import { applyChange, type Theorem } from '../simulation/theorem.js';
+import { type Ablation, applyChange, type Theorem } from '../simulation/theorem.js';
 import { methodParameters } from '../simulation/trajectory.js';
 import { DEFAULT_RUNS, type Demo, hasExplicitBound, isStepSize, sweepsIterations } from './definition.js';
 import { exponentOf, type Point, summarize } from './fit.js';
@@ -74,6 +74,10 @@ export function runControls(sweep: Sweep, fit: Fit): { controls: ControlResult[]
   const isControlled = isPlain || controls.some(({ kind }) => kind === 'part');
   return { controls, caveat: caveats.at(-1) ?? (isControlled ? undefined : 'no control removes a part of the method') };
 }
+
+/** Runs an ablation on the problem of a sweep. Returns undefined if it lacks a variable that the claim measures. */
+export const runAblation = (sweep: Sweep, ablation: Ablation): ControlResult | undefined =>
+  measure(sweep, ablationControl(sweep.demo, ablation));
 
 /** A control fails only if its slope is worse and it ends clearly higher. A slope alone may reflect a transient. */
 function caveatOf({ name, kind, fitted, points, isCutShort }: ControlResult, fit: Fit, demo: Demo): string | undefined {
@@ -150,16 +154,20 @@ const strictViews = (views: Views): Views =>
 
 /** The entries of the theorem's field `without` that change the method. */
 function ablations(demo: Demo): Control[] {
-  const { theorem } = demo.original;
-  const changes = theorem.ablations.filter((ablation) => ablation.method ?? ablation.with);
-  return changes.slice(-MAX_ABLATIONS).map((ablation) => {
-    const { method, with: formulas } = applyChange(theorem, ablation);
-    return {
-      name: `without ${ablation.drops}`,
-      kind: 'part',
-      prepare: (testCase) => prepareWith(demo, testCase, { method, with: formulas }),
-    };
-  });
+  const changes = demo.original.theorem.ablations.filter((ablation) => ablation.method ?? ablation.with);
+  return changes.slice(-MAX_ABLATIONS).map((ablation) => ablationControl(demo, ablation));
+}
+
+function ablationControl(demo: Demo, ablation: Ablation): Control {
+  const { underTest, original } = demo;
+  const { method, with: formulas, observe } = applyChange(original.theorem, ablation);
+  const experiment = { ...underTest, theorem: { ...underTest.theorem, observe, checked: undefined } };
+  return {
+    name: `without ${ablation.drops}`,
+    kind: 'part',
+    prepare: (testCase) =>
+      observe ? prepare(experiment, testCase, 'float64') : prepareWith(demo, testCase, { method, with: formulas }),
+  };
 }
 
 /** If the step size is adapted to a swept parameter of the method, such as the delay, this shows whether it has to be. */

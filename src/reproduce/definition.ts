@@ -11,14 +11,14 @@ import { type Check, checkFields, code, text } from '../common/validateFields.js
 import { dimension, sameDimension } from '../language/ir/dimension.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
-import { type CaseInput, type CaseSpec, caseOf, on } from '../simulation/caseSpec.js';
+import { type CaseInput, on } from '../simulation/caseSpec.js';
 import {
   resolveDeclaredCase,
   type TestCase,
   type TheoremUnderTest,
   theoremUnderTest,
 } from '../simulation/experiment.js';
-import type { Claim, DeclaredCase, Theorem } from '../simulation/theorem.js';
+import type { Ablation, Claim, DeclaredCase, Theorem } from '../simulation/theorem.js';
 import type { DemoSpec } from '../theorem/demoSpec.js';
 
 /** The objective of tuning, and the parameters that it leaves unchanged. */
@@ -37,6 +37,8 @@ export interface Demo {
   /** The complete theorem, and the demonstrated claim as it is stated there. */
   readonly original: TheoremUnderTest;
   readonly stated: Claim;
+  /** The ablation that the field `without` names. */
+  readonly ablation?: Ablation;
   /** The location for error messages. */
   readonly where: string;
   /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
@@ -71,15 +73,21 @@ const numberThat =
 const atLeast = (least: number): Check =>
   numberThat(`an integer >= ${least}`, (n) => Number.isInteger(n) && n >= least);
 
-export const isSweep: Check = (value) => {
-  const [ends, ...others] = Object.values(Object(value));
-  const isRange =
-    Array.isArray(ends) &&
-    ends.length === 2 &&
-    ends[0] !== ends[1] &&
-    ends.every((end) => Number.isFinite(end) && end > 0);
-  return isRange && others.length === 0 ? undefined : 'one variable with two positive ends, such as { T: [100, 1e5] }';
-};
+function sweepAbove(limit: number, ends: string): Check {
+  return (value) => {
+    const [range, ...others] = Object.values(Object(value));
+    const isRange =
+      Array.isArray(range) &&
+      range.length === 2 &&
+      range[0] !== range[1] &&
+      range.every((end) => Number.isFinite(end) && end > limit);
+    return isRange && others.length === 0 ? undefined : `one variable with ${ends}, such as { T: [100, 1e5] }`;
+  };
+}
+
+export const isSweep = sweepAbove(0, 'two positive ends');
+const isLinearSweep = sweepAbove(Number.NEGATIVE_INFINITY, 'two ends');
+const isScale: Check = (value) => (value === 'log' || value === 'linear' ? undefined : "'log' or 'linear'");
 
 const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
   on: (value) =>
@@ -89,6 +97,7 @@ const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
   observe: (value) => (typeof value === 'function' ? undefined : 'a function that returns named curves'),
   sweep: isSweep,
   claim: text,
+  without: text,
   stepsTo: numberThat('a number between 0 and 1', (factor) => factor > 0 && factor < 1),
   against: text,
   runs: atLeast(2),
@@ -98,6 +107,8 @@ const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
   note: text,
   xLabel: text,
   yLabel: text,
+  xScale: isScale,
+  yScale: isScale,
 };
 
 /** The number of demonstrations that a theorem declares. */
@@ -121,50 +132,103 @@ export function parseDemo(underTest: TheoremUnderTest, index = 0): Demo {
       advice: `The indices go from 0 to ${Math.max(0, count - 1)}.`,
     });
   const where = `theorem ${id}, demo${count > 1 ? `[${index}]` : ''}`;
-  const spec = [theorem.demo].flat()[index] as DemoSpec;
-  checkFields(spec, FIELDS, where);
-  const missing = ([spec.observe ? 'observe' : 'on', 'sweep'] as const).find((field) => spec[field] === undefined);
-  if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
-  return withSpec(underTest, spec, where);
+  return readDemo(underTest, [theorem.demo].flat()[index] as DemoSpec, where);
 }
 
-/** Builds a demonstration from a specification whose fields have already been checked for their types. */
-function withSpec(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
+/**
+ * Validates a demonstration, which need not stand in the theorem's file.
+ *
+ * @throws {@link DefinitionError} if a field is invalid.
+ */
+export function readDemo(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
+  const isLinear = Object(spec).xScale === 'linear';
+  checkFields(
+    spec,
+    { ...FIELDS, ...(isLinear && { sweep: isLinearSweep }), ...(Object(spec).observe && { runs: atLeast(1) }) },
+    where,
+  );
+  const missing = ([spec.observe ? 'observe' : 'on', 'sweep'] as const).find((field) => spec[field] === undefined);
+  if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
+  expectCompatibleFields(spec, where);
+  if (!spec.observe) expectEffectiveSweep(underTest.theorem, spec, where);
+
   const [[swept, [first, last]]] = Object.entries(spec.sweep);
-  const reject = (problem: string, advice = ''): never => {
-    throw new DefinitionError({ where, problem, advice });
-  };
-  if (spec.observe) {
-    const unused = (['on', 'stepsTo', 'against', 'experiment', 'model'] as const).find(
-      (field) => spec[field] !== undefined,
-    );
-    if (unused) reject(`"observe" cannot be combined with "${unused}"`);
-  } else if (sweepsIterations({ swept })) {
-    if (spec.stepsTo)
-      reject(`stepsTo counts iterations, so ${swept} cannot be swept`, 'Sweep a constant such as kappa.');
-    if (!(Number.isInteger(first) && Number.isInteger(last) && first < last))
-      reject(`the ends of ${swept} must be increasing integers`);
-  } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
-    if (!Object.hasOwn(underTest.theorem.parameters, swept))
-      reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
-  }
-  if (!underTest.theorem.method && (swept === 'k' || spec.stepsTo))
-    reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
-  const values = logSpaced(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
-  if (values.length < 4) reject(`the sweep has only ${values.length} different values`, 'Widen its range.');
+  const values = (isLinear ? evenlySpaced : logSpaced)(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
+  if (values.length < 4)
+    throw new DefinitionError({
+      where,
+      problem: `the sweep has only ${values.length} different values`,
+      advice: 'Widen its range.',
+    });
   const stated = demonstratedClaim(underTest.theorem, spec, where);
   const reduced = reduceToClaim(underTest, stated, spec.experiment);
   const declaredAt = (value: number): DeclaredCase => declaredCaseAt(spec, { underTest: reduced, swept, where }, value);
   return {
     ...{ spec, where, swept, values, fittedPoints: values.length },
     ...{ original: underTest, stated, underTest: reduced, claim: reduced.theorem.claims[0] },
+    ...(spec.without !== undefined && { ablation: findAblation(underTest.theorem, spec.without, where) }),
     declaredAt,
     casesAt: (value) => [resolveDeclaredCase(reduced, declaredAt(value))],
   };
 }
 
-export const isUpperBound = ({ is, quantifier }: Claim): boolean =>
-  is === '<=' && ['every-run', 'in-expectation', 'with-probability'].includes(quantifier.kind);
+const INCOMPATIBLE = {
+  observe: ['on', 'without', 'stepsTo', 'against', 'experiment', 'model'],
+  without: ['experiment', 'model'],
+} as const;
+
+function expectCompatibleFields(spec: DemoSpec, where: string): void {
+  for (const field of ['observe', 'without'] as const) {
+    const other = spec[field] !== undefined && INCOMPATIBLE[field].find((name) => spec[name] !== undefined);
+    if (other) throw new DefinitionError({ where, problem: `"${field}" cannot be combined with "${other}"` });
+  }
+  if ([spec.xScale, spec.yScale].includes('linear') && !spec.observe && spec.without === undefined)
+    throw new DefinitionError({
+      where,
+      problem: 'a slope is compared on logarithmic axes',
+      advice: 'Remove xScale and yScale, or name an ablation in the field "without".',
+    });
+}
+
+/** Rejects a sweep that does not change the test case, or that the theorem cannot run. */
+function expectEffectiveSweep(theorem: Theorem, spec: DemoSpec, where: string): void {
+  const [[swept, [first, last]]] = Object.entries(spec.sweep);
+  const reject = (problem: string, advice = ''): never => {
+    throw new DefinitionError({ where, problem, advice });
+  };
+  if (sweepsIterations({ swept })) {
+    if (spec.stepsTo)
+      reject(`stepsTo counts iterations, so ${swept} cannot be swept`, 'Sweep a constant such as kappa.');
+    if (!(Number.isInteger(first) && Number.isInteger(last) && 0 <= first && first < last))
+      reject(`the ends of ${swept} must be increasing integers`);
+  } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
+    if (!Object.hasOwn(theorem.parameters, swept))
+      reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
+  }
+  if (!theorem.method && (swept === 'k' || spec.stepsTo))
+    reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
+}
+
+/** Only an ablation that changes the method has a run of its own on the same problem. */
+function findAblation({ ablations }: Theorem, name: string, where: string): Ablation {
+  const changes = ablations.filter((ablation) => ablation.method ?? ablation.with ?? ablation.observe);
+  const found = changes.find(({ drops }) => drops === name);
+  if (found) return found;
+  const names = changes.map(({ drops }) => drops);
+  throw new DefinitionError({
+    where,
+    problem: `the theorem has no ablation ${formatValue(name)} that changes its method or a definition`,
+    advice:
+      names.length > 0
+        ? suggestKnown(name, names)
+        : `Add without: { ${formatValue(name)}: { method, counterexample, reason } } to the theorem.`,
+  });
+}
+
+const isOfRuns = ({ quantifier }: Claim): boolean =>
+  ['every-run', 'in-expectation', 'with-probability'].includes(quantifier.kind);
+
+export const isUpperBound = (claim: Claim): boolean => claim.is === '<=' && isOfRuns(claim);
 
 /** A claim with O(...) has a slope, but no value that could be exceeded. */
 export const hasExplicitBound = ({ original, stated }: Demo): boolean => original.theorem.claims.includes(stated);
@@ -181,7 +245,8 @@ function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): 
     const advice = names.length > 0 ? suggestKnown(spec.claim ?? '', names) : 'Remove the field "claim".';
     throw new DefinitionError({ where, problem: `the theorem has no claim ${formatValue(spec.claim)}`, advice });
   }
-  if (!spec.observe && !isUpperBound(claim))
+  const canRun = isUpperBound(claim) || (spec.without !== undefined && claim.is === '=' && isOfRuns(claim));
+  if (!spec.observe && !canRun)
     throw new DefinitionError({
       where,
       problem: 'only an upper bound can be demonstrated: in every run, in expectation or with high probability',
@@ -221,6 +286,13 @@ export function logSpaced(first: number, last: number, count: number): number[] 
   return Number.isInteger(first) && Number.isInteger(last) ? [...new Set(values.map(Math.round))] : values;
 }
 
+/** Like {@link logSpaced}, in arithmetic progression. A range such as [0, 1] is not rounded. */
+function evenlySpaced(first: number, last: number, count: number): number[] {
+  const values = Array.from({ length: count }, (_, i) => first + ((last - first) * i) / (count - 1));
+  const isCount = Number.isInteger(first) && Number.isInteger(last) && Math.abs(last - first) > 1;
+  return isCount ? [...new Set(values.map(Math.round))] : values;
+}
+
 /** Returns one point of a declared demonstration. */
 function declaredCaseAt(
   spec: DemoSpec,
@@ -232,11 +304,7 @@ function declaredCaseAt(
   const isFunction = typeof spec.on === 'function' && !('scenario' in spec.on);
   const input = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
   const given = on(input as CaseInput, parameters.includes(name) ? { [name]: value } : {});
-  const declaredCase = caseOf(
-    underTest.theorem.checked?.isAboutData ? withData(given, parameters) : given,
-    parameters,
-    (text) => underTest.theorem.parse(text),
-  );
+  const declaredCase = underTest.theorem.readCase(given, where);
   // A test case may override a constant, but the constants of a demonstration must be the certified ones.
   const [unknown] = Object.keys(declaredCase.overrides ?? {});
   if (unknown !== undefined)
@@ -246,11 +314,4 @@ function declaredCaseAt(
       advice: suggestKnown(unknown, parameters),
     });
   return declaredCase;
-}
-
-/** In a theorem about data, the arrays and the integers are the instance, and only the real numbers are parameters. */
-function withData({ scenarios, values, formulas, lists }: CaseSpec, parameters: readonly string[]): CaseSpec {
-  const select = (isParameter: boolean) =>
-    Object.fromEntries(Object.entries(values).filter(([name]) => parameters.includes(name) === isParameter));
-  return { scenarios, values: select(true), formulas, own: { ...select(false), ...lists } };
 }

@@ -17,9 +17,9 @@ export interface Sample {
   readonly bound: number;
   /** The left side minus the right side, at the iteration at which the claim is tested. */
   readonly excess: number;
-  /** Whether the excess is more than rounding error. */
+  /** Whether the excess is more than rounding error. For an equality it may be negative. */
   readonly exceeds: boolean;
-  /** That iteration, if it is not the horizon. */
+  /** The iteration at which the claim is tested, if it is not the horizon. */
   readonly iteration?: number;
 }
 
@@ -92,6 +92,12 @@ export function jackknife(points: readonly Samples[], statistic: Statistic): num
     );
   const exponents = Array.from({ length: groups }, (_, group) => exponentOf(without(group)));
   return T_975[groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
+}
+
+/** The standard error of the mean excess. It is 0 for a single run. */
+export function standardError(samples: Samples): number {
+  const excesses = samples.map(({ excess }) => excess);
+  return samples.length > 1 ? Math.sqrt(variance(excesses) / (samples.length - 1)) : 0;
 }
 
 /** Whether the left side exceeds the bound at one point, by more than rounding and sampling error. */

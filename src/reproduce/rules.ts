@@ -13,7 +13,7 @@ export interface Fit {
 }
 
 export interface Judgment {
-  readonly status: 'same rate' | 'faster' | 'bound exceeded' | 'inconclusive';
+  readonly status: 'separated' | 'same rate' | 'faster' | 'bound exceeded' | 'inconclusive';
   readonly reason?: string;
 }
 
@@ -24,8 +24,8 @@ const DECADES_SLACK = 1e-6;
 /** A mean this far above the bound is examined even if the few runs of the sweep do not make it significant. */
 const CLEAR_EXCESS = 1.5;
 
-const short = (value: number): number => Number(value.toPrecision(3));
-const inconclusive = (reason: string): Judgment => ({ status: 'inconclusive', reason });
+export const short = (value: number): number => Number(value.toPrecision(3));
+export const inconclusive = (reason: string): Judgment => ({ status: 'inconclusive', reason });
 
 /** The difference of two slopes. It is positive if the first curve rises above the second in the direction of the sweep. */
 export const lagBehind = (points: readonly Point[], slope: number, other: number): number =>

@@ -6,6 +6,7 @@ import { floatsOf } from '../numerics/spaces/float64.js';
 import { comparer, rowScope } from '../simulation/compare.js';
 import { floatField, measuredSymbols, type Observed, prepare } from '../simulation/experiment.js';
 import type { Measure } from '../simulation/measure.js';
+import { CURVE_RESOLUTION } from '../simulation/tolerances.js';
 import { logSpaced } from './definition.js';
 import { type Sample, type Samples, type Statistic, statisticOf } from './fit.js';
 import type { RunPlan } from './planRun.js';
@@ -30,8 +31,6 @@ export interface SampledRuns {
 
 /** A longer run is recorded at this many iterations or fewer. */
 const MAX_POINTS = 200;
-/** A computed minimizer is not accurate enough to compare a value below this fraction of the first one with its bound. */
-const RESOLUTION = 1e-12;
 
 /** Half of the iterations suit a logarithmic axis, and half a linear one. */
 function recordedIterations(T: number): number[] {
@@ -108,7 +107,7 @@ function readSamples({ underTest, claim }: RunPlan, shared: SharedMeasure, obser
       const rounding = (): number => test.rounding(scope, errors);
       const { right: bound, outcome } = test.compare(left, test.right(scope), scope, test.floor(errors), rounding);
       const excess = value - bound;
-      sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= RESOLUTION * first) };
+      sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= CURVE_RESOLUTION * first) };
     }
     const other = byIteration.get(x);
     if (!other || value > other.value) byIteration.set(x, sample);

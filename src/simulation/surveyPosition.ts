@@ -36,6 +36,7 @@ export const SETTINGS = {
 
 /** The rows of the table of results on neural networks. */
 export const TOPICS = {
+  generalization: 'Generalization',
   'vanishing-gradients': 'Vanishing gradients',
   initialization: 'Initialization',
   normalization: 'Normalization',

@@ -15,6 +15,7 @@ import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
 import type { InstanceGenerator } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario, ScenarioInstance } from '../problems/scenario.js';
+import type { CaseInput } from './caseSpec.js';
 import type { Measure } from './measure.js';
 import type { BoundMethod, ConfiguredMethod, Method, Oracle } from './method.js';
 import type { Proof } from './proof.js';
@@ -480,6 +481,11 @@ export interface Theorem {
   readonly ablations: readonly Ablation[];
   /** The `demo` field as it was written. `parseDemo` validates it. */
   readonly demo?: unknown;
+  /**
+   * Reads a test case of a demonstration in the same way as those of the mutants.
+   * @internal
+   */
+  readonly readCase: (input: CaseInput, where: string) => DeclaredCase;
   /**
    * The numbers or formulas that the user gave to some parameters. Only tuning reads them.
    * @internal

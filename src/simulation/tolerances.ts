@@ -22,6 +22,9 @@ export const ROUNDING_MULTIPLE = 1e3;
 /** A given value of a parameter satisfies its definition, such as eta = 1/L, up to this fraction. */
 export const DEFINITION_SLACK = 1e-12;
 
+/** A curve cannot be compared with its bound below this fraction of its largest value, where a minimizer's error dominates. */
+export const CURVE_RESOLUTION = 1e-12;
+
 // Confirming a counterexample in high precision
 
 /** A true excess is the same in three precisions up to this fraction. One that rounding causes changes by orders of magnitude. */

@@ -125,6 +125,7 @@ export function assemble(
     mutants,
     ablations,
     demo: spec.demo,
+    readCase: (input, where) => testCase(context, input, where),
   };
 }
 

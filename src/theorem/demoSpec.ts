@@ -15,7 +15,12 @@ export interface ObservationContext {
   readonly random: Stream;
   /** Fast inner products and updates for `Float64Array`. */
   readonly kernels: Kernels;
+  /** Evaluates the right side of the claim. The keys are its symbols and quantities as printed, such as `n` or `tr(D)`. */
+  readonly bound: (values: Readonly<Record<string, number>>) => number;
 }
+
+/** The scale of an axis of a figure. */
+export type AxisScale = 'log' | 'linear';
 
 /**
  * A demonstration: a problem and a sweep that replace those which `reproduce` would choose.
@@ -30,8 +35,8 @@ export interface DemoSpec {
   /** The test case, or a function of the swept variable that returns it. Required without `observe`. */
   readonly on?: CaseInput | ((swept: Readonly<Record<string, number>>) => CaseInput);
   /**
-   * Measures named curves on real images instead of a test case, with one number for each swept value. The first curve is
-   * the result, and the others are controls. They are not compared with a bound.
+   * Measures named curves with code instead of a test case, with one number for each swept value. The curve `bound` is
+   * optional. Of the others, `method` or else the first is tested against it, and `ablation` or else the second must exceed it.
    */
   readonly observe?: (
     values: readonly number[],
@@ -44,13 +49,15 @@ export interface DemoSpec {
   readonly sweep: Readonly<Record<string, readonly [first: number, last: number]>>;
   /** The name of the claim whose left side is measured. Default: the first claim. */
   readonly claim?: string;
+  /** An ablation in the theorem's field `without`. It must exceed the bound of the method, and slopes are not compared. */
+  readonly without?: string;
   /** Counts the iterations until the left side has fallen by this factor. For linear rates. */
   readonly stepsTo?: number;
   /** A constant or measure to put on the horizontal axis instead of the swept variable, such as 'kappa'. */
   readonly against?: string;
   /** The number of independent runs of a random method. Default 4. */
   readonly runs?: number;
-  /** The number of log-spaced points. Default 13 for `k`, and otherwise 7. */
+  /** The number of points, evenly spaced on the horizontal axis. Default 13 for `k`, and otherwise 7. */
   readonly points?: number;
   /** Replaces an experiment that enumerates all outcomes by one that returns unbiased estimates of the same symbols. */
   readonly experiment?: { readonly observe: unknown; readonly shape?: object };
@@ -60,4 +67,7 @@ export interface DemoSpec {
   readonly note?: string;
   readonly xLabel?: string;
   readonly yLabel?: string;
+  /** Default 'log'. Only an observation or a demonstration with `without` can have a linear axis. */
+  readonly xScale?: AxisScale;
+  readonly yScale?: AxisScale;
 }

@@ -1,0 +1,111 @@
+/**
+ * Decides whether a bound separates a method from its ablation: on one problem, the method satisfies the bound at every
+ * point, and the ablation ends clearly above it. An excess is reported at once. `check` confirms it in high precision.
+ */
+
+import { CURVE_RESOLUTION } from '../simulation/tolerances.js';
+import type { Demo } from './definition.js';
+import { exceedsBound, type Point, type Samples, type Statistic, standardError, summarize } from './fit.js';
+import { inconclusive, type Judgment, short } from './rules.js';
+
+/** The ablation must end at this multiple of the bound. */
+const CLEAR_FACTOR = 1.5;
+/** A mean may be this many standard errors above its bound. */
+const STANDARD_ERRORS = 3;
+/** An undecided mean is measured once more, with this many times the runs. */
+const MORE_RUNS = 4;
+
+/** The comparison of a method with its bound at all points of a sweep. */
+export interface BoundComparison {
+  readonly points: readonly Point[];
+  /** Smaller differences may be rounding errors. */
+  readonly resolution: number;
+  /** Set unless the bound holds at every point. */
+  readonly objection?: Judgment;
+  /** Whether more runs could settle the objection. */
+  readonly needsMoreRuns?: boolean;
+}
+
+/** @param initial - The left side at the initial point, which sets the scale of its rounding errors. */
+export function compareWithBound(
+  { claim, spec, swept }: Pick<Demo, 'claim' | 'spec' | 'swept'>,
+  samples: readonly Samples[],
+  statistic: Statistic,
+  initial = 0,
+): BoundComparison {
+  const points = samples.map((runs) => summarize(runs, statistic));
+  const sizes = points.map(({ measured }) => Math.abs(measured)).filter(Number.isFinite);
+  // A count of iterations has no rounding error, and its target is far above that of the left side.
+  const resolution = spec.stepsTo ? 0 : CURVE_RESOLUTION * Math.max(initial, ...sizes);
+  const at = (i: number): string => `at ${spec.against ?? swept} = ${short(points[i].x)}`;
+  const values = (i: number): string => `${short(points[i].measured)}, but the bound is ${short(points[i].bound)}`;
+  const isEquality = claim.is === '=';
+  const sides = samples.map((runs) => (isEquality ? [runs, mirrored(runs)] : [runs]));
+  const findPoint = (test: (runs: Samples) => boolean): number =>
+    sides.findIndex((both) => both.some((runs) => test(beyond(resolution, runs))));
+
+  const exceeded = findPoint((runs) => exceedsBound(runs, statistic));
+  if (exceeded >= 0) {
+    const reason = `${at(exceeded)} the measured value is ${values(exceeded)}; boundlab check searches for a counterexample`;
+    return { points, resolution, objection: { status: 'bound exceeded', reason } };
+  }
+  const missing = points.findIndex(({ measured, bound }) => !Number.isFinite(measured) || !Number.isFinite(bound));
+  if (missing >= 0)
+    return { points, resolution, objection: inconclusive(`${at(missing)} the measured value is ${values(missing)}`) };
+  const undecided = findPoint((runs) => isSuspect(runs, statistic));
+  if (undecided < 0) return { points, resolution };
+  const objection = inconclusive(`${at(undecided)} the runs give ${values(undecided)}; use more runs`);
+  return { points, resolution, objection, needsMoreRuns: true };
+}
+
+/** An equality also fails below its right side. */
+const mirrored = (runs: Samples): Samples =>
+  runs.map((sample) => ({ ...sample, value: -sample.value, bound: -sample.bound, excess: -sample.excess }));
+
+/** Keeps only the excesses that are positive and above the resolution. */
+const beyond = (resolution: number, runs: Samples): Samples =>
+  runs.map((sample) => ({ ...sample, exceeds: sample.exceeds && !(sample.excess <= resolution) }));
+
+/** Whether the statistic is above the bound by too much to pass, although the excess is not significant. */
+function isSuspect(runs: Samples, statistic: Statistic): boolean {
+  if (!runs.some(({ exceeds }) => exceeds)) return false;
+  const { measured, bound } = summarize(runs, statistic);
+  if (statistic.kind === 'quantile') return measured > bound;
+  const excess = runs.reduce((sum, sample) => sum + sample.excess, 0) / runs.length;
+  // A few runs with a heavy tail have a large standard error, which must not excuse a large excess.
+  const isLarge = bound !== 0 && measured - bound > (CLEAR_FACTOR - 1) * Math.abs(bound);
+  return isLarge || excess > STANDARD_ERRORS * standardError(runs);
+}
+
+/** Measures with the given number of runs, and once more with more runs if a mean is undecided. */
+export function runUntilDecided<Result extends { readonly comparison?: BoundComparison }>(
+  runs: number,
+  measure: (runs: number) => Result,
+): Result {
+  const result = measure(runs);
+  return result.comparison?.needsMoreRuns ? measure(MORE_RUNS * runs) : result;
+}
+
+/**
+ * Compares the ablation with the bound of the method's run, because the ablation may satisfy a bound of its own.
+ *
+ * @param ablation - Its points end where it diverges or misses the target. Without it, only the bound is tested.
+ */
+export function testSeparation(
+  { claim }: Pick<Demo, 'claim'>,
+  { points, resolution, objection }: BoundComparison,
+  ablation?: { readonly name: string; readonly points: readonly Point[] },
+): Judgment | { readonly status: 'measured' } {
+  if (objection) return objection;
+  if (!ablation) return { status: 'measured' };
+  const last = ablation.points.length - 1;
+  if (last < 0) return inconclusive('the ablation has no finite value of the left side');
+  const { measured } = ablation.points[last];
+  const { bound, measured: ofMethod } = points[last];
+  const margin = Math.max(resolution, (CLEAR_FACTOR - 1) * Math.abs(bound));
+  const isAbove = measured > Math.max(bound, ofMethod) + margin;
+  const isBelow = measured < Math.min(bound, ofMethod) - margin;
+  const reason = `the ablation ends at ${short(measured)}, and the bound at ${short(bound)}`;
+  if (isAbove || (claim.is === '=' && isBelow)) return { status: 'separated', reason };
+  return inconclusive(`${reason}; a separation needs ${CLEAR_FACTOR} times the bound`);
+}
