@@ -3,9 +3,7 @@
  * `npm run bench -- power [NAME...] [SEED...]`. A name is part of an id, or the name of a set.
  */
 
-import { engines } from '../src/api/engines.js';
-import { check } from '../src/testing/check.js';
-import { library } from '../test/support/library.js';
+import { testClaims } from '../src/api/surveyTheorems.js';
 import { DEVELOPMENT_SET } from './power/development.js';
 import { buildFalseTheorem, type FalseTheorem } from './power/falseTheorem.js';
 import { HELD_OUT_SET } from './power/heldOut.js';
@@ -19,7 +17,7 @@ const REQUIRED_FRACTION = 4 / 5;
 function measure(entry: FalseTheorem, seed: number) {
   const theorem = buildFalseTheorem(entry);
   const start = process.cpuUsage();
-  const { verdict } = check(entry.id, theorem, library, { ...engines, seed }).claims[0];
+  const { verdict } = testClaims(entry.id, theorem, seed).claims[0];
   const { user, system } = process.cpuUsage(start);
   const seconds = (user + system) / 1e6;
   console.error(`${entry.id}, seed ${seed}: ${verdict} (${seconds.toFixed(1)} s)`);

@@ -46,7 +46,9 @@ export {
 } from './api/schedule.js';
 export { show, type TheoremDescription } from './api/show.js';
 export type { Iterates, Solver } from './api/solverRuns.js';
-export { type SurveyEntry, type SurveyOptions, type SurveyTheorem, survey } from './api/survey.js';
+export { type SurveyLine, survey } from './api/survey.js';
+export type { ExperimentCurve, ExperimentEntry, ExperimentResult } from './api/surveyExperiments.js';
+export type { SurveyEntry, SurveyOptions, SurveyTheorem } from './api/surveyTheorems.js';
 export {
   type TestProblem,
   type TestProblemReference,

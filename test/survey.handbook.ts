@@ -1,8 +1,10 @@
 /** Compares the survey's stored tables with the theorem files and with new runs. */
 
 import { expect, it } from 'vitest';
-import { SURVEY_PAGES, withSurvey } from '../scripts/results/surveyPages.js';
-import { listSurvey, selectRows, survey, surveyKey } from '../src/api/survey.js';
+import { readStoredExperiments, surveyFiles, toStoredExperiment } from '../scripts/results/surveyPages.js';
+import { survey } from '../src/api/survey.js';
+import { listExperiments } from '../src/api/surveyExperiments.js';
+import { listSurvey, selectRows, surveyKey } from '../src/api/surveyTheorems.js';
 import { requirement } from '../src/problems/assumption.js';
 import { claimStatement } from '../src/simulation/describe.js';
 import { storedCells, storedTable, toStoredCell } from '../src/web/data/storedSurvey.js';
@@ -18,9 +20,18 @@ it('stores a result for each theorem in the tables', () => {
   expect(new Set(Object.keys(storedCells)), ADVICE).toEqual(new Set(listSurvey().map(surveyKey)));
 });
 
-it.each(Object.entries(SURVEY_PAGES))('has the current tables in %s', (file, format) => {
-  expect(read(file), ADVICE).toBe(withSurvey(read(file), format(storedTable())));
+it('stores each experiment with its current headline', () => {
+  const stored = Object.values(readStoredExperiments()).flat();
+  const headlines = (all: readonly { headline: string }[]) => all.map(({ headline }) => headline);
+  expect(headlines(stored), ADVICE).toEqual(headlines(listExperiments(selectRows([]))));
 });
+
+it.each(Object.entries(surveyFiles(storedTable(), readStoredExperiments())))(
+  'has the current results in %s',
+  (file, text) => {
+    expect(read(file), ADVICE).toBe(text);
+  },
+);
 
 it('counts no theorem in a column whose class is larger than its assumptions allow', () => {
   const tooStrong = {
@@ -55,17 +66,14 @@ it('prefers a published claim to that of a demonstration, and credits a known re
   expect(originOf('networks/ntk-two-layer-lazy-training')).toBe('after Du et al. 2019');
 });
 
-const near = (slope: number | null) => (slope === null ? null : expect.closeTo(slope, 2));
+const rows = byRun({ regular: ['newton', 'momentum'], nightly: selectRows([]) });
 
-const rows = byRun({ regular: ['newton'], nightly: selectRows([]) });
-
-// A row has up to five theorems, each with a check and an experiment.
-it.each(rows)('reproduces the stored row %s', { timeout: 600_000 }, (row) => {
-  for (const entry of survey([row])) {
-    const { rate, ...evidence } = storedCells[surveyKey(entry)];
-    const expected = rate && { ...rate, fitted: near(rate.fitted), boundSlope: near(rate.boundSlope) };
-    expect(toStoredCell(entry), ADVICE).toEqual({ ...evidence, rate: expected });
-  }
+it.each(rows)('reproduces the stored row %s', (row) => {
+  const lines = survey([row]);
+  const experiments = lines.flatMap((line) => ('experiment' in line ? toStoredExperiment(line.experiment) : []));
+  expect(experiments, ADVICE).toEqual(readStoredExperiments()[row] ?? []);
+  for (const line of lines)
+    if (!('experiment' in line)) expect(toStoredCell(line), ADVICE).toEqual(storedCells[surveyKey(line)]);
 });
 
 it('finds every theorem of the survey without parsing the handbook', () => {

@@ -26,6 +26,7 @@ jobs:
           - handbook 4/4
           - tests 1/2
           - tests 2/2
+          - survey
           - site
           - coverage
           - notebooks

@@ -1,14 +1,15 @@
 /**
- * `npm run survey:store [-- ROW...]`: runs the survey or some of its rows, and stores the results in theorems/_data/survey.json.
- * It then regenerates the tables and counts of the README and the reference. Flags such as --workers are passed on.
+ * `npm run survey:store [-- ROW...]`: runs the survey or some of its rows, and stores the results in theorems/_data.
+ * It then regenerates the tables, the picture and the counts of the README and the reference. Flags such as --workers are passed on.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { ListEntry } from '../../src/api/catalog/listEntry.js';
 import { countEvidence } from '../../src/api/list.js';
-import { listSurvey, type SurveyEntry, surveyKey, surveyOutcome } from '../../src/api/survey.js';
+import { type SurveyLine, surveyOutcome } from '../../src/api/survey.js';
+import { listSurvey, rowOf, selectRows, surveyKey } from '../../src/api/surveyTheorems.js';
 import { storedCells, storedTable, toStoredCell } from '../../src/web/data/storedSurvey.js';
-import { SURVEY_PAGES, withSurvey } from './surveyPages.js';
+import { EXPERIMENTS_FILE, readStoredExperiments, surveyFiles, toStoredExperiment } from './surveyPages.js';
 
 /** Returns the JSON lines of a command. If it does not pass, neither does this script. */
 function boundlab<Line>(...args: string[]): Line[] {
@@ -27,16 +28,25 @@ function boundlab<Line>(...args: string[]): Line[] {
 const edit = (file: string, change: (text: string) => string): void =>
   writeFileSync(file, change(readFileSync(file, 'utf8')));
 
-const fresh = boundlab<SurveyEntry>('survey', ...process.argv.slice(2), '--seed', '1');
-for (const entry of fresh)
-  if (surveyOutcome(entry) !== 'holds') console.error(`${surveyKey(entry)}: ${surveyOutcome(entry)}`);
-const cells = { ...storedCells, ...Object.fromEntries(fresh.map((entry) => [surveyKey(entry), toStoredCell(entry)])) };
-const keys = [...new Set(listSurvey().map(surveyKey))].filter((key) => key in cells);
-const lines = keys.map((key) => `"${key}": ${JSON.stringify(cells[key])}`);
-writeFileSync('theorems/_data/survey.json', `{\n${lines.join(',\n')}\n}\n`);
+/** Writes one line for each key that has a value, so that a change is easy to review. */
+function store(file: string, keys: readonly string[], values: Readonly<Record<string, unknown>>): void {
+  const lines = keys.filter((key) => key in values).map((key) => `"${key}": ${JSON.stringify(values[key])}`);
+  writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
+}
 
-for (const [file, format] of Object.entries(SURVEY_PAGES))
-  edit(file, (page) => withSurvey(page, format(storedTable(cells))));
+const cells = { ...storedCells };
+const freshExperiments: Record<string, ReturnType<typeof toStoredExperiment>[]> = {};
+for (const line of boundlab<SurveyLine>('survey', ...process.argv.slice(2), '--seed', '1')) {
+  const row = rowOf(line);
+  if (surveyOutcome(line) !== 'holds') console.error(`${row}: ${surveyOutcome(line)}`);
+  if ('experiment' in line)
+    freshExperiments[row] = [...(freshExperiments[row] ?? []), toStoredExperiment(line.experiment)];
+  else cells[surveyKey(line)] = toStoredCell(line);
+}
+const experiments = { ...readStoredExperiments(), ...freshExperiments };
+store('theorems/_data/survey.json', [...new Set(listSurvey().map(surveyKey))], cells);
+store(EXPERIMENTS_FILE, selectRows([]), experiments);
+for (const [file, text] of Object.entries(surveyFiles(storedTable(cells), experiments))) writeFileSync(file, text);
 
 const counts = countEvidence(boundlab<ListEntry>('list')).map(({ count }) => count);
 for (const file of ['README.md', 'docs/reference/handbook.md'])

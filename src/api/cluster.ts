@@ -24,6 +24,7 @@ export interface ShardOptions {
   readonly alpha?: number;
   readonly evaluations?: number;
   readonly claimIndex?: number;
+  readonly rates?: boolean;
 }
 
 const COMMANDS = ['check', 'prove', 'reproduce', 'survey'];
@@ -35,7 +36,7 @@ const ACCEPTED: Readonly<
   check: ['level', 'seed', 'seeds', 'runs', 'alpha'],
   prove: ['claimIndex'],
   reproduce: ['seed', 'runs'],
-  survey: ['seed'],
+  survey: ['seed', 'rates'],
   search: ['seed', 'evaluations'],
 };
 const OPTION_NAMES = [...new Set(Object.values(ACCEPTED).flat())];
@@ -74,7 +75,11 @@ export function shardCommand(
       problem: `${toFlag(unexpected)} does not apply to this command`,
       advice: `The flags that apply are ${ACCEPTED[work].map(toFlag).join(', ')}.`,
     });
-  return { work, command: [name, ...args, ...given.flatMap((option) => [toFlag(option), String(options[option])])] };
+  const flags = given.flatMap((option) => [
+    toFlag(option),
+    ...(options[option] === true ? [] : [String(options[option])]),
+  ]);
+  return { work, command: [name, ...args, ...flags] };
 }
 
 /**

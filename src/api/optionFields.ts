@@ -55,6 +55,7 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   steps: integer(0),
   ignoreAssumptions: flag,
   tight: flag,
+  rates: flag,
   at: either(numbers, callable, 'an object of indices, or a function'),
   problem: record,
   count: integer(0),

@@ -18,7 +18,7 @@ export interface WorkPlan {
   readonly alpha?: number;
   readonly quick?: boolean;
   readonly maxConstant?: number;
-  /** The ids of the theorems of all shards. */
+  /** The ids of the theorems of all shards, and for a survey also those of its experiments. */
   readonly theorems: readonly string[];
   /** For each theorem, the indices of the claims to prove. */
   readonly claims?: readonly (readonly number[])[];
@@ -26,6 +26,8 @@ export interface WorkPlan {
   readonly demos?: readonly (readonly number[])[];
   /** The rows of a survey. */
   readonly rows?: readonly string[];
+  /** Whether a survey also fits the exponent of each cell. */
+  readonly rates?: boolean;
 }
 
 /** The smallest unit of work, with one result file: a check, a proof, a search round or a demonstration. */

@@ -20,7 +20,7 @@ import type { ResultTable } from '../api/resultTable.js';
 import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
-import type { SurveyEntry } from '../api/survey.js';
+import type { SurveyLine } from '../api/survey.js';
 import type { TestProblem } from '../api/testProblems.js';
 import type { TheoremJson } from '../api/theoremJson.js';
 import type { ProofFile, VerificationResult } from '../api/verify.js';
@@ -52,7 +52,7 @@ export type RunJson = Omit<RunTable, 'rows'> & { readonly rows: readonly WithNon
 /** A line of `reproduce --json`. */
 export type ReproduceJson = Reproduction;
 /** A line of `survey --json`. */
-export type SurveyJson = SurveyEntry;
+export type SurveyJson = SurveyLine;
 /** `replay --json` */
 export type ReplayJson = Replay;
 /** `worst-case --json` */

@@ -39,6 +39,7 @@ const PLAN_FIELDS: Readonly<Record<keyof WorkPlan, Check>> = {
   claims: listOf(listOf(number, ''), 'the numbers of the claims of each theorem'),
   demos: listOf(listOf(number, ''), 'the numbers of the demonstrations of each theorem'),
   rows: listOf(text, 'a list of rows'),
+  rates: flag,
 };
 
 const PLAN_FILE = '.boundlab';

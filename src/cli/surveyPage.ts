@@ -1,37 +1,54 @@
-/** Builds the report of `survey`: one HTML file with the tables and a Plotly figure for each rate. It works offline. */
+/** Builds the report of `survey`: six figures, an index, and a section for each row. It is one file that works offline. */
 
+import { library } from '../api/handbook.js';
 import { plotlyScript } from '../api/node/plotly.js';
-import type { Reproduction } from '../api/reproduce.js';
-import { rateTable } from '../api/resultTable.js';
-import { ratesOf, type SurveyEntry, surveyKey } from '../api/survey.js';
+import type { SurveyLine } from '../api/survey.js';
+import type { ExperimentEntry } from '../api/surveyExperiments.js';
+import { rowOf } from '../api/surveyTheorems.js';
 import { escaped } from '../common/escaped.js';
-import { explainReproduction, formatExponent } from '../format/reproduction.js';
-import { itemParts, surveyHtml } from '../format/surveyHtml.js';
-import { type CellItem, PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
+import { surveyHtml } from '../format/surveyHtml.js';
+import { PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
-import { type Figure, resultsFigure } from '../plots/index.js';
-import { type ThemeName, themeOf } from '../plots/theme.js';
-import { jsonText } from '../web/html.js';
-
-function colors(name: ThemeName): string {
-  const { paper, ink, muted, grid, measured } = themeOf(name);
-  return `--paper: ${paper}; --ink: ${ink}; --muted: ${muted}; --line: ${grid}; --link: ${measured};`;
-}
+import { overviewPanels, panelSvg, THEME_STYLE } from '../plots/overview.js';
+import { reasonsIn } from '../web/data/reasons.js';
+import { HEAD } from '../web/html.js';
+import { readAsset, readTextAsset } from './pageAssets.js';
+import { anchorOf, sectionHtml, warningHtml } from './surveySection.js';
 
 const STYLE = `
-:root { color-scheme: light dark; ${colors('light')} }
-@media (prefers-color-scheme: dark) { :root { ${colors('dark')} } }
-body { max-width: 70rem; margin: 0 auto; padding: 1rem; font: 1rem/1.45 system-ui, sans-serif; color: var(--ink); background: var(--paper); }
-a { color: var(--link); }
-h1 { font-size: clamp(1.3rem, 4vw, 2rem); line-height: 1.2; }
-h2 { margin: 2.5rem 0 0; border-bottom: 1px solid var(--line); }
-.theorems { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 28rem), 1fr)); gap: 0 2rem; }
-article { min-width: 0; font-size: 0.9rem; overflow-wrap: anywhere; }
-figure { margin: 0 0 1rem; }
-pre { overflow-x: auto; }
-.plot { height: 400px; }`;
+:root { --line: var(--grid); }
+body { max-width: 72rem; margin: 0 auto; padding: 1rem; font: 1rem/1.5 system-ui, sans-serif; color: var(--ink); background: var(--paper); }
+a { color: var(--measured); }
+h1 { margin: 0.3rem 0; font-size: clamp(1.4rem, 4vw, 2rem); line-height: 1.2; }
+h2 { margin: 3rem 0 0.5rem; border-bottom: 1px solid var(--line); }
+h3 { margin: 1.2rem 0 0.3rem; font-size: 1.1rem; }
+p { margin: 0.5rem 0; }
+math { font-family: "Pagella Math", "Latin Modern Math", "STIX Two Math", math; font-size: 1.1em; }
+math[display="block"] { display: inline math; math-style: normal; }
+code { overflow-wrap: anywhere; }
+pre { overflow-x: auto; font-size: 0.8rem; }
+figure { margin: 0; min-width: 0; }
+.muted, dt { color: var(--muted); }
+.warning { color: var(--violated); }
+.tied { white-space: nowrap; }
+.overview { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 20rem), 1fr)); gap: 0.5rem 1rem; align-items: end; }
+.overview a { color: inherit; font-weight: 600; text-decoration: none; }
+.overview svg { display: block; max-width: 100%; height: auto; }
+.overview svg svg { max-width: none; }
+.experiment { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr)); gap: 0 2rem; }
+.rule, .formula { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0.2rem 0; margin: 0.5rem 0; }
+.rule { column-gap: 2.5rem; }
+.formula { font-size: 1.15rem; }
+.term { max-width: 100%; padding: 0.25rem 0; overflow: auto hidden; }
+.theorem { border-top: 1px solid var(--line); }
+.theorem > summary { padding: 0.45rem 0; cursor: pointer; }
+.theorem > div { padding: 0 0 1rem 1.1rem; scroll-margin-top: 5rem; }
+.theorem :is(p, li), dd { overflow: auto hidden; }
+.symbols { margin: 0.5rem 0; padding: 0; list-style: none; }
+.facts { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: 0.25rem 0.7rem; margin: 0.5rem 0; font-size: 0.9rem; align-content: start; }
+dd { margin: 0; }`;
 
-/** Draws a figure when it comes near the screen, because drawing all of them takes several seconds. */
+/** A figure is drawn when it comes near the screen, because drawing all of them takes several seconds. */
 const SCRIPT = `
 const dark = matchMedia('(prefers-color-scheme: dark)');
 const observer = new IntersectionObserver((changes) => {
@@ -45,57 +62,54 @@ const observer = new IntersectionObserver((changes) => {
 }, { rootMargin: '400px' });
 const drawAll = () => document.querySelectorAll('.plot').forEach((plot) => observer.observe(plot));
 dark.addEventListener('change', drawAll);
-drawAll();`;
-
-/** The page shows the title and the setting as text, which wraps on a phone. */
-function bareFigure(rate: Reproduction, theme: ThemeName): Figure {
-  const { data, layout } = resultsFigure(rateTable(rate), { theme });
-  const legend = { orientation: 'h', x: 0, y: 1.02, yanchor: 'bottom' } as const;
-  return {
-    data,
-    layout: { ...layout, title: undefined, height: undefined, legend, margin: { l: 60, r: 10, t: 30, b: 50 } },
-  };
+drawAll();
+// Not every browser opens the theorem that a link leads to.
+function openTarget() {
+  const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+  target?.closest('details')?.setAttribute('open', '');
+  target?.scrollIntoView();
 }
+addEventListener('hashchange', openTarget);
+openTarget();`;
 
-function figureHtml(rate: Reproduction): string {
-  const figures = { light: bareFigure(rate, 'light'), dark: bareFigure(rate, 'dark') };
-  const slopes = `slope ${formatExponent(rate.fitted)}, bound ${formatExponent(rate.boundSlope)}`;
-  return `<figure><div class="plot"></div><script type="application/json">${jsonText(figures)}</script>
-<figcaption><b>${rate.status}${rate.caveat ? `, but ${escaped(rate.caveat)}` : ''}</b>: ${slopes}. <br>${rate.setting.map(escaped).join('<br>')}<br>${escaped(rate.note ?? '')}
-<details><summary>The experiment</summary><pre>${escaped(explainReproduction(rate))}</pre></details></figcaption></figure>`;
-}
-
-function theoremHtml(item: CellItem, entries: readonly SurveyEntry[]): string {
-  const { entry } = item;
-  if (!entry || entry.implied) return '';
-  const [, , evidence] = itemParts(item, () => undefined);
-  const rates = entries.filter((finished) => finished === entry).flatMap(ratesOf);
-  return `<article id="${surveyKey(entry)}"><h3>${escaped(entry.title)}</h3>
-<p><code>${escaped(entry.statement)}</code></p>
-<p>${evidence}${entry.note ? `; ${escaped(entry.note)}` : ''}. Hypotheses and sources: <code>boundlab show ${entry.id}</code></p>
-${rates.map(figureHtml).join('\n') || '<p>No rate was measured.</p>'}</article>`;
-}
-
-/** Returns the page for a table and the finished entries in it. */
-export function surveyPage(table: SurveyTable, entries: readonly SurveyEntry[]): string {
-  const sections = [...table.methods, ...table.topics].map(({ name, cells }) => {
-    const articles = cells
-      .flat()
-      .map((item) => theoremHtml(item, entries))
-      .join('');
-    return articles && `<h2>${name}</h2><div class="theorems">${articles}</div>`;
+function overviewHtml(experiments: readonly ExperimentEntry[]): string {
+  const firstOf = (row: string) => experiments.find((entry) => rowOf(entry) === row);
+  const panels = overviewPanels((row) => firstOf(row)?.experiment).map(({ row, experiment }) => {
+    const caption = `<a href="#${row}">${escaped(experiment.headline)}</a>${warningHtml(firstOf(row)!)}`;
+    return `<figure><figcaption>${caption}</figcaption>${panelSvg(experiment)}</figure>`;
   });
+  return `<div class="overview">${panels.join('\n')}</div>`;
+}
+
+/** Returns the page for a table and the finished results. */
+export function surveyPage(table: SurveyTable, results: readonly SurveyLine[]): string {
+  const handbook = { library, reasons: reasonsIn(readTextAsset('reasons.md')) };
+  const experiments = results.filter((line) => 'experiment' in line);
+  const sections = [...table.methods, ...table.topics].map((row) => {
+    const inRow = experiments.filter((entry) => rowOf(entry) === row.key);
+    return sectionHtml(row, inRow, handbook);
+  });
+  const index = surveyHtml(
+    table,
+    (entry) => `#${anchorOf(entry)}`,
+    ({ key, name }) => `<a href="#${key}">${name}</a>`,
+  );
+  const font = `data:font/woff2;base64,${readAsset('math.woff2').toString('base64')}`;
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
+${HEAD.join('\n')}
 <title>boundlab survey</title>
-<style>${STYLE}</style>
+<style>@font-face { font-family: "Pagella Math"; src: url(${font}); }
+${THEME_STYLE}${STYLE}</style>
 <main>
-<h1>Optimization for deep learning, checked and measured</h1>
-<p><b>${summarizeSurvey(entries)}</b> A cell gives the order of the bound, the measured power law with the bound’s exponent in parentheses, and the evidence. It links to its claim and its figure.</p>
-${surveyHtml(table, (entry) => `#${surveyKey(entry)}`)}
-<p>${PROVENANCE}</p>
+<h1>What each optimizer is for</h1>
+<p>Dashed: the bound of a theorem. Blue: the method. Orange: its ablation, the method without its idea.
+<span class="muted">${summarizeSurvey(results)}</span></p>
+${overviewHtml(experiments)}
+<h2>Index</h2>
+<p class="muted">${PROVENANCE}</p>
+${index}
 ${sections.join('\n')}
 </main>
 <script>${plotlyScript()}</script>

@@ -1,15 +1,21 @@
 /** Prints the results of `survey` as they arrive. */
 
-import { listSurvey, rowOf, type SurveyEntry, type SurveyResult, surveyOutcome } from '../api/survey.js';
+import { listSurveyTasks, type SurveyLine, type SurveyResult } from '../api/survey.js';
+import type { ExperimentEntry } from '../api/surveyExperiments.js';
+import { listSurvey, rowOf, type SurveyEntry } from '../api/surveyTheorems.js';
 import { type SurveyTable, surveyTable, type TableEntry } from '../format/surveyTable.js';
-import { formatSurveyFooter, formatSurveyRows } from '../format/surveyText.js';
+import { formatSurveyFooter, formatSurveyRows, overallOutcome } from '../format/surveyText.js';
 import { stdout } from './streams.js';
 import { EXIT } from './usage.js';
 
+const STATUSES = { holds: EXIT.passed, violated: EXIT.failed, inconclusive: EXIT.inconclusive };
+
 /** Collects results in any order, and prints the rows in the order of the tables. */
 export class SurveyReport {
-  readonly listed;
-  private readonly results = new Map<string, readonly SurveyEntry[]>();
+  private readonly listed;
+  /** The ids of the tasks of each row. */
+  private readonly tasks: readonly (readonly string[])[];
+  private readonly results = new Map<string, readonly SurveyLine[]>();
   private printedRows = 0;
 
   constructor(
@@ -17,6 +23,7 @@ export class SurveyReport {
     private readonly json = false,
   ) {
     this.listed = listSurvey(rows);
+    this.tasks = rows.map((row) => listSurveyTasks([row]));
   }
 
   add({ id, entries }: SurveyResult): void {
@@ -28,41 +35,41 @@ export class SurveyReport {
     this.add({ ...result, entries: result.entries.map((entry) => ({ ...entry, stored: true })) });
   }
 
-  /** The ids of the theorems, in the order of their first rows. */
-  ids(): string[] {
-    return [...new Set(this.listed.map(({ id }) => id))];
+  /** The finished results, in the order of their tasks. */
+  lines(): SurveyLine[] {
+    return [...new Set(this.tasks.flat())].flatMap((id) => this.results.get(id) ?? []);
   }
 
-  entries(): SurveyEntry[] {
-    return this.ids().flatMap((id) => this.results.get(id) ?? []);
+  experiments(): ExperimentEntry[] {
+    return this.lines().filter((line) => 'experiment' in line);
   }
 
   table(): SurveyTable {
-    const all = this.ids().flatMap<TableEntry>(
-      (id) => this.results.get(id) ?? this.listed.filter((theorem) => theorem.id === id),
+    const ids = [...new Set(this.listed.map(({ id }) => id))];
+    const finished = (id: string) => this.results.get(id) as readonly SurveyEntry[] | undefined;
+    return surveyTable(
+      this.rows,
+      ids.flatMap<TableEntry>((id) => finished(id) ?? this.listed.filter((theorem) => theorem.id === id)),
     );
-    return surveyTable(this.rows, all);
   }
 
-  /** Prints the new rows, up to the first one that has a pending theorem. */
+  /** Prints the new rows, up to the first one that has a pending task. */
   printRows(pending: ReadonlySet<string> = new Set()): void {
-    const next = this.listed.find(({ id }) => pending.has(id));
-    const count = next ? this.rows.indexOf(rowOf(next)) : this.rows.length;
+    const next = this.tasks.findIndex((ids) => ids.some((id) => pending.has(id)));
+    const count = next < 0 ? this.rows.length : next;
     const jsonLines = (row: string): string[] =>
-      this.entries().flatMap((entry) => (rowOf(entry) === row ? JSON.stringify(entry) : []));
+      this.lines().flatMap((line) => (rowOf(line) === row ? JSON.stringify(line) : []));
     const texts = this.json
       ? this.rows.slice(this.printedRows, count).flatMap(jsonLines)
-      : formatSurveyRows(this.table()).slice(this.printedRows, count);
-    for (const text of texts) stdout().write(`${text}\n`);
+      : formatSurveyRows(this.table(), this.experiments()).slice(this.printedRows, count);
+    for (const text of texts.filter(Boolean)) stdout().write(`${text}\n`);
     this.printedRows = count;
   }
 
   /** Prints the remaining rows and the summary, and returns the exit status. */
   finish(): number {
     this.printRows();
-    if (!this.json) stdout().write(`${formatSurveyFooter(this.table(), this.entries())}\n`);
-    const outcomes = this.entries().map(surveyOutcome);
-    if (outcomes.includes('violated')) return EXIT.failed;
-    return outcomes.includes('inconclusive') ? EXIT.inconclusive : EXIT.passed;
+    if (!this.json) stdout().write(`${formatSurveyFooter(this.lines())}\n`);
+    return STATUSES[overallOutcome(this.lines())];
   }
 }

@@ -4,7 +4,7 @@ import { type CheckOptions, checkWithHelper } from '../api/check.js';
 import type { Control } from '../api/control.js';
 import { type ProveResult, prove as proveTheorem } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
-import type { SurveyResult, SurveyTask } from '../api/survey.js';
+import type { SurveyPlan, SurveyResult } from '../api/survey.js';
 import type { Verdict } from '../testing/verdict.js';
 import { buildWorkspace, loadedTheorem, type UserInputs, type Workspace } from './loadTheoremFiles.js';
 import { withLocation } from './locateError.js';
@@ -70,8 +70,8 @@ export function prove({ id, inputs, options }: WorkerTask<ProveOptions>): Promis
   );
 }
 
-export function survey({ id, inputs, options }: WorkerTask<SurveyTask>): Promise<TaskOutcome<SurveyResult>> {
-  return catchErrors(id, inputs, async () => (await import('../api/survey.js')).surveyTheorem(id, options));
+export function survey({ id, inputs, options }: WorkerTask<SurveyPlan>): Promise<TaskOutcome<SurveyResult>> {
+  return catchErrors(id, inputs, async () => (await import('../api/survey.js')).runSurveyTask(id, options));
 }
 
 async function catchErrors<T>(id: string, inputs: UserInputs, work: () => Promise<T>): Promise<TaskOutcome<T>> {

@@ -1,21 +1,25 @@
 /** Formats the survey's tables as HTML. */
 
 import { escaped } from '../common/escaped.js';
-import { type CellItem, LEGEND, SETTING_NAMES, type SurveyTable, type TableEntry } from './surveyTable.js';
+import {
+  type CellItem,
+  LEGEND,
+  SETTING_NAMES,
+  type SurveyTable,
+  type TableEntry,
+  type TableRow,
+} from './surveyTable.js';
 
 /** Returns the address to which a theorem in a cell links, if it has one. */
 export type EntryLink = (entry: TableEntry) => string | undefined;
 
-const minus = (text: string): string => text.replaceAll('-', '−');
-
-/** Returns the three parts of an item as inline HTML: its heading, its measured slope, and its evidence. */
-export function itemParts({ entry, heading, notes, slope, evidence, warnings }: CellItem, link: EntryLink): string[] {
+/** Returns the two parts of an item as inline HTML: its heading and its evidence. */
+export function itemParts({ entry, heading, notes, evidence, warnings }: CellItem, link: EntryLink): string[] {
   const address = entry && link(entry);
   const text = entry ? escaped(heading) : `<i>${heading}</i>`;
   const marks = notes.length > 0 ? ` <sup>[${notes}]</sup>` : '';
   return [
     (address ? `<a href="${escaped(address)}">${text}</a>` : text) + marks,
-    slope ? `${escaped(slope.base)}<sup>${minus(slope.exponent)}</sup>${minus(slope.suffix)}` : '',
     [evidence ?? [], warnings.map((warning) => `<b>${warning}</b>`)].flat().join(', '),
   ];
 }
@@ -46,15 +50,24 @@ const STYLE = `
 .survey-table sup { line-height: 0; }
 .survey-table i, .survey-notes { color: var(--muted); font-size: 0.85rem; }`;
 
-/** Returns both tables with their legend, their notes and their style. */
-export function surveyHtml({ methods, topics, notes }: SurveyTable, link: EntryLink): string {
-  const methodRows = methods.map(({ name, cells }) => [name, ...cells.map((cell) => cellHtml(cell, link))]);
-  const topicRows = topics.flatMap(({ name, cells: [items] }) => items.map((item) => [name, ...itemParts(item, link)]));
+/**
+ * Returns both tables with their legend, their notes and their style.
+ *
+ * @param heading - Returns the first cell of a row as HTML.
+ */
+export function surveyHtml(
+  { methods, topics, notes }: SurveyTable,
+  link: EntryLink,
+  heading = ({ name }: TableRow): string => name,
+): string {
+  const methodRows = methods.map((row) => [heading(row), ...row.cells.map((cell) => cellHtml(cell, link))]);
+  const topicRows = topics.flatMap((row) => row.cells[0].map((item) => [heading(row), ...itemParts(item, link)]));
+  const noteTexts = notes.map((note, i) => `[${i + 1}]&nbsp;${escaped(note)}`);
   return [
     `<style>${STYLE}</style>`,
     tableHtml('Methods by setting', ['Method', ...SETTING_NAMES], methodRows),
     `<p class="survey-notes">${LEGEND.map(([term, meaning]) => `<b>${term}</b>: ${meaning}`).join('<br>')}</p>`,
-    tableHtml('Results on neural networks', ['Networks', 'theorem', 'measured', 'evidence'], topicRows),
-    `<p class="survey-notes">${notes.map((note, i) => `[${i + 1}]&nbsp;${escaped(note)}`).join('; ')}</p>`,
+    tableHtml('Results on neural networks', ['Topic', 'theorem', 'evidence'], topicRows),
+    notes.length > 0 ? `<details class="survey-notes"><summary>Notes</summary>${noteTexts.join('<br>')}</details>` : '',
   ].join('\n');
 }

@@ -1,30 +1,27 @@
 /** Decides what each cell of the survey's tables says. The terminal, the README and the pages all show these texts. */
 
 import type { Reproduction } from '../api/reproduce.js';
-import { rowOf, type SurveyEntry, type SurveyTheorem } from '../api/survey.js';
-import { GREEK } from '../common/greek.js';
-import { ownValue } from '../common/suggestions.js';
+import { ratesOf, rowOf, type SurveyEntry, type SurveyTheorem } from '../api/surveyTheorems.js';
 import { METHODS, type MethodPosition, SETTINGS, type SurveySetting, TOPICS } from '../simulation/surveyPosition.js';
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
-export type TableEntry = SurveyTheorem &
-  Partial<Pick<SurveyEntry, 'verdict' | 'proved' | 'maxIterations' | 'maxWorkers' | 'vacuous' | 'stored'>> & {
-    readonly rate?: Pick<Reproduction, 'variable' | 'fitted' | 'boundSlope' | 'status' | 'caveat'>;
-  };
+export type TableEntry = SurveyTheorem & Partial<Omit<SurveyEntry, keyof SurveyTheorem>>;
 
-/** A theorem in a cell, or the reason why there is none. */
+/** A theorem in a cell, or the absence of one. */
 export interface CellItem {
   readonly entry?: TableEntry;
   readonly heading: string;
+  /** The evidence as one character. */
+  readonly mark: string;
   /** The numbers of its notes, counted from 1. */
   readonly notes: readonly number[];
-  /** The measured power law, followed by the exponent of the bound. */
-  readonly slope?: { readonly base: string; readonly exponent: string; readonly suffix: string };
   readonly evidence?: string;
   readonly warnings: readonly string[];
 }
 
 export interface TableRow {
+  /** The name of the row on the command line. */
+  readonly key: string;
   readonly name: string;
   /** A method has one cell for each setting, and a topic has one cell. */
   readonly cells: readonly (readonly CellItem[])[];
@@ -35,6 +32,24 @@ export interface SurveyTable {
   readonly topics: readonly TableRow[];
   readonly notes: readonly string[];
 }
+
+const MARKS = { proved: '●', tested: '○', vacuous: 'v', none: '·', violated: '✗', inconclusive: '?', notRun: '-' };
+
+export const EXPERIMENT_MARKS = { separated: '✓', measured: '~' };
+
+export function markOfExperiment({ status }: Pick<Reproduction, 'status'>): string {
+  if (status === 'separated' || status === 'measured') return EXPERIMENT_MARKS[status];
+  return status === 'bound exceeded' || status === 'violated' ? MARKS.violated : MARKS.inconclusive;
+}
+
+export const SHORT_SETTING_NAMES: readonly string[] = ['SC', 'C', 'PL', 'NC', 'Gen'];
+
+/** The legend of the compact tables, in three lines. */
+export const MARK_LEGEND: readonly string[] = [
+  `${EXPERIMENT_MARKS.separated} the method satisfies a bound that its ablation exceeds; ${EXPERIMENT_MARKS.measured} an observation without an ablation.`,
+  'SC strongly convex, C convex, PL Polyak-Łojasiewicz, NC non-convex, Gen generalization.',
+  `${MARKS.proved} proved, ${MARKS.tested} tested, ${MARKS.vacuous} tested, but a method at rest passes too (vacuous), ${MARKS.none} no theorem.`,
+];
 
 const BOUNDED: Readonly<Record<SurveySetting, string>> = {
   'strongly-convex': 'gap or distance',
@@ -54,11 +69,7 @@ export const PROVENANCE =
   '(arXiv:1912.08957), whose full text was not available to us.';
 
 export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
-  [
-    'A cell',
-    'the order of the bound; the measured power law, with the exponent of the bound in the same experiment in parentheses; the origin and the ' +
-      'evidence. A linear rate is measured as iterations against the condition number κ, and a floor against a parameter such as the step size.',
-  ],
+  ['A cell', 'the order of the bound, its origin and the evidence.'],
   [
     'gap, n, τ',
     'f(x) − f*; the number of workers; the largest delay. In the last column, each of M workers has n examples.',
@@ -71,11 +82,7 @@ export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
     'proved, tested',
     'a proof was verified in exact arithmetic, or property-based tests found no counterexample. The longest horizon T and the most workers need not occur together.',
   ],
-  ['†', 'no control shows that the exponent comes from the method. For example, plain SGD has the same one.'],
-  ['faster', 'the method beats the order of its bound on the measured problem.'],
-  ['real data', 'measured on Fashion-MNIST, where the exponent is reported but not tested.'],
-  ['observation', 'a figure of a real network illustrates the theorem, but does not test it.'],
-  ['vacuous', 'a method that does not move also satisfies the bound, in the tests or on the measured problem.'],
+  ['vacuous', 'a method that does not move also satisfies the bound in the tests.'],
   ['none', 'the handbook has no theorem for this cell. The literature may have one.'],
 ];
 
@@ -94,74 +101,67 @@ export function surveyTable(rows: readonly string[], entries: readonly TableEntr
   const inRow = (row: string) => entries.filter((entry) => rowOf(entry) === row);
   const selected = (names: object): [string, string][] => Object.entries(names).filter(([row]) => rows.includes(row));
   const methods = selected(METHODS).map(([row, name]) => ({
+    key: row,
     name,
     cells: (Object.keys(SETTINGS) as SurveySetting[]).map((setting) => {
       const inCell = inRow(row).filter((entry) => 'method' in entry && entry.setting === setting);
       return describeCell(inCell, cite);
     }),
   }));
-  const topics = selected(TOPICS).map(([row, name]) => ({ name, cells: [describeCell(inRow(row), cite)] }));
+  const topics = selected(TOPICS).map(([row, name]) => ({
+    key: row,
+    name,
+    cells: [inRow(row).map((entry) => describeEntry(entry, cite))],
+  }));
   return { methods, topics, notes };
 }
 
 function describeCell(entries: readonly TableEntry[], cite: Cite): CellItem[] {
-  if (entries.length === 0) return [{ heading: 'none', notes: [], warnings: [] }];
+  if (entries.length === 0) return [{ heading: 'none', mark: MARKS.none, notes: [], warnings: [] }];
   return entries.map((entry) => describeEntry(entry, cite));
 }
 
 function describeEntry(entry: TableEntry, cite: Cite): CellItem {
-  const { rate, verdict } = entry;
-  if (entry.implied) return { entry, heading: 'follows from PL', notes: [], warnings: [] };
+  const { verdict } = entry;
+  const mark = markOf(entry);
+  if (entry.implied) return { entry, heading: 'follows from PL', mark, notes: [], warnings: [] };
   const outcomes = {
     holds: entry.proved ? 'proved' : describeTests(entry),
     violated: 'FAILED',
     inconclusive: 'INCONCLUSIVE',
   };
-  const isObservation = rate?.status === 'measured' && rate.boundSlope === null;
-  const { baseline, rateCaveat }: Partial<MethodPosition> = entry;
+  const { baseline }: Partial<MethodPosition> = entry;
   const origin = baseline ? `${entry.origin} (${baseline})` : entry.origin;
   const warnings = {
     'special case': 'method' in entry && entry.partial,
-    faster: rate?.status === 'faster',
-    'real data': rate?.status === 'measured' && !isObservation,
-    observation: isObservation,
-    'BOUND EXCEEDED': rate?.status === 'bound exceeded',
-    'RATE INCONCLUSIVE': rate?.status === 'inconclusive',
+    'BOUND EXCEEDED': hasRateWith(entry, 'bound exceeded'),
+    'RATE INCONCLUSIVE': hasRateWith(entry, 'inconclusive'),
     vacuous: entry.vacuous,
     stored: entry.stored,
   };
   return {
     entry,
     heading: 'method' in entry ? entry.order : entry.title,
-    notes: cite(entry.note, rate && rateCaveat),
-    // An observation need not follow a power law.
-    slope: rate && !isObservation ? describeSlope(rate, hasCaveat(entry)) : undefined,
+    mark,
+    notes: cite(entry.note),
     evidence: `${origin}, ${verdict ? outcomes[verdict] : 'not run'}`,
     warnings: Object.entries(warnings).flatMap(([warning, applies]) => (applies ? warning : [])),
   };
+}
+
+const hasRateWith = (entry: TableEntry, wanted: Reproduction['status']): boolean =>
+  ratesOf(entry).some(({ status }) => status === wanted);
+
+function markOf(entry: TableEntry): string {
+  const { verdict, proved, vacuous } = entry;
+  if (verdict === undefined) return MARKS.notRun;
+  if (verdict === 'violated' || hasRateWith(entry, 'bound exceeded')) return MARKS.violated;
+  if (verdict === 'inconclusive' || hasRateWith(entry, 'inconclusive')) return MARKS.inconclusive;
+  return proved ? MARKS.proved : vacuous ? MARKS.vacuous : MARKS.tested;
 }
 
 function describeTests({ maxIterations, maxWorkers }: TableEntry): string {
   if (maxIterations === undefined) return 'tested';
   const workers = maxWorkers === undefined ? '' : ` and ${maxWorkers} workers`;
   return `tested to T=${maxIterations}${workers}`;
-}
-
-/** A rate on real data has no controls. */
-const hasCaveat = (entry: TableEntry): boolean =>
-  entry.rate?.caveat !== undefined || entry.rate?.status === 'measured' || 'rateCaveat' in entry;
-
-const twoDecimals = (value: number): string => (Math.abs(value) < 0.005 ? 0 : value).toFixed(2);
-
-function describeSlope(
-  { variable, fitted, boundSlope }: NonNullable<TableEntry['rate']>,
-  isMarked: boolean,
-): CellItem['slope'] {
-  if (fitted === null) return undefined;
-  const ofBound = boundSlope === null ? '' : ` (${twoDecimals(boundSlope)})`;
-  return {
-    base: ownValue(GREEK, variable) ?? variable,
-    exponent: twoDecimals(fitted),
-    suffix: ofBound + (isMarked ? '†' : ''),
-  };
 }

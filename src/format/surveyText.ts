@@ -1,86 +1,141 @@
-/** Formats the survey's tables for a terminal. The columns have fixed widths, so that rows can be printed one by one. */
+/** Formats the survey for a terminal. The columns have fixed widths, so that rows can be printed one by one. */
 
-import { ratesOf, type SurveyEntry, surveyOutcome } from '../api/survey.js';
+import { type SurveyLine, surveyOutcome } from '../api/survey.js';
+import type { ExperimentEntry } from '../api/surveyExperiments.js';
+import { ratesOf, rowOf, type SurveyEntry } from '../api/surveyTheorems.js';
 import { COLUMNS, plural } from '../common/layout.js';
-import { type CellItem, LEGEND, PROVENANCE, SETTING_NAMES, type SurveyTable } from './surveyTable.js';
-import { bold, wrapped } from './table.js';
+import { formatExponent } from './reproduction.js';
+import {
+  type CellItem,
+  EXPERIMENT_MARKS,
+  MARK_LEGEND,
+  markOfExperiment,
+  SHORT_SETTING_NAMES,
+  type SurveyTable,
+  type TableRow,
+} from './surveyTable.js';
+import { bold, columns, wrapped } from './table.js';
 
-const METHOD_WIDTHS = [12, 18, 18, 18, 18, 17];
-const TOPIC_WIDTHS = [20, 44, 18, 19];
+const METHOD_WIDTHS = [16, 63, 4, 4, 4, 4, 4];
+const TOPIC_WIDTHS = [20, 75, 5];
 
-/** Sets cells side by side. A cell is a list of texts, each of which starts a new line. */
-function sideBySide(cells: readonly (readonly (string | undefined)[])[], widths: readonly number[]): string {
-  const columns = cells.map((texts, i) =>
-    texts.flatMap((text) => (text ? wrapped(text, widths[i] - 1, '').split('\n') : [])),
-  );
-  const height = Math.max(...columns.map((lines) => lines.length));
-  const line = (row: number): string => columns.map((lines, i) => (lines[row] ?? '').padEnd(widths[i])).join('');
-  return Array.from({ length: height }, (_, row) => line(row).trimEnd()).join('\n');
+const line = (cells: readonly string[], widths: readonly number[]): string =>
+  cells
+    .map((text, i) => text.padEnd(widths[i]))
+    .join('')
+    .trimEnd();
+
+const marks = (cell: readonly CellItem[]): string => cell.map(({ mark }) => mark).join('');
+
+/** An experiment of a row that was not run, as in another shard, has no line. */
+function findings({ key }: TableRow, experiments: readonly ExperimentEntry[]): string[] {
+  return experiments
+    .filter((entry) => rowOf(entry) === key)
+    .map(({ experiment }) => `${markOfExperiment(experiment)} ${experiment.headline}`);
 }
 
-const heading = ({ heading, notes }: CellItem): string => (notes.length > 0 ? `${heading} [${notes}]` : heading);
-const slope = ({ slope }: CellItem): string | undefined => slope && `${slope.base}^${slope.exponent}${slope.suffix}`;
-const evidence = ({ evidence, warnings }: CellItem) => [evidence, warnings.join(', ')];
+function methodLines(row: TableRow, experiments: readonly ExperimentEntry[]): string[] {
+  const [first = '', ...others] = findings(row, experiments);
+  const lines = [[row.name, first, ...row.cells.map(marks)], ...others.map((finding) => ['', finding])];
+  return lines.map((cells) => line(cells, METHOD_WIDTHS));
+}
 
-function withHeader(rows: readonly string[], names: readonly string[], widths: readonly number[]): string[] {
-  const header = bold(
-    sideBySide(
-      names.map((name) => [name]),
-      widths,
-    ),
+/** A topic without an experiment is described by the titles of its theorems. */
+function topicLines(row: TableRow, experiments: readonly ExperimentEntry[]): string[] {
+  const [items] = row.cells;
+  const found = findings(row, experiments).map((finding, i) => [finding, i === 0 ? marks(items) : '']);
+  const titles = items.flatMap(({ heading, mark }) =>
+    wrapped(heading, TOPIC_WIDTHS[1] - 1, '  ')
+      .split('\n')
+      .map((text, i) => [text, i === 0 ? mark : '']),
   );
-  return rows.map((row, i) => (i === 0 ? `${header}\n${'-'.repeat(COLUMNS)}\n${row}` : row));
+  return (found.length > 0 ? found : titles).map((cells, i) => line([i === 0 ? row.name : '', ...cells], TOPIC_WIDTHS));
 }
 
 /** Returns one text for each row. The first row of each table includes the header. */
-export function formatSurveyRows({ methods, topics }: SurveyTable): string[] {
-  const methodRows = methods.map(({ name, cells }) => {
-    const texts = cells.map((cell) => cell.flatMap((item) => [heading(item), slope(item), ...evidence(item)]));
-    return `${sideBySide([[name], ...texts], METHOD_WIDTHS)}\n`;
-  });
-  const topicRows = topics.map(({ name, cells: [items] }) => {
-    const lines = items.map((item, i) =>
-      sideBySide([i === 0 ? [name] : [], [heading(item)], [slope(item)], evidence(item)], TOPIC_WIDTHS),
-    );
-    return `${lines.join('\n')}\n`;
-  });
+export function formatSurveyRows({ methods, topics }: SurveyTable, experiments: readonly ExperimentEntry[]): string[] {
+  const withHeader = (rows: readonly string[][], header: string): string[] =>
+    rows.map((lines, i) => [...(i === 0 ? [header] : []), ...lines].join('\n'));
+  const methodHeader = bold(line(['method', '  finding', ...SHORT_SETTING_NAMES], METHOD_WIDTHS));
+  const topicHeader = bold(line(['topic', '  finding', 'tests'], TOPIC_WIDTHS));
   return [
-    ...withHeader(methodRows, ['method', ...SETTING_NAMES], METHOD_WIDTHS),
-    ...withHeader(topicRows, ['networks', 'theorem', 'measured', 'evidence'], TOPIC_WIDTHS),
+    ...withHeader(
+      methods.map((row) => methodLines(row, experiments)),
+      methodHeader,
+    ),
+    ...withHeader(
+      topics.map((row) => topicLines(row, experiments)),
+      methods.length > 0 ? `\n${topicHeader}` : topicHeader,
+    ),
   ];
 }
 
-/** Formats the notes, the legend, the summary, and a command for each result that did not pass. */
-export function formatSurveyFooter(table: SurveyTable, entries: readonly SurveyEntry[]): string {
-  const paragraphs = [
-    [table.notes.map((note, i) => `[${i + 1}] ${note}`).join('; ')],
-    LEGEND.map(([term, meaning]) => `${term}: ${meaning}`),
-    [PROVENANCE],
-    [summarizeSurvey(entries), ...new Set(entries.flatMap(nextCommand))],
-  ];
+const isTheorem = (result: SurveyLine): result is SurveyEntry => !('experiment' in result);
+
+/** Formats the legend, the measured rates, each result that did not pass, and the verdict. */
+export function formatSurveyFooter(results: readonly SurveyLine[]): string {
   const hanging = (text: string): string => wrapped(text, COLUMNS, '  ').trimStart();
-  return paragraphs
-    .map((texts) => texts.filter(Boolean).map(hanging).join('\n'))
-    .filter(Boolean)
-    .join('\n\n');
+  const paragraphs = [
+    MARK_LEGEND.map(hanging).join('\n'),
+    formatRates(results.filter(isTheorem)),
+    [...new Set(results.flatMap(describeFailure))].map(hanging).join('\n'),
+    hanging(summarizeSurvey(results)),
+  ];
+  return ['', paragraphs.filter(Boolean).join('\n\n')].join('\n');
 }
 
-function nextCommand(entry: SurveyEntry): string[] {
-  if (surveyOutcome(entry) === 'holds') return [];
-  return [`See: boundlab ${entry.verdict === 'holds' ? 'reproduce' : 'check'} ${entry.id} --seed ${entry.seed}`];
+function formatRates(entries: readonly SurveyEntry[]): string {
+  const rows = entries
+    .filter(({ implied }) => !implied)
+    .flatMap((entry) =>
+      ratesOf(entry).map(({ id, variable, fitted, boundSlope, status, caveat }) => {
+        const hasCaveat = caveat !== undefined || 'rateCaveat' in entry;
+        return [
+          id,
+          variable,
+          formatExponent(fitted),
+          formatExponent(boundSlope),
+          status + (hasCaveat ? ', caveat' : ''),
+        ];
+      }),
+    );
+  if (rows.length === 0) return '';
+  const header = ['theorem', 'against', 'fitted', 'bound', 'result'];
+  return `${columns(header, rows, ['left', 'left', 'right', 'right', 'left'])}\nThe report explains each caveat.`;
 }
 
-/** Counts the theorems that passed and the measured rates, and says how many results come from an earlier run. */
-export function summarizeSurvey(entries: readonly SurveyEntry[]): string {
-  if (entries.length === 0) return 'No theorem was run.';
-  const count = (some: readonly SurveyEntry[]): number => new Set(some.map(({ id }) => id)).size;
-  const failed = count(entries.filter((entry) => surveyOutcome(entry) !== 'holds'));
-  const stored = count(entries.filter((entry) => entry.stored));
-  const byName = new Map(entries.flatMap(ratesOf).map((rate) => [`${rate.id} ${rate.claim} ${rate.demoIndex}`, rate]));
-  const rates = [...byName.values()];
-  return [
-    `${count(entries) - failed} of ${plural(count(entries), 'theorem')} passed with seed ${entries[0].seed}.`,
-    `Measured rates: ${rates.length}.`,
-    ...(stored > 0 ? [`Stored by an earlier run, and not repeated: ${plural(stored, 'theorem')}.`] : []),
-  ].join(' ');
+function describeFailure(result: SurveyLine): string[] {
+  if (surveyOutcome(result) === 'holds') return [];
+  if (isTheorem(result))
+    return [`See: boundlab ${result.verdict === 'holds' ? 'reproduce' : 'check'} ${result.id} --seed ${result.seed}`];
+  const { id, status, reason } = result.experiment;
+  return [`${markOfExperiment(result.experiment)} ${rowOf(result)}, ${status}: ${reason} (${id})`];
+}
+
+const VERDICTS = { holds: 'PASS', violated: 'FAIL', inconclusive: 'INCONCLUSIVE' } as const;
+
+/** Returns the outcome of the whole survey. */
+export function overallOutcome(results: readonly SurveyLine[]): keyof typeof VERDICTS {
+  const outcomes = results.map(surveyOutcome);
+  return outcomes.includes('violated') ? 'violated' : outcomes.includes('inconclusive') ? 'inconclusive' : 'holds';
+}
+
+/** Gives the verdict with its counts, and says how many results come from an earlier run. */
+export function summarizeSurvey(results: readonly SurveyLine[]): string {
+  if (results.length === 0) return 'Nothing was run.';
+  const claims = results.filter(isTheorem).filter(({ implied }) => !implied);
+  const passed = claims.filter((entry) => surveyOutcome(entry) === 'holds');
+  const experiments = results.flatMap((result) => (isTheorem(result) ? [] : markOfExperiment(result.experiment)));
+  const count = (mark: string): number => experiments.filter((other) => other === mark).length;
+  const observations = count(EXPERIMENT_MARKS.measured);
+  const stored = results.filter((result) => result.stored && !(isTheorem(result) && result.implied)).length;
+  const counts = [
+    claims.length > 0 &&
+      `${passed.length} of ${plural(claims.length, 'claim')} passed (${passed.filter(({ proved }) => proved).length} proved)`,
+    experiments.length > observations &&
+      `${count(EXPERIMENT_MARKS.separated)} of ${plural(experiments.length - observations, 'ablation')} separated`,
+    observations > 0 && plural(observations, 'observation'),
+  ];
+  const summary = `${VERDICTS[overallOutcome(results)]}: ${counts.filter(Boolean).join(', ')}, seed ${results[0].seed}.`;
+  return stored > 0 ? `${summary} Stored by an earlier run, and not repeated: ${plural(stored, 'result')}.` : summary;
 }

@@ -11,6 +11,8 @@ export interface SvgSize {
   readonly width?: number;
   /** Default: the figure's own height, or 480. */
   readonly height?: number;
+  /** The text for screen readers. Default: the title. */
+  readonly label?: string;
 }
 
 interface Box {
@@ -36,7 +38,8 @@ const COLOR_BAR = 110;
  * @example
  * writeFileSync('rate.svg', toSvg(reproduce('gd/pl-linear').figure));
  */
-export function toSvg({ data, layout }: Figure, { width = 860, height = layout.height ?? 480 }: SvgSize = {}): string {
+export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
+  const { width = 860, height = layout.height ?? 480 } = options;
   const theme = themeOf();
   const traces = data.map((trace, i): Trace => {
     if (trace.type !== 'scatter' || trace.line?.color || trace.marker?.color) return trace;
@@ -57,7 +60,7 @@ export function toSvg({ data, layout }: Figure, { width = 860, height = layout.h
   const keys = legendOf(layout.showlegend === false ? [] : traces, width);
   const box = {
     left,
-    right: width - (hasGrid ? COLOR_BAR : 24),
+    right: width - (hasGrid ? COLOR_BAR : (layout.margin?.r ?? 24)),
     top: layout.margin?.t ?? 24,
     bottom:
       height -
@@ -90,7 +93,7 @@ export function toSvg({ data, layout }: Figure, { width = 860, height = layout.h
   ];
   const style = { 'font-family': layout.font?.family ?? 'sans-serif', fill: ink, color: ink };
   const viewBox = `0 0 ${width} ${height}`;
-  const label = { role: 'img', 'aria-label': linesOf(layout.title?.text ?? 'Figure').join(' ') };
+  const label = { role: 'img', 'aria-label': options.label ?? linesOf(layout.title?.text ?? 'Figure').join(' ') };
   return element(
     'svg',
     { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox, ...style, ...label },
@@ -115,18 +118,24 @@ function scaleOf(axis: FigureAxis, values: readonly Coordinate[], margin: number
   const range = [Math.min(from, to), Math.max(from, to)] as const;
   const automatic = categories.length > 0 ? { tickvals: categories } : isLog ? logTicks(range, 'power') : {};
   const { tickvals, ticktext }: FigureAxis = axis.tickvals ? axis : automatic;
-  const ticks = (tickvals ?? evenTicks(range.map((end) => (isLog ? 10 ** end : end)))).map((value, i) => ({
+  const ticks = (
+    tickvals ??
+    evenTicks(
+      range.map((end) => (isLog ? 10 ** end : end)),
+      axis.nticks,
+    )
+  ).map((value, i) => ({
     value,
     label: ticktext?.[i] ?? (typeof value === 'number' ? shortNumber(value, 8).replace('-', '−') : String(value)),
   }));
   return { position, ticks: ticks.filter(({ value }) => Math.abs(position(value) - 0.5) <= 0.5 + 1e-9) };
 }
 
-/** About six multiples of 1, 2 or 5 times a power of ten. */
-function evenTicks([low, high]: readonly number[]): number[] {
-  const unit = 10 ** Math.floor(Math.log10((high - low) / 8));
-  const step = unit * ([1, 2, 5].find((factor) => (high - low) / (factor * unit) <= 8) ?? 10);
-  return Array.from({ length: 9 }, (_, i) => (Math.ceil(low / step) + i) * step);
+/** Multiples of 1, 2 or 5 times a power of ten, with at most `intervals` steps between them. */
+function evenTicks([low, high]: readonly number[], intervals = 8): number[] {
+  const unit = 10 ** Math.floor(Math.log10((high - low) / intervals));
+  const step = unit * ([1, 2, 5].find((factor) => (high - low) / (factor * unit) <= intervals) ?? 10);
+  return Array.from({ length: intervals + 1 }, (_, i) => (Math.ceil(low / step) + i) * step);
 }
 
 function heading({ title }: Layout): string {

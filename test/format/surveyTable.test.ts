@@ -1,42 +1,30 @@
-/** Tests that a cell of the survey hides nothing that weakens its result. */
+/** Tests that the survey's outputs hide nothing that weakens a result. */
 
 import { expect, it } from 'vitest';
 import type { Reproduction } from '../../src/api/reproduce.js';
-import { type SurveyEntry, surveyOutcome } from '../../src/api/survey.js';
+import { surveyOutcome } from '../../src/api/survey.js';
+import type { ExperimentEntry, ExperimentResult } from '../../src/api/surveyExperiments.js';
+import type { SurveyEntry } from '../../src/api/surveyTheorems.js';
 import { cellHtml } from '../../src/format/surveyHtml.js';
 import { surveyTable } from '../../src/format/surveyTable.js';
-import { formatSurveyRows } from '../../src/format/surveyText.js';
+import { formatSurveyFooter, formatSurveyRows } from '../../src/format/surveyText.js';
 
-const rate = { variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
+const rate = { id: 'a', variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
 const entry: SurveyEntry = {
-  ...{
-    schema: 'boundlab/survey@1',
-    method: 'sam',
-    setting: 'convex',
-    order: '1/k',
-    id: 'a',
-    title: 'A',
-    statement: '',
-  },
-  ...{
-    standing: 'published',
-    origin: 'paper',
-    seed: 1,
-    verdict: 'holds',
-    proved: true,
-    vacuous: false,
-    rate,
-    furtherRates: [],
-  },
+  ...{ schema: 'boundlab/survey@2', method: 'sam', setting: 'convex', order: '1/k', id: 'a', title: 'A' },
+  ...{ statement: '', standing: 'published', origin: 'paper', seed: 1 },
+  ...{ verdict: 'holds', proved: true, vacuous: false, tightness: 1 },
 };
 const tableWith = (changes: object) => surveyTable(['sam'], [{ ...entry, ...changes }]);
 
+const experimentWith = (status: Reproduction['status']): ExperimentEntry => ({
+  ...{ schema: 'boundlab/survey@2', method: 'sam', seed: 1 },
+  experiment: { headline: 'It helps', id: 'a', status, reason: 'the reason' } as ExperimentResult,
+});
+
 it.each([
-  ['†', { rate: { ...rate, caveat: 'the step size dictates the slope' } }],
-  ['faster', { rate: { ...rate, status: 'faster' } }],
   ['EXCEEDED', { rate: { ...rate, status: 'bound exceeded' } }],
   ['INCONCLUSIVE', { rate: { ...rate, status: 'inconclusive' } }],
-  ['observation', { rate: { ...rate, status: 'measured', boundSlope: null } }],
   ['FAILED', { verdict: 'violated' }],
   ['not run', { verdict: undefined }],
   ['tested', { proved: false }],
@@ -44,23 +32,49 @@ it.each([
   ['workers', { proved: false, maxIterations: 4096, maxWorkers: 8 }],
   ['conjecture', { origin: 'conjecture' }],
   ['penalty', { baseline: 'SGD’s bound + penalty' }],
-  ['†', { rateCaveat: 'a transient' }],
-  ['†', { rate: { ...rate, status: 'measured' } }],
   ['vacuous', { vacuous: true }],
   ['special case', { partial: true }],
   ['stored', { stored: true }],
-])('shows "%s" only where it applies', (mark, changes) => {
-  const shows = (some: object): boolean[] => {
-    const table = tableWith(some);
-    const texts = [formatSurveyRows(table)[0], cellHtml(table.methods[0].cells[1], () => undefined)];
-    return texts.map((text) => text.includes(mark));
-  };
-  expect(shows(changes)).toEqual([true, true]);
-  expect(shows({})).toEqual([false, false]);
+])('shows "%s" in a cell only where it applies', (text, changes) => {
+  const html = (some: object): string => cellHtml(tableWith(some).methods[0].cells[1], () => undefined);
+  expect(html(changes)).toContain(text);
+  expect(html({})).not.toContain(text);
+});
+
+it.each([
+  ['●', {}],
+  ['○', { proved: false }],
+  ['v', { proved: false, vacuous: true }],
+  ['✗', { verdict: 'violated' }],
+  ['✗', { rate: { ...rate, status: 'bound exceeded' } }],
+  ['?', { verdict: 'inconclusive' }],
+  ['-', { verdict: undefined }],
+])('prints the mark %s in the column of its setting', (mark, changes) => {
+  const [, line] = formatSurveyRows(tableWith(changes), [])[0].split('\n');
+  expect(line.split(/ +/)).toEqual(['SAM', '·', mark, '·', '·', '·']);
+});
+
+it.each([
+  ['separated', '✓', 'PASS'],
+  ['measured', '~', 'PASS'],
+  ['bound exceeded', '✗', 'FAIL'],
+  ['inconclusive', '?', 'INCONCLUSIVE'],
+] as const)('marks an experiment that is %s', (status, mark, verdict) => {
+  const experiment = experimentWith(status);
+  expect(formatSurveyRows(tableWith({}), [experiment])[0]).toContain(`${mark} It helps`);
+  const footer = formatSurveyFooter([experiment, entry]);
+  expect(footer.split('\n').at(-1)).toMatch(new RegExp(`^${verdict}: 1 of 1 claim passed`));
+  expect(footer.includes('the reason')).toBe(verdict !== 'PASS');
+});
+
+it('says how many results were not repeated, and marks a rate with a caveat', () => {
+  expect(formatSurveyFooter([entry])).not.toMatch(/Stored|caveat/);
+  expect(formatSurveyFooter([{ ...entry, stored: true }])).toMatch(/Stored by an earlier run/);
+  expect(formatSurveyFooter([{ ...entry, rate, rateCaveat: 'a transient' }])).toContain('same rate, caveat');
 });
 
 it('fails if any rate exceeds its bound, and is inconclusive if one is', () => {
-  expect(surveyOutcome(entry)).toBe('holds');
-  expect(surveyOutcome({ ...entry, furtherRates: [{ ...rate, status: 'bound exceeded' }] })).toBe('violated');
+  expect(surveyOutcome({ ...entry, rate })).toBe('holds');
+  expect(surveyOutcome({ ...entry, rate, furtherRates: [{ ...rate, status: 'bound exceeded' }] })).toBe('violated');
   expect(surveyOutcome({ ...entry, rate: { ...rate, status: 'inconclusive' } })).toBe('inconclusive');
 });

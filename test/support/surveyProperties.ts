@@ -1,6 +1,6 @@
 /** The theorems of the survey as named property tests. */
 import fc from 'fast-check';
-import { listSurvey, type SurveyTheorem } from '../../src/api/survey.js';
+import { listSurvey, type SurveyTheorem } from '../../src/api/surveyTheorems.js';
 import { property } from '../../src/fastCheck.js';
 import { METHODS, SETTINGS, TOPICS } from '../../src/simulation/surveyPosition.js';
 

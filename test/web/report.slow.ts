@@ -33,7 +33,7 @@ const whole = reportData({ ...input, ids });
 const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...everyNth(5, ids)])] });
 const texts = ids.map((id) => ({
   id,
-  claims: claimEntries(id, library.theorems[id], verdicts.get(id), { ...input, ids }),
+  claims: claimEntries(id, library.theorems[id], verdicts.get(id), input),
 }));
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;
 const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));

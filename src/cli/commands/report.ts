@@ -1,7 +1,6 @@
 /** The `report` command: builds the handbook as a single HTML file or as a static website. */
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { existsSync, statSync } from 'node:fs';
 import type { Level } from '../../simulation/effort.js';
 import type { Verdict } from '../../testing/verdict.js';
 import {
@@ -20,12 +19,13 @@ import { compress } from '../compress.js';
 import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import type { Report } from '../junit.js';
 import { loadWorkspace, select, type Workspace } from '../loadTheoremFiles.js';
+import { readAsset, readTextAsset } from '../pageAssets.js';
 import { showProgress } from '../progress.js';
 import { readShards } from '../results.js';
 import { errorText } from '../serializeError.js';
 import type { StopSignal } from '../signals.js';
 import { stderr, stdout } from '../streams.js';
-import { EXIT, FileError, systemReason, UsageError } from '../usage.js';
+import { EXIT, UsageError } from '../usage.js';
 
 declare const BOUNDLAB_VERSION: string;
 
@@ -176,23 +176,10 @@ function readVerdicts(folder: string, { library }: Workspace, quiet: boolean): C
 
 /** Reads the scripts, styles and texts that the build wrote for the page. */
 function readAssets(): PageAssets {
-  const readBytes = (name: string): Uint8Array => {
-    const url = new URL(`../report/${name}`, import.meta.url);
-    try {
-      return readFileSync(url);
-    } catch (error) {
-      throw new FileError({
-        where: fileURLToPath(url),
-        problem: `cannot read this file of the page: ${systemReason(error)}`,
-        advice: 'Run `npm run build`.',
-      });
-    }
-  };
-  const text = (name: string): string => new TextDecoder().decode(readBytes(name));
   return {
-    ...{ script: text('page.js'), styles: text('page.css'), engine: text('worker.js') },
+    ...{ script: readTextAsset('page.js'), styles: readTextAsset('page.css'), engine: readTextAsset('worker.js') },
     version: BOUNDLAB_VERSION,
-    reasons: text('reasons.md'),
-    preview: readBytes('preview.png'),
+    reasons: readTextAsset('reasons.md'),
+    preview: readAsset('preview.png'),
   };
 }

@@ -1,19 +1,20 @@
-/** The `survey` command: checks and measures the results of the surveys, and prints their tables. */
+/** The `survey` command: runs the experiments, tests the claims of the surveys' tables, and prints a line for each method. */
 
 import { extname } from 'node:path';
-import { listSurvey, type SurveyResult, selectRows } from '../../api/survey.js';
+import { listSurveyTasks, type SurveyPlan, type SurveyResult } from '../../api/survey.js';
+import { selectRows } from '../../api/surveyTheorems.js';
 import { listTasks, type Shard, selectShard, type WorkPlan } from '../../api/tasks.js';
 import { expectWritable, writeOutput } from '../files.js';
 import { loadWorkspace, NO_INPUTS, type Workspace } from '../loadTheoremFiles.js';
 import { fingerprintOf, ResultFolder, unfinished } from '../results.js';
-import { stderr } from '../streams.js';
-import { surveyPage } from '../surveyPage.js';
+import { stderr, stdout } from '../streams.js';
 import { SurveyReport } from '../surveyReport.js';
 import { formatInterruption, type Interruption, runTasks } from '../taskRunner.js';
 import { EXIT, UsageError } from '../usage.js';
 
 interface Options {
   readonly seed: number;
+  readonly rates?: boolean;
   readonly workers: number;
   readonly shard?: Shard;
   readonly out?: string;
@@ -31,7 +32,7 @@ export async function survey(args: string[], options: Options): Promise<number> 
   const tasks = selectShard(listTasks(plan), shard);
   const waiting = unfinished(tasks, folder, (_, result) => report.addStored(result));
   const pending = new Set(waiting.map(({ id }) => id));
-  const { signal, failure, errors } = await runPending(pending, report, folder, options);
+  const { signal, failure, errors } = await runPending(pending, report, folder, { ...options, rows: plan.rows });
   if (failure) throw failure;
   const status = report.finish();
   for (const error of errors) stderr().write(`${error}\n`);
@@ -40,20 +41,22 @@ export async function survey(args: string[], options: Options): Promise<number> 
     return EXIT[signal];
   }
   if (plot !== undefined) {
-    writeOutput(plot, surveyPage(report.table(), report.entries()));
-    stderr().write(`Wrote ${plot}.\n`);
+    const { surveyPage } = await import('../surveyPage.js');
+    writeOutput(plot, surveyPage(report.table(), report.lines()));
+    (json ? stderr() : stdout()).write(`The report with all figures and theorems is ${plot}\n`);
   }
   return errors.length > 0 ? EXIT.usage : status;
 }
 
-/** Selects the rows and their theorems. Each theorem is one task. */
+/** Selects the rows and their tasks. */
 export async function planSurvey(
   args: readonly string[],
-  { seed }: Pick<Options, 'seed'>,
+  { seed, rates }: Pick<Options, 'seed' | 'rates'>,
 ): Promise<{ workspace: Workspace; plan: WorkPlan & { rows: readonly string[] } }> {
   const rows = selectRows(args);
-  const theorems = [...new Set(listSurvey(rows).map(({ id }) => id))];
-  return { workspace: await loadWorkspace([]), plan: { work: 'survey', seed, level: 'default', theorems, rows } };
+  const theorems = listSurveyTasks(rows);
+  const plan = { work: 'survey', seed, level: 'default', theorems, rows, rates } as const;
+  return { workspace: await loadWorkspace([]), plan };
 }
 
 function expectPage(file: string): void {
@@ -62,12 +65,12 @@ function expectPage(file: string): void {
   expectWritable(file);
 }
 
-/** Runs the pending theorems, and removes each from the set when it is finished. */
+/** Runs the pending tasks, and removes each from the set when it is finished. */
 async function runPending(
   pending: Set<string>,
   report: SurveyReport,
   folder: ResultFolder<SurveyResult> | undefined,
-  { seed, workers, quiet = false }: Options,
+  { rows, seed, rates, workers, quiet = false }: Options & SurveyPlan,
 ): Promise<Interruption & { errors: string[] }> {
   const errors: string[] = [];
   if (pending.size === 0) return { errors };
@@ -76,10 +79,7 @@ async function runPending(
     total: pending.size,
     workers,
     quiet,
-    run(executor, id) {
-      const positions = report.listed.filter((theorem) => theorem.id === id);
-      return executor.survey({ id, inputs: NO_INPUTS, options: { positions, seed } });
-    },
+    run: (executor, id) => executor.survey({ id, inputs: NO_INPUTS, options: { rows, seed, rates } }),
     onOutcome(id, outcome) {
       pending.delete(id);
       if ('value' in outcome) report.add(outcome.value);

@@ -1,24 +1,20 @@
 /** The survey's tables with stored results, as the page, the README and the site show them. */
 
 import stored from '../../../theorems/_data/survey.json' with { type: 'json' };
-import { listSurvey, type SurveyEntry, selectRows, surveyKey } from '../../api/survey.js';
+import { listSurvey, type SurveyEntry, selectRows, surveyKey } from '../../api/surveyTheorems.js';
 import { surveyHtml } from '../../format/surveyHtml.js';
 import { PROVENANCE, type SurveyTable, surveyTable, type TableEntry } from '../../format/surveyTable.js';
 import type { ReportData } from './data.js';
 import type { ReportInput } from './input.js';
-import { withDigits } from './rounded.js';
 import { rateEntries } from './storedRates.js';
 
-type StoredCell = Pick<TableEntry, 'verdict' | 'proved' | 'maxIterations' | 'maxWorkers' | 'vacuous' | 'rate'>;
+type StoredCell = Pick<TableEntry, 'verdict' | 'proved' | 'maxIterations' | 'maxWorkers' | 'vacuous'>;
 
 /** `npm run survey:store` writes them at seed 1, and test/survey.handbook.ts compares them with new runs. */
 export const storedCells = stored as Readonly<Record<string, StoredCell>>;
 
-export function toStoredCell({ verdict, proved, maxIterations, maxWorkers, vacuous, rate }: SurveyEntry): StoredCell {
-  const evidence = { verdict, proved, maxIterations, maxWorkers, vacuous };
-  if (!rate) return evidence;
-  const { variable, fitted, boundSlope, status, caveat } = rate;
-  return { ...evidence, rate: withDigits({ variable, fitted, boundSlope, status, caveat }, 4) };
+export function toStoredCell({ verdict, proved, maxIterations, maxWorkers, vacuous }: SurveyEntry): StoredCell {
+  return { verdict, proved, maxIterations, maxWorkers, vacuous };
 }
 
 /** Combines the current theorem files with stored results. A theorem without one is shown as not run. */

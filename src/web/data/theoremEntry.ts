@@ -32,8 +32,10 @@ import {
   type CounterexampleEntry,
   type ExtremeEntry,
   firstClaim,
+  type MathText,
   type MutantEntry,
   type RefutationEntry,
+  type SourceEntry,
   type TheoremEntry,
   type VerdictEntry,
 } from './data.js';
@@ -62,8 +64,7 @@ export function theoremEntry(
   const { library, verdicts } = input;
   const theorem = library.theorems[id];
   const verdict = verdicts.get(id);
-  const typesetter = new Typesetter(theorem);
-  const { summary, notes, sources, parameters } = theorem;
+  const { summary, notes } = theorem;
   const record = verdict?.tightness;
   const first = firstClaim(theorem.claims);
   const opening = initialFigure(id, first, session, input.seed);
@@ -72,22 +73,11 @@ export function theoremEntry(
     summaryHtml: summary?.includes('$') ? typesetText(summary) : undefined,
     informativeFrom: informativeFromOf(theoremUnderTest(id, theorem, library))?.text,
     about: notes && prose(notes),
-    sources: sources.map((source) => {
-      const { text, short, work } = citation(source, library.works);
-      return { text: prose(text), short: prose(short), link: work && linkOf(work), bibtex: work?.bibtex };
-    }),
+    sources: sourceEntries(theorem, library),
     claims: claimEntries(id, theorem, verdict, input),
     extremes: extremeEntries(theorem, verdict, library),
     assumptions: assumed(library, theorem.assumptions),
-    region: [
-      ...Object.entries(parameters)
-        .filter(([name]) => !isOfFamily(theorem, name))
-        .map(([name, rule]) => mathml(parameterLatex(typesetter.symbol(name), rule, typesetter.formula))),
-      ...(theorem.horizonHypothesis ? [mathml(horizonLatex(theorem.horizonHypothesis, theorem.notation))] : []),
-      ...conditionsBeyondRanges(theorem)
-        .flatMap(conjuncts)
-        .map((condition) => mathml(typesetter.formula(condition))),
-    ],
+    region: regionOf(theorem),
     tightest: record ? { ...testCaseEntry(id, record), ratio: rounded(record.ratio), claim: record.claim } : undefined,
     refutation: refutationEntry(id, theorem, verdict),
     mutants: theorem.mutants.map((mutant, i) => mutantEntry(theorem, mutant, verdict?.mutants[i])),
@@ -97,6 +87,25 @@ export function theoremEntry(
     opening,
     definition: idOf(theorem) === undefined ? statementToJson(theorem) : undefined,
   };
+}
+
+export const sourceEntries = ({ sources }: Theorem, { works }: Library): SourceEntry[] =>
+  sources.map((source) => {
+    const { text, short, work } = citation(source, works);
+    return { text: prose(text), short: prose(short), link: work && linkOf(work), bibtex: work?.bibtex };
+  });
+
+/** Typesets the parameters with their ranges or formulas, and the conditions among them. */
+export function regionOf(theorem: Theorem): MathText[] {
+  const typesetter = new Typesetter(theorem);
+  const formulas = [
+    ...Object.entries(theorem.parameters)
+      .filter(([name]) => !isOfFamily(theorem, name))
+      .map(([name, rule]) => parameterLatex(typesetter.symbol(name), rule, typesetter.formula)),
+    ...(theorem.horizonHypothesis ? [horizonLatex(theorem.horizonHypothesis, theorem.notation)] : []),
+    ...conditionsBeyondRanges(theorem).flatMap(conjuncts).map(typesetter.formula),
+  ];
+  return formulas.map((formula) => mathml(formula));
 }
 
 function horizonLatex([low, high]: readonly [number, number], { horizon } = DEFAULT_NOTATION): string {
@@ -120,7 +129,7 @@ export function claimEntries(
   id: string,
   theorem: Theorem,
   verdict: Verdict | undefined,
-  { library, lean, reasons }: ReportInput,
+  { library, lean, reasons }: Pick<ReportInput, 'library' | 'lean' | 'reasons'>,
 ): ClaimEntry[] {
   const explanation = reasons?.get(id);
   return theorem.claims.map((claim, i) => {

@@ -3,21 +3,31 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import type { SurveyEntry } from '../../../src/api/survey.js';
+import type { SurveyLine } from '../../../src/api/survey.js';
 import { hasChromium, startChromium } from '../../support/browser.js';
 import { boundlab, emptyFolder, jsonLines } from '../boundlab.js';
 
 it('resumes after a shard, marks only its results as stored, and merges them', async () => {
   const folder = emptyFolder();
-  const entries = async (...args: string[]) => jsonLines<SurveyEntry>(await boundlab([...args, '--json'], folder));
-  const command = ['survey', 'pruning', 'early-stopping', '--out', 'results'];
+  const entries = async (...args: string[]) => jsonLines<SurveyLine>(await boundlab([...args, '--json'], folder));
+  const command = ['survey', 'newton', 'early-stopping', '--out', 'results'];
   const shard = await entries(...command, '--shard', '1/2');
   expect((await boundlab(['cluster', 'merge', 'results'], folder)).status).toBe(2);
   const resumed = await entries(...command);
-  const asStored = (entry: SurveyEntry) => ({ ...entry, stored: true });
+  const asStored = (entry: SurveyLine) => ({ ...entry, stored: true });
   expect(resumed.length).toBeGreaterThan(shard.length);
   expect(resumed.filter(({ stored }) => stored)).toEqual(shard.map(asStored));
   expect(await entries('cluster', 'merge', 'results')).toEqual(resumed.map(asStored));
+});
+
+it('prints one line for a method, and the exponents only with --rates', async () => {
+  const plain = await boundlab(['survey', 'newton', '--quiet']);
+  expect(plain.status).toBe(0);
+  expect(plain.stdout).toMatch(/^Newton +✓ .* ○ +○ +○ +○ +·$/m);
+  expect(plain.stdout).toMatch(/^PASS: 4 of 4 claims passed .* 1 of 1 ablation separated/m);
+  expect(plain.stdout).not.toContain('fitted');
+  const withRates = await boundlab(['survey', 'newton', '--rates', '--quiet']);
+  expect(withRates.stdout).toMatch(/newton-local-quadratic +r +1\.99\d +2\.000 +same rate/);
 });
 
 it.each([
@@ -33,7 +43,7 @@ it.each(['2501.14458', 'arXiv:1912.08957'])('is found by a search for %s', async
 });
 
 it.skipIf(!hasChromium('the survey’s report'))(
-  'writes a report that draws a cell’s figure offline, and fits a phone',
+  'writes a report that draws its figure and opens a theorem offline, and fits a phone',
   async () => {
     const file = join(emptyFolder(), 'survey.html');
     expect((await boundlab(['survey', 'newton', '--plot', file, '--workers', '1'])).status).toBe(0);
@@ -41,8 +51,18 @@ it.skipIf(!hasChromium('the survey’s report'))(
     onTestFinished(() => browser.close());
     const page = await browser.newPage({ offline: true, viewport: { width: 375, height: 700 } });
     await page.goto(pathToFileURL(file).href);
-    await page.getByRole('link', { name: 'quadratic' }).click();
-    await page.locator(':target .scatterlayer .point').first().waitFor();
+    await page.getByRole('link', { name: 'Newton', exact: true }).click();
+    await page.locator('#newton .annotation-text', { hasText: 'bound' }).waitFor();
+    await page.getByRole('link', { name: 'quadratic', exact: true }).click();
+    const theorem = await page.locator(':target').textContent();
+    for (const text of [
+      'Lipschitz Hessian',
+      'Theorem 1.2.5',
+      'tested, and not proved',
+      'measured/bound',
+      'boundlab check',
+    ])
+      expect(theorem).toContain(text);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
   },
 );

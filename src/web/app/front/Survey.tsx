@@ -14,9 +14,7 @@ export function Survey({ survey: { provenance, figure }, html = '' }: Props) {
       <div class="opening">
         <div>
           <h1 id="survey">Optimization for deep learning, checked and measured</h1>
-          <p class="lead">
-            Each cell is a theorem. Its bound is tested on generated problems, and compared with a measured rate.
-          </p>
+          <p class="lead">Each cell is a theorem. Its bound is tested on generated problems, or proved.</p>
           <p class="small">
             These are stored results for seed 1; <code>boundlab survey</code> computes them again. {provenance}
           </p>
