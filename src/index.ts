@@ -47,7 +47,7 @@ export {
 export { show, type TheoremDescription } from './api/show.js';
 export type { Iterates, Solver } from './api/solverRuns.js';
 export { type SurveyLine, survey } from './api/survey.js';
-export type { ExperimentCurve, ExperimentEntry, ExperimentResult } from './api/surveyExperiments.js';
+export type { ExperimentCurve, ExperimentEntry, ExperimentResult, NetworkOptions } from './api/surveyExperiments.js';
 export type { SurveyEntry, SurveyOptions, SurveyTheorem } from './api/surveyTheorems.js';
 export {
   type TestProblem,

@@ -1,7 +1,7 @@
 /** Writes the survey's stored results into the README, its picture and the reference. */
 import { readFileSync } from 'node:fs';
 import type { ExperimentResult } from '../../src/api/surveyExperiments.js';
-import { cellHtml, type EntryLink, itemParts } from '../../src/format/surveyHtml.js';
+import { cellHtml, type EntryLink, topicCells } from '../../src/format/surveyHtml.js';
 import {
   type CellItem,
   LEGEND,
@@ -56,7 +56,9 @@ function readmeBlocks({ methods, topics }: SurveyTable, experiments: StoredExper
   const cells = (row: TableRow): string[] => [row.name, findings(row), ...row.cells.map(marks)];
   return [
     markdownTable(['Method', 'Finding', ...SHORT_SETTING_NAMES], methods.map(cells)),
-    markdownTable(['Topic', 'Finding', 'Theorems'], topics.filter(findings).map(cells)),
+    ...topics.map(({ heading, rows }) =>
+      markdownTable([heading, 'Finding', 'Theorems'], rows.filter(findings).map(cells)),
+    ),
     MARK_LEGEND.join('\\\n'),
   ];
 }
@@ -73,15 +75,16 @@ const htmlTable = (header: readonly string[], rows: readonly (readonly string[])
 function referenceBlocks({ methods, topics, notes }: SurveyTable): string[] {
   const link: EntryLink = ({ id }) => `../../theorems/${id}.ts`;
   const methodRows = methods.map(({ name, cells }) => [name, ...cells.map((cell) => cellHtml(cell, link))]);
-  const topicRows = topics.flatMap(({ name, cells: [items] }) => items.map((item) => [name, ...itemParts(item, link)]));
   return [
     '## Methods',
     htmlTable(['Method', ...SETTING_NAMES], methodRows),
     LEGEND.map(([term, meaning]) => `- **${term}**: ${meaning}`).join('\n'),
     '## Notes',
     notes.map((note, i) => `${i + 1}. ${note}`).join('\n'),
-    '## Neural networks',
-    htmlTable(['Topic', 'theorem', 'evidence'], topicRows),
+    ...topics.flatMap(({ heading, rows }) => [
+      `## ${heading}`,
+      htmlTable(['Topic', 'theorem', 'evidence'], topicCells(rows, link)),
+    ]),
   ];
 }
 

@@ -56,6 +56,8 @@ export const OPTION_FIELDS: Readonly<Record<string, Check>> = {
   ignoreAssumptions: flag,
   tight: flag,
   rates: flag,
+  width: (value) => (integer(8)(value) || (value as number) % 8 ? 'a positive multiple of 8' : undefined),
+  depth: integer(4),
   at: either(numbers, callable, 'an object of indices, or a function'),
   problem: record,
   count: integer(0),

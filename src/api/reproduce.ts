@@ -217,11 +217,10 @@ function measureFirst(
     ...{ id, title: theorem.title, demoIndex, demoCount: countRates(theorem), seed },
     claim: theorem.asymptoticClaims.find((order) => order.claim === claim)?.text ?? claimStatement(claim),
   });
-  if (declared?.spec.observe) return { ...header(declared.stated), ...observe(declared, options, control) };
   let firstFailure: Reproduction | undefined;
   for (const claim of claims) {
     try {
-      const measure = declared?.ablation ? separate : demonstrate;
+      const measure = declared?.spec.observe ? observe : declared?.ablation ? separate : demonstrate;
       return { ...header(claim), ...measure(declared ?? planDemo(underTest, claim), options, control) };
     } catch (error) {
       // A formula can leave its domain at the sizes that a plan chooses.
@@ -261,8 +260,8 @@ function observe(demo: Demo, options: ReproduceOptions, control?: Control): Meas
   const report = fractionReporter(control);
   let data: LabeledData | undefined;
   const images = (): LabeledData => (data ??= loadFashionMnist());
-  const { method, controls, comparison } = runUntilDecided(runs, (count) =>
-    observeCurves(demo, images, { seed, runs: count, report }),
+  const { method, controls, comparison } = runUntilDecided({ runs, seed }, (sampling) =>
+    observeCurves(demo, images, { ...sampling, report }),
   );
   const judgment = comparison && testSeparation(demo, comparison, controls[0]);
   const isLogLog = demo.spec.xScale !== 'linear' && demo.spec.yScale !== 'linear';
@@ -280,8 +279,9 @@ function observe(demo: Demo, options: ReproduceOptions, control?: Control): Meas
     controls: controls.map(({ name, points }) =>
       controlOf({ name, points, runs: method.samples[0].length, fitted: isLogLog ? exponentOf(points) : Number.NaN }),
     ),
-    setting: [data && `Measured on ${data.title}: ${method.name}`, demo.spec.note].flatMap((line) => line ?? []),
+    setting: data ? [`Data: ${data.title}`] : [],
     runs: method.samples[0].length,
+    ...(demo.spec.note !== undefined && { note: demo.spec.note }),
   };
 }
 
@@ -291,8 +291,8 @@ function separate(demo: Demo, options: ReproduceOptions, control?: Control): Mea
   const { seed = 1, runs = demo.spec.runs ?? DEFAULT_RUNS } = options;
   expectSeveralRuns(runs);
   const report = fractionReporter(control);
-  const { sweep, comparison } = runUntilDecided(runs, (count) => {
-    const sweep = new Sweep(demo, { seed, runs: count, report });
+  const { sweep, comparison } = runUntilDecided({ runs, seed }, (sampling) => {
+    const sweep = new Sweep(demo, { ...sampling, report });
     const samples = sweep.first(demo.values.length);
     const initial = demo.underTest.theorem.method && demo.swept === 'k' ? sweep.initialValue() : undefined;
     return { sweep, comparison: compareWithBound(demo, samples, sweep.statistic(), initial) };

@@ -1,6 +1,7 @@
 /** Runs the experiments of the survey, each of which shows what one method is for. */
 
 import { experiments } from '../../theorems/_experiments/index.js';
+import { networkExperiments } from '../../theorems/_experiments/networks/index.js';
 import { METHODS, type SurveyMethod, type SurveyTopic } from '../simulation/surveyPosition.js';
 import type { ExperimentRun, SurveyExperiment } from '../theorem/surveyExperiment.js';
 import type { Control } from './control.js';
@@ -30,9 +31,19 @@ export type ExperimentEntry = ({ readonly method: SurveyMethod } | { readonly to
   readonly stored?: true;
 };
 
+/** The sizes of the networks in the experiments. */
+export interface NetworkOptions {
+  /** The hidden units of the trained classifier, a multiple of 8. The other widths are multiples of it. Default 64. */
+  readonly width?: number;
+  /** The layers of the deepest random network, at least 4. Default 32. */
+  readonly depth?: number;
+}
+
 /** Lists the experiments of some rows. It runs nothing. */
-export const listExperiments = (rows: readonly string[]): SurveyExperiment[] =>
-  rows.flatMap((row) => experiments.filter((experiment) => experiment.row === row));
+export function listExperiments(rows: readonly string[], sizes: NetworkOptions = {}): SurveyExperiment[] {
+  const all = [...experiments, ...networkExperiments(sizes)];
+  return rows.flatMap((row) => all.filter((experiment) => experiment.row === row));
+}
 
 export function runExperiment(experiment: SurveyExperiment, seed: number, control?: Control): ExperimentEntry {
   const { row, headline, ablation, caveat, retuning } = experiment;

@@ -13,6 +13,7 @@ import { type Control, reporter } from './control.js';
 import { engines } from './engines.js';
 import { library } from './handbook.js';
 import { type Reproduction, reproduceClaim } from './reproduce.js';
+import type { NetworkOptions } from './surveyExperiments.js';
 import { verdictStatus } from './verdictStatus.js';
 
 /** A theorem at its position in the tables, with what its file says. */
@@ -142,7 +143,7 @@ export function testClaims(id: string, theorem: Theorem, seed: number, control?:
 }
 
 /** The options of {@link survey}. */
-export interface SurveyOptions {
+export interface SurveyOptions extends NetworkOptions {
   /** The seed of the tests and of the noise. Default 1. */
   readonly seed?: number;
   /** Also fits the exponent of each cell, as `reproduce` does. This takes about three times as long. Default false. */

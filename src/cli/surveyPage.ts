@@ -85,7 +85,7 @@ function overviewHtml(experiments: readonly ExperimentEntry[]): string {
 export function surveyPage(table: SurveyTable, results: readonly SurveyLine[]): string {
   const handbook = { library, reasons: reasonsIn(readTextAsset('reasons.md')) };
   const experiments = results.filter((line) => 'experiment' in line);
-  const sections = [...table.methods, ...table.topics].map((row) => {
+  const sections = [...table.methods, ...table.topics.flatMap(({ rows }) => rows)].map((row) => {
     const inRow = experiments.filter((entry) => rowOf(entry) === row.key);
     return sectionHtml(row, inRow, handbook);
   });

@@ -13,6 +13,8 @@ import {
 /** Returns the address to which a theorem in a cell links, if it has one. */
 export type EntryLink = (entry: TableEntry) => string | undefined;
 
+const nameOf = ({ name }: TableRow): string => name;
+
 /** Returns the two parts of an item as inline HTML: its heading and its evidence. */
 export function itemParts({ entry, heading, notes, evidence, warnings }: CellItem, link: EntryLink): string[] {
   const address = entry && link(entry);
@@ -30,6 +32,10 @@ export const cellHtml = (cell: readonly CellItem[], link: EntryLink): string =>
     .flatMap((item) => itemParts(item, link))
     .filter(Boolean)
     .join('<br>');
+
+/** Returns the cells of a table of topics as inline HTML, with one row for each theorem. */
+export const topicCells = (rows: readonly TableRow[], link: EntryLink, heading = nameOf): string[][] =>
+  rows.flatMap((row) => row.cells[0].map((item) => [heading(row), ...itemParts(item, link)]));
 
 function tableHtml(label: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return '';
@@ -51,23 +57,20 @@ const STYLE = `
 .survey-table i, .survey-notes { color: var(--muted); font-size: 0.85rem; }`;
 
 /**
- * Returns both tables with their legend, their notes and their style.
+ * Returns the tables with their legend, their notes and their style.
  *
  * @param heading - Returns the first cell of a row as HTML.
  */
-export function surveyHtml(
-  { methods, topics, notes }: SurveyTable,
-  link: EntryLink,
-  heading = ({ name }: TableRow): string => name,
-): string {
+export function surveyHtml({ methods, topics, notes }: SurveyTable, link: EntryLink, heading = nameOf): string {
   const methodRows = methods.map((row) => [heading(row), ...row.cells.map((cell) => cellHtml(cell, link))]);
-  const topicRows = topics.flatMap((row) => row.cells[0].map((item) => [heading(row), ...itemParts(item, link)]));
   const noteTexts = notes.map((note, i) => `[${i + 1}]&nbsp;${escaped(note)}`);
   return [
     `<style>${STYLE}</style>`,
     tableHtml('Methods by setting', ['Method', ...SETTING_NAMES], methodRows),
     `<p class="survey-notes">${LEGEND.map(([term, meaning]) => `<b>${term}</b>: ${meaning}`).join('<br>')}</p>`,
-    tableHtml('Results on neural networks', ['Topic', 'theorem', 'evidence'], topicRows),
+    ...topics.map((table) =>
+      tableHtml(table.heading, [table.heading, 'theorem', 'evidence'], topicCells(table.rows, link, heading)),
+    ),
     notes.length > 0 ? `<details class="survey-notes"><summary>Notes</summary>${noteTexts.join('<br>')}</details>` : '',
   ].join('\n');
 }

@@ -2,7 +2,14 @@
 
 import type { Reproduction } from '../api/reproduce.js';
 import { ratesOf, rowOf, type SurveyEntry, type SurveyTheorem } from '../api/surveyTheorems.js';
-import { METHODS, type MethodPosition, SETTINGS, type SurveySetting, TOPICS } from '../simulation/surveyPosition.js';
+import {
+  METHODS,
+  type MethodPosition,
+  NETWORK_TOPICS,
+  SETTINGS,
+  type SurveySetting,
+  TRAINING_TOPICS,
+} from '../simulation/surveyPosition.js';
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
 export type TableEntry = SurveyTheorem & Partial<Omit<SurveyEntry, keyof SurveyTheorem>>;
@@ -29,7 +36,8 @@ export interface TableRow {
 
 export interface SurveyTable {
   readonly methods: readonly TableRow[];
-  readonly topics: readonly TableRow[];
+  /** The tables of topics that have a row. */
+  readonly topics: readonly { readonly heading: string; readonly rows: readonly TableRow[] }[];
   readonly notes: readonly string[];
 }
 
@@ -46,7 +54,7 @@ export const SHORT_SETTING_NAMES: readonly string[] = ['SC', 'C', 'PL', 'NC', 'G
 
 /** The legend of the compact tables, in three lines. */
 export const MARK_LEGEND: readonly string[] = [
-  `${EXPERIMENT_MARKS.separated} the method satisfies a bound that its ablation exceeds; ${EXPERIMENT_MARKS.measured} an observation without an ablation.`,
+  `${EXPERIMENT_MARKS.separated} the method satisfies a bound that its ablation exceeds; ${EXPERIMENT_MARKS.measured} an observation, which shows no such bound.`,
   'SC strongly convex, C convex, PL Polyak-Łojasiewicz, NC non-convex, Gen generalization.',
   `${MARKS.proved} proved, ${MARKS.tested} tested, ${MARKS.vacuous} tested, but a method at rest passes too (vacuous), ${MARKS.none} no theorem.`,
 ];
@@ -108,12 +116,15 @@ export function surveyTable(rows: readonly string[], entries: readonly TableEntr
       return describeCell(inCell, cite);
     }),
   }));
-  const topics = selected(TOPICS).map(([row, name]) => ({
-    key: row,
-    name,
-    cells: [inRow(row).map((entry) => describeEntry(entry, cite))],
+  const topics = Object.entries({ Networks: NETWORK_TOPICS, Training: TRAINING_TOPICS }).map(([heading, names]) => ({
+    heading,
+    rows: selected(names).map(([key, name]) => ({
+      key,
+      name,
+      cells: [inRow(key).map((entry) => describeEntry(entry, cite))],
+    })),
   }));
-  return { methods, topics, notes };
+  return { methods, topics: topics.filter((table) => table.rows.length > 0), notes };
 }
 
 function describeCell(entries: readonly TableEntry[], cite: Cite): CellItem[] {

@@ -17,7 +17,7 @@ import {
 import { bold, columns, wrapped } from './table.js';
 
 const METHOD_WIDTHS = [16, 63, 4, 4, 4, 4, 4];
-const TOPIC_WIDTHS = [20, 75, 5];
+const TOPIC_WIDTHS = [20, 74, 5];
 
 const line = (cells: readonly string[], widths: readonly number[]): string =>
   cells
@@ -56,18 +56,17 @@ function topicLines(row: TableRow, experiments: readonly ExperimentEntry[]): str
 export function formatSurveyRows({ methods, topics }: SurveyTable, experiments: readonly ExperimentEntry[]): string[] {
   const withHeader = (rows: readonly string[][], header: string): string[] =>
     rows.map((lines, i) => [...(i === 0 ? [header] : []), ...lines].join('\n'));
-  const methodHeader = bold(line(['method', '  finding', ...SHORT_SETTING_NAMES], METHOD_WIDTHS));
-  const topicHeader = bold(line(['topic', '  finding', 'tests'], TOPIC_WIDTHS));
-  return [
-    ...withHeader(
-      methods.map((row) => methodLines(row, experiments)),
-      methodHeader,
-    ),
-    ...withHeader(
-      topics.map((row) => topicLines(row, experiments)),
-      methods.length > 0 ? `\n${topicHeader}` : topicHeader,
-    ),
+  const methodRows = methods.map((row) => methodLines(row, experiments));
+  const tables = [
+    withHeader(methodRows, bold(line(['Methods', '  finding', ...SHORT_SETTING_NAMES], METHOD_WIDTHS))),
+    ...topics.map(({ heading, rows }) => {
+      const topicRows = rows.map((row) => topicLines(row, experiments));
+      return withHeader(topicRows, bold(line([heading, '  finding', 'tests'], TOPIC_WIDTHS)));
+    }),
   ];
+  return tables
+    .filter((rows) => rows.length > 0)
+    .flatMap(([first, ...others], i) => [i > 0 ? `\n${first}` : first, ...others]);
 }
 
 const isTheorem = (result: SurveyLine): result is SurveyEntry => !('experiment' in result);

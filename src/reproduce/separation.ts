@@ -7,13 +7,16 @@ import { CURVE_RESOLUTION } from '../simulation/tolerances.js';
 import type { Demo } from './definition.js';
 import { exceedsBound, type Point, type Samples, type Statistic, standardError, summarize } from './fit.js';
 import { inconclusive, type Judgment, short } from './rules.js';
+import type { SweepOptions } from './sweep.js';
+
+type Sampling = Pick<SweepOptions, 'runs' | 'seed'>;
 
 /** The ablation must end at this multiple of the bound. */
 const CLEAR_FACTOR = 1.5;
 /** A mean may be this many standard errors above its bound. */
 const STANDARD_ERRORS = 3;
-/** An undecided mean is measured once more, with this many times the runs. */
-const MORE_RUNS = 4;
+/** A statistic that fails is measured once more, with this many times the runs and a seed that is larger by this much. */
+const [MORE_RUNS, SEED_OFFSET] = [4, 2 ** 30];
 
 /** The comparison of a method with its bound at all points of a sweep. */
 export interface BoundComparison {
@@ -22,7 +25,7 @@ export interface BoundComparison {
   readonly resolution: number;
   /** Set unless the bound holds at every point. */
   readonly objection?: Judgment;
-  /** Whether more runs could settle the objection. */
+  /** Whether the objection could be a sampling error. */
   readonly needsMoreRuns?: boolean;
 }
 
@@ -47,7 +50,8 @@ export function compareWithBound(
   const exceeded = findPoint((runs) => exceedsBound(runs, statistic));
   if (exceeded >= 0) {
     const reason = `${at(exceeded)} the measured value is ${values(exceeded)}; boundlab check searches for a counterexample`;
-    return { points, resolution, objection: { status: 'bound exceeded', reason } };
+    const needsMoreRuns = statistic.kind !== 'every-run' && samples[0].length > 1;
+    return { points, resolution, objection: { status: 'bound exceeded', reason }, needsMoreRuns };
   }
   const missing = points.findIndex(({ measured, bound }) => !Number.isFinite(measured) || !Number.isFinite(bound));
   if (missing >= 0)
@@ -77,13 +81,16 @@ function isSuspect(runs: Samples, statistic: Statistic): boolean {
   return isLarge || excess > STANDARD_ERRORS * standardError(runs);
 }
 
-/** Measures with the given number of runs, and once more with more runs if a mean is undecided. */
+/**
+ * Measures with the given runs. If a statistic fails, fresh runs decide, because Student's test raises far more false
+ * alarms than its level says when the values are skewed.
+ */
 export function runUntilDecided<Result extends { readonly comparison?: BoundComparison }>(
-  runs: number,
-  measure: (runs: number) => Result,
+  { runs, seed }: Sampling,
+  measure: (sampling: Sampling) => Result,
 ): Result {
-  const result = measure(runs);
-  return result.comparison?.needsMoreRuns ? measure(MORE_RUNS * runs) : result;
+  const result = measure({ runs, seed });
+  return result.comparison?.needsMoreRuns ? measure({ runs: MORE_RUNS * runs, seed: seed + SEED_OFFSET }) : result;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** The rows and columns of the survey's two tables, and the position that a theorem takes in them. */
+/** The rows and columns of the survey's tables, and the position that a theorem takes in them. */
 
 /** The rows of the table of methods: the key for files and the command line, and the name that is shown. */
 export const METHODS = {
@@ -34,9 +34,8 @@ export const SETTINGS = {
   generalization: 'generalization',
 } as const;
 
-/** The rows of the table of results on neural networks. */
-export const TOPICS = {
-  generalization: 'Generalization',
+/** The rows on neural networks. */
+export const NETWORK_TOPICS = {
   'vanishing-gradients': 'Vanishing gradients',
   initialization: 'Initialization',
   normalization: 'Normalization',
@@ -44,14 +43,21 @@ export const TOPICS = {
   landscape: 'Local minima',
   'mode-connectivity': 'Mode connectivity',
   flatness: 'Flatness',
-  'batch-size': 'Batch size',
-  schedules: 'Schedules',
-  'early-stopping': 'Early stopping',
   pruning: 'Pruning',
   'lottery-tickets': 'Lottery tickets',
   quantization: 'Quantization',
   distillation: 'Distillation',
 } as const;
+
+/** The rows on training, whose results are about convex or linear models. */
+export const TRAINING_TOPICS = {
+  generalization: 'Generalization',
+  'batch-size': 'Batch size',
+  schedules: 'Schedules',
+  'early-stopping': 'Early stopping',
+} as const;
+
+export const TOPICS = { ...NETWORK_TOPICS, ...TRAINING_TOPICS };
 
 export type SurveyMethod = keyof typeof METHODS;
 export type SurveySetting = keyof typeof SETTINGS;
@@ -77,7 +83,7 @@ export interface MethodPosition {
   readonly partial?: true;
 }
 
-/** A row of the table of results on neural networks. */
+/** A row on neural networks or on training. */
 export interface TopicPosition extends Pick<MethodPosition, 'claim' | 'after' | 'note'> {
   readonly topic: SurveyTopic;
 }

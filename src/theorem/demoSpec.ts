@@ -17,6 +17,13 @@ export interface ObservationContext {
   readonly kernels: Kernels;
   /** Evaluates the right side of the claim. The keys are its symbols and quantities as printed, such as `n` or `tr(D)`. */
   readonly bound: (values: Readonly<Record<string, number>>) => number;
+  /** Ends the observation as inconclusive unless a hypothesis holds, which the text describes. */
+  readonly assume: (holds: boolean, hypothesis: string) => void;
+  /**
+   * Computes a value, such as a trained network, once for all observations with the same seed and number of the run.
+   * The name must determine it, and it must not be in the memory of `kernels`.
+   */
+  readonly shared: <Value>(name: string, compute: (random: Stream) => Value) => Value;
 }
 
 /** The scale of an axis of a figure. */

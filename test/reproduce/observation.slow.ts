@@ -1,9 +1,8 @@
-/** Tests demonstrations with the field `observe`, and compares those of the handbook with the theory. */
+/** Tests demonstrations with the field `observe`. */
 import { describe, expect, it } from 'vitest';
 import { reproduce } from '../../src/api/reproduce.js';
 import { theorem } from '../../src/index.js';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
-import { storedRates } from '../../src/web/data/storedRates.js';
 
 const observed = (demo: Partial<DemoSpec>) =>
   theorem({ parameters: { a: '[0, 1]' }, claim: 'a + a = 2*a', demo: { sweep: { m: [1, 1000] }, points: 4, ...demo } });
@@ -28,16 +27,4 @@ describe('an observation', () => {
     expect(() => reproduce(observed({ observe, against: 'a' }))).toThrow(/cannot be combined/);
     expect(() => reproduce(observed({ observe }), { data: 'fashion-mnist' })).toThrow(/its own data/);
   });
-});
-
-// test/rates.handbook.ts compares the stored figures with new runs.
-it.each([
-  ['networks/init-he-forward-variance', 0],
-  ['networks/init-xavier-linear-forward-backward', 0],
-  ['networks/normalization-scale-invariance-norm-growth', -1],
-  ['networks/ntk-two-layer-lazy-training', -0.5],
-])('stores a figure of %s with the predicted slope %d, which its control lacks', (id, slope) => {
-  const { fitted, controls } = storedRates.find((rate) => rate.id === id)!;
-  expect(Math.abs(fitted! - slope)).toBeLessThan(0.1);
-  expect(Math.abs(controls[0].fitted! - slope)).toBeGreaterThan(0.4);
 });

@@ -75,6 +75,7 @@ export default theorem({
     'balanced layers.',
   source: 'arora2019linear, Theorem 1',
   tier: 'core',
+  survey: { topic: 'landscape', after: 'arora2019linear' },
 
   experiment: network,
   symbols: {

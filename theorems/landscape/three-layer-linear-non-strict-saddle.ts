@@ -10,6 +10,7 @@ export default theorem({
     'forms of the corollary of the source, for whitened data.',
   source: 'kawaguchi2016, Corollary 2.4',
   tier: 'core',
+  survey: { topic: 'landscape', after: 'kawaguchi2016' },
 
   parameters: {
     d: '1..inf',

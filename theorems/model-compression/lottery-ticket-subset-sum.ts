@@ -35,6 +35,7 @@ export default theorem({
   notes: 'The sources leave the constant of the logarithm open. The one here is about three times what the tests need.',
   source: ['lueker1998', 'pensia2020'],
   tier: 'core',
+  survey: { topic: 'lottery-tickets', after: 'lueker1998' },
 
   experiment: sampling,
   parameters: { eps: '(0, 0.25]', delta: '(0, 1)' },

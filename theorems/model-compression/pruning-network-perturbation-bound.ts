@@ -11,11 +11,15 @@ export default theorem({
   source: 'neyshabur2018, Lemma 2',
   survey: { topic: 'pruning', after: 'neyshabur2018' },
 
-  parameters: { k: '1..inf', x: '(-inf, inf)^3', w: '(-inf, inf)^(k x 9)', u: '(-inf, inf)^(k x 9)' },
-  testRanges: { k: '1..4', x: '[-3, 3]^3', w: '[-2, 2]^(k x 9)', u: '[-1, 1]^(k x 9)' },
+  parameters: {
+    k: '1..inf',
+    d: '1..inf',
+    x: '(-inf, inf)^d',
+    W: '(-inf, inf)^(k x d x d)',
+    U: '(-inf, inf)^(k x d x d)',
+  },
+  testRanges: { k: '1..4', d: '1..3', x: '[-3, 3]^d', W: '[-2, 2]^(k x d x d)', U: '[-1, 1]^(k x d x d)' },
   where: {
-    'W_{l,i<=3,j<=3}': 'w_{l,3*(i - 1)+j}',
-    'U_{l,i<=3,j<=3}': 'u_{l,3*(i - 1)+j}',
     'phi(v)': 'max(v, 0)',
     y_1: 'W_1*x',
     'y_{l+1}': 'W_{l+1}*phi(y_l)',
@@ -24,11 +28,10 @@ export default theorem({
   },
   symbols: {
     k: 'number of layers',
+    d: 'largest width; narrower layers are padded with zeros',
     x: 'the input',
     W: 'matrices of the layers',
-    w: 'entries of the matrices',
     U: 'perturbations of the matrices',
-    u: 'entries of the perturbations',
     phi: '$\\phi$ ReLU',
     y: 'outputs of the layers',
     z: 'outputs of the perturbed layers',
@@ -45,7 +48,7 @@ export default theorem({
   },
   without: {
     'no biases': {
-      where: { 'phi(v)': 'max(v + 5*1_3, 0)' },
+      where: { 'phi(v)': 'max(v + 5*1_d, 0)' },
       reason: 'with biases, the activations are not bounded by a multiple of the input norm',
     },
     '1-Lipschitz activations': {
@@ -59,7 +62,7 @@ export default theorem({
 function chain(k: number, share: number) {
   return on({
     x: [1, 2, 0],
-    w: tabulate(k, () => identityMatrix(3).flat()),
-    u: tabulate(k, () => diagonal([share, share, share]).flat()),
+    W: tabulate(k, () => identityMatrix(3)),
+    U: tabulate(k, () => diagonal([share, share, share])),
   });
 }

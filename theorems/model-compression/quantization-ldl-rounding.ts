@@ -16,6 +16,7 @@ export default theorem({
     'and for strongly correlated inputs tr(D) can be far below tr(H). The random weights are independent and uniform ' +
     'on N equally spaced points between two integers. As N grows, this tends to the uniform distribution of the source.',
   source: 'chee2023, Theorem 1 and Lemma 3',
+  survey: { topic: 'quantization' },
 
   parameters: { n: '1..inf', w: '(-inf, inf)^n', N: '2..inf', c: '(0, inf)^n', A: '(-inf, inf)^(n x n)' },
   testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },

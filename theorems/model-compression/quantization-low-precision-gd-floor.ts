@@ -30,7 +30,7 @@ export default theorem({
     'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
     'however far that is from the minimizer.',
   source: 'li2017',
-  survey: { topic: 'quantization' },
+  survey: { topic: 'quantization', after: 'li2017' },
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   experiment: rounded,
@@ -44,7 +44,8 @@ export default theorem({
     excess: '$\\mathbb{E}[\\frac{1}{k} \\sum_{j < k} f(x_j)] - f^\\star$ mean gap of the first k points [F]',
   },
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
-  standing: 'conjectured',
+  standing:
+    'derived: From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
 
   testRanges: { T: '1..6' },
   tightness: { 0.98: between() },

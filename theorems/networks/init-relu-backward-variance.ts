@@ -11,6 +11,7 @@ export default theorem({
     'that weights and gradients are independent; the identity holds without that assumption.',
   source: 'he2015, Section 2.2',
   tier: 'core',
+  survey: { topic: 'initialization', after: 'he2015', note: 'stated for at most three layers of three units' },
 
   parameters: { N: '1..3', w: '[0.6, 3.4]^4', x: '(-inf, inf)^3', a: '(0, inf)^(3 x 3 x 3)', sigma: '(0, inf)' },
   where: {

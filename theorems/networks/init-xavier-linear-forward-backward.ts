@@ -1,5 +1,4 @@
 import { on, theorem } from 'boundlab';
-import { signalByDepth } from './onImages.js';
 
 export default theorem({
   title: 'Glorot (Xavier) initialization',
@@ -54,18 +53,6 @@ export default theorem({
   },
 
   testRanges: { n: '1..3', m: '1..3', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
-  demo: {
-    observe: (depths, context) => ({
-      'Xavier initialization': signalByDepth(depths, 'linear', (fanIn, fanOut) => 2 / (fanIn + fanOut), context),
-      'variance 1/(3 fan-in)': signalByDepth(depths, 'linear', (fanIn) => 1 / (3 * fanIn), context),
-    }),
-    sweep: { depth: [1, 20] },
-    points: 9,
-    xLabel: 'depth',
-    runs: 2,
-    yLabel: 'mean squared activation / input',
-    note: 'Linear layers of 256 units. The theorem predicts a constant for Xavier, and otherwise a factor 1/3 per layer.',
-  },
 });
 
 function two() {

@@ -1,6 +1,5 @@
 import { on, theorem } from 'boundlab';
 import { guardedLinearUnits, normalizedLinearUnits } from 'boundlab/scenarios';
-import { gradientByScale } from './onImages.js';
 
 export default theorem({
   title: 'Scale invariance under normalization: gradients and norm growth',
@@ -65,17 +64,6 @@ export default theorem({
   },
 
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
-  demo: {
-    claim: 'lengths',
-    observe: (factors, context) => ({
-      'with batch normalization': gradientByScale(factors, true, context),
-      'without normalization': gradientByScale(factors, false, context),
-    }),
-    sweep: { c: [0.01, 100] },
-    xLabel: 'c (factor of the first layer)',
-    yLabel: 'gradient norm of the first layer',
-    note: 'A random classifier with 256 ReLU units, on batches of 64 images. The theorem predicts the slope -1.',
-  },
 });
 
 function data() {

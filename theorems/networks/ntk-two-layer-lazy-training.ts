@@ -1,6 +1,5 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
-import { movementByWidth } from './onImages.js';
 
 export default theorem({
   title: 'Lazy training of two-layer networks: linear convergence',
@@ -90,21 +89,6 @@ export default theorem({
     S: '[-1.5, 1.5]^(p x d)',
   },
   examples: two(),
-  demo: {
-    claim: 'lazy',
-    observe: (widths, context) => ({
-      'output scaled by 1/√m': movementByWidth(widths, (m) => 1 / Math.sqrt(m), context),
-      'output scaled by 1/m': movementByWidth(widths, (m) => 1 / m, context),
-    }),
-    sweep: { m: [32, 3200] },
-    points: 5,
-    runs: 2,
-    xLabel: 'm (hidden units)',
-    yLabel: 'root mean square movement of a unit',
-    note:
-      'Outside the hypotheses: independent ReLU units, at widths far below those that the theorem requires. ' +
-      'They take 50 gradient steps on 24 images. The bound has the slope -1/2.',
-  },
 });
 
 function one(y: number, q: number) {

@@ -8,6 +8,7 @@ export default theorem({
   title: 'Vanishing gradients of sigmoid networks',
   summary: 'The Jacobian of a sigmoid network has a norm of at most $\\prod_l \\|W_l\\|/4$',
   source: 'bengio1994',
+  survey: { topic: 'vanishing-gradients', after: 'bengio1994' },
 
   parameters: { N: '1..inf', d: '1..inf', x: '(-inf, inf)^d', W: '(-inf, inf)^(N x d x d)', b: '(-inf, inf)^(N x d)' },
   testRanges: { N: '1..6', d: '1..3', x: '[-2, 2]^d', W: '[-4, 4]^(N x d x d)', b: '[-2, 2]^(N x d)' },

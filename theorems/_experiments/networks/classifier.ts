@@ -1,0 +1,127 @@
+/** Trains and evaluates ReLU classifiers on Fashion-MNIST. */
+import { activations, mean, type Rows, randomWeights, sum, tabulate } from 'boundlab/math';
+import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
+import { type Matrix, Network, outputsOf, type Vector } from './network.js';
+
+/** The sizes that a reader may change. The other widths are multiples of `width`. */
+export interface NetworkSize {
+  /** The number of hidden units of the trained classifier, a multiple of 8. Default 64. */
+  readonly width: number;
+  /** The number of layers of the deepest random network. Default 32. */
+  readonly depth: number;
+}
+
+type Stream = ObservationContext['random'];
+
+const TRAINING_IMAGES = 8000;
+const FIRST_TEST_IMAGE = 9000;
+
+export const RELU = { hidden: activations.relu };
+
+export const testImages = ({ data }: ObservationContext): Matrix => data.rows.slice(FIRST_TEST_IMAGE);
+
+export const toRows = (matrix: Matrix): number[][] => matrix.map((row) => [...row]);
+
+export function toUnitVector(vector: Vector): Vector {
+  const length = Math.hypot(...vector);
+  return vector.map((entry) => entry / length);
+}
+
+/** Draws the weights of a classifier with He's variance, and half of it in the output layer. */
+export function initialWeights(hidden: readonly number[], random: Stream, { data }: ObservationContext): Rows[] {
+  const widths = [data.rows[0].length, ...hidden];
+  return [
+    ...randomWeights(widths, random, { variance: (fanIn) => 2 / fanIn }),
+    ...randomWeights([widths.at(-1)!, data.classes], random, { variance: (fanIn) => 1 / fanIn }),
+  ];
+}
+
+export function softmax(logits: Vector, temperature = 1): number[] {
+  const largest = logits.reduce((a, b) => Math.max(a, b));
+  const weights = tabulate(logits.length, (c) => Math.exp((logits[c] - largest) / temperature));
+  const total = sum(weights);
+  return weights.map((weight) => weight / total);
+}
+
+export const oneHot = (label: number, classes: number): number[] => tabulate(classes, (c) => Number(c === label));
+
+interface Training {
+  readonly random: Stream;
+  readonly steps?: number;
+  readonly batchSize?: number;
+  /** The step size of each layer. Default: it falls linearly from 1 to 0. */
+  readonly stepSizes?: readonly number[];
+  /** The class probabilities of the first images, on which the network is then trained. Default: 8,000 true labels. */
+  readonly targets?: Rows;
+  readonly temperature?: number;
+  /** Drops each hidden unit with probability 1/2, and doubles the others. */
+  readonly hasDropout?: boolean;
+  /** The factor, 0 or 1, of each weight of the first layer. */
+  readonly mask?: Matrix;
+}
+
+/** Minimizes the cross-entropy by SGD, and changes the network in place. */
+export function train(network: Network, training: Training, { data }: ObservationContext): Network {
+  const { random, steps = 1000, batchSize = 16, targets, temperature = 1, mask } = training;
+  const dropout = training.hasDropout ? () => 1 + random.sign() : undefined;
+  for (let k = 0; k < steps; k++) {
+    if (mask) applyMask(network.layers[0], mask);
+    const batch = tabulate(batchSize, () => random.index(targets?.length ?? TRAINING_IMAGES));
+    const images = batch.map((i) => data.rows[i]);
+    const pass = network.forward(images, dropout);
+    // The loss is multiplied by the squared temperature, which keeps the size of its gradient.
+    const errors = outputsOf(pass).map((logits, b) => {
+      const target = targets?.[batch[b]] ?? oneHot(data.labels[batch[b]], data.classes);
+      return softmax(logits, temperature).map((p, c) => ((p - target[c]) * temperature) / batchSize);
+    });
+    network.descend(pass, errors, training.stepSizes ?? network.layers.map(() => 1 - k / steps));
+  }
+  if (mask) applyMask(network.layers[0], mask);
+  return network;
+}
+
+export function applyMask(layer: Matrix, mask: Matrix): void {
+  for (const [j, row] of layer.entries()) {
+    const factors = mask[j];
+    for (let i = 0; i < row.length; i++) row[i] *= factors[i];
+  }
+}
+
+/** Returns the mask that keeps a fraction of the weights, those of the largest magnitude. */
+export function magnitudeMask(layer: Matrix, kept: number): Matrix {
+  const magnitudes = Float64Array.from(toRows(layer).flat(), Math.abs).sort();
+  const threshold = magnitudes[Math.round((1 - kept) * magnitudes.length)];
+  return layer.map((row) => row.map((weight) => Number(Math.abs(weight) >= threshold)));
+}
+
+export const randomMask = (layer: Matrix, kept: number, random: Stream): Matrix =>
+  layer.map((row) => row.map(() => Number(random.uniform() < kept)));
+
+/** Returns a classifier with one hidden layer, and its initial weights. It is trained once for all experiments of a run. */
+export function trainedClassifier(width: number, context: ObservationContext): { start: Rows[]; network: Network } {
+  const { start, trained } = context.shared(`classifier of width ${width}`, (random) => {
+    const start = initialWeights([width], random, context);
+    const { layers } = train(new Network(start, RELU, context.kernels), { random }, context);
+    return { start, trained: layers.map(toRows) };
+  });
+  return { start, network: new Network(trained, RELU, context.kernels) };
+}
+
+/** A network that has diverged predicts no class, which gives -1. */
+export const predictions = (network: Network, images: Matrix): number[] =>
+  outputsOf(network.forward(images)).map((logits) => logits.indexOf(Math.max(...logits)));
+
+/** Returns the percentage of the 1,000 test images whose predicted class differs from the given one. Default: their labels. */
+export function testError(network: Network, context: ObservationContext, expected?: readonly number[]): number {
+  const labelOf = (i: number): number => expected?.[i] ?? context.data.labels[FIRST_TEST_IMAGE + i];
+  return 100 * mean(predictions(network, testImages(context)).map((label, i) => Number(label !== labelOf(i))));
+}
+
+/** Evaluates the images one by one, which needs little memory. */
+export function testLoss(network: Network, context: ObservationContext): number {
+  const losses = testImages(context).map((image, i) => {
+    const [logits] = outputsOf(network.forward([image]));
+    return -Math.log(softmax(logits)[context.data.labels[FIRST_TEST_IMAGE + i]]);
+  });
+  return mean(losses);
+}
