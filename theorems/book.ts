@@ -512,6 +512,8 @@ export const book: ReadingOrder = {
       'Does noise lead to flatter minima?': [
         'sharpness/label-noise-balancing',
         'sharpness/noise-injection-hessian-trace',
+        'sharpness/lpf-sgd-valley',
+        'sharpness/smoothout-valley',
         'regularization/implicit-sgd-regularization-epoch',
       ],
       'Does sharpness-aware minimization converge?': [
@@ -523,7 +525,7 @@ export const book: ReadingOrder = {
         'sharpness/sam-minibatch-pl',
         'sharpness/sam-convex',
       ],
-      'Where does it settle?': ['sharpness/sam-bouncing-quadratic'],
+      'Where does it settle?': ['sharpness/sam-bouncing-quadratic', 'sharpness/sam-valley'],
       'What does averaging over noise do to a loss?': [
         'sharpness/gaussian-smoothing-value',
         'sharpness/gaussian-smoothing-nonsmooth',

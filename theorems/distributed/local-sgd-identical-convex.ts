@@ -51,6 +51,15 @@ export default theorem({
         'D^2/(4*eta*k) + eta*sigma2/(2*M) + drift': 'half of the first term',
         'D^2/(2*eta*k) + eta*sigma2/(4*M) + drift': 'half of the noise',
       },
+      without: {
+        synchronization: {
+          method: ['i = 1..M', 'x_i+ = x_i - eta*g_i(x_i)', 'x+ = mean_i x_i+'],
+          counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
+            ...{ eta: '0.25/L', M: 20, H: 1, T: 100 },
+          }),
+          reason: 'noise moves every worker to the flat side, and their mean keeps this bias',
+        },
+      },
     },
   },
 

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
-import { rows, sum, tabulate } from 'boundlab/math';
+import { rows } from 'boundlab/math';
 import { linearLosses } from 'boundlab/scenarios';
 import { gapDemo } from './gapDemo.js';
-import { mixedSgd, nodes, type Round } from './nodes.js';
+import { mixedSgd, nodes, randomMatchings } from './nodes.js';
 import { GAP } from './symbols.js';
 
 const network = nodes(randomMatchings);
@@ -73,16 +73,6 @@ export default theorem({
   },
   demo: gapDemo(mixedSgd(randomMatchings, UNEQUAL, 'mean')({ eta: 'eta' }), { eta: '0.2/L', T: 200, ...UNEQUAL }, 4),
 });
-
-/** Returns an entry of I - a/(M - 1) times the Laplacian of the active links. Link (i, j) is in matching i + j modulo M. */
-function randomMatchings(to: number, from: number, { M, number, uniform }: Round): number {
-  const linkWeight = (neighbor: number): number => {
-    const matching = (to + neighbor) % M;
-    const isActive = neighbor !== to && uniform(matching) < number('p') * number('r') ** matching;
-    return isActive ? number('a') / (M - 1) : 0;
-  };
-  return to === from ? 1 - sum(tabulate(M, linkWeight)) : linkWeight(from);
-}
 
 /** Linear losses on three nodes: all examples have the loss x, and the replacement has the loss -x. */
 function signs() {

@@ -30,6 +30,16 @@ export const ringWeights: Mixing = (to, from, { M, number }) => {
   return (1 - w) * away(0) + w * ((1 - v) * away(1) + v * away(-1));
 };
 
+/** Returns an entry of I - a/(M - 1) times the Laplacian of the active links. Link (i, j) is in matching i + j modulo M. */
+export function randomMatchings(to: number, from: number, { M, number, uniform }: Round): number {
+  const linkWeight = (neighbor: number): number => {
+    const matching = (to + neighbor) % M;
+    const isActive = neighbor !== to && uniform(matching) < number('p') * number('r') ** matching;
+    return isActive ? number('a') / (M - 1) : 0;
+  };
+  return to === from ? 1 - sum(tabulate(M, linkWeight)) : linkWeight(from);
+}
+
 type Context = ExperimentContext<unknown>;
 type Table = readonly (readonly number[])[];
 

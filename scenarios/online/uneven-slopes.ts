@@ -1,0 +1,23 @@
+/** Online losses whose coordinates have very different scales. */
+import { generatedAs, integer, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { linearOnBox } from './linear-on-box.js';
+
+/**
+ * Linear losses on `[-1, 1]^d`, from the corner (1, ..., 1). The slope of coordinate i is `1.125/i` and `-0.875/i` in turn,
+ * so no single step size suits all coordinates.
+ */
+export const unevenSlopes = scenario({
+  title: 'Linear losses with uneven scales',
+  formula: 'the losses 1.125*sum_i x_i/i and -0.875*sum_i x_i/i alternate, for |x_i| <= 1',
+  satisfies: linearOnBox.satisfies.join(' '),
+  demoOnly: true,
+  instance: record({ d: generatedAs(integer(1, 4), integer(1, 100_000)) }),
+
+  build({ d }) {
+    // In single precision, the sums of the slopes are exact.
+    const scales = Array.from({ length: d }, (_, i) => Math.fround(1 / (i + 1)));
+    const slopes = [1.125, -0.875].map((factor) => scales.map((scale) => factor * scale));
+    return linearOnBox.build({ radius: 1, slopes, start: scales.map(() => 1) });
+  },
+});

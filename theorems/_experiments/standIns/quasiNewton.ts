@@ -1,0 +1,54 @@
+/** Quasi-Newton methods on a diagonal quadratic, for counting iterations. Each yields the error in the energy norm. */
+import { addScaled, dot, type RealVector } from 'boundlab/math';
+
+/** The function sum_i curvatures_i x_i^2/2, and the initial point. */
+export interface Quadratic {
+  readonly curvatures: RealVector;
+  readonly start: RealVector;
+}
+
+/** A step s, and the change y of the gradient along it. */
+interface Pair {
+  readonly s: RealVector;
+  readonly y: RealVector;
+}
+
+const timesHessian = ({ curvatures }: Quadratic, x: RealVector): number[] => x.map((xi, i) => curvatures[i] * xi);
+
+/** The two-loop recursion, from the identity matrix. */
+function timesInverseEstimate(pairs: readonly Pair[], gradient: RealVector): RealVector {
+  const weights: number[] = [];
+  let direction = gradient;
+  for (const { s, y } of pairs.toReversed()) {
+    weights.unshift(dot(s, direction) / dot(s, y));
+    direction = addScaled(direction, -weights[0], y);
+  }
+  for (const [i, { s, y }] of pairs.entries())
+    direction = addScaled(direction, weights[i] - dot(y, direction) / dot(s, y), s);
+  return direction;
+}
+
+/**
+ * Yields the errors after 0, 1, 2, ... iterations.
+ *
+ * @param memory - The number of pairs to keep: Infinity for BFGS, and 0 for gradient descent.
+ */
+export function* quasiNewtonErrors(
+  problem: Quadratic,
+  memory: number,
+  stepSize: 'unit' | 'exact line search',
+): Generator<number, never> {
+  const pairs: Pair[] = [];
+  let x = problem.start;
+  for (;;) {
+    const gradient = timesHessian(problem, x);
+    yield Math.sqrt(dot(x, gradient));
+    const direction = timesInverseEstimate(pairs, gradient);
+    const length =
+      stepSize === 'unit' ? 1 : dot(gradient, direction) / dot(direction, timesHessian(problem, direction));
+    const s = direction.map((entry) => -length * entry);
+    x = addScaled(x, 1, s);
+    pairs.push({ s, y: timesHessian(problem, s) });
+    if (pairs.length > memory) pairs.shift();
+  }
+}

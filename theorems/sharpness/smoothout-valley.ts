@@ -1,0 +1,27 @@
+import { on, theorem } from 'boundlab';
+import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './valley.js';
+
+export default theorem({
+  title: 'SmoothOut drifts along a valley',
+  summary:
+    'On $e^u v^2/2$, uniform perturbations of variance $s^2 \\le 1/4$ lower the expected sharpness $e^u$ from at most 1 like $O(1/(\\eta s^2 k))$',
+  notes: VALLEY_NOTES,
+  source: 'wen2018, for the method',
+
+  where: VALLEY,
+  method: ['u ~ uniform', 'x+ = x - eta*∇f(x + sqrt(3)*s*(2*u - 1))'],
+  parameters: { eta: '(0, 1]', s: '(0, 0.5]', x0: '(-inf, inf)^2' },
+  symbols: { s: 'standard deviation of the perturbation of a coordinate' },
+  claim: 'E[exp(x[1])] <= 1/(exp(-x0[1]) + (1 - 2.5*eta*s^2)*eta*s^2*k/2) when x0[1] <= 0',
+  standing:
+    'derived: The argument of sharpness/lpf-sgd-valley applies, because uniform noise is symmetric and unimodal, and its even moments are at most those of normal noise.',
+
+  testRanges: { x0: '[-1, 0]^2' },
+  mutants: {
+    '1/(exp(-x0[1]) + eta*s^2*k)': {
+      counterexample: on({ eta: 0.1, s: 0.3, x0: [0, 0], T: 40 }),
+      reason: 'twice as fast',
+    },
+  },
+  without: withoutPerturbation({ s: 0.3 }),
+});
