@@ -11,7 +11,7 @@ import { itemParts } from '../format/surveyHtml.js';
 import type { CellItem, TableEntry, TableRow } from '../format/surveyTable.js';
 import { experimentFigure } from '../plots/experiment.js';
 import { type Figure, resultsFigure } from '../plots/index.js';
-import { type ThemeName, themeOf } from '../plots/theme.js';
+import type { ThemeName } from '../plots/theme.js';
 import { claimStatement } from '../simulation/describe.js';
 import { SETTINGS } from '../simulation/surveyPosition.js';
 import { claimHtml, factsHtml, type Handbook, updateRuleHtml } from '../web/data/surveyTheoremHtml.js';
@@ -59,7 +59,7 @@ function experimentHtml(entry: ExperimentEntry, handbook: Handbook): string {
     Retuning: retuning && escaped(retuning),
     Command: `<code>boundlab survey ${rowOf(entry)} --seed ${seed}</code>`,
   };
-  const plot = plotHtml((theme) => experimentFigure(experiment, themeOf(theme), FIGURE_HEIGHT));
+  const plot = plotHtml((theme) => experimentFigure(experiment, { theme, height: FIGURE_HEIGHT }));
   const bounds = [experiment, ...experiment.others].filter(({ points }) => points.some(({ bound }) => bound !== null));
   return [
     `<h3>${escaped(headline)}${warningHtml(entry)}</h3>`,

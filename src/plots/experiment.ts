@@ -5,9 +5,10 @@ import { escapeContent } from '../common/escaped.js';
 import type { Annotation, Figure, FigureAxis, ScatterTrace } from './figure.js';
 import { logTicks, minimum, paddedRange } from './scales.js';
 import { textWidth } from './svgText.js';
-import { axis, frame, type Theme } from './theme.js';
+import { axis, frame, type Theme, type ThemeName, themeOf } from './theme.js';
 
-type CurvePlot = Pick<ExperimentCurve, 'label' | 'points'>;
+/** The curve of one method, with its bound. */
+export type CurvePlot = Pick<ExperimentCurve, 'label' | 'points'>;
 
 /** The fields of a result that its figure shows. */
 export interface ExperimentPlot
@@ -15,6 +16,14 @@ export interface ExperimentPlot
     Pick<ExperimentResult, 'headline' | 'status' | 'ablation' | 'xLabel' | 'yLabel' | 'xScale' | 'yScale'> {
   readonly controls: readonly Pick<ExperimentResult['controls'][number], 'name' | 'points'>[];
   readonly others: readonly CurvePlot[];
+}
+
+/** The options of {@link experimentFigure}. */
+export interface ExperimentFigureOptions {
+  /** Default 'light'. */
+  readonly theme?: ThemeName | Theme;
+  /** In pixels. Default 320. */
+  readonly height?: number;
 }
 
 interface Curve {
@@ -36,9 +45,12 @@ const MAX_TICKS = 5;
  * Plots an experiment with a label at the end of each curve. Every sweep runs from left to right, so the axis of one
  * toward small values is reversed.
  *
- * @param height - In pixels.
+ * @example
+ * for (const line of survey(['momentum'])) if ('experiment' in line) experimentFigure(line.experiment);
  */
-export function experimentFigure(experiment: ExperimentPlot, theme: Theme, height: number): Figure {
+export function experimentFigure(experiment: ExperimentPlot, options: ExperimentFigureOptions = {}): Figure {
+  const { height = 320 } = options;
+  const theme = typeof options.theme === 'object' ? options.theme : themeOf(options.theme);
   const { xScale = 'log', yScale = 'log', points } = experiment;
   const [isLogX, isLogY] = [xScale === 'log', yScale === 'log'];
   const curves = curvesOf(experiment, theme);

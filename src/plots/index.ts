@@ -1,6 +1,7 @@
 /** Plotly figures as plain data: `boundlab/plots`. */
 
 export { type AnalysisFigureOptions, analysisFigure } from './analysis.js';
+export { type CurvePlot, type ExperimentFigureOptions, type ExperimentPlot, experimentFigure } from './experiment.js';
 export type * from './figure.js';
 export { notation } from './notation.js';
 export { type OrderFigureOptions, orderFigure } from './order.js';

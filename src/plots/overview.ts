@@ -50,7 +50,7 @@ export const THEME_STYLE = `:root { ${variables('light')} }
 
 /** Draws one panel without its headline. It needs {@link THEME_STYLE}. */
 export function panelSvg(experiment: ExperimentPlot): string {
-  const { data, layout } = experimentFigure(experiment, ADAPTIVE, PANEL.height);
+  const { data, layout } = experimentFigure(experiment, { theme: ADAPTIVE, height: PANEL.height });
   return toSvg({ data, layout }, { ...PANEL, label: `${experiment.yLabel} against ${experiment.xLabel}` });
 }
 

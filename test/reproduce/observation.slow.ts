@@ -16,7 +16,7 @@ describe('an observation', () => {
     };
     const { status, points, fitted, controls } = reproduce(observed({ observe, runs: 3 }));
     expect(status).toBe('measured');
-    expect(points[0]).toEqual({ x: 1, measured: 2, bound: null });
+    expect(points[0]).toMatchObject({ x: 1, measured: 2, bound: null, high: expect.closeTo(2 + 4.303 / Math.sqrt(3)) });
     expect(fitted).toBeCloseTo(-1);
     expect(controls).toMatchObject([{ name: 'other', fitted: expect.closeTo(2) }]);
   });

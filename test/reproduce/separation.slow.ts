@@ -121,6 +121,17 @@ describe('an observation with a bound', () => {
     expect(statuses).toEqual(['separated', 'bound exceeded', 'bound exceeded']);
   });
 
+  it('is inconclusive if a hypothesis does not hold', () => {
+    const observe: DemoSpec['observe'] = (values, context) => {
+      context.assume(false, 'the layer is wide');
+      return scaled({ method: 1, ablation: 4 })!(values, context);
+    };
+    expect(observed(observe)).toMatchObject({
+      status: 'inconclusive',
+      reason: expect.stringContaining('layer is wide'),
+    });
+  });
+
   it('names the values that the bound needs, and rejects a lower bound', () => {
     expect(() => observed((values, { bound }) => ({ method: values, bound: values.map(() => bound({})) }))).toThrow(
       /no value for "a"/,

@@ -176,7 +176,7 @@ export const modeConnectivity = ({ width }: NetworkSize): SurveyExperiment => ({
     },
     sweep: { width: [width / 4, 2 * width] },
     points: 4,
-    runs: 1,
+    runs: 2,
     yScale: 'linear',
     xLabel: 'hidden units',
     yLabel: 'loss barrier',
