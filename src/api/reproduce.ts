@@ -264,20 +264,19 @@ function observe(demo: Demo, options: ReproduceOptions, control?: Control): Meas
     observeCurves(demo, images, { ...sampling, report }),
   );
   const judgment = comparison && testSeparation(demo, comparison, controls[0]);
-  const isLogLog = demo.spec.xScale !== 'linear' && demo.spec.yScale !== 'linear';
   return {
     ...NOT_MEASURED,
     ...labelsOf(demo),
     ...(judgment ?? { status: 'measured', caveat: 'an observation does not test the theorem' }),
-    fitted: isLogLog ? finite(exponentOf(method.points)) : null,
-    boundSlope: isLogLog ? finite(exponentOf(method.points, 'bound')) : null,
+    fitted: slopeOf(demo, exponentOf(method.points)),
+    boundSlope: slopeOf(demo, exponentOf(method.points, 'bound')),
     fittedPoints: demo.fittedPoints,
     points: method.points.map(({ x, measured, bound }, i) => ({
       ...{ x, measured: finite(measured), bound: finite(bound) },
       ...meanInterval(method.samples[i]),
     })),
     controls: controls.map(({ name, points }) =>
-      controlOf({ name, points, runs: method.samples[0].length, fitted: isLogLog ? exponentOf(points) : Number.NaN }),
+      controlOf(demo, { name, points, runs: method.samples[0].length, fitted: exponentOf(points) }),
     ),
     setting: data ? [`Data: ${data.title}`] : [],
     runs: method.samples[0].length,
@@ -351,14 +350,14 @@ function demonstrate(given: Demo, options: ReproduceOptions, control?: Control):
 function describeSweep(sweep: Sweep, fit: Fit, controls: readonly ControlResult[]): Omit<Measurement, 'status'> {
   return {
     ...labelsOf(sweep.demo),
-    fitted: finite(fit.fitted),
-    interval: finite(fit.interval),
-    boundSlope: finite(fit.boundSlope),
+    fitted: slopeOf(sweep.demo, fit.fitted),
+    interval: slopeOf(sweep.demo, fit.interval),
+    boundSlope: slopeOf(sweep.demo, fit.boundSlope),
     fittedPoints: sweep.demo.fittedPoints,
     points: pointsOf(sweep, fit),
     initial: null,
     vacuous: false,
-    controls: controls.map(controlOf),
+    controls: controls.map((control) => controlOf(sweep.demo, control)),
     setting: describeSetting(sweep),
     noise: describeNoise(sweep),
     problem: problemOf(sweep),
@@ -367,10 +366,14 @@ function describeSweep(sweep: Sweep, fit: Fit, controls: readonly ControlResult[
   };
 }
 
-const controlOf = ({ name, runs, fitted, points }: Omit<ControlResult, 'kind' | 'isCutShort'>) => ({
+/** A slope refers to logarithmic axes. */
+const slopeOf = ({ spec }: Demo, slope: number | undefined): number | null =>
+  spec.xScale === 'linear' || spec.yScale === 'linear' ? null : finite(slope);
+
+const controlOf = (demo: Demo, { name, runs, fitted, points }: Omit<ControlResult, 'kind' | 'isCutShort'>) => ({
   name,
   runs,
-  fitted: finite(fitted),
+  fitted: slopeOf(demo, fitted),
   points: points.map(({ x, measured }) => ({ x, measured })),
 });
 

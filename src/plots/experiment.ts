@@ -29,7 +29,8 @@ export interface ExperimentFigureOptions {
 interface Curve {
   readonly label: string;
   readonly color: string;
-  readonly isBound?: boolean;
+  /** A bound is dashed, and a further control is dotted. */
+  readonly dash?: 'dash' | 'dot';
   readonly points: readonly { readonly x: number; readonly y: number | null }[];
 }
 
@@ -54,9 +55,7 @@ export function experimentFigure(experiment: ExperimentPlot, options: Experiment
   const { xScale = 'log', yScale = 'log', points } = experiment;
   const [isLogX, isLogY] = [xScale === 'log', yScale === 'log'];
   const curves = curvesOf(experiment, theme);
-  const bounds = points.flatMap(({ bound }) => (bound && bound > 0 ? bound : []));
-  const floor = isLogY ? Math.max(Number.MIN_VALUE, bounds.length > 0 ? minimum(bounds) / DEPTH : 0) : -Infinity;
-  const ys = curves.flatMap((curve) => curve.points.flatMap(({ y }) => (y !== null && y >= floor ? y : [])));
+  const ys = visibleValues(experiment, curves, isLogY);
   const xs = points.map(({ x }) => x);
   const xRange = paddedRange(xs, isLogX, 0.02) ?? [0, 1];
   const yRange = paddedRange(ys, isLogY, 0.06) ?? [0, 1];
@@ -80,6 +79,15 @@ export function experimentFigure(experiment: ExperimentPlot, options: Experiment
   return { data: curves.map((curve) => traceOf(curve, isLogY)), layout };
 }
 
+/** Returns the values that the vertical axis must show. A linear axis includes 0, so that it exaggerates no difference. */
+function visibleValues({ points }: ExperimentPlot, curves: readonly Curve[], isLog: boolean): number[] {
+  const valuesOf = (curve: Curve): number[] => curve.points.flatMap(({ y }) => y ?? []);
+  if (!isLog) return [0, ...curves.flatMap(valuesOf)];
+  const bounds = points.flatMap(({ bound }) => (bound && bound > 0 ? bound : []));
+  const floor = bounds.length > 0 ? minimum(bounds) / DEPTH : 0;
+  return curves.flatMap((curve) => valuesOf(curve).filter((y) => y > (curve.dash === 'dot' ? 0 : floor)));
+}
+
 function curvesOf({ label, points, ablation, controls, others }: ExperimentPlot, theme: Theme): Curve[] {
   const measured = (all: readonly { x: number; measured: number | null }[]) =>
     all.map(({ x, measured }) => ({ x, y: measured }));
@@ -89,27 +97,27 @@ function curvesOf({ label, points, ablation, controls, others }: ExperimentPlot,
   const loosest = others.reduce((a, b) => (lastBound(b) > lastBound(a) ? b : a), { label, points });
   const bound = loosest.points.map(({ x, bound }) => ({ x, y: bound }));
   const boundLabel = loosest.points === points || others.length === 0 ? 'bound' : 'largest bound';
+  const [first, ...further] = controls.map((control) => ({ label: control.name, points: measured(control.points) }));
+  const hasBound = bound.some(({ y }) => y !== null);
+  // A curve covers the earlier ones where they coincide, so the broken lines come last.
   return [
-    ...controls.map((control, i) => ({
-      label: i === 0 ? (ablation ?? control.name) : control.name,
-      color: i === 0 ? theme.violated : extraColor(others.length + i - 1),
-      points: measured(control.points),
-    })),
-    { label, color: theme.measured, points: measured(points) },
+    ...(first ? [{ ...first, label: ablation ?? first.label, color: theme.violated }] : []),
     ...others.map((other, i) => ({ label: other.label, color: extraColor(i), points: measured(other.points) })),
-    ...(bound.some(({ y }) => y !== null)
-      ? [{ label: boundLabel, color: theme.ink, isBound: true, points: bound }]
-      : []),
+    { label, color: theme.measured, points: measured(points) },
+    ...further.map((curve, i): Curve => ({ ...curve, color: extraColor(others.length + i), dash: 'dot' })),
+    ...(hasBound ? [{ label: boundLabel, color: theme.ink, dash: 'dash', points: bound } as const] : []),
   ];
 }
 
-const traceOf = ({ label, color, isBound, points }: Curve, isLogY: boolean): ScatterTrace => ({
+const WIDTHS = { solid: 2.5, dash: 1.5, dot: 3.5 };
+
+const traceOf = ({ label, color, dash, points }: Curve, isLogY: boolean): ScatterTrace => ({
   type: 'scatter',
   mode: 'lines',
   name: escapeContent(label),
   x: points.map(({ x }) => x),
   y: points.map(({ y }) => (y === null || (isLogY && y <= 0) ? null : y)),
-  line: isBound ? { color, width: 1.5, dash: 'dash' } : { color, width: 2.5 },
+  line: { color, dash, width: WIDTHS[dash ?? 'solid'] },
   hovertemplate: '%{x:.3~g}: %{y:.3~g}',
 });
 
