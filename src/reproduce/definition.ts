@@ -7,7 +7,7 @@
 
 import { DefinitionError, formatValue, UnsupportedError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
-import { type Check, checkFields, code, text } from '../common/validateFields.js';
+import { type Check, checkFields, code, flag, text } from '../common/validateFields.js';
 import { dimension, sameDimension } from '../language/ir/dimension.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
@@ -99,6 +99,7 @@ const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
   claim: text,
   without: text,
   stepsTo: numberThat('a number between 0 and 1', (factor) => factor > 0 && factor < 1),
+  settles: flag,
   against: text,
   runs: atLeast(2),
   points: atLeast(4),
@@ -164,7 +165,7 @@ export function readDemo(underTest: TheoremUnderTest, spec: DemoSpec, where: str
   const reduced = reduceToClaim(underTest, stated, spec.experiment);
   const declaredAt = (value: number): DeclaredCase => declaredCaseAt(spec, { underTest: reduced, swept, where }, value);
   return {
-    ...{ spec, where, swept, values, fittedPoints: values.length },
+    ...{ spec, where, swept, values, fittedPoints: values.length, settles: spec.settles },
     ...{ original: underTest, stated, underTest: reduced, claim: reduced.theorem.claims[0] },
     ...(spec.without !== undefined && { ablation: findAblation(underTest.theorem, spec.without, where) }),
     declaredAt,
@@ -173,7 +174,7 @@ export function readDemo(underTest: TheoremUnderTest, spec: DemoSpec, where: str
 }
 
 const INCOMPATIBLE = {
-  observe: ['on', 'without', 'stepsTo', 'against', 'experiment', 'model'],
+  observe: ['on', 'without', 'stepsTo', 'settles', 'against', 'experiment', 'model'],
   without: ['experiment', 'model'],
 } as const;
 
@@ -205,6 +206,8 @@ function expectEffectiveSweep(theorem: Theorem, spec: DemoSpec, where: string): 
     if (!Object.hasOwn(theorem.parameters, swept))
       reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
   }
+  if (spec.settles && (swept === 'k' || spec.stepsTo || !theorem.method))
+    reject('settles needs one complete run of a method for each point', 'Sweep T or a parameter, without stepsTo.');
   if (!theorem.method && (swept === 'k' || spec.stepsTo))
     reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
 }

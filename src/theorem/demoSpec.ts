@@ -53,6 +53,8 @@ export interface DemoSpec {
   readonly without?: string;
   /** Counts the iterations until the left side has fallen by this factor. For linear rates. */
   readonly stepsTo?: number;
+  /** Averages the left side and the bound over the second half of each run. For noise floors. */
+  readonly settles?: boolean;
   /** A constant or measure to put on the horizontal axis instead of the swept variable, such as 'kappa'. */
   readonly against?: string;
   /** The number of independent runs of a random method. Default 4. */
