@@ -2,6 +2,7 @@
 import { on } from 'boundlab';
 import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import { localEntropyCurvature } from './standIns/localEntropy.js';
 
 /** The three methods with perturbed gradients share the problem, the sweep and the axes. */
 function inValley(size: Readonly<Record<string, number>>, perturbation: string): DemoSpec {
@@ -47,4 +48,31 @@ export const smoothOut: SurveyExperiment = {
   label: 'SmoothOut',
   demo: inValley({ s: 0.3 }, 'each step uses one uniform perturbation with standard deviation 0.3'),
   ...VALLEY_TEXTS,
+};
+
+export const entropySgd: SurveyExperiment = {
+  row: 'entropy-sgd',
+  headline: 'Local entropy caps the curvature at γ',
+  theorem: 'sharpness/local-entropy-curvature',
+  label: 'local entropy',
+  ablation: 'the loss itself',
+  demo: {
+    claim: 'valleys',
+    observe(curvatures, { bound }) {
+      const [gamma, inverseTemperature] = [1, 100];
+      const loss = (L: number) => (x: number) => Math.log(Math.cosh(L * x)) / L;
+      return {
+        method: curvatures.map((L) => localEntropyCurvature(loss(L), gamma, inverseTemperature)),
+        bound: curvatures.map((L) => bound({ L, gamma })),
+        ablation: curvatures,
+      };
+    },
+    sweep: { L: [0.1, 100] },
+    runs: 1,
+    xLabel: 'curvature of the loss',
+    yLabel: 'curvature of the objective',
+    note: 'The loss log(cosh(Lx))/L at its minimizer, with the scope γ = 1 and the inverse temperature 100. The local entropy is computed by quadrature.',
+  },
+  caveat: 'The bound is about the objective of Entropy-SGD. No bound that we know favors the algorithm over SGD.',
+  retuning: 'Retuning has no meaning here, because the loss has no parameter.',
 };

@@ -1,20 +1,19 @@
 /** The experiments of the survey, in the order of its rows. */
 import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
-import { adaGrad } from './adaptive.js';
-import { localSgd } from './distributed.js';
-import { momentum } from './firstOrder.js';
-import { lpfSgd, sam, smoothOut } from './flatness.js';
+import { adaGrad, adam, amsGrad, rmsProp } from './adaptive.js';
+import { adjacentLeaders, decentralizedSgd, matcha } from './decentralized.js';
+import { downpour, easgd, grawa, leaderSgd, localSgd } from './distributed.js';
+import { gradientDescent, momentum, sgd } from './firstOrder.js';
+import { entropySgd, lpfSgd, sam, smoothOut } from './flatness.js';
 import { sampleSize, weightDecay } from './generalization.js';
-import { bfgs } from './secondOrder.js';
+import { bfgs, lbfgs, newton } from './secondOrder.js';
 
 export const experiments: readonly SurveyExperiment[] = [
-  momentum,
-  adaGrad,
-  bfgs,
-  sam,
-  lpfSgd,
-  smoothOut,
-  localSgd,
-  weightDecay,
-  sampleSize,
+  ...[gradientDescent, sgd, momentum],
+  ...[adaGrad, rmsProp, adam, amsGrad],
+  ...[newton, bfgs, lbfgs],
+  ...[sam, entropySgd, lpfSgd, smoothOut],
+  ...[downpour, easgd, leaderSgd, grawa, localSgd],
+  ...[decentralizedSgd, matcha, adjacentLeaders],
+  ...[weightDecay, sampleSize],
 ];

@@ -1,5 +1,7 @@
 import { on, theorem } from 'boundlab';
-import { huber, noNoise, rademacher } from 'boundlab/scenarios';
+import { huber, noNoise, rademacher, spike } from 'boundlab/scenarios';
+
+const ADAPTIVE_STEP = ['v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2', 'x+ = x - eta*m+/(sqrt(v+) + eps)'];
 
 export default theorem({
   title: 'Adam with a fixed epsilon, smooth non-convex: O(1/√T) rate',
@@ -21,11 +23,7 @@ export default theorem({
     'bounded-variance(sigma2)',
     'surely-bounded-gradient(G)',
   ],
-  method: [
-    'm+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)',
-    'v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2',
-    'x+ = x - eta*m+/(sqrt(v+) + eps)',
-  ],
+  method: ['m+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)', ...ADAPTIVE_STEP],
   parameters: { beta1: '[0, 1)', beta2: '[0, 1)' },
   where: ['eps > 0', '0 < eta <= (1 - beta1)*eps/L'],
   when: 'G > 0',
@@ -67,6 +65,13 @@ export default theorem({
     eta: {
       counterexample: on(exact(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
       reason: 'the step size is three times the largest admissible one',
+    },
+    momentum: {
+      method: ['m+ = g(x)', ...ADAPTIVE_STEP],
+      counterexample: on(huber({ L: 1, kink: 0.7, start: 0 }), spike({ m: 3, sigma2: 2 }), {
+        ...{ beta1: 0.988, beta2: 0, eps: 0.5, eta: '(1 - beta1)*eps/L', T: 7000 },
+      }),
+      reason: 'the denominator damps the rare large gradients, which biases the steps',
     },
   },
 });

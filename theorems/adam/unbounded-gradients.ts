@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { adam } from 'boundlab/methods';
+import { adaGrad, adam } from 'boundlab/methods';
 import { huber, noNoise, spike } from 'boundlab/scenarios';
 
 const slope = on(huber({ L: 1, kink: 0.1, start: 1 }), noNoise({ sigma2: 0 }), { beta2: 0.5, beta1: 0 });
@@ -42,6 +42,13 @@ export default theorem({
     'Delta/(alpha*k) + C*alpha*d*L': {
       counterexample: on(slope, spike({ m: 17, sigma2: 4 }), { c: 0.02, T: 300 }),
       reason: 'no term for the noise',
+    },
+  },
+  without: {
+    forgetting: {
+      method: adaGrad({ eta: 'alpha' }),
+      counterexample: on(slope, { c: 0.016, T: 400 }),
+      reason: 'the steps of AdaGrad shrink before it reaches the minimizer',
     },
   },
 });

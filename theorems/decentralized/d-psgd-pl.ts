@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { decentralizedSgd } from 'boundlab/methods';
-import { noNoise, pair, rademacher, shiftedQuadratics } from 'boundlab/scenarios';
+import { noNoise, pair, rademacher, shiftedQuadratics, tiltedLopsidedSquares } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Decentralized SGD (D-PSGD) under the PL inequality',
@@ -70,6 +70,13 @@ export default theorem({
     '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': { counterexample: descending(), reason: 'three times the rate' },
   },
   examples: descending(),
+  without: {
+    gossip: {
+      method: ['x_i+ = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'],
+      counterexample: on(descending(), tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 }), { eta: 0.05, T: 150 }),
+      reason: 'each node finds its own minimizer, and their mean is not the common one',
+    },
+  },
 });
 
 function two(start: number) {

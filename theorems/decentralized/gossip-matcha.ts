@@ -14,10 +14,22 @@ export default theorem({
   source: 'wang2019matcha',
   tier: 'core',
 
-  parameters: { n: '2..inf', m: '1..inf', u: '1..4^(m x n)', p: '[0, 1]^m', alpha: '(0, inf)' },
+  parameters: {
+    n: '2..inf',
+    m: '1..inf',
+    u: '1..4^(m x n)',
+    p: '[0, 1]^m',
+    alpha: '(0, inf)',
+    k: '0..inf',
+    z: '(-inf, inf)^n',
+  },
   where: {
     'L_{l,i<=n,j<=n}': '(1 if i = j else -1) if u_li = u_lj and sum_{m<=n} (1 if u_lm = u_li else 0) = 2 else 0',
-    M: 'sum_{s=0}^{2^m - 1} (prod_{l<=m} (p_l if B_sl = 1 else 1 - p_l))*(I - alpha*sum_{l<=m} B_sl*L_l)^2',
+    P_s: 'prod_{l<=m} (p_l if B_sl = 1 else 1 - p_l)',
+    W_s: 'I - alpha*sum_{l<=m} B_sl*L_l',
+    M: 'sum_{s=0}^{2^m - 1} P_s*W_s^2',
+    S_0: "(z - J*z)*(z - J*z)'",
+    'S_{t+1}': 'sum_{s=0}^{2^m - 1} P_s*W_s*S_t*W_s',
     A: 'sum_{l<=m} p_l*L_l',
     V: 'sum_{l<=m} p_l*(1 - p_l)*L_l',
     J: "1_n*1_n'/n",
@@ -37,6 +49,10 @@ export default theorem({
     r: 'mixing rate of the expected graph',
     m: 'number of matchings',
     B: '1 if matching l is active in outcome s',
+    P: 'probabilities of the outcomes',
+    W: 'their mixing matrices',
+    z: 'initial values of the nodes',
+    S: 'second moment of the deviations from the mean',
   },
   claims: {
     bound: {
@@ -60,13 +76,20 @@ export default theorem({
         },
       },
     },
+    consensus: {
+      claim: 'tr(S_k) <= |M - J|_2^k*tr(S_0)',
+      summary: 'the expected squared consensus error after k rounds',
+      standing:
+        'derived: A round maps a deviation e with J e = 0 to W e. Given e, its expected squared norm is <e, (M - J) e>.',
+      mutants: { '|M - J|_2^(2*k)*tr(S_0)': 'twice the rate' },
+    },
   },
 
-  testRanges: { n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
+  testRanges: { k: '0..3', z: '[-1, 1]^n', n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
   examples: [ringOfFive(0.5), ringOfFive(0.2)],
 });
 
 /** A ring of five nodes, decomposed into three matchings. */
 function ringOfFive(p: number) {
-  return on({ p: [p, p, p], alpha: 0.5, u: rows('1 1 2 2 3; 3 1 1 2 2; 1 2 3 4 1') });
+  return on({ p: [p, p, p], alpha: 0.5, k: 2, z: [1, 1, 0, -1, -1], u: rows('1 1 2 2 3; 3 1 1 2 2; 1 2 3 4 1') });
 }

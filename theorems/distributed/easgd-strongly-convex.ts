@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { easgd } from 'boundlab/methods';
-import { gaussian, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
+import { gaussian, lopsidedSquare, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Elastic averaging SGD (EASGD), strongly convex',
@@ -42,6 +42,15 @@ export default theorem({
       standing:
         'derived: Let a, b and c be the mean squared errors of the mean worker, of a worker and of the center. The source shows a+ <= (1 - gamma1 - gamma2 - alpha) a + gamma2 b + alpha c + eta^2 sigma^2/p, b+ <= (1 - gamma1 - alpha) b + alpha c + eta^2 sigma^2 and c+ <= (1 - beta) c + beta a. All coefficients are nonnegative. The second term is the fixed point, and the matrix maps (1, 1, 1 + gamma1/(alpha + beta)) to at most 1 - beta gamma1/(alpha + beta + gamma1) times itself.',
       tightness: { 0.85: on(noisy(), rademacher({ B: 1 }), { p: 2, eta: '2*0.95*(1 - alpha)/(mu + L)', T: 3 }) },
+      without: {
+        'the pull': {
+          method: easgd({ al: 0, be: 'beta' }),
+          counterexample: on(lopsidedSquare({ curvature: 1, low: 0.25, start: [0] }), gaussian({ sigma2: 1 }), {
+            ...{ p: 40, alpha: 0.8, beta: 0.1, eta: 0.1, T: 120 },
+          }),
+          reason: 'noise moves every worker to the flat side, and the center keeps this bias',
+        },
+      },
     },
     'all steps': {
       claim: 'E[distSquared] <= start + floor',

@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
+import { gaussian, noNoise, quadratic, sumOfCosines } from 'boundlab/scenarios';
 
-import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
+const WORKERS = ['i = 1..p', 'x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - x))'];
 
 export default theorem({
   title: 'Leader SGD, smooth non-convex',
@@ -23,8 +24,7 @@ export default theorem({
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
-    'i = 1..p',
-    'x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - x))',
+    ...WORKERS,
     'b = min_i f(x_i+)',
     'm = min_i (i if f(x_i+) = b else p)',
     'x+ = sum_i (x_i+ if i = m else 0*x_i+)',
@@ -48,6 +48,19 @@ export default theorem({
     },
   },
   examples: on(parabola(1), noNoise({ sigma2: 0 }), { p: 2, eta: '0.5/L', lambda: 'L', T: 8 }),
+  without: {
+    'a leader': {
+      method: [...WORKERS, 'x+ = mean_i x_i+'],
+      counterexample: on(
+        sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [Math.PI] }),
+        gaussian({ sigma2: 0.01 }),
+        {
+          ...{ p: 3, eta: 0.5, lambda: 0.1, T: 100 },
+        },
+      ),
+      reason: 'the workers settle in different valleys, and their mean lies on a slope',
+    },
+  },
 });
 
 function parabola(start: number) {

@@ -52,6 +52,13 @@ export default theorem({
         'L*D^2 / (4*k*h + 3)': 'constant just below the exact one',
         'when k >= 0': { counterexample: steep(5, 1.9), reason: 'the same for long steps' },
       },
+      without: {
+        'a step size below 2/L': {
+          method: gradientDescent({ eta: '2/L' }),
+          counterexample: steep(5, 1),
+          reason: 'the iterates jump between two points',
+        },
+      },
     },
   },
   without: {

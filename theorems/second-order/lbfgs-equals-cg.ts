@@ -9,11 +9,13 @@ export default theorem({
     'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
   source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
 
-  parameters: { n: '1..inf', m: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n' },
-  testRanges: { n: '1..6', m: '1..5', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
+  parameters: { n: '1..inf', m: '1..inf', k: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n' },
+  testRanges: { n: '1..6', m: '1..5', k: '1..4', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
     'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',
+    q: '(sqrt(a_n) - sqrt(a_1))/(sqrt(a_n) + sqrt(a_1))',
+    lambda_t: "sqrt(x_t'*A*x_t)",
     x_0: 'z',
     'x_{t+1}': 'x_t + s_t',
     p_t: '-H_{t,t}*A*x_t',
@@ -32,6 +34,8 @@ export default theorem({
     A: 'the Hessian',
     a: 'its eigenvalues',
     e: 'gaps between them',
+    q: 'contraction factor',
+    lambda: '$\\lambda$ error in the energy norm',
     z: 'initial point',
     x: 'iterates of L-BFGS',
     p: 'direction',
@@ -54,6 +58,12 @@ export default theorem({
       },
     },
     end: { claim: 'x_n = 0', standing: 'kolda1998', scale: '|z|', mutants: { 'x_{n-1} = 0': 'a step less' } },
+    rate: {
+      claim: 'lambda_k <= 2*q^k*lambda_0 when n >= 2 and k <= n',
+      summary: 'the Chebyshev bound of conjugate gradients',
+      standing: 'derived: Combine the first claim with momentum/conjugate-gradient-energy-norm.',
+      mutants: { 'q^(2*k)*lambda_0': 'twice the rate' },
+    },
   },
-  examples: on({ m: 1, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
+  examples: on({ m: 1, k: 2, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
 });

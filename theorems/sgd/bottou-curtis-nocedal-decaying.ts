@@ -52,6 +52,11 @@ export default theorem({
       counterexample: on(quadratic({ spectrum: [1, 0.1], start: [0, 1] }), exact(), { c: 1.5, s: 2, T: 100, mu: 0.5 }),
       reason: 'the assumed mu is five times the true one, so the step sizes are too small',
     },
+    'the decay': {
+      method: stochasticGradientDescent({ eta: '0.1/L' }),
+      counterexample: parabola(9, 400),
+      reason: 'a constant step size leaves a noise floor',
+    },
   },
   demo: {
     on: on(spectralQuadratic({ d: 100, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), { c: 2, s: 4 }),

@@ -4,23 +4,27 @@ import { localEntropy } from './localEntropy.js';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
 /** Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma), its curvature, and the Moreau envelope. */
-const smoothed = experiment({
-  instance: { d: '1..2', ...wavy, t: '[-0.3, 0.3]^d', q: '[0.05, 0.5]', B: '[0.2, 2]' },
+export const smoothed = experiment({
+  instance: { d: '1..2', ...wavy, t: '[-0.3, 0.3]^d', q: '[0.05, 0.5]', B: '[0.2, 2]', wide: '0..1' },
   only: { 'curvature, also across a wave': (loss) => wavyLoss(loss).L > Math.max(0.5, loss.c) },
   run(loss) {
     const { value, gradient, L } = wavyLoss(loss);
-    const gamma = L / loss.q;
+    const spectrum = eigenvalues(plusRows(loss.half, 1, transpose(loss.half)));
+    // A scope of at most L needs a loss that is bounded below, and a finer grid.
+    const isWide = loss.wide === 1 && spectrum[0] > 0;
+    const gamma = L / (isWide ? 20 * loss.q : loss.q);
+    const spacing = Math.min(1, Math.sqrt(gamma / (2 * L))) / 2;
     const weight = (...z: number[]): number => Math.exp(-loss.B * value(z.map((zi) => zi / Math.sqrt(loss.B * gamma))));
     const known = new Map<number, number>();
     const along = (z: number): number => {
-      if (!known.has(z)) known.set(z, loss.t.length === 1 ? weight(z) : normalMean((other) => weight(z, other), 1 / 2));
+      if (!known.has(z))
+        known.set(z, loss.t.length === 1 ? weight(z) : normalMean((other) => weight(z, other), spacing));
       return known.get(z)!;
     };
-    const [mass, first, second] = [0, 1, 2].map((power) => normalMean((z) => z ** power * along(z), 1 / 2));
+    const [mass, first, second] = [0, 1, 2].map((power) => normalMean((z) => z ** power * along(z), spacing));
     const [d, wave] = [loss.b.length, loss.c * norm(loss.b) ** 2];
-    const spectrum = eigenvalues(plusRows(loss.half, 1, transpose(loss.half)));
     let proximal = loss.b.map(() => 0);
-    for (let k = 0; k < 50; k++) proximal = gradient(proximal).map((g) => -g / gamma);
+    for (let k = 0; k < 50 && !isWide; k++) proximal = gradient(proximal).map((g) => -g / gamma);
     return {
       d,
       L,
@@ -62,13 +66,14 @@ export default theorem({
   claims: {
     valleys: {
       claim: 'bend <= L*gamma/(gamma + L)',
+      summary: 'for a loss that is bounded below, with any scope',
       standing:
         'derived: The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
-      attainedAt: parabola(1),
+      attainedAt: [parabola(1), parabola(1, 1)],
       mutants: { 'L*gamma/(2*gamma + L)': 'replaces gamma by 2 gamma in the denominator' },
     },
     hilltops: {
-      claim: '-bend <= L*gamma/(gamma - L)',
+      claim: '-bend <= L*gamma/(gamma - L) when gamma > L',
       summary: 'negative curvature can increase',
       standing: 'derived: By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).',
       attainedAt: parabola(-1),
@@ -78,7 +83,7 @@ export default theorem({
       },
     },
     below: {
-      claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma)',
+      claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma) when gamma > L',
       summary: 'local entropy is the Moreau envelope up to a term of order d/B',
       standing:
         'derived: Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
@@ -87,7 +92,7 @@ export default theorem({
       mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl(), reason: 'omits the dimension' } },
     },
     above: {
-      claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma)',
+      claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma) when gamma > L',
       standing:
         'derived: Around its minimizer, f(y) + gamma/2 |y - x|^2 lies above a quadratic of curvature gamma + mu. Integrate.',
       scale: '1/B',
@@ -97,14 +102,14 @@ export default theorem({
   },
 });
 
-function parabola(h: number) {
-  return smoothed({ half: [[h / 2]], t: [0], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
+function parabola(h: number, wide = 0) {
+  return smoothed({ half: [[h / 2]], t: [0], c: 0, b: [0], p: 0, q: 0.5, B: 1, wide });
 }
 
 function tilted(h: number) {
-  return smoothed({ half: [[h / 2]], t: [0.3], c: 0, b: [0], p: 0, q: 0.5, B: 1 });
+  return smoothed({ half: [[h / 2]], t: [0.3], c: 0, b: [0], p: 0, q: 0.5, B: 1, wide: 0 });
 }
 
 function bowl() {
-  return smoothed({ half: rows('0.5 0; 0 0.5'), t: [0, 0], c: 0, b: [0, 0], p: 0, q: 0.5, B: 1 });
+  return smoothed({ half: rows('0.5 0; 0 0.5'), t: [0, 0], c: 0, b: [0, 0], p: 0, q: 0.5, B: 1, wide: 0 });
 }

@@ -1,0 +1,31 @@
+/** Two workers whose separate minimizers do not average to the common one. */
+import { roundedUp } from '../../src/numerics/gram.js';
+import { linear } from '../../src/problems/functions/linear.js';
+import { sum } from '../../src/problems/functions/sum.js';
+import { positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
+
+/** Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low` otherwise. */
+export const tiltedLopsidedSquares = scenario({
+  title: 'Lopsided parabola with opposite tilts for two workers',
+  formula: 'f_i(x) = (max(x, 0)^2 + min(low, 1)*min(x, 0)^2)/2 +- tilt*x',
+  satisfies: 'finite-sum strongly-convex@each smooth@each dissimilarity minimizer',
+  demoOnly: true,
+  instance: record({ low: positive(0.05, 1), tilt: positive(0.1, 5), start: real(-5, 5) }),
+
+  build({ low, tilt, start }) {
+    const common = lopsidedSquare.build({ curvature: 1, low, start: [start] });
+    return {
+      ...common,
+      components: [tilt, -tilt].map((slope) => sum([common.objective!, linear([slope])])),
+      facts: {
+        'finite-sum': [2],
+        'strongly-convex@each': [Math.min(1, low)],
+        'smooth@each': [1],
+        dissimilarity: [roundedUp(tilt * tilt)],
+        minimizer: [],
+      },
+    };
+  },
+});

@@ -1,0 +1,214 @@
+/** Runs the experiments of the survey, and compares the code that stands in for a method with the theorem's own. */
+import { describe, expect, it } from 'vitest';
+import { reproduceDemo } from '../src/api/reproduce.js';
+import { runExperiment } from '../src/api/surveyExperiments.js';
+import { on, theorem } from '../src/index.js';
+import { mean, meanVector, rows, sum, tabulate } from '../src/math.js';
+import { sgdWithWeightDecay } from '../src/methods.js';
+import { plainKernels } from '../src/numerics/kernels.js';
+import { stream } from '../src/numerics/random.js';
+import { metropolis } from '../src/problems/functions/mixingMatrix.js';
+import { reduceToClaim } from '../src/reproduce/definition.js';
+import * as scenarios from '../src/scenarios.js';
+import type { CaseInput } from '../src/simulation/caseSpec.js';
+import { comparer, rowScope } from '../src/simulation/compare.js';
+import {
+  floatField,
+  measuredSymbols,
+  prepare,
+  resolveDeclaredCase,
+  theoremUnderTest,
+} from '../src/simulation/experiment.js';
+import { METHODS } from '../src/simulation/surveyPosition.js';
+import type { Theorem } from '../src/simulation/theorem.js';
+import { experiments } from '../theorems/_experiments/index.js';
+import {
+  adjacentLeaderNodes,
+  contractionFactor,
+  gossipRound,
+  squaredConsensusError,
+} from '../theorems/_experiments/standIns/gossip.js';
+import { localEntropyCurvature } from '../theorems/_experiments/standIns/localEntropy.js';
+import { quasiNewtonErrors } from '../theorems/_experiments/standIns/quasiNewton.js';
+import { logisticStep, meanLogisticLoss } from '../theorems/_experiments/standIns/weightDecay.js';
+import { asynchronousMeanGap, grawaGradients } from '../theorems/_experiments/standIns/workers.js';
+import { smoothed } from '../theorems/sharpness/local-entropy-curvature.js';
+import { library } from './support/library.js';
+
+const { theorems } = library;
+
+it('has an experiment for each method, in the order of the rows', () => {
+  const covered = new Set(experiments.map(({ row }) => row).filter((row) => row in METHODS));
+  expect([...covered]).toEqual(Object.keys(METHODS));
+});
+
+const ofMethodsAndGeneralization = experiments.filter(({ row }) => row in METHODS || row === 'generalization');
+
+describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
+  it('has texts that fit a figure', () => {
+    expect(experiment.headline.length).toBeLessThanOrEqual(60);
+    expect(experiment.caveat).not.toBe('');
+    if (experiment.ablation) {
+      expect(experiment.ablation.length).toBeLessThanOrEqual(16);
+      expect(experiment.retuning).toBeDefined();
+    }
+    for (const { label, demo } of [experiment, ...(experiment.others ?? [])]) {
+      expect(label.length).toBeLessThanOrEqual(16);
+      for (const axis of [demo.xLabel, demo.yLabel]) expect(axis).toMatch(/^[a-z ]{1,26}$/);
+      expect(demo.note).toBeDefined();
+    }
+  });
+
+  it('has the expected status, with complete curves', () => {
+    const result = runExperiment(experiment, 1).experiment;
+    const isSeparation = experiment.ablation !== undefined && experiment.row !== 'al-dsgd';
+    expect(result.status, result.reason).toBe(isSeparation ? 'separated' : 'measured');
+    for (const { points, controls, yScale } of [result, ...result.others]) {
+      expect(points.length).toBeGreaterThanOrEqual(5);
+      for (const control of controls) expect(control.points).toHaveLength(points.length);
+      if (yScale !== 'linear') for (const { measured } of points) expect(measured).toBeGreaterThan(0);
+    }
+  }, 60_000);
+});
+
+describe('a demonstration with settles', () => {
+  const id = 'distributed/easgd-strongly-convex';
+  const problem = on(scenarios.quadratic({ spectrum: [1], start: [1] }), scenarios.noNoise({ sigma2: 0 }));
+  const parameters = { eta: 0.02, alpha: 0.2, beta: 0.9, p: 1 };
+  const demo = { without: 'the pull', on: on(problem, parameters, { T: 64 }), settles: true };
+
+  it('averages the left side over the second half of a run', () => {
+    const [{ measured }] = reproduceDemo(id, { ...demo, sweep: { p: [1, 4] } }, 1).points;
+    const secondHalf = tabulate(
+      33,
+      (i) => sides(theorems[id], 'speed-up', on(problem, parameters, { T: 32 + i })).left,
+    );
+    expectClose(measured!, mean(secondHalf));
+  });
+
+  it('rejects a sweep over k', () => {
+    expect(() => reproduceDemo(id, { ...demo, sweep: { k: [1, 64] } }, 1)).toThrow(/settles needs one complete run/);
+  });
+});
+
+describe('the code that stands in', () => {
+  const quadratic = { curvatures: [1.5, 2.5, 4.5, 8.5], start: [3, 1, 2, 1] };
+
+  it('equals BFGS', () => {
+    const curvatures = quadratic.curvatures.map((curvature) => curvature / 10);
+    const testCase = on({ a: curvatures, z: quadratic.start, phi: 1, k: 6 });
+    const { left } = sides(theorems['second-order/bfgs-superlinear-rodomanov-nesterov'], 'sharper', testCase);
+    expectClose(nth(quasiNewtonErrors({ ...quadratic, curvatures }, Number.POSITIVE_INFINITY, 'unit'), 7), left);
+  });
+
+  it('equals L-BFGS', () => {
+    const testCase = on({ e: [0.5, 1, 2, 4], z: quadratic.start, m: 1, k: 3 });
+    const { left } = sides(theorems['second-order/lbfgs-equals-cg'], 'rate', testCase);
+    expectClose(nth(quasiNewtonErrors(quadratic, 1, 'exact line search'), 4), left);
+  });
+
+  it('equals the curvature of the local entropy, for a scope below L', () => {
+    const instance = { half: [[0.5]], t: [0.2], c: 0.5, b: [1], p: 1, q: 0.2, B: 2, wide: 1 };
+    const { left } = sides(theorems['sharpness/local-entropy-curvature'], 'valleys', smoothed(instance));
+    const loss = (x: number): number => (x * x) / 2 + 0.2 * x + 0.5 * Math.cos(x + 1);
+    expectClose(localEntropyCurvature(loss, 1.5 / 4, 2), left);
+  });
+
+  it('equals asynchronous SGD', () => {
+    const arrivals = [1, 2, 1, 1, 0, 2, 1, 0, 2, 2, 1, 1];
+    const o = sum([...arrivals, 1].map((worker, k) => worker / 3 ** (k + 1)));
+    const loss = scenarios.absoluteValues({ weights: [1], center: [0], start: [1] });
+    const testCase = on(loss, scenarios.gaussian({ sigma2: 1 }), { M: 3, o, eta: 0.3, T: arrivals.length });
+    const { left } = sides(theorems['distributed/async-sgd-arbitrary-delay-convex'], undefined, testCase);
+    expectClose(asynchronousMeanGap(arrivals, 0.3, normalNoise()), left);
+  });
+
+  it('equals GRAWA', () => {
+    const { curvatures, start } = quadratic;
+    const parameters = { eta: 0.1, alpha: 0.05 };
+    const problem = on(scenarios.quadratic({ spectrum: curvatures, start }), scenarios.gaussian({ sigma2: 4 }));
+    const { left, right } = sides(
+      theorems['distributed/grawa-quadratic'],
+      'center',
+      on(problem, parameters, { p: 3, T: 5 }),
+    );
+    const noise = normalNoise();
+    const run = grawaGradients({ ...quadratic, ...parameters, noises: [noise, noise, noise] }, 'inverse gradient');
+    const { center, meanInverse } = nth(run, 5);
+    expectClose(center, left);
+    expectClose(1 / meanInverse, right);
+  });
+
+  it('equals gossip over random matchings', () => {
+    const network = { matchings: rows('1 0 3 2; 0 2 1 3'), probabilities: [0.3, 0.8], alpha: 0.4 };
+    const start = [1, 2, -1, 0];
+    const testCase = on({ u: rows('1 1 2 2; 1 2 2 3'), p: network.probabilities, alpha: 0.4, z: start, k: 2 });
+    const { left, right } = sides(theorems['decentralized/gossip-matcha'], 'consensus', testCase);
+    const outcomes = tabulate(4, (bits) => [bits % 2 === 1, bits >= 2]);
+    const chance = (isActive: boolean[]): number =>
+      network.probabilities.reduce((product, p, l) => product * (isActive[l] ? p : 1 - p), 1);
+    const expectedError = (x: number[], rounds: number): number =>
+      rounds === 0
+        ? squaredConsensusError(x)
+        : sum(
+            outcomes.map((isActive) => chance(isActive) * expectedError(gossipRound(network, isActive, x), rounds - 1)),
+          );
+    expectClose(expectedError(start, 2), left);
+    expectClose(contractionFactor(network) ** 2 * squaredConsensusError(start), right);
+  });
+
+  it('equals AL-DSGD', () => {
+    // All nodes have the same loss, so the noise selects the leaders.
+    const problem = scenarios.splitQuadratic({ n: 5, d: 2, spread: 1, start: 0, pull: 0 });
+    const network = scenarios.star({ nodes: 5, laziness: 0 });
+    const parameters = { eta: 0.1, omega1: 0.1, omega2: 0.1, T: 6 };
+    const testCase = on(problem, network, scenarios.gaussian({ sigma2: 2 }), parameters);
+    const { left } = sides(theorems['decentralized/al-dsgd'], 'pl', testCase);
+    const { weights } = metropolis(
+      5,
+      tabulate(4, (i) => [0, i + 1]),
+    );
+    const centers = tabulate(5, () => [0, 0]);
+    const nodes = nth(adjacentLeaderNodes({ weights, centers, eta: 0.1, omega: 0.2, noise: normalNoise() }), 6);
+    expectClose(sum(meanVector(nodes).map((x) => x * x)) / 2, left);
+  });
+
+  it('equals SGD with weight decay', () => {
+    const onOneExample = theorem({
+      where: { 'f(x)': 'log(1 + exp(-0.6*x_1 - 0.8*x_2))' },
+      method: sgdWithWeightDecay({ eta: 2, lambda: 0.03 }),
+      parameters: { x0: '[-1, 1]^2' },
+      claim: 'f(x) <= 1',
+    });
+    const { left } = sides(onOneExample, undefined, on({ x0: [1, -1], T: 5 }));
+    const [weights, example] = [Float64Array.of(1, -1), Float64Array.of(0.6, 0.8)];
+    for (let k = 0; k < 5; k++) logisticStep(plainKernels, weights, example, { eta: 2, mu: 0.03 });
+    expectClose(meanLogisticLoss(plainKernels, weights, [example]), left);
+  });
+});
+
+const SEED = 1;
+
+/** The noise that {@link sides} gives to a method. */
+function normalNoise(): () => number {
+  const random = stream(SEED);
+  return () => random.normal();
+}
+
+/** Evaluates both sides of a claim at the end of one run, in which all workers draw from one stream. */
+function sides(stated: Theorem, name: string | undefined, input: CaseInput): { left: number; right: number } {
+  const claim = stated.claims.find((candidate) => name === undefined || candidate.name === name)!;
+  const underTest = reduceToClaim(theoremUnderTest('test', stated, library), claim);
+  const testCase = resolveDeclaredCase(underTest, stated.readCase(input, 'test'));
+  const random = stream(SEED);
+  const run = prepare(underTest, testCase, 'float64').run({ of: () => random }, [testCase.parameters.T ?? 0], true);
+  const scope = rowScope(run.scope, run.rows.at(-1)!, floatField);
+  const test = comparer(claim, floatField, 'test', { measured: measuredSymbols(underTest) });
+  return { left: floatField.toNumber(test.left(scope)), right: floatField.toNumber(test.right(scope)) };
+}
+
+/** Returns a value of an endless sequence, counting from 1. */
+const nth = <Value>(values: Iterator<Value, never>, position: number): Value =>
+  tabulate(position, () => values.next().value)[position - 1];
+
+const expectClose = (actual: number, expected: number): void => expect(actual / expected).toBeCloseTo(1, 8);
