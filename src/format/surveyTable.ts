@@ -54,7 +54,7 @@ export const SHORT_SETTING_NAMES: readonly string[] = ['SC', 'C', 'PL', 'NC', 'G
 
 /** The legend of the compact tables, in three lines. */
 export const MARK_LEGEND: readonly string[] = [
-  `${EXPERIMENT_MARKS.separated} the method satisfies a bound that its ablation exceeds; ${EXPERIMENT_MARKS.measured} an observation, which shows no such bound.`,
+  `${EXPERIMENT_MARKS.separated} the method satisfies a bound that its ablation exceeds; ${EXPERIMENT_MARKS.measured} only an observation.`,
   'SC strongly convex, C convex, PL Polyak-Łojasiewicz, NC non-convex, Gen generalization.',
   `${MARKS.proved} proved, ${MARKS.tested} tested, ${MARKS.vacuous} tested, but a method at rest passes too (vacuous), ${MARKS.none} no theorem.`,
 ];

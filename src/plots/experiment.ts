@@ -39,7 +39,7 @@ const LABEL_SIZE = 13;
 const WIDE_FONT = 1.12;
 const MARGIN = { l: 62, t: 12, b: 60 };
 /** A logarithmic axis ends this far below the bound. A method that is still lower would flatten the other curves. */
-const DEPTH = 1e5;
+const DEPTH = 1e6;
 const MAX_TICKS = 5;
 
 /**
