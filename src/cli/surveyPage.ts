@@ -46,7 +46,8 @@ figure { margin: 0; min-width: 0; }
 .theorem :is(p, li), dd { overflow: auto hidden; }
 .symbols { margin: 0.5rem 0; padding: 0; list-style: none; }
 .facts { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: 0.25rem 0.7rem; margin: 0.5rem 0; font-size: 0.9rem; align-content: start; }
-dd { margin: 0; }`;
+dd { margin: 0; }
+@media (max-width: 30rem) { .facts { display: block; } dd { margin-bottom: 0.4rem; } }`;
 
 /** A figure is drawn when it comes near the screen, because drawing all of them takes several seconds. */
 const SCRIPT = `

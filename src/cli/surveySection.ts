@@ -2,7 +2,7 @@
 
 import type { Reproduction } from '../api/reproduce.js';
 import { rateTable } from '../api/resultTable.js';
-import type { ExperimentCurve, ExperimentEntry } from '../api/surveyExperiments.js';
+import { type ExperimentCurve, type ExperimentEntry, listExperiments } from '../api/surveyExperiments.js';
 import { findClaim, ratesOf, rowOf, surveyKey } from '../api/surveyTheorems.js';
 import { escaped } from '../common/escaped.js';
 import { formatNumber, plural } from '../common/layout.js';
@@ -24,7 +24,10 @@ export const anchorOf = (entry: TableEntry): string => surveyKey(entry).replaceA
 export function sectionHtml(row: TableRow, experiments: readonly ExperimentEntry[], handbook: Handbook): string {
   const items = row.cells.flat().filter(({ entry }) => entry && !entry.implied);
   if (experiments.length + items.length === 0) return '';
-  const ids = [...experiments.map(({ experiment }) => experiment.id), ...items.map(({ entry }) => entry!.id)];
+  const ids = [
+    ...listExperiments([row.key]).map(({ ruleOf, theorem }) => ruleOf ?? theorem),
+    ...items.map(({ entry }) => entry!.id),
+  ];
   const isMethod = row.cells.length > 1;
   const rule = isMethod ? ids.map((id) => updateRuleHtml(handbook.library.theorems[id])).find(Boolean) : undefined;
   return [
@@ -54,7 +57,7 @@ function experimentHtml(entry: ExperimentEntry, handbook: Handbook): string {
   const { headline, note, caveat, retuning, runs } = experiment;
   const facts = {
     Result: escaped(describeResult(entry)),
-    'Set-up': escaped([note, runs > 1 && `The curves are means of ${plural(runs, 'run')}.`].filter(Boolean).join(' ')),
+    'Set-up': escaped([note, runs > 1 && `Each point averages ${plural(runs, 'run')}.`].filter(Boolean).join(' ')),
     Caveat: escaped(caveat),
     Retuning: retuning && escaped(retuning),
     Command: `<code>boundlab survey ${rowOf(entry)} --seed ${seed}</code>`,
@@ -127,7 +130,8 @@ function describeEvidence(entry: TableEntry): string {
   ].filter(Boolean);
   return [
     proved ? 'Its proof was verified in exact arithmetic.' : 'It is tested, and not proved.',
-    `The tests found no counterexample${sizes.length > 0 ? `, with up to ${sizes.join(', ')}` : ''}.`,
+    'The tests found no counterexample.',
+    sizes.length > 0 && `Their largest sizes were: ${sizes.join(', ')}.`,
     typeof tightness === 'number' && `The largest measured/bound was ${threeDigits(tightness)}.`,
     vacuous && 'A method that does not move also satisfies the bound there.',
   ]

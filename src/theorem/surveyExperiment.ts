@@ -20,6 +20,8 @@ export interface SurveyExperiment extends ExperimentRun {
   readonly headline: string;
   /** The label of the ablation's curve, in at most 16 characters. */
   readonly ablation?: string;
+  /** The theorem whose update rule the report shows for the row. Default: `theorem`, if it has a method. */
+  readonly ruleOf?: string;
   /** What the figure does not show. */
   readonly caveat: string;
   /** Whether the ablation does as well as the method with other parameters, or that this was not tried. */

@@ -27,6 +27,7 @@ export const rmsProp: SurveyExperiment = {
   row: 'rmsprop',
   headline: 'Forgetting old gradients keeps the steps from vanishing',
   theorem: 'adam/unbounded-gradients',
+  ruleOf: 'adaptive/rmsprop-convex',
   label: 'RMSProp',
   ablation: 'no forgetting',
   demo: {

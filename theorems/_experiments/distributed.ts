@@ -67,6 +67,7 @@ export const easgd: SurveyExperiment = {
   row: 'easgd',
   headline: 'With an elastic pull, more workers mean less noise',
   theorem: 'distributed/easgd-strongly-convex',
+  ruleOf: 'distributed/easgd-nonconvex',
   label: 'EASGD',
   ablation: 'no pull',
   demo: {

@@ -83,6 +83,7 @@ export const lbfgs: SurveyExperiment = {
   row: 'l-bfgs',
   headline: 'A short memory turns κ into √κ',
   theorem: 'second-order/lbfgs-equals-cg',
+  ruleOf: 'second-order/lbfgs-strongly-convex',
   label: 'L-BFGS',
   ablation: 'no memory',
   demo: {

@@ -2,12 +2,15 @@
 
 import { escaped } from '../../common/escaped.js';
 import { mathml } from '../../common/mathml.js';
+import { Typesetter } from '../../simulation/claimLatex.js';
+import { isOfFamily } from '../../simulation/hypotheses.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { ClaimEntry, SourceEntry, SymbolEntry } from './data.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';
 import type { TheoremProse } from './reasons.js';
+import { descriptionOf } from './symbols.js';
 import { claimEntries, regionOf, sourceEntries } from './theoremEntry.js';
 
 export interface Handbook {
@@ -29,6 +32,7 @@ export function claimHtml(id: string, claim: Claim, handbook: Handbook): string 
   // On the handbook's page, the sentence also names each ablation, so that the reader can switch it on.
   const entry = claimEntries(id, { ...theorem, ablations: [] }, undefined, handbook)[theorem.claims.indexOf(claim)];
   const terms = entry.terms.map(({ math }) => `<span class="term">${math}</span>`);
+  const symbols = [...entry.symbols, ...parameterSymbols(theorem, entry.symbols)];
   const facts = {
     Conditions: regionOf(theorem).join(', &nbsp;'),
     Standing: entry.standing && escaped(entry.standing),
@@ -39,7 +43,7 @@ export function claimHtml(id: string, claim: Claim, handbook: Handbook): string 
     `<p>${entry.sentence.map(({ html }) => html).join('')}</p>`,
     `<div class="formula">${terms.join('')}</div>`,
     qualificationHtml(entry),
-    entry.symbols.length > 0 ? `<ul class="symbols">${entry.symbols.map(symbolHtml).join('')}</ul>` : '',
+    `<ul class="symbols">${symbols.map(symbolHtml).join('')}</ul>`,
     factsHtml(facts),
   ].join('\n');
 }
@@ -58,8 +62,18 @@ function qualificationHtml({ quantifier, when }: ClaimEntry): string {
   return parts.some(Boolean) ? `<p>${parts.filter(Boolean).join(', ')}.</p>` : '';
 }
 
-function symbolHtml({ math, description, meaning = '' }: SymbolEntry): string {
-  return `<li>${math}${meaning && ` ${meaning}`}${description && `: ${escaped(description)}`}</li>`;
+/** The handbook's page does not describe the parameters that its sentence introduces. */
+function parameterSymbols(theorem: Theorem, listed: readonly SymbolEntry[]): SymbolEntry[] {
+  const typesetter = new Typesetter(theorem);
+  return Object.keys(theorem.parameters)
+    .filter((name) => !isOfFamily(theorem, name) && !listed.some(({ symbol }) => symbol === name))
+    .map((name) => ({ symbol: name, math: mathml(typesetter.symbol(name)), description: descriptionOf(name, theorem) }))
+    .filter(({ symbol, description }) => description !== '' && description !== symbol);
+}
+
+function symbolHtml({ math, description, meaning }: SymbolEntry): string {
+  const explanation = [escaped(description), meaning].filter(Boolean).join(', ');
+  return `<li>${math}${description ? ':' : ''} ${explanation}</li>`;
 }
 
 const sourceHtml = ({ text, link }: SourceEntry): string =>
