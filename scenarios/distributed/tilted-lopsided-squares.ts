@@ -8,7 +8,7 @@ import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
 
 /** Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low` otherwise. */
 export const tiltedLopsidedSquares = scenario({
-  title: 'Lopsided parabola with opposite tilts for two workers',
+  title: 'Piecewise quadratic with opposite tilts for two workers',
   formula: 'f_i(x) = (max(x, 0)^2 + min(low, 1)*min(x, 0)^2)/2 +- tilt*x',
   satisfies: 'finite-sum strongly-convex@each smooth@each dissimilarity minimizer',
   demoOnly: true,
