@@ -42,23 +42,27 @@ const END = '<!-- End of the generated tables -->';
 const withBlocks = (page: string, blocks: readonly string[]): string =>
   [page.slice(0, page.indexOf(START)) + START, ...blocks, page.slice(page.indexOf(END))].join('\n\n');
 
+/** Pads the columns as the formatter does. */
 function markdownTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const rule = header.map((_, i) => (i < 2 ? '---' : ':-:'));
-  return [header, rule, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  const widths = header.map((name, i) => Math.max(3, name.length, ...rows.map((cells) => cells[i].length)));
+  const rule = widths.map((width) => '-'.repeat(width));
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell, i) => cell.padEnd(widths[i])).join(' | ')} |`;
+  return [header, rule, ...rows].map(line).join('\n');
 }
 
 /** A topic without an experiment is only in the reference. */
 function readmeBlocks({ methods, topics }: SurveyTable, experiments: StoredExperiments): string[] {
-  const marks = (cell: readonly CellItem[]): string =>
-    cell.map(({ entry, mark }) => (entry ? `[${mark}](theorems/${entry.id}.ts)` : mark)).join(' ');
-  const findings = ({ key }: TableRow): string =>
-    (experiments[key] ?? []).map((experiment) => `${markOfExperiment(experiment)} ${experiment.headline}`).join('. ');
-  const cells = (row: TableRow): string[] => [row.name, findings(row), ...row.cells.map(marks)];
+  const marks = (cell: readonly CellItem[]): string => cell.map(({ mark }) => mark).join('');
+  const lines = ({ key, name, cells }: TableRow): string[][] =>
+    (experiments[key] ?? []).map((experiment, i) => [
+      i === 0 ? name : '',
+      `${markOfExperiment(experiment)} ${experiment.headline}`,
+      ...cells.map((cell) => (i === 0 ? marks(cell) : '')),
+    ]);
   return [
-    markdownTable(['Method', 'Finding', ...SHORT_SETTING_NAMES], methods.map(cells)),
-    ...topics.map(({ heading, rows }) =>
-      markdownTable([heading, 'Finding', 'Theorems'], rows.filter(findings).map(cells)),
-    ),
+    markdownTable(['Method', 'Finding', ...SHORT_SETTING_NAMES], methods.flatMap(lines)),
+    ...topics.map(({ heading, rows }) => markdownTable([heading, 'Finding', 'Theorems'], rows.flatMap(lines))),
     MARK_LEGEND.join('\\\n'),
   ];
 }

@@ -11,9 +11,9 @@ import { PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
 import { overviewPanels, panelSvg, THEME_STYLE } from '../plots/overview.js';
 import { reasonsIn } from '../web/data/reasons.js';
+import { anchorOf, sectionHtml, warningHtml } from '../web/data/surveySection.js';
 import { HEAD } from '../web/html.js';
 import { readAsset, readTextAsset } from './pageAssets.js';
-import { anchorOf, sectionHtml, warningHtml } from './surveySection.js';
 
 const STYLE = `
 :root { --line: var(--grid); }

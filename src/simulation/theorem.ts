@@ -15,7 +15,6 @@ import type { Field, Scalar, Space, Vector } from '../numerics/spaces/space.js';
 import type { InstanceGenerator } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario, ScenarioInstance } from '../problems/scenario.js';
-import type { CaseInput } from './caseSpec.js';
 import type { Measure } from './measure.js';
 import type { BoundMethod, ConfiguredMethod, Method, Oracle } from './method.js';
 import type { Proof } from './proof.js';
@@ -482,10 +481,10 @@ export interface Theorem {
   /** The `demo` field as it was written. `parseDemo` validates it. */
   readonly demo?: unknown;
   /**
-   * Reads a test case of a demonstration in the same way as those of the mutants.
+   * Reads a result of `on` for a demonstration, in the same way as those of the mutants.
    * @internal
    */
-  readonly readCase: (input: CaseInput, where: string) => DeclaredCase;
+  readonly readCase: (input: object, where: string) => DeclaredCase;
   /**
    * The numbers or formulas that the user gave to some parameters. Only tuning reads them.
    * @internal

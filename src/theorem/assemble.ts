@@ -8,6 +8,7 @@ import { standardSymbols } from '../language/ir/symbolTable.js';
 import { gap } from '../library/measures/gaps.js';
 import { gradientNormSquared } from '../library/measures/gradients.js';
 import { requirement } from '../problems/assumption.js';
+import type { CaseInput } from '../simulation/caseSpec.js';
 import type { Measure } from '../simulation/measure.js';
 import { type BoundMethod, parameterFormula } from '../simulation/method.js';
 import {
@@ -125,7 +126,7 @@ export function assemble(
     mutants,
     ablations,
     demo: spec.demo,
-    readCase: (input, where) => testCase(context, input, where),
+    readCase: (input, where) => testCase(context, input as CaseInput, where),
   };
 }
 

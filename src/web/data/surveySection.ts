@@ -1,21 +1,21 @@
 /** Writes the section of one row of the survey's report: its update rule, its experiments and its theorems. */
 
-import type { Reproduction } from '../api/reproduce.js';
-import { rateTable } from '../api/resultTable.js';
-import { type ExperimentCurve, type ExperimentEntry, listExperiments } from '../api/surveyExperiments.js';
-import { findClaim, ratesOf, rowOf, surveyKey } from '../api/surveyTheorems.js';
-import { escaped } from '../common/escaped.js';
-import { formatNumber, plural } from '../common/layout.js';
-import { explainReproduction, formatExponent } from '../format/reproduction.js';
-import { itemParts } from '../format/surveyHtml.js';
-import type { CellItem, TableEntry, TableRow } from '../format/surveyTable.js';
-import { experimentFigure } from '../plots/experiment.js';
-import { type Figure, resultsFigure } from '../plots/index.js';
-import type { ThemeName } from '../plots/theme.js';
-import { claimStatement } from '../simulation/describe.js';
-import { SETTINGS } from '../simulation/surveyPosition.js';
-import { claimHtml, factsHtml, type Handbook, updateRuleHtml } from '../web/data/surveyTheoremHtml.js';
-import { jsonText } from '../web/html.js';
+import type { Reproduction } from '../../api/reproduce.js';
+import { rateTable } from '../../api/resultTable.js';
+import { type ExperimentCurve, type ExperimentEntry, listExperiments } from '../../api/surveyExperiments.js';
+import { findClaim, ratesOf, rowOf, surveyKey } from '../../api/surveyTheorems.js';
+import { escaped } from '../../common/escaped.js';
+import { formatNumber, plural } from '../../common/layout.js';
+import { explainReproduction, formatExponent } from '../../format/reproduction.js';
+import { itemParts } from '../../format/surveyHtml.js';
+import type { CellItem, TableEntry, TableRow } from '../../format/surveyTable.js';
+import { experimentFigure } from '../../plots/experiment.js';
+import { type Figure, resultsFigure } from '../../plots/index.js';
+import type { ThemeName } from '../../plots/theme.js';
+import { claimStatement } from '../../simulation/describe.js';
+import { SETTINGS } from '../../simulation/surveyPosition.js';
+import { jsonText } from '../html.js';
+import { claimHtml, factsHtml, type Handbook, updateRuleHtml } from './surveyTheoremHtml.js';
 
 const FIGURE_HEIGHT = 320;
 
