@@ -273,8 +273,8 @@ export class NumericalHypotheses {
     if (mentions(holds, COUNTER) || fixed > 0 || horizonOffset > -Infinity)
       fail(
         holds.span,
-        `${name} bounds all iterations or a later one, which is supported only as the size of a feasible set`,
-        'Write |x - y| <= D, or |x_0 - x*| <= R. A condition on one iteration follows the claim, after "when".',
+        `${name} bounds all iterations or a later one, which is not supported`,
+        `Write |x_0 - x*| <= R, or |x - y| <= D for a feasible set, or define ${name} as a maximum over the run. A condition on one iteration follows the claim, after "when".`,
       );
     if (!this.families.has(restricts) && directLimit(holds, restricts)?.side === 'lower')
       fail(

@@ -10,9 +10,15 @@ const readingOf = (spec: Omit<TheoremJson, 'claim'>): string =>
     .reading()
     .join('\n');
 
-it.each(rowsUnder('Assumption'))('reads the assumption %s as %s', (written, reading) => {
+const METHODS: Readonly<Record<string, string>> = {
+  'The same, with a projection': 'x_{t+1} = \\Pi_X(x_t - \\eta g_t)',
+  'The same, with a sample': 'x_{t+1} = x_t - \\eta \\nabla f(x_t, \\xi_t)',
+};
+
+it.each(rowsUnder('Assumption'))('reads the assumption %s as %s', (written, reading, form) => {
+  const method = METHODS[form] ?? 'x_{t+1} = x_t - \\eta g_t';
   for (const assumption of formulasIn(written))
-    expect(readingOf({ assumes: [assumption], method: 'x_{t+1} = x_t - \\eta g_t' })).toContain(formulasIn(reading)[0]);
+    expect(readingOf({ assumes: [assumption], method })).toContain(formulasIn(reading)[0]);
 });
 
 it.each(rowsUnder('Hypothesis'))('reads the hypothesis %s as %s', (written, reading) => {

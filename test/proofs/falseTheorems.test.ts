@@ -409,12 +409,6 @@ const FALSE_THEOREMS = {
     claim: 'B <= 0*gap',
     proof: { conclusion: { 'bound(B)': '1', Delta: '1' } },
   },
-  'a bound on a gap at an infeasible point, which may be negative': {
-    assumes: [...CONVEX, 'constrained'],
-    method: 'x+ = proj(x - ∇f(x)/L)',
-    where: ['f(2*x_0) - f* <= B'],
-    claim: '0*gap <= B*|∇f(x)|^2',
-  },
   'a parameter that has the name of the multiple by which tests draw a bound': {
     assumes: [...CONVEX, 'minimizer'],
     method: GD,
@@ -494,4 +488,14 @@ it('rejects a bound that has the name of the horizon', () => {
     claim: '|∇f(x)|^2 <= T*|∇f(x)|^2',
   };
   expect(() => theorem(spec as never)).toThrow('T is reserved for the number of iterations');
+});
+
+it('rejects a bound on a gap at an infeasible point, which may be negative', () => {
+  const spec = {
+    assumes: [...CONVEX, 'constrained'],
+    method: 'x+ = proj(x - ∇f(x)/L)',
+    where: ['f(2*x_0) - f* <= B'],
+    claim: '0*gap <= B*|∇f(x)|^2',
+  };
+  expect(() => theorem(spec as never)).toThrow('2*x_0 is neither an arbitrary point');
 });

@@ -18,18 +18,15 @@ type Case = [method: string, where: string[], claim: string];
 const define = ([method, where, claim]: Case) => theorem({ assumes: ['smooth(L)'], method, where, claim });
 
 it.each<Case>([
-  [GD, ['|∇f(x_k)| <= G'], SHORT_STEP],
-  [GD, ['|∇f(x_k)| < G, ∀ k >= 0'], SHORT_STEP],
-  [GD, ['|∇f(x_k)|^2 >= 2*mu*(f(x_k) - f*)', 'mu < L'], 'gap <= (1 - mu/L)^k*Delta'],
+  [GD, ['|∇f(x)| <= G'], SHORT_STEP],
+  [GD, ['|∇f(x)|^2 >= 2*mu*(f(x) - f*)', 'mu < L'], 'gap <= (1 - mu/L)^k*Delta'],
   [PROJECTED, ['|∇f(x)| <= G, ∀ x ∈ X'], '|∇f(x_k)|^2 <= G^2'],
   [SGD, ['E[g_k] = ∇f(x_k)', 'Var(g_k) <= sigma^2'], NOISY_DESCENT],
   [GD, ['f(x) >= c'], '|∇f(x_k)|^2 <= 2*L*(f(x_k) - c)'],
 ])('proves a true claim on %s under %j', (...input) => expect(prove(define(input)).status).toBe('proved'));
 
 it.each<Case>([
-  ['y_k = x_k + ∇f(x_k)/L; x_{k+1} = x_k - ∇f(y_k)/L', ['|∇f(x_k)| <= G'], SHORT_STEP],
-  [GD, ['|∇f(x_k)| <= G, ∀ k >= 3', 'k >= 0'], SHORT_STEP],
-  [SGD, ['Var(g_k) <= sigma^2', '|E[g_k] - ∇f(x_k)| <= b'], NOISY_DESCENT],
+  [GD, ['f ∈ F_{mu,L}', '-L <= mu <= L'], 'gap <= L*D^2/(2*k)'],
   [GD, ['mu*I <= ∇²f(x)', 'mu >= -L'], 'gap <= L*D^2/(2*k)'],
 ])('neither proves nor passes a false claim on %s, which holds on a smaller class than %j', (...input) => {
   expect(prove(define(input)).status).not.toBe('proved');
@@ -43,9 +40,16 @@ it('does not prove a bound outside the feasible set', () => {
   expect(verdictStatus(check(outside, { quick: true }))).toBe('inconclusive');
 });
 
-it('does not refute an equation for the variance with less noise', () => {
-  const defined = define([SGD, ['E[|g_k - ∇f(x_k)|^2] = sigma^2'], 'E[|∇f(x_k)|^2] + sigma^2 <= E[|g_k|^2]']);
-  expect(verdictStatus(check(defined, { quick: true }))).toBe('as expected');
+it.each([
+  ['|∇f(x_k)| <= G', 'G = max_{k=0}^{T} |∇f(x_k)|'],
+  ['\\|\\nabla f(x_k)\\| \\le G', 'G = \\max_{k=0}^{T} \\|\\nabla f(x_k)\\|'],
+])('offers two hypotheses that work instead of %s', (refused, maximum) => {
+  const claim = '|x_T - x_0| <= T*G/L';
+  for (const offered of ['lipschitz(G)', maximum]) expect(() => define([GD, [refused], claim])).toThrow(offered);
+  const verdictOf = (spec: object) => check(theorem({ method: GD, claim, ...spec }), { quick: true }).verdict;
+  expect(verdictOf({ assumes: ['smooth(L)', 'lipschitz(G)'] })).toBe('holds');
+  expect(verdictOf({ assumes: ['smooth(L)'], where: [maximum] })).toBe('holds');
+  expect(verdictOf({ assumes: ['smooth(L)'], where: [maximum], claim: `${claim}/2` })).toBe('violated');
 });
 
 it('does not confirm a claim about constants that only a constant function refutes', () => {
@@ -64,7 +68,17 @@ it.each<[Case, string]>([
   [[GD, ['|∇f(x)| <= G, ∀ x ∈ U'], SHORT_STEP], 'the set U is not defined'],
   [[PROJECTED, ['x_0 ∈ ℝ^d'], 'gap <= Delta'], 'only feasible points'],
   [[PROJECTED, ['u ∈ ℝ^d'], 'f(x_k) - f(u) <= L*|x_0 - u|^2'], 'only feasible points'],
-  [[GD, ['|∇phi(x)| <= G'], SHORT_STEP], 'occurs in neither the method nor the claim'],
+  [[GD, ['|∇phi(x)| <= G'], SHORT_STEP], 'phi is neither'],
+  [[GD, ['|∇f(x_k)| <= G, ∀ k >= 3', 'k >= 0'], SHORT_STEP], 'x_k is neither an arbitrary point'],
+  [[GD, ['∇²f(x_k) <= M*I'], 'gap <= Delta'], 'x_k is neither an arbitrary point'],
+  [[GD, ['f(x) - f* <= L/2*|x - x_p|^2'], 'gap <= Delta'], 'x_p is neither an arbitrary point'],
+  [[GD, ['|∇f(x)| <= G for all f(x) - f* <= c'], SHORT_STEP], 'quantified only over all points'],
+  [[`g_k = sign(∇f(x_k)); ${SGD}`, ['|g_k| <= G'], SHORT_STEP], 'g_k is neither'],
+  [[SGD, ['E[g_k | F_{k-10}] = ∇f(x_k)'], NOISY_DESCENT], 'not conditioned on the whole past'],
+  [[SGD, ['Var(g_k) <= sigma^2', '|E[g_k] - ∇f(x_k)| <= b'], NOISY_DESCENT], 'the variance of a biased gradient'],
+  [[SGD, ['E[|g_k - ∇f(x_k)|^2] = sigma^2'], NOISY_DESCENT], 'Write it with <='],
+  [[PROJECTED, ['|x_k - x*| <= R'], 'gap <= L*R^2'], 'R bounds all iterations'],
+  [['y_k = x_k - ∇f(x_k)/L; x_{k+1} = proj(y_k)', ['y_k ∈ X'], 'gap <= Delta'], 'cannot be assumed to be feasible'],
   [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
   [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'with a fixed initial point'],
   [['x_{k+1} = x_k/2 - ∇f(x_k)/L', ['x_0 = 0'], '|x_k| <= 9*|x*|'], 'invariant under translation'],

@@ -25,7 +25,7 @@ it.each([
   [PARALLEL, ['E[|∇f_j(x; z)|^2] <= G^2'], 'bounded-second-moment(G)'],
   [
     tex`g_i^k = \nabla f_i(x^k) + \xi_i^k; x^{k+1} = x^k - \frac{\eta}{n} \sum_{i=1}^n g_i^k`,
-    [tex`\mathbb{E}[\xi_i^k] = 0`, tex`\mathbb{E}[\|\xi_i^k\|^2] \le B \|\nabla f_i(x^k)\|^2 + C`],
+    ['unbiased', tex`\mathbb{E}\|\nabla f_i(x; \xi) - \nabla f_i(x)\|^2 \le B \|\nabla f_i(x)\|^2 + C`],
     'variance-growth(0, B, C)',
   ],
 ])('reads %s with the noise %s', (method, noise, property) => {
@@ -47,13 +47,14 @@ it.each([
   [`${PARALLEL} - eta*g(x)`, [VARIANCE], 'both the objective and its components'],
   [PARALLEL, [], 'nothing is assumed about them'],
   [PARALLEL, ['uniform-sampling'], 'not that of a component'],
-  [PARALLEL, ['E[|∇f_i(x; ξ) - ∇f(x)|^2] <= s'], 'only that component'],
-  [PARALLEL, ['E[|∇f_i(x; ξ) - ∇f_j(x)|^2] <= s'], 'only that component'],
-  [PARALLEL, ['E[|∇f(x; ξ) - ∇f(x)|^2] <= s'], 'only that component'],
-  [PARALLEL, ['E[|∇f_1(x; ξ) - ∇f_1(x)|^2] <= s'], 'only that component'],
-  [PARALLEL, ['mean_i E[|∇f_i(x; ξ) - ∇f_i(x)|^2] <= s'], 'only that component'],
-  [PARALLEL, ['E[|∇f_i(x; ξ)|^2] <= f_i(x) - f* + s'], 'only that component'],
-  ['x+ = x - eta*∇f(x; ξ)', [VARIANCE], 'does not use the stochastic gradient of a component'],
+  [PARALLEL, ['E[|∇f_i(x; ξ) - ∇f(x)|^2] <= s'], 'f is one point, function or sample too many'],
+  [PARALLEL, ['E[|∇f_i(x; ξ) - ∇f_j(x)|^2] <= s'], 'j is one point, function or sample too many'],
+  [PARALLEL, ['E[|∇f(x; ξ) - ∇f(x)|^2] <= s'], 'not the stochastic gradient of the method'],
+  [PARALLEL, ['E[|∇f_1(x; ξ) - ∇f_1(x)|^2] <= s'], 'f_1 is neither'],
+  [PARALLEL, ['mean_i E[|∇f_i(x; ξ) - ∇f_i(x)|^2] <= s'], 'not supported in a sum'],
+  [PARALLEL, ['E[|∇f_i(x; ξ)|^2] <= f_i(x) - f* + s'], 'f* is one point, function or sample too many'],
+  ['x+ = x - eta*∇f(x; ξ)', [VARIANCE], 'not the stochastic gradient of the method'],
+  ['x_{k+1} = x_k - eta*mean_i (∇f_i(x_k) + e_{i,k})', ['E[|e_{i,k}|^2] <= s'], 'e_{i,k} is neither'],
 ])('rejects %s with the noise %s', (method, noise, message) => {
   expect(() => define(method, noise)).toThrow(message);
 });

@@ -73,7 +73,6 @@ it.each([
   ['assuming smooth(L), a in (0, 9]\nwhere a = 1 (estimated)', 'a constant of a function'],
   ['assuming smooth(L), a in (0, 9]\nwith the horizon K even', 'a role and its symbol'],
   ['assuming smooth(L), a in (0, 1), a in (0, 2)', 'a is given twice'],
-  ['assuming smooth(L), lipschitz(a) along the run of q', 'no variable q'],
   ['assuming smooth(L), lipschitz(a) on the feasible set', 'the set X is not defined'],
 ])('rejects the reading %j', (hypotheses, problem) => {
   const claim = `${BASE.method}, for k = 0, 1, ...\n${hypotheses}\nf(x) <= a`;

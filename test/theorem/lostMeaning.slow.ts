@@ -60,7 +60,7 @@ it('notices a change in each field of each kind of syntax', () => {
   const read = (text: string) =>
     readingOf({
       assumes: ['smooth(L)', 'minimizer'],
-      method: 'x_{k+1} = x_k - (c + eta_k)*∇f(x_k)',
+      method: 'x_{k+1} = x_k - (c + eta_k)*g(x_k)',
       where: ['c ∈ ℝ', 'eta_k > 0', text],
     });
   const all = Object.values(SYNTAX);
@@ -85,7 +85,7 @@ const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => s
 
 /** A restriction of the claim does not count, since it is no change of the assumption. */
 const hypothesesIn = (where: readonly string[]): string | undefined =>
-  readingOf({ method: 'x_{k+1} = x_k - ∇f(x_k)', where })?.split('\n')[1];
+  readingOf({ method: 'x_{k+1} = x_k - g(x_k)', where })?.split('\n')[1];
 
 it('notices each change of the formula of a built-in assumption', () => {
   const originals = Object.entries(assumptions).flatMap(([name, { holds: conditions, constants }]) => {
@@ -103,5 +103,9 @@ it('notices each change of the formula of a built-in assumption', () => {
       .map(({ name }) => name);
     return names.length > 0 ? [[kind, names.join(' ')]] : [];
   });
-  expect(Object.fromEntries(lost)).toEqual({});
+  // A formula about the method's one stochastic gradient is the assumption on the noise at all points.
+  const ofNoise = originals
+    .filter(({ holds }) => holds.includes('g(x)') && hypothesesIn(atPoint('x_k')(holds)))
+    .map(({ name }) => name);
+  expect(Object.fromEntries(lost)).toEqual({ 'along the run': ofNoise.join(' ') });
 });

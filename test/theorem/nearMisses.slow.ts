@@ -85,7 +85,7 @@ it('recognizes no near miss of a definition', () => {
 it('reads a theorem that assumes a near miss back from its reading', () => {
   const theorems = definitions.flatMap(mutantsOf).flatMap((text) => {
     try {
-      return theorem({ method: 'x+ = x - ∇f(x)', where: [text], claim: 'f(x_k) <= f(x_0)' });
+      return theorem({ method: 'x_{k+1} = x_k - ∇f(x_k)', where: [text], claim: 'f(x_k) <= f(x_0)' });
     } catch (error) {
       if (error instanceof BoundlabError) return [];
       throw error;

@@ -77,11 +77,13 @@ it.each(CLAIMS)('proves $left <= $right where it is true', (claim) => {
   expect(outcomeOf(specOf({ where: ['a = 1'] }, [...claim.trueIf, 'a*b <= 1'], claim))).toBe('proved');
 });
 
-it('reads most of the atoms', () => {
+it('refuses the atoms about the iterates, and reads most of the others', () => {
   const refused = ATOMS.filter(([text]) =>
     Object.values(WITNESSES).every((witness) => !define(specOf(witness, [text], CLAIMS[0]))),
   );
-  expect(refused.length).toBeLessThanOrEqual(ATOMS.length / 3);
+  const ofRun = ATOMS.filter(([text]) => mentions(text, 'x_k'));
+  expect(refused).toEqual(expect.arrayContaining(ofRun));
+  expect(refused.length - ofRun.length).toBeLessThanOrEqual((ATOMS.length - ofRun.length) / 3);
 });
 
 it('proves nothing that a witness refutes', () => {
