@@ -16,7 +16,8 @@ export const DEFAULTS = {
   sign: 'A number that is only limited from above is positive, and a count is at least 1.',
   'asked step size': 'In a question, a step size without conditions is at most 1/L.',
   'standard symbol': 'On the command line, L, mu, G and beta have their usual meaning.',
-  'initial value': 'A point starts at the initial point, and any other variable at 0.',
+  'initial value':
+    'A point starts at the initial point, and any other variable at 0. Earlier values equal the first one.',
   'first index': 'If no formula has the initial point, its index follows from the sums and the step size.',
   horizon: 'The number of iterations is at least 1.',
 } as const;
@@ -27,6 +28,14 @@ export type DefaultId = keyof typeof DEFAULTS;
 export interface Default {
   readonly id: DefaultId;
   readonly text: string;
+  /** Set for an initial value. */
+  readonly term?: InitialTerm;
+}
+
+/** The y_{i,0} of `y_{i,0} = x_0`. An index that is undefined has all its values. */
+export interface InitialTerm {
+  readonly name: string;
+  readonly indices: readonly (number | undefined)[];
 }
 
 export const isOfMethod = ({ id }: Default): boolean => id === 'initial value' || id === 'first index';

@@ -28,6 +28,7 @@ import type { DefiningLine } from '../simulation/theorem.js';
 import type { CheckedTheorem } from './checkClaims.js';
 import { SIGNED } from './complete/qualifiers.js';
 import { type Default, isOfMethod } from './defaults.js';
+import { impliedStarts } from './initialValues.js';
 import { inStandardForm } from './libraryQuantities.js';
 import { ANY_HORIZON } from './parseReading.js';
 import { checkParameter } from './runs/method.js';
@@ -40,12 +41,21 @@ export function appliedDefaults(context: CheckedTheorem): Default[] {
   const { spec, run, numbers, notation } = context;
   const all = [...spec.defaults, ...numbers.defaults];
   // The initial values of a method of the library are part of its definition.
-  const rule = run && !run.flow && 'statements' in run.spec.method ? run.method.method.checked : undefined;
-  for (const text of rule ? new TextPrinter(notation).defaultStarts(rule) : []) all.push({ id: 'initial value', text });
+  if (run && !run.flow && 'statements' in run.spec.method)
+    all.push(
+      ...impliedStarts(
+        run.method.method.checked!,
+        claimsOf(context),
+        new TextPrinter(notation),
+        run.spec.method.statements,
+      ),
+    );
   if (spec.isFirstGuessed && run) all.push({ id: 'first index', text: `${notation.counter} >= ${notation.first}` });
   if (hasOpenHorizon(context) && !spec.isHorizonLimited) all.push({ id: 'horizon', text: `${notation.horizon} >= 1` });
   return all;
 }
+
+const claimsOf = ({ claims }: CheckedTheorem): CheckedClaim[] => claims.map(({ checked }) => checked);
 
 /** Tests whether a claim uses the horizon, and no range or lower limit above 1 is given for it. */
 function hasOpenHorizon({ run, system, numbers, claims }: CheckedTheorem): boolean {
@@ -72,7 +82,7 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
     run || system ? { ...checkClaim(tree, context.subject.scope, withNamesKept), when: checked.when } : checked,
   );
   const equations = system && systemTexts(system, printer, hidden);
-  const method = run ? methodText(run, printer) : equations?.method;
+  const method = run ? methodText(run, claimsOf(context), printer) : equations?.method;
   const listed = (start: string, items: readonly string[], separator: string): string[] =>
     items.length > 0 ? [start + items.join(separator)] : [];
   const marked = (line: string, some: readonly Default[]): string =>
@@ -117,12 +127,17 @@ function withoutNoise(rule: UpdateRule): UpdateRule {
   return { ...rule, statements: rule.statements.map((line) => mapExpressions(line, (expr) => rewrite(expr, exact))) };
 }
 
-function methodText({ spec, flow, method, notation: { counter, first } }: Run, printer: TextPrinter): string {
+function methodText(run: Run, claims: readonly CheckedClaim[], printer: TextPrinter): string {
+  const { spec, flow, method } = run;
+  const { counter, first } = run.notation;
   if (spec.problem.points) return PHRASES.lemma + spec.problem.points.join(', ');
   if (flow) return (spec.method as RuleNode).texts.join('; ') + PHRASES.flow;
   const { checked, title } = method.method;
   const lines = checked
-    ? printer.rule(spec.problem.hasNoise ? checked : withoutNoise(checked))
+    ? [
+        ...impliedStarts(checked, claims, printer).map(({ text }) => text),
+        ...printer.rule(spec.problem.hasNoise ? checked : withoutNoise(checked)),
+      ]
     : [`${PHRASES.code}${JSON.stringify(title)}`];
   return `${lines.join('; ')}, for ${counter} = ${first}, ${first + 1}, ...`;
 }

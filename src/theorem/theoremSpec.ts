@@ -372,6 +372,8 @@ export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where' | 'method
   readonly parsedClaims: readonly ParsedClaim[];
   /** Parses a further claim, such as a mutant, in the author's symbols. */
   readonly parseClaim: (source: FormulaSource) => ClaimNode;
+  /** The syntax trees of the claims, and of all hypotheses that are no lines of the method. */
+  readonly formulas: readonly Node[];
   /** The defaults that have been applied so far. */
   readonly defaults: readonly Default[];
   /** The assumptions in the author's constants. */

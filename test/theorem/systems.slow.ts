@@ -197,6 +197,10 @@ describe('the reading', () => {
 
 it.each<[string, Partial<TestText>]>([
   ['m needs an initial value', { method: `${INNER}; m_{k+1} = m_k/2 + ∇f(x_k)` }],
+  [
+    'whether f or r is the objective',
+    { assumes: SUM, method: INNER.replace('∇f(y_{k,j})', '(∇f_1(y_{k,j}) + ∇r(y_{k,j}))') },
+  ],
   ['the loop over j has no initial value', { method: 'y_{k,j+1} = y_{k,j} - ∇f(x_k)/L; x_{k+1} = y_{k,2}' }],
   [
     'which random numbers',

@@ -68,7 +68,7 @@ export function explicitRule(original: readonly StatementNode[], setting: Shorth
       'the number of iterations cannot be fixed here',
       `Write ${setting.counter} >= ${loop.first}, and end the claim with when ${setting.counter} <= ${loop.last.digits}.`,
     );
-  const body = original.filter((one) => !loopOf(one, setting.counter) && !isPreviousStart(one) && !isInSet(one));
+  const body = original.filter((one) => !loopOf(one, setting.counter) && !earlierValueOf(one) && !isInSet(one));
   const samples = new Samples(withoutUnitVectors(withCallsDefined(withStartsChained(body, setting.iterate))), setting);
   const statements = withGradientDefined(samples.statements, setting);
   const { sampling, isOfComponents, drawnUpTo, noiseTerm } = samples;
@@ -80,7 +80,7 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
   const { span } = statement;
   if (statement.kind === 'range' && bareName(statement.target) === counter && statement.first.kind === 'number')
     return { first: Number(statement.first.digits), last: statement.last, span };
-  if (equatedIndices(statement) === '0,1') return { first: 1, isOfStart: true, span };
+  if (earlierValueOf(statement)?.index === 0) return { first: 1, isOfStart: true, span };
   if (statement.kind !== 'suppose') return undefined;
   const { condition } = statement;
   const isBound =
@@ -89,16 +89,26 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
   return { first: Number(condition.right.digits) + Number(condition.operator === '>'), span };
 }
 
-/** `x_{-1} = x_0` is the convention for every variable. */
-const isPreviousStart = (statement: StatementNode): boolean => equatedIndices(statement) === '-1,0';
+/** A line such as `x_{-1} = x_0`. The engines give every variable its initial value before the start. */
+export interface EarlierValue {
+  readonly name: string;
+  readonly isFamily: boolean;
+  /** The smaller of the two indices. */
+  readonly index: number;
+  readonly span: Span;
+}
 
-/** Returns '0,1' for the lines `x_0 = x_1` and `x_1 = x_0`. */
-function equatedIndices(statement: StatementNode): string | undefined {
+/** Reads a line that equates two successive terms of a variable, up to `x_0 = x_1`. */
+export function earlierValueOf(statement: StatementNode): EarlierValue | undefined {
   if (statement.kind !== 'assign') return undefined;
   const [a, b] = [statement.target, statement.value].map(scriptsOf);
-  const indices = [a, b].map((use) => (use?.scripts.length === 1 ? offsetOf(use.scripts[0]) : undefined));
-  const offsets = indices.flatMap((index) => (index && !index.symbol ? index.offset : []));
-  return a?.head.name === b?.head.name ? offsets.toSorted().join() : undefined;
+  if (!a || !b || a.head.name !== b.head.name) return undefined;
+  const [ofA, ofB] = [a, b].map(({ scripts }) => scripts.slice(0, -1).map(bareName));
+  if (ofA.includes(undefined) || ofA.join() !== ofB.join()) return undefined;
+  const indices = [a, b].flatMap(({ scripts }) => scripts.slice(-1).flatMap((script) => offsetOf(script) ?? []));
+  const [earlier, later] = indices.flatMap(({ symbol, offset }) => (symbol ? [] : offset)).sort((i, j) => i - j);
+  if (later !== earlier + 1 || later > 1) return undefined;
+  return { name: a.head.name, isFamily: ofA.length > 0, index: earlier, span: statement.span };
 }
 
 /** `x_0 ∈ X` goes without saying. */

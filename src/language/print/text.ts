@@ -1,17 +1,7 @@
 /** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
 
 import type { CheckedClaim, Sense } from '../check/claim.js';
-import {
-  COUNT,
-  COUNTER,
-  HORIZON,
-  literal,
-  NOW,
-  oracleIndices,
-  POINT,
-  reference,
-  sampledComponent,
-} from '../ir/build.js';
+import { COUNT, COUNTER, HORIZON, NOW, oracleIndices, POINT, reference, sampledComponent } from '../ir/build.js';
 import type {
   Expr,
   ExprOf,
@@ -31,7 +21,6 @@ import {
   indicesOf,
   isApply,
   isEvent,
-  isInitial,
   isLiteral,
   isQuery,
   isSame,
@@ -95,7 +84,7 @@ const subscript = (parts: readonly string[]): string =>
 
 /**
  * @example
- * new TextPrinter(rule.notation).rule(rule); // ['m_0 = 0', 'm_{t + 1} = m_t/2 + ∇F(w_t)', 'w_{t + 1} = w_t - eta*m_{t + 1}']
+ * new TextPrinter(rule.notation).rule(rule); // ['m_{t + 1} = m_t/2 + ∇F(w_t)', 'w_{t + 1} = w_t - eta*m_{t + 1}']
  */
 export class TextPrinter {
   /** The indices that the rule in print draws. They get no iteration, because `∇f_{i_k}` is any stochastic gradient. */
@@ -113,7 +102,7 @@ export class TextPrinter {
     private readonly nameOf = ({ name }: Variable): string => name,
   ) {}
 
-  /** Returns the initial values, including those that were inferred, and then the lines of one iteration. */
+  /** Returns the lines of a rule, without the initial values that it leaves to a default. */
   rule(rule: UpdateRule): string[] {
     this.sampledIndices = allStatements(rule.statements)
       .filter((line) => line.kind === 'assign' && line.value.op === 'draw' && line.value.distribution === 'integers')
@@ -121,24 +110,12 @@ export class TextPrinter {
       .flatMap(({ variable }) => (variable.role === 'local' ? variable : []));
     const lines = rule.statements.map((statement) => this.statement(statement));
     this.sampledIndices = [];
-    return [...this.defaultStarts(rule), ...lines];
+    return lines;
   }
 
-  /** Returns the initial values that no line gives. */
-  defaultStarts({ statements, variables, iterate }: UpdateRule): string[] {
-    const initialized = new Set(
-      allStatements(statements)
-        .filter(isInitial)
-        .flatMap(targetsOf)
-        .map(({ variable }) => variable),
-    );
-    return variables
-      .filter((one) => one.role === 'state' && one !== iterate && !initialized.has(one))
-      .map((one) => {
-        const { axes, isPosition } = one;
-        const indices = [...(axes.length > 1 ? ['i'] : []), String(this.notation.first - shiftOf(one))];
-        return `${this.nameOf(one)}${subscript(indices)} = ${isPosition ? this.expression(reference(iterate, [literal(0)])) : '0'}`;
-      });
+  /** Prints one value of a state, such as m_0 or y_{i, -1}. */
+  term(state: Variable, index: number): string {
+    return `${this.nameOf(state)}${subscript([...(state.axes.length > 1 ? ['i'] : []), String(index)])}`;
   }
 
   claim({ sense, left, relation, right, when, asymptotic }: CheckedClaim): string {

@@ -3,9 +3,9 @@
 import { DefinitionError } from '../../common/errors.js';
 import { proximalFactors } from '../../language/check/calls.js';
 import { explicitRule } from '../../language/check/shorthands.js';
-import { flattened, symbolsOfStatement, targetNodes } from '../../language/check/targets.js';
+import { flattened, nodesOfStatement, symbolsOfStatement, targetNodes } from '../../language/check/targets.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
-import { allNodes, bareName, type StatementNode } from '../../language/syntax/ast.js';
+import { allNodes, bareName, type Node, type StatementNode } from '../../language/syntax/ast.js';
 import { spanText } from '../../language/syntax/source.js';
 import { conditionAssumption } from '../../problems/assumption.js';
 import { methodOfRule } from '../../simulation/method.js';
@@ -41,6 +41,8 @@ export interface SortedTheorem {
   /** These two are set if the method is a system of indexed equations. `rule` then only lists their right sides. */
   readonly system?: SystemSpec;
   readonly defaults?: readonly Default[];
+  /** The claims, and the hypotheses that are no lines of the method. */
+  readonly stated: readonly Node[];
   /** What g(x) and f_t mean. */
   readonly problem: { readonly hasNoise: boolean; readonly isOnline: boolean };
 }
@@ -114,6 +116,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     equations,
     conditions,
     lines,
+    stated: statedFormulas(parsed, equations),
     problem,
   };
   if (subject !== 'method') return sorted;
@@ -140,6 +143,15 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     span: lines.span,
   });
   return { ...sorted, rule, assumptions: completed, problem: problemOf(completed, { ...parsed, lines }, isInexact) };
+}
+
+/** An equation such as `z_0 = y_0` among the hypotheses is a line of the method, and `y_0 ∈ X` in the method is a hypothesis. */
+function statedFormulas({ claims, formulas, lines }: ParsedTheorem, equations: Equations): Node[] {
+  const ofMethod = equations.lines.flatMap(nodesOfStatement);
+  const memberships = lines.statements.flatMap((line) =>
+    line.kind === 'suppose' && line.condition.kind === 'member' ? line.condition : [],
+  );
+  return [...claims, ...formulas.filter((formula) => !ofMethod.includes(formula)), ...memberships];
 }
 
 /** Returns the method with further lines. */

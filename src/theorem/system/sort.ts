@@ -159,6 +159,10 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
     problem,
     system,
     defaults: form.defaults,
+    stated: [
+      ...parsed.claims,
+      ...[...assumed, ...text.entries.filter(({ isOfMethod }) => !isOfMethod)].flatMap(sidesOf),
+    ],
   };
 }
 

@@ -115,20 +115,22 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
         )
       : { first: written, isGuessed: false };
   loop.expectCovered(first);
-  const initial = arbitrary.find((one) => objectives.length > 0 && isInitialPoint(one, text, counter));
+  const iterates = [given.iterate ?? [], starredName(text) ?? [], DEFAULT_NOTATION.iterate].flat();
+  const initial = objectives.length > 0 ? initialPointAmong(arbitrary, iterates, text, counter) : undefined;
   const chosen = arbitrary.filter((one) => one !== initial).map((one) => arbitraryLine(one, counter, first));
   text.entries = [...chosen.map(({ line }) => line), ...text.entries];
-  const starts = addStarts(text, counter, first);
+  const starts = addStarts(text, counter, first, [
+    ...(initial ? [initial.target.name] : []),
+    ...iterates,
+    ...numberedNames(text),
+  ]);
   const positions = [...positionsOf(text)];
   text.entries = text.entries.map(withDimension).map((entry) => withOrigin(entry, positions, coordinateSymbols(text)));
 
   const ofMethod = text.lines.flatMap((line) => (line.isOfMethod ? targetOf(line)!.name : []));
   const needed = neededBy(ofMethod, text.lines);
-  const starred = namesIn(text.nodes).find(({ name, mark }) => mark === '*' && positions.includes(name))?.name;
-  const iterate = given.iterate ?? starred ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
+  const iterate = given.iterate ?? starredName(text) ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
   const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
-  const startText = (line: Line): string =>
-    `${textOf(line.left)} = ${line.kind === 'equation' ? textOf(line.right) : ''}`;
   return {
     notation: {
       iterate,
@@ -153,12 +155,21 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
     starts,
     properties,
     defaults: [
-      ...starts.defaults.map((line): Default => ({ id: 'initial value', text: startText(line) })),
+      ...starts.defaults.map(defaultOf),
       ...(isGuessed ? [{ id: 'first index', text: `${counter} >= ${first}` } as const] : []),
       ...[...chosen.flatMap(({ sign }) => sign ?? []), ...roots.map((name) => `${name} >= 0`)].map(
         (sign): Default => ({ id: 'sign', text: sign }),
       ),
     ],
+  };
+}
+
+function defaultOf(line: Line): Default {
+  const { name, subscripts } = targetOf(line)!;
+  return {
+    id: 'initial value',
+    text: `${textOf(line.left)} = ${line.kind === 'equation' ? textOf(line.right) : ''}`,
+    term: { name, indices: subscripts.map(fixedIndex) },
   };
 }
 
@@ -168,13 +179,47 @@ function textOf(node: Node): string {
   return subscripts.length === 0 ? name : indices.length === 1 ? `${name}_${indices}` : `${name}_{${indices}}`;
 }
 
+function starredName(text: SystemText): string | undefined {
+  const positions = positionsOf(text);
+  return namesIn(text.nodes).find(({ name, mark }) => mark === '*' && positions.has(name))?.name;
+}
+
+/** Returns the w of each w_0 in the claims and the hypotheses. */
+function numberedNames({ claimNodes, entries }: SystemText): string[] {
+  const nodes = [...claimNodes, ...nodesIn(entries.filter(({ isOfMethod }) => !isOfMethod))];
+  return namesIn(nodes).flatMap(({ name, subscripts }) => (fixedIndex(subscripts[0]) === undefined ? [] : name));
+}
+
+/**
+ * Returns the hypothesis such as `x_0 ∈ ℝ^d` that is about the initial point of the problem. That of a second run is arbitrary.
+ *
+ * @param iterates - The names that would make a variable the iterate, the likeliest first.
+ */
+function initialPointAmong(
+  arbitrary: readonly Arbitrary[],
+  iterates: readonly string[],
+  text: SystemText,
+  counter: string,
+): Arbitrary | undefined {
+  const positions = positionsOf(text);
+  const hasStart = (name: string): boolean =>
+    text.lines.some((line) => targetOf(line)!.name === name && fixedIndex(targetOf(line)!.subscripts[0]) !== undefined);
+  const runs = sequencesOf(text, counter)
+    .filter(({ name, isState, rule }) => isState && positions.has(name) && targetOf(rule)!.subscripts.length === 1)
+    .map(({ name }) => name);
+  const startOf = (name: string): Arbitrary | undefined =>
+    arbitrary.find((start) => start.target.name === name && isAnyPoint(start, text));
+  const open = runs.filter((name) => startOf(name) || !hasStart(name));
+  const iterate = iterates.find((name) => open.includes(name)) ?? open.find((name) => !startOf(name)) ?? open[0];
+  return startOf(iterate);
+}
+
 /** Tests for `x_0 ∈ X`, and for `x_0 ∈ ℝ^d` without constraints. That is what the initial point of a problem is anyway. */
-function isInitialPoint({ target, relations: [only, another] }: Arbitrary, text: SystemText, counter: string): boolean {
+function isAnyPoint({ target, relations: [only, another] }: Arbitrary, text: SystemText): boolean {
   if (another || only.kind !== 'member' || only.set.kind !== 'named' || target.subscripts.length !== 1) return false;
   const isSpace =
     only.set.name === 'Reals' && only.set.sizes.map(bareName).join() === 'd' && !text.nodes.some(isProjectionCall);
-  const isState = sequencesOf(text, counter).some(({ name, isState }) => name === target.name && isState);
-  return (isSpace || FEASIBLE_SETS.includes(only.set.name)) && isState && positionsOf(text).has(target.name);
+  return isSpace || FEASIBLE_SETS.includes(only.set.name);
 }
 
 /** In a method, `u ~ normal` is a vector like the points, as it is in an update rule. */

@@ -4,6 +4,7 @@ import { offsetOf } from '../../language/check/targets.js';
 import {
   allNodes,
   bareName,
+  childNodes,
   type NameNode,
   type Node,
   nameNode,
@@ -11,7 +12,7 @@ import {
   ungrouped,
 } from '../../language/syntax/ast.js';
 import { fail } from '../../language/syntax/source.js';
-import { sidesOf } from '../complete/relations.js';
+import { headOf, sidesOf } from '../complete/relations.js';
 import { subjectsOf } from './indices.js';
 import { coordinateSymbols } from './ranges.js';
 import { fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
@@ -103,30 +104,49 @@ export function firstIteration(
   const names = namesIn(text.nodes);
   const mentioned = [states, sequences].map((some) => earliest(names, some)).find((index) => index <= 1);
   const inSums = earliest(firstTerms(text.nodes), sequences);
-  if (mentioned !== undefined) return { first: mentioned + 1 - step, isGuessed: false };
+  if (mentioned !== undefined) return { first: Math.max(0, mentioned + 1 - step), isGuessed: false };
   return { first: step === 1 && inSums === 1 ? 1 : 1 - step, isGuessed: true };
 }
 
-/** Returns the variables that are points: those at which an oracle is called, and those that move along with them. */
+/**
+ * Returns the variables that are points: those at which an oracle is called, and those that move along with them.
+ * Nothing follows from a sum such as `x + v`, in which either term may be the point, unless the other one is a direction.
+ */
 export function positionsOf({ nodes, lines }: SystemText): Set<string> {
-  const positions = new Set(namesIn(pointsOfOracles(nodes)).map(({ name }) => name));
-  const leading = (node: Node): string[] => namesIn(leadingTerms(node)).map(({ name }) => name);
-  const isDifference = (node: Node): boolean =>
-    node.kind === 'binary' &&
-    node.operator === '-' &&
-    leadingTerms(node.right).includes(ungrouped(node.right)) &&
-    leading(node.right).some((name) => positions.has(name));
+  const positions = new Set<string>();
+  const leading = (node: Node, isPoint?: (name: string) => boolean): string[] => {
+    const names = [...new Set(namesIn(leadingTerms(node, isPoint)).map(({ name }) => name))];
+    return names.length > 1 ? names.filter((name) => positions.has(name) || !isDirection(name, lines)) : names;
+  };
+  const addSoleTerm = (point: Node): void => {
+    const inner = ungrouped(point);
+    const [name, another] = leading(inner);
+    if (inner.kind === 'if') [inner.yes, inner.no].forEach(addSoleTerm);
+    else if (name && !another) positions.add(name);
+  };
+  for (const point of pointsOfOracles(nodes)) addSoleTerm(point);
+  const isPoint = (name: string): boolean => positions.has(name);
   for (let size = -1; size < positions.size; ) {
     size = positions.size;
     for (const line of lines) {
       if (line.kind !== 'equation' || line.left.kind !== 'name') continue;
-      const terms = leading(line.right);
-      if (positions.has(line.left.name)) for (const name of terms) positions.add(name);
-      else if (terms.some((name) => positions.has(name)) && !isDifference(ungrouped(line.right)))
-        positions.add(line.left.name);
+      const terms = leading(line.right, isPoint);
+      if (isPoint(line.left.name)) addSoleTerm(line.right);
+      else if (terms.length > 0 && terms.every(isPoint)) positions.add(line.left.name);
     }
   }
   return positions;
+}
+
+/** Tests for a random vector, a gradient, and a momentum such as `v_{k+1} = β*v_k - ∇f(x_k)`. */
+function isDirection(name: string, lines: readonly Line[]): boolean {
+  const own = lines.filter((line) => targetOf(line)!.name === name);
+  const isOfDirection = (line: Line): boolean => {
+    if (line.kind === 'draw') return !line.distribution.arbitrary;
+    const inProducts = nodesIn([line]).flatMap((node) => (node.kind === 'product' ? childNodes(node) : []));
+    return leadingTerms(line.right).every((term) => headOf(term) === name && inProducts.includes(term));
+  };
+  return own.length > 0 && own.every(isOfDirection);
 }
 
 export interface Starts {
@@ -171,9 +191,10 @@ function asInitialPoint(text: SystemText, point: NameNode): string {
 /**
  * Adds the initial values that the first iteration needs.
  *
+ * @param preferred - The names of the variables that should start at the initial point, the likeliest first.
  * @throws {@link FormulaError} if a variable that is no point has none.
  */
-export function addStarts(text: SystemText, counter: string, first: number): Starts {
+export function addStarts(text: SystemText, counter: string, first: number, preferred: readonly string[]): Starts {
   const positions = positionsOf(text);
   const coordinates = coordinateSymbols(text);
   let point = nameInitialPoint(text, positions);
@@ -182,9 +203,10 @@ export function addStarts(text: SystemText, counter: string, first: number): Sta
   const defaults: Line[] = [];
   const rank = ({ rule }: Sequence): number =>
     targetOf(rule)!.subscripts.filter((script) => !coordinates.includes(indexSymbol(script))).length;
+  const preference = ({ name }: Sequence): number => [...preferred, name].indexOf(name);
   const states = sequencesOf(text, counter)
     .filter(({ isState }) => isState)
-    .toSorted((a, b) => rank(a) - rank(b));
+    .toSorted((a, b) => rank(a) - rank(b) || preference(a) - preference(b));
   for (const state of states) {
     const { name, rule } = state;
     const given = numeralsIn(

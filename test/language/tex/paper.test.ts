@@ -340,7 +340,7 @@ it.each([
 it('finds an update rule inside the statement', () => {
   expect(readingOf(theorem(tex`Let $${STEP}$. Then \[${BOUND}\]`, ASSUME))).toEqual(readingOf(theorem()));
   const twoSequences = tex`Let $x_{t+1} = y_t - \nabla f(y_t)/L$ and $y_t = 2x_t - x_{t-1}$. Then \[${BOUND}\]`;
-  expect(readingOf(theorem(twoSequences, ASSUME))[0]).toMatch(/^y_t = .*; x_\{t \+ 1\} = /);
+  expect(readingOf(theorem(twoSequences, ASSUME))[0]).toMatch(/^x_\{-1\} = x_0; y_t = .*; x_\{t \+ 1\} = /);
 });
 
 it("computes a step size after the algorithm's gradient if it sums that gradient", () => {
