@@ -181,7 +181,12 @@ describe('the reading', () => {
     [{ method: `x_0 = 0; ${INNER}` }, 'x_0 = 0_d'],
     [{ where: ['c_k = c', 'c_0 = 5', 'c > 0'], claim: 'c_k <= 1' }, 'c_0 = 5; c_k = cBase'],
     [{ method: `${INNER.replace('{k,2}', '{k,H}')}; j = 0..H-1` }, 'y_{k, H}'],
-    [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'a_0 in (0, 1]'],
+    [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'Infinity if k > 0 else 1'],
+    [{ where: ['a_k >= a_{k-1}', 'a_k <= 2', 'a_0 >= 1'], claim: 'a_k <= 2' }, '-Infinity if k > 0 else 1), 2]'],
+    [
+      { method: `${INNER}; u_{i,k} = a_{i,k}*x_k, i = 1..2`, where: ['0 < a_{i,k} <= 1, i = 1..2'] },
+      'a_{i, k} in (0, 1]',
+    ],
   ])('keeps what %j says', (text, expected) => {
     expect(readingOf(text)).toContain(expected);
   });
@@ -213,6 +218,16 @@ it.each<[string, Partial<TestText>]>([
   ['only an explicit bound', { claim: 'f(x_k) - f* = O(1/k)' }],
   ['leaves out a_k for the index 0', { where: ['a_k > 0', 'a_k <= 1, ∀ k >= 3'], claim: 'a_k <= 1' }],
   ['only some terms of a', { where: ['a_k > 0', 'a_k <= 1, ∀ k <= 3'], claim: 'a_k <= 1' }],
+  ['leaves out the last iterations', { where: ['a_k > 0', 'a_k <= 1, k = 0..T-2'], claim: 'a_k <= 1' }],
+  ['without a range', { where: ['a_k > 0', 'a_k <= 1, k = 0..T-1'], claim: 'a_k <= 1' }],
+  ['without a range', { where: ['a_k <= 1', '0 < a_k, k = 0..T-1'], claim: 'a_k <= 1' }],
+  ['without a range', { method: `${INNER}; u_{i,k} = a_{i,k}*x_k, i = 1..3`, where: ['0 < a_{i,k} <= 1, i = 1..2'] }],
+  ['the same plain indices', { where: ['a_{k,j} > 0', 'a_{k,k} <= 1'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['a_{k,j} > 0', 'a_{j,k} <= 1'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['0 < a_{k,j} <= 1', 'a_{k,1} >= 1/2'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['a_k > 0', 'a_{k+1} <= 1'], claim: 'a_k <= 1' }],
+  ['the same plain indices', { where: ['a_k > 0', 'a_T <= 1'], claim: 'a_k <= 1' }],
+  ['the first term a_0', { where: ['a_{k+1} <= a_k', 'a_3 <= 1'], claim: 'a_k <= 1' }],
   ['cannot be used here', { where: ['|x_k - x*| <= R'] }],
   ['about the initial point', { assumes: ['sublevel-smooth(L)'], method: `x_0 = 0; ${INNER}` }],
   ['cannot set it', { assumes: [...SMOOTH, 'quasar-convex(c)'], method: `x_0 = 0; ${INNER}` }],

@@ -103,7 +103,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
       : undefined,
   );
 
-  const arbitrary = takeArbitrary(text, indices);
+  const arbitrary = takeArbitrary(text, indices, counter, loop);
   const step = Math.max(0, ...sequencesOf(text, counter).flatMap(({ isState, offset }) => (isState ? offset : [])));
   const written = given.first === undefined ? loop.first : given.first + 1 - step;
   const { first, isGuessed } =
