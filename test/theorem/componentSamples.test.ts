@@ -30,7 +30,7 @@ it.each([
   ],
 ])('reads %s with the noise %s', (method, noise, property) => {
   const reading = read(method, noise);
-  expect(reading).toContain('∇f_i(x_k; ξ_i)');
+  expect(reading).toContain('∇f_i(x_k; ξ_{i, k})');
   expect(reading).toContain(property);
 });
 

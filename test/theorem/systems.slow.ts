@@ -89,6 +89,24 @@ describe('a sample', () => {
     expect(difference('∇f(x_k; ξ_{k,1})', '∇f(x_k; ξ_{k,2})')).toBeGreaterThan(0);
     expect(difference('∇f(x_k; ξ_k)', '∇f(x_k; ζ_k)')).toBeGreaterThan(0);
   });
+
+  it('has only its written indices, so workers can share it', () => {
+    const distance = (sample: string): number => {
+      const method = `q ~ bernoulli(1/2); y_i = x - ∇f(x; ${sample})/L, i = 1..2; x+ = y_1`;
+      return run({ assumes: NOISY, method, claim: '|y_1 - y_2| <= 1' }, 'gaussian').values[1];
+    };
+    expect(distance('ξ')).toBe(0);
+    expect(distance('ξ_i')).toBeGreaterThan(0);
+  });
+
+  it.each(['', '; q_k ~ bernoulli(1/2)'])('needs the counter if the method has it%s', (line) => {
+    const define = (gradient: string) => () =>
+      stated({ ...BASE, assumes: NOISY, method: `x_{k+1} = x_k - ${gradient}/L${line}` });
+    for (const gradient of ['∇f(x_k; ξ)', '∇f(x_k; ξ_1)', '(sum_{i=1}^{2} ∇f(x_k; z_i))', '∇f(x_k; ξ_{s_k})'])
+      expect(define(gradient), gradient).toThrow('Give it the counter as an index');
+    for (const gradient of ['∇f(x_k; ξ_k)', '(sum_{i=1}^{2} ∇f(x_k; z_{i,k}))'])
+      expect(define(gradient), gradient).not.toThrow();
+  });
 });
 
 describe('an arbitrary value', () => {

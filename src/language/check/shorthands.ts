@@ -17,15 +17,7 @@ import {
   ungrouped,
 } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
-import {
-  flattened,
-  offsetOf,
-  offsetsUsed,
-  operandNodes,
-  scriptsOf,
-  symbolsOfStatement,
-  targetNodes,
-} from './targets.js';
+import { flattened, offsetOf, offsetsUsed, operandNodes, scriptsOf, targetNodes } from './targets.js';
 
 export interface ShorthandSetting {
   readonly counter: string;
@@ -217,6 +209,13 @@ function mayHaveSample(node: Node): node is NodeOf<'call' | 'derivative'> {
     : hasOneMore || (args.length === 2 && callee.subscripts.length === 1);
 }
 
+export const rejectFixedSample = ({ name }: NameNode, counter: string, span: Span): never =>
+  fail(
+    span,
+    'a sample that stays the same in all iterations, or belongs to an earlier one, is not supported',
+    `Give it the counter as an index, as in ${name}_${counter} or ${name}_{i,${counter}}.`,
+  );
+
 /** Rewrites the stochastic gradients of a rule. */
 class Samples {
   readonly statements: readonly StatementNode[];
@@ -271,11 +270,23 @@ class Samples {
     if (!sample || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
     if (node.kind === 'derivative') this.expectObjective(node.callee);
     if (bareName(sample) === UNNAMED_SAMPLE) this.expectOnePoint(node);
+    else if (node.args.length === 2 || scriptsOf(sample)!.scripts.length > 0) this.expectNewSample(sample);
     this.sampling = node.args.length === 2 ? 'argument' : 'component';
     const [component] = node.args.length === 2 ? node.callee.subscripts : [];
     this.isOfComponents ||= component !== undefined;
     return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample), component);
   };
+
+  /** The written indices identify a sample. It is new in each iteration only if it has the counter, or if a line draws it. */
+  private expectNewSample(sample: Node): void {
+    const { counter } = this.setting;
+    const hasCounter = (node: Node): boolean =>
+      scriptsOf(node)?.scripts.some((script) => offsetOf(script)?.symbol === counter) ?? false;
+    const namesCounter = this.all.flatMap(targetNodes).some(hasCounter);
+    const isDrawn = this.all.some((line) => line.kind === 'draw' && structureOf(line.target) === structureOf(sample));
+    if (namesCounter && !hasCounter(sample) && !isDrawn)
+      rejectFixedSample(scriptsOf(sample)!.head, counter, sample.span);
+  }
 
   private expectOnePoint({ args: [point], span }: NodeOf<'call' | 'derivative'>): void {
     this.point ??= structureOf(point);
@@ -353,13 +364,6 @@ class Samples {
   private workerOf(sample: Node): readonly Node[] {
     const { head, scripts } = scriptsOf(sample)!;
     const time = scripts.find((script) => offsetOf(script)?.symbol === this.setting.counter);
-    const namesCounter = this.all.flatMap(symbolsOfStatement).includes(this.setting.counter);
-    if (!time && namesCounter && scripts.some(({ kind }) => kind === 'number'))
-      fail(
-        sample.span,
-        'a sample that stays the same in all iterations is not supported',
-        `Give it the subscript ${this.setting.counter}.`,
-      );
     const key = `${head.name} ${time && offsetOf(time)!.offset}`;
     this.first ??= { key, name: head.name };
     if (key !== this.first.key)

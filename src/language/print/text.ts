@@ -411,9 +411,8 @@ export class TextPrinter {
         return `prox(${this.within(args[1], PRECEDENCE.product)}*${name}, ${point})`;
       case 'sample': {
         if (!of) return `${name}(${point})`;
-        // A sample with only a number as its subscript would be the same in all iterations.
-        const lacksTime = !this.notation.count && oracleIndices(expr).some(({ op }) => op === 'literal');
-        const time = lacksTime ? [this.notation.counter] : [];
+        // The samples of a system have the counter among their indices.
+        const time = this.notation.count ? [] : [this.notation.counter];
         const component = subscript(sampledComponent(expr) ? [second] : []);
         return `∇${this.notation.objective}${component}(${point}; ξ${subscript([...indices, ...time])})`;
       }

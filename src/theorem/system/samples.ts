@@ -1,10 +1,10 @@
 /**
  * Gives each stochastic gradient and each compression the indices that identify its random numbers. Equal indices mean the same
- * sample. Where none are written, they are those of the argument.
+ * sample. A sample with a name has exactly its written indices. A call such as g(x) or C(v) has those of its argument.
  */
 
 import { ownValue } from '../../common/suggestions.js';
-import { GRADIENT_NAMES, SAMPLE_ORACLE } from '../../language/check/shorthands.js';
+import { GRADIENT_NAMES, rejectFixedSample, SAMPLE_ORACLE } from '../../language/check/shorthands.js';
 import { offsetOf } from '../../language/check/targets.js';
 import {
   allNodes,
@@ -15,9 +15,10 @@ import {
   type NodeOf,
   nameNode,
   structureOf,
+  UNNAMED_SAMPLE,
 } from '../../language/syntax/ast.js';
 import { fail, spanText } from '../../language/syntax/source.js';
-import { type Entry, indexSymbol, type SystemText, targetOf } from './text.js';
+import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
 import { callNode, indexNode, mapChildren, namesIn, rewriteNodes } from './trees.js';
 
 /** The standard names of a compressor and of an inexact gradient. */
@@ -25,6 +26,8 @@ export const RANDOM_ORACLES: Readonly<Record<string, string>> = { C: 'C', Ccal: 
 
 export interface SampleSetting {
   readonly counter: string;
+  /** Whether the method writes the counter. With `x+ = ...`, each sample belongs to its iteration. */
+  readonly namesCounter: boolean;
   /** Tests for a symbol that has a value. Any other second argument of a gradient is a sample. */
   readonly isDefined: (name: string) => boolean;
   /** Whether the objective is a finite sum. Then g_i(x) might estimate the gradient of a component. */
@@ -91,7 +94,7 @@ class Samples {
     const name = ownValue(RANDOM_ORACLES, callee.name);
     // In `d (a + b)`, d is the dimension.
     if (!name || args.length > 1 || (name === RANDOM_ORACLES.d && !isTight)) return node;
-    const indices = this.indicesOf(node, callee.subscripts, place);
+    const indices = this.indicesOfCall(node, callee.subscripts, place);
     const all =
       indices.length > callee.subscripts.length ? separated(indices, this.compressed, shapeOf(args[0]), node) : indices;
     return { ...node, callee: nameNode(name, callee.span, all), isTight: true };
@@ -103,7 +106,9 @@ class Samples {
 
   private sampled(node: Call, sample: NameNode, place: Place, component?: Node): Node {
     const { args, span } = node;
-    const indices = separated(this.indicesOf(node, sample.subscripts, place), this.names, sample.name, node);
+    const isNamed = sample !== node.callee && sample.name !== UNNAMED_SAMPLE;
+    const own = isNamed ? this.indicesOfSample(sample, place) : this.indicesOfCall(node, sample.subscripts, place);
+    const indices = separated(own, this.names, sample.name, node);
     return {
       kind: 'call',
       callee: nameNode(SAMPLE_ORACLE, span, indices),
@@ -113,8 +118,20 @@ class Samples {
     };
   }
 
-  /** Completes the written indices of a sample, unless they have the counter. */
-  private indicesOf(node: Call, written: readonly Node[], { entry, bound }: Place): readonly Node[] {
+  /** Only a line for an initial value, such as `m_0 = ∇f(x_0; ξ_0)`, can have a sample without the counter. */
+  private indicesOfSample(sample: NameNode, { entry }: Place): readonly Node[] {
+    const { counter, namesCounter } = this.setting;
+    const { subscripts, span } = sample;
+    if (subscripts.some((script) => offsetOf(script)?.symbol === counter)) return subscripts;
+    const target = entry?.left.kind === 'name' ? entry.left.subscripts : [];
+    const isOfIteration = target.some((script) => indexSymbol(script) === counter);
+    if (isOfIteration && !namesCounter) return [...subscripts, nameNode(counter, span)];
+    const isInitial = !isOfIteration && [target, subscripts].every((scripts) => scripts.some(isNumeral));
+    return isInitial ? subscripts : rejectFixedSample(sample, counter, span);
+  }
+
+  /** Each call of an oracle without a named sample draws anew, unless its subscripts have the counter. */
+  private indicesOfCall(node: Call, written: readonly Node[], { entry, bound }: Place): readonly Node[] {
     const { counter } = this.setting;
     if (written.some((script) => offsetOf(script)?.symbol === counter)) return written;
     const own = entry ? targetOf(entry)!.subscripts.flatMap((script) => indexSymbol(script) ?? []) : [];
@@ -133,6 +150,8 @@ class Samples {
     return [...written, ...added.map((name) => nameNode(name!, node.span))];
   }
 }
+
+const isNumeral = (script: Node): boolean => fixedIndex(script) !== undefined;
 
 /** Makes the samples of a second key independent of those of the first, by a further index that is negative. */
 function separated(indices: readonly Node[], keys: string[], key: string, { span }: Node): readonly Node[] {

@@ -71,6 +71,9 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   dropConstantSequences(text);
   joinLabels(text);
   const counter = findCounter(text, given.counter);
+  const namesCounter = text.lines.some(
+    (line) => line.isOfMethod && targetOf(line)!.subscripts.map(indexSymbol).includes(counter),
+  );
   drawCoins(text, counter);
   addCounter(text, counter);
   const { count, properties, objectives, regularizer } = readFunctions(text, counter, setting);
@@ -86,6 +89,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   const named = [...setting.assumptions, ...properties].filter((one) => typeof one !== 'string');
   identifySamples(text, {
     counter,
+    namesCounter,
     isDefined: (name) =>
       text.numbers.has(name) ||
       text.entries.some(

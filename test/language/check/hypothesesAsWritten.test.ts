@@ -178,7 +178,7 @@ it.each<[Spec, string]>([
   [{ claim: tex`\lim_{n\to\infty} f(x_k) = f^*` }, 'n does not count them'],
   [{ claim: 'f^{-1}(x_k) <= 1' }, 'an inverse or a composition'],
   [{ method: tex`x_{k+1} = \mathrm{prox}_{h/L}(x_k - \tilde\nabla h(x_k))` }, 'h is another function'],
-  [{ method: 'x_{k+1} = x_k - ∇f(x_k, xi) - ∇p(x_k, xi)' }, 'p is another function'],
+  [{ method: 'x_{k+1} = x_k - ∇f(x_k, xi_k) - ∇p(x_k, xi_k)' }, 'p is another function'],
   [{ method: 'g_k = ∇f(x_k); x_{k+1} = x_k - 2*g_k + g_{k-1}' }, 'Add the line g_{-1} = ∇f(x_0) or'],
   [{ method: 'x_{k+1} = x_k - g_k/L; g_{k+1} = ∇f(x_{k+1})' }, 'Add the line g_{0} = ∇f(x_0) or'],
   [{ where: [tex`x_k \in X_k`] }, 'in the space or in the feasible set'],
