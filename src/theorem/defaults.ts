@@ -11,7 +11,7 @@ export const DEFAULTS = {
   'proximal term': 'The function of a proximal step is closed and convex.',
   sampling: 'A sampled component of a finite sum is drawn uniformly.',
   components: 'Functions f_i are the components of a finite sum, and a distribution of examples is uniform on them.',
-  unbiased: 'A sampled gradient, or one with a bound on a moment, is unbiased.',
+  unbiased: 'A gradient with a sample, such as ∇f(x, ξ), is unbiased.',
   'bounded gradient': 'With a projection, a strongly convex function is Lipschitz only on the feasible set.',
   sign: 'A number that is only limited from above is positive, and a count is at least 1.',
   'asked step size': 'In a question, a step size without conditions is at most 1/L.',

@@ -18,7 +18,7 @@ const METHODS: Readonly<Record<string, string>> = {
 it.each(rowsUnder('Assumption'))('reads the assumption %s as %s', (written, reading, form) => {
   const method = METHODS[form] ?? 'x_{t+1} = x_t - \\eta g_t';
   for (const assumption of formulasIn(written))
-    expect(readingOf({ assumes: [assumption], method })).toContain(formulasIn(reading)[0]);
+    expect(readingOf({ assumes: [assumption, ...formulasIn(form)], method })).toContain(formulasIn(reading)[0]);
 });
 
 it.each(rowsUnder('Hypothesis'))('reads the hypothesis %s as %s', (written, reading) => {

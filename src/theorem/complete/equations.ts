@@ -1,7 +1,7 @@
 /** Sorts the equations of a theorem into definitions and lines of the method. The other ones are conditions. */
 
 import { ownValue } from '../../common/suggestions.js';
-import { labelledName, spellings, splitIndexSuffix } from '../../language/check/references.js';
+import { isOptimalValue, labelledName, spellings, splitIndexSuffix } from '../../language/check/references.js';
 import { GRADIENT_NAMES } from '../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { isScalarFunction } from '../../language/ir/functions.js';
@@ -136,9 +136,13 @@ export class Equations {
     const { name, mark } = use.head;
     const isMinimizer = mark === '*' && variables.has(name);
     if (!isMinimizer && !(left.kind === 'name' && isFunction(name))) return false;
-    const optimized = optimizedBy(right, isMinimizer ? 'argmin' : 'min');
+    const optimized = optimizedBy(right, isMinimizer ? 'argmin' : 'min', this.setting);
+    const isOfWhole = isMinimizer ? use.scripts.length === 0 : use.scripts.length === 0 || isOptimalValue(use.head);
     const isStandard =
-      this.setting.isObjective(optimized) && (isMinimizer || optimized.includes(name) || optimized.length > 1);
+      isOfWhole &&
+      new Set(optimized).size === optimized.length &&
+      this.setting.isObjective(optimized) &&
+      (isMinimizer || optimized.includes(name) || optimized.length > 1);
     if (!isStandard && mark === '*' && this.setting.hasOptimum && (isMinimizer || name === notation?.objective))
       fail(
         equation.span,
@@ -417,24 +421,36 @@ export class Equations {
   }
 }
 
-/** Returns the functions of `min f`, `min_x f(x) + h(x)` or `f(x*)`, and nothing for any other formula. */
-function optimizedBy(original: Node, operator: 'min' | 'argmin'): string[] {
+/**
+ * Returns the functions of `min f`, `min_x f(x) + h(x)` or `f(x*)`, and nothing for any other formula.
+ * The set of a minimum is checked with the other sets of the theorem.
+ */
+function optimizedBy(original: Node, operator: 'min' | 'argmin', { variables }: RelationSetting): string[] {
   const node = ungrouped(original);
   const functionsAt = (sum: Node, isPoint: (arg: Node) => boolean): string[] => {
     const term = ungrouped(sum);
-    if (term.kind === 'call') return term.args.length === 1 && isPoint(term.args[0]) ? [term.callee.name] : [];
+    if (term.kind === 'call') {
+      const name = bareName(term.callee);
+      return name && term.args.length === 1 && isPoint(term.args[0]) ? [name] : [];
+    }
     const parts =
       term.kind === 'binary' && term.operator === '+' ? childNodes(term).map((one) => functionsAt(one, isPoint)) : [];
     return parts.some(({ length }) => length === 0) ? [] : parts.flat();
   };
-  if (node.kind === 'reduce' && node.operator === operator && !node.binder.upper)
-    return functionsAt(node.body, (arg) => bareName(arg) === node.binder.variable.name);
+  if (node.kind === 'reduce') {
+    const { variable, lower, upper, except } = node.binder;
+    const isWhole = node.operator === operator && !lower && !upper && !except;
+    return isWhole ? functionsAt(node.body, (arg) => bareName(arg) === variable.name) : [];
+  }
   const [head, operand, extra] = node.kind === 'call' ? [node.callee, ...node.args] : childNodes(node);
-  if (operand && !extra && bareName(head)?.replace('inf', 'min') === operator) {
+  const isApplied = node.kind === 'call' || (node.kind === 'product' && node.factors.at(-1)!.operator === '');
+  if (isApplied && operand && !extra && bareName(head)?.replace('inf', 'min') === operator) {
     const name = bareName(operand);
     return name ? [name] : functionsAt(operand, (arg) => bareName(arg) !== undefined);
   }
-  return operator === 'min' ? functionsAt(node, (arg) => scriptsOf(arg)?.head.mark === '*') : [];
+  const isMinimizer = (arg: Node): boolean =>
+    arg.kind === 'name' && arg.mark === '*' && arg.subscripts.length === 0 && variables.has(arg.name);
+  return operator === 'min' ? functionsAt(node, isMinimizer) : [];
 }
 
 const indexText = (index: Node): string => printed(checkNumbers(index) ?? fail(index.span, 'this is not an index'));

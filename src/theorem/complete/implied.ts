@@ -80,11 +80,12 @@ export interface Usage {
   /** What single claims assume. */
   readonly ofClaims: readonly string[];
   readonly isOnline: boolean;
-  /** Whether a formula bounds the noise, and the formula that bounds the distance of the iterates. */
-  readonly boundsNoise: boolean;
+  /** The formula that bounds the size of the feasible set. */
   readonly boundsSet?: Span;
   /** Whether a formula is about the mean of a stochastic gradient, which may then be biased. */
   readonly boundsBias: boolean;
+  /** The formula that bounds a variance. Its class bounds the mean squared error. */
+  readonly boundsVariance?: Span;
   /** The text of the method, for errors. */
   readonly span: Span;
 }
@@ -144,11 +145,15 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     add('finite-sum', 'sampling');
     add('uniform-sampling', 'sampling');
   }
-  // ∇f(x, ξ) is by definition an unbiased estimate of the gradient, and a bound on a variance is about one.
-  // A term that is added to the gradient may be any bounded error.
-  const isError = sampling === 'noise' && all.filter(mayBeNoise).every(({ name }) => name === 'bounded-noise');
-  if (((sampling && !isError) || usage.boundsNoise) && !usage.boundsBias && !facts.has('uniform-sampling'))
-    add('unbiased', 'unbiased');
+  // ∇f(x, ξ) is by definition an unbiased estimate of the gradient. A bare g_t, or a term that is added, may have any bias.
+  const isSampled = sampling === 'argument' || sampling === 'component';
+  if (isSampled && !usage.boundsBias && !facts.has('uniform-sampling')) add('unbiased', 'unbiased');
+  if (usage.boundsVariance && !facts.has('unbiased') && !facts.has('uniform-sampling'))
+    fail(
+      usage.boundsVariance,
+      'the variance of a biased gradient is not supported',
+      'Assume unbiased, or bound E[|g(x) - ∇f(x)|^2] instead.',
+    );
   if (nodes.some((node) => node.kind === 'call' && node.callee.name === 'dist' && node.args.length === 2))
     add('nearest-minimizer', 'solution');
   const needed = optimumUsedBy(nodes, usage) ?? (calls.some((call) => isQuery(call, 'minimum')) ? 'value' : undefined);

@@ -58,7 +58,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
   const isFunction = (name: string): boolean =>
     ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
     `${name}(u)` in parsed.definitions;
-  const { relations, assumptions, formulas, hasNoise, boundsNoise, boundsBias, boundsSet } = extractAssumptions(
+  const { relations, assumptions, formulas, hasNoise, boundsVariance, boundsBias, boundsSet } = extractAssumptions(
     parsed,
     isFunction,
   );
@@ -137,7 +137,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     ofClaims,
     isDeclared: (name) => numbers.includes(name) || variables.has(name),
     isOnline: problem.isOnline,
-    boundsNoise,
+    boundsVariance,
     boundsBias,
     boundsSet,
     span: lines.span,
