@@ -80,6 +80,5 @@ it.each<[Case, string]>([
   [[PROJECTED, ['|x_k - x*| <= R'], 'gap <= L*R^2'], 'R bounds all iterations'],
   [['y_k = x_k - ∇f(x_k)/L; x_{k+1} = proj(y_k)', ['y_k ∈ X'], 'gap <= Delta'], 'cannot be assumed to be feasible'],
   [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
-  [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'with a fixed initial point'],
-  [['x_{k+1} = x_k/2 - ∇f(x_k)/L', ['x_0 = 0'], '|x_k| <= 9*|x*|'], 'invariant under translation'],
+  [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'write |x_0 - x*| for |x*|'],
 ])('rejects %j', (input, reason) => expect(() => define(input)).toThrow(reason));

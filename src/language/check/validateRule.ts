@@ -67,10 +67,14 @@ export function rejectRedeclared({ statements, iterate, notation }: UpdateRule, 
   }
 }
 
-function validateInitialValues(initial: readonly Statement[], { iterate }: UpdateRule): void {
+function validateInitialValues(initial: readonly Statement[], { iterate, notation: { first } }: UpdateRule): void {
   const start = initial.flatMap(targetsOf).find(({ variable }) => variable === iterate);
   if (start)
-    fail(start.span, 'the problem provides the initial point', "To choose it, write parameters: { x0: '...' }.");
+    fail(
+      start.span,
+      'the problem provides the initial point',
+      `Leave this line out, and measure from the initial point: write |${iterate.name}_${first} - ${iterate.name}*| for |${iterate.name}*|. For your own function, write parameters: { x0: '...' }.`,
+    );
   const pending = new Set(initial.flatMap(targetsOf).map(({ variable }) => variable));
   for (const statement of initial) {
     const early = expressionsOf(statement)

@@ -61,7 +61,7 @@ export function parseDefinition(source: Source): DefinitionNode {
 export type Item = StatementNode | QuantifierNode;
 
 /** A quantifier after a line of a method, as in "for all t >= 0", states the range of the counter. */
-export const withoutQuantifiers = (items: readonly Item[]): StatementNode[] =>
+const withoutQuantifiers = (items: readonly Item[]): StatementNode[] =>
   items.flatMap((item) => (item.kind === 'quantifier' ? (item.domain ?? []) : item));
 
 function statementList(parser: ExpressionParser, separators: readonly string[]): Item[] {

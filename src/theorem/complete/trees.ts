@@ -12,20 +12,12 @@ import {
 } from '../../language/syntax/ast.js';
 import { isLatex } from '../../language/syntax/lexer.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
-import type { Source, Span } from '../../language/syntax/source.js';
-import {
-  type Item,
-  parseDefinition,
-  parseQuantified,
-  parseRule,
-  parseStatements,
-  withoutQuantifiers,
-} from '../../language/syntax/statements.js';
+import type { Source } from '../../language/syntax/source.js';
+import { parseDefinition, parseQuantified, parseRule, parseStatements } from '../../language/syntax/statements.js';
 import type { FieldName } from '../subject.js';
 import type { ClaimSpec, DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import { type Comparators, comparatorsOf, withComparators } from './comparators.js';
 import { distinguishSymbols, stochasticGradientName } from './distinctSymbols.js';
-import { initialPointOf } from './initialPoint.js';
 import { namePlaceholders } from './placeholders.js';
 import { isEquation, type Relation, relationsIn, sidesOf, statementOf } from './relations.js';
 import { excerpt } from './scalars.js';
@@ -44,8 +36,6 @@ export interface TheoremTrees {
   readonly definitions: DefinitionNodes;
   readonly claims: readonly ParsedClaim[];
   readonly comparators: readonly string[];
-  /** The line that puts the initial point at the origin. */
-  readonly origin?: Span;
   readonly isFlow: boolean;
   /** Whether the theorem is in its author's notation, so that a letter may have two meanings. */
   readonly isAsInPaper: boolean;
@@ -120,25 +110,13 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   const definitions = parseDefinitions(Array.isArray(spec.where) ? {} : { ...(spec.where as object) }, at);
   const { statements, parameters } = namePlaceholders(rule.statements, spec.parameters);
   const isFlow = statements.some((line) => line.kind === 'assign' && line.target.kind === 'prime');
-  const hasOwnStart = parameters.x0 !== undefined;
+  const listed = entries.map(relationsIn);
 
-  const start =
-    isAsInPaper(sources) && !hasOwnStart
-      ? initialPointOf(statements, withoutQuantifiers(entries.flat()), claimTrees.flatMap(claimNodes))
-      : undefined;
-  const fromStart = <T>(tree: T): T => start?.rewrite(tree) ?? tree;
-  const relationsOf = (entry: readonly Item[]): Relation[] => relationsIn(start?.rewriteLines(entry) ?? entry);
-  const method = start?.rewriteLines(statements) ?? statements;
-  const listed = entries.map(relationsOf);
-
-  const hasOwnProblem = hasOwnStart || definitions['f(x)'] !== undefined;
-  const statement = { method, where: listed.flat(), definitions, claims: claimTrees.map(fromStart), hasOwnProblem };
+  const hasOwnProblem = parameters.x0 !== undefined || definitions['f(x)'] !== undefined;
+  const statement = { method: statements, where: listed.flat(), definitions, claims: claimTrees, hasOwnProblem };
   const comparators: Comparators =
-    method.length > 0 && !isFlow ? comparatorsOf(statement, spec.notation?.counter) : new Map();
-  const resolveClaim = (original: ClaimNode): ClaimNode => {
-    const tree = fromStart(original);
-    return withComparators(tree, claimNodes(tree), comparators);
-  };
+    statements.length > 0 && !isFlow ? comparatorsOf(statement, spec.notation?.counter) : new Map();
+  const resolveClaim = (tree: ClaimNode): ClaimNode => withComparators(tree, claimNodes(tree), comparators);
   const resolveEntry = (entry: Relation[]): Relation[] =>
     withComparators(entry, entry.flatMap(sidesOf), comparators).map((relation) => ({
       ...relation,
@@ -146,7 +124,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
     }));
   const names = [...comparators.values()];
   return {
-    lines: withCalledFunctions(withLines(names.map(arbitraryStart), { ...rule, statements: method }), listed.flat()),
+    lines: withCalledFunctions(withLines(names.map(arbitraryStart), { ...rule, statements }), listed.flat()),
     parameters,
     listed: listed.flatMap(resolveEntry),
     definitions,
@@ -157,12 +135,11 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
       tree: resolveClaim(claimTrees[i]),
     })),
     comparators: names,
-    origin: start?.origin,
     isFlow,
     isAsInPaper: isAsInPaper(sources),
     parseClaim: (source) => resolveClaim(parseClaim(distinct(source))),
-    parseHypothesis: (source) => relationsOf(parseQuantified(distinct(source))),
-    parseConstant: (source) => fromStart(parseExpression(distinct(source))),
+    parseHypothesis: (source) => relationsIn(parseQuantified(distinct(source))),
+    parseConstant: (source) => parseExpression(distinct(source)),
   };
 }
 
