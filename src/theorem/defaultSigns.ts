@@ -1,6 +1,7 @@
 /**
  * Decides which numbers are positive by default: those that the hypotheses only limit from above, as in `eta*L <= 1`,
- * or use as a divisor, or do not mention. docs/reference/notation.md states the rule for users.
+ * or use as a divisor, or do not mention. `a^2 <= 1` limits a on both sides.
+ * docs/reference/notation.md states the rule for users.
  */
 
 import { asInequality, type Inequality, isUseOf, usesSymbol } from '../language/ir/inequalities.js';
@@ -45,6 +46,7 @@ function leavesSignOpen(condition: Expr, symbol: string, signs: Intervals): bool
   if (comparesTerms) return true;
   return (
     !isImpossible(inequality, symbol, signs) &&
+    !(isOnlySquared(condition, symbol) && growsWith(inequality, symbol)) &&
     isLimitedAbove(lesser, 1, symbol, signs) &&
     isLimitedAbove(greater, -1, symbol, signs)
   );
@@ -59,7 +61,22 @@ function isImpossible({ lesser, greater }: Inequality, symbol: string, signs: In
   );
 }
 
-/** The equation `T = 4/eps^2` means the positive root. */
+/** Tests for `a^2 <= 1`, as opposed to `T >= 1/a^2`. */
+const growsWith = ({ lesser, greater }: Inequality, symbol: string): boolean =>
+  degreeIn(lesser, symbol) > 0 || degreeIn(greater, symbol) > 0;
+
+/** Returns the highest power of a symbol in a formula. A root or a logarithm keeps the degree of its argument. */
+function degreeIn(expr: Expr, symbol: string): number {
+  if (isUseOf(expr, symbol)) return 1;
+  const degrees = expr.args.map((arg) => degreeIn(arg, symbol));
+  const [a, b] = degrees;
+  if (isApply(expr, 'multiply')) return a + b;
+  if (isApply(expr, 'divide')) return a - b;
+  if (isApply(expr, 'power')) return a * (constantValue(expr.args[1]) ?? 1);
+  return Math.max(0, ...degrees);
+}
+
+/** Such an inequality limits -a like a. The equation `T = 4/eps^2` means the positive root. */
 function isOnlySquared(expr: Expr, symbol: string): boolean {
   if (isApply(expr, 'power') && isUseOf(expr.args[0], symbol) && isLiteral(expr.args[1], 2)) return true;
   return !isUseOf(expr, symbol) && expr.args.every((arg) => isOnlySquared(arg, symbol));

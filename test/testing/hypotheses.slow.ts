@@ -48,7 +48,7 @@ it.each<Case>([
 it.each<Case>([
   ['eta', ['eta*L <= 1']],
   ['eta', ['1 - eta*L ∈ ℝ_+']],
-  ['eta', ['eta^2*L^2 <= 1']],
+  ['eta', ['eta^2*L^2 <= 1', 'eta > 0']],
   ['eta', ['eta*L = 1']],
   ['eta', ['eta <= 1/L', 'eta*c <= 1', 'c > 0']],
   ['eta', ['eta*L <= 1', 'eta*mu <= 3'], DESCENT, 'strongly-convex(mu)'],

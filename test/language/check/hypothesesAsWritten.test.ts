@@ -67,6 +67,8 @@ it.each<[Spec, string]>([
   [{ method: SCALED, where: ['1/(1 - h) <= 2'] }, 'h in (0, inf), 1/(1 - h) <= 2'],
   [{ method: SCALED, where: ['-1 <= h <= 1', 'h^2 <= 1/4'] }, 'h in [-1, 1], h^2 <= 1/4'],
   [{ method: SCALED, where: ['0 < h < 2', 'h <= 1'] }, 'h in (0, 2), h <= 1'],
+  [{ method: SCALED, where: ['h^2 <= 1'] }, 'h in (-inf, inf), h^2 <= 1'],
+  [{ method: SCALED, where: ['h + h^2 <= 1'] }, 'h in (0, inf),'],
   [{ method: SCALED, where: ['|h| < 1'] }, 'h in (-inf, inf), |h| < 1'],
   [{ method: STEPS, where: ['0 <= eta_k <= 1/L'] }, 'any sequence in [0, 1/L]'],
   [{ where: [tex`E_k := k f(x_k)`], claim: tex`E_{k+1} \le E_k` }, 'E_k = k*f(x_k)'],
