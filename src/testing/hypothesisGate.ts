@@ -21,7 +21,7 @@ import {
   prepare,
   type TheoremUnderTest,
 } from '../simulation/experiment.js';
-import { brokenIteration, describeHypothesis, doubtfulAssumption } from '../simulation/hypotheses.js';
+import { brokenIteration, describeHypothesis, doubtfulAssumption, startOfRange } from '../simulation/hypotheses.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
 import { HYPOTHESIS_ROUNDING } from '../simulation/tolerances.js';
 
@@ -85,7 +85,11 @@ class Gate {
     const formula = theorem.proposals.formulaOf(hypothesis);
     if (hypothesis.forAllIterations) {
       const scope = this.valuesIn('float64').scope as unknown as Record<string, number>;
-      return brokenIteration(formula, scope, scope.T) === undefined ? 'true' : 'false';
+      // A hypothesis on later iterations can restrict the run through another one, such as monotonicity.
+      const starts = theorem.statement.hypotheses
+        .filter(({ forAllIterations }) => forAllIterations?.when)
+        .map((ranged) => startOfRange(theorem.proposals.formulaOf(ranged), scope));
+      return brokenIteration(formula, scope, Math.max(scope.T, ...starts)) === undefined ? 'true' : 'false';
     }
     const truths = conjuncts(formula).map((condition) => {
       const precise = catchUnsupported(() => this.testPrecisely(condition));

@@ -82,3 +82,11 @@ it.each<[Case, string]>([
   [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
   [[GD, ['x_0 = 0'], '|x_k + x*| <= 3*|x*|'], 'write |x_0 - x*| for |x*|'],
 ])('rejects %j', (input, reason) => expect(() => define(input)).toThrow(reason));
+
+it('accepts no sequence that breaks its hypothesis after the last iteration', () => {
+  const method = 'x_{k+1} = x_k - eta_k*∇f(x_k)';
+  const verdictOf = (order: string) =>
+    check(define([method, [order, 'eta_k <= 1/L, ∀ k >= 5'], 'f(x_{k+1}) <= f(x_k)']), { quick: true }).verdict;
+  expect(verdictOf('0 < eta_k <= eta_{k+1}')).not.toBe('violated');
+  expect(verdictOf('0 < eta_{k+1} <= eta_k')).toBe('violated');
+});

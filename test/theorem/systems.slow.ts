@@ -1,6 +1,7 @@
 /** Tests methods that are systems of indexed equations: their values against plain loops, their readings and their errors. */
 
 import { describe, expect, it } from 'vitest';
+import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
 import { seededStreams } from '../../src/numerics/random.js';
@@ -224,6 +225,7 @@ it.each<[string, Partial<TestText>]>([
     'whether f or r is the objective',
     { assumes: SUM, method: INNER.replace('∇f(y_{k,j})', '(∇f_1(y_{k,j}) + ∇r(y_{k,j}))') },
   ],
+  ['a number or a multiple of a unit vector', { claim: '|sum_{i=1}^{d} (∇_i f(x_k))^2| <= 1' }],
   ['the loop over j has no initial value', { method: 'y_{k,j+1} = y_{k,j} - ∇f(x_k)/L; x_{k+1} = y_{k,2}' }],
   [
     'which random numbers',
@@ -262,6 +264,12 @@ it.each<[string, Partial<TestText>]>([
 ])('says "%s"', (message, text) => {
   expect(() => stated({ ...BASE, ...text })).toThrow(BoundlabError);
   expect(() => stated({ ...BASE, ...text })).toThrow(message);
+});
+
+it('skips an iteration for a divisor that is 0 only at the start', () => {
+  const verdictOf = (claim: string) => check(stated({ ...BASE, claim }).theorem, { quick: true }).verdict;
+  expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/k')).toBe('holds');
+  expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/(k - 3) when k != 3')).toBe('violated');
 });
 
 it('compresses vectors in a theorem without a function', () => {

@@ -7,6 +7,7 @@ import { earliestUses, isOfRun } from '../ir/time.js';
 import {
   constantIndex,
   contains,
+  isApply,
   isScalar,
   mentions,
   offsetFrom,
@@ -94,6 +95,7 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): Expr {
       body.span,
       `the terms of ${operator} must be numbers, but "${spanText(body.span)}" is ${describeType(body.type)}`,
     );
+  expectLinearInPartials(body, index);
   const last = upper ?? scope.context.declaredRange?.(name) ?? impliedLast(node, index, body, scope);
   const first =
     lower ??
@@ -199,6 +201,25 @@ function atIndex(body: Expr, iteration: Expr): Expr {
   const call = subexpressions(body).find((part) => part.op === 'call' && mentions(part.callee.body, COUNTER));
   if (call) fail(call.span, 'this function depends on the counter, which is the index here', 'Choose another index.');
   return substitute(body, COUNTER, iteration);
+}
+
+/** `∇_i f(x)` is a multiple of a unit vector, so `sum_i (∇_i f(x))^2` would be a vector and not the squared norm. */
+function expectLinearInPartials(body: Expr, index: Variable): void {
+  const isPartial = (expr: Expr): boolean =>
+    expr.op === 'apply'
+      ? !isScalar(expr) && expr.args.some(isPartial)
+      : expr.op === 'oracle' && expr.query === 'partial' && !isScalar(expr) && mentions(expr.args[1], index);
+  const isLinear = (expr: Expr): boolean =>
+    isApply(expr, 'add', 'subtract', 'negate') ||
+    (isApply(expr, 'multiply') && !expr.args.every(isPartial)) ||
+    (isApply(expr, 'divide') && !isPartial(expr.args[1]));
+  const nonlinear = subexpressions(body).find((part) => part.op === 'apply' && isPartial(part) && !isLinear(part));
+  if (nonlinear)
+    fail(
+      nonlinear.span,
+      'it is not clear whether this partial derivative is a number or a multiple of a unit vector',
+      `For the number, write |∇_${index.name} f(x)| or ∇f(x)[${index.name}].`,
+    );
 }
 
 /** Rejects a sum that needs a value before the start. Counted from 0, x_{-1} is x_0 by convention. */

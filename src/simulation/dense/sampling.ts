@@ -117,7 +117,10 @@ function numberBetween(A: Field, low: Scalar, high: Scalar, position: number, ex
   const distance = (part: number): Scalar => A.of(part * 10 ** (DECADES * (2 * Math.abs(part) - 1)));
   if (from === -Infinity) return to === Infinity ? distance(2 * u - 1) : A.sub(high, distance(1 - u));
   if (to === Infinity) return A.add(low, distance(u));
-  return A.add(A.mul(low, A.sub(A.of(1), A.of(u))), A.mul(high, A.of(u)));
+  const value = A.add(A.mul(low, A.sub(A.of(1), A.of(u))), A.mul(high, A.of(u)));
+  // Rounding can put a weighted mean beyond an end, which leaves no room for the next term of a monotone sequence.
+  if (A.toNumber(value) > to) return high;
+  return A.toNumber(value) < from ? low : value;
 }
 
 /** Maps the unit ball to a ball with the given radius, and everything outside it to the boundary. */

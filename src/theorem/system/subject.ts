@@ -112,7 +112,7 @@ export class IndexedSystem implements TheoremSubject {
     const whole = [moved(left), right, ...(when ? [when] : [])];
     const hasCounter = whole.some((part) => mentions(part, COUNTER));
     this.usesCounter ||= hasCounter;
-    const first = Math.max(this.spec.start, ...whole.map((part) => firstValid(part, COUNTER)));
+    const first = firstIterationOf(whole, this.spec.start);
     const condition = conjunction([
       when,
       hasCounter && first > 0 ? fromIteration(first) : undefined,
@@ -181,7 +181,7 @@ export class IndexedSystem implements TheoremSubject {
     else
       this.quantities.set(symbol, {
         expr,
-        from: mentions(expr, COUNTER) ? Math.max(this.spec.start, firstValid(expr, COUNTER)) : -Infinity,
+        from: mentions(expr, COUNTER) ? firstIterationOf([expr], this.spec.start) : -Infinity,
       });
     return use;
   }
@@ -273,28 +273,40 @@ function expandSome(expr: Expr, isSelected: (defined: Variable) => boolean): Exp
   });
 }
 
-/** Returns the smallest value of an index at which all terms of an expression exist. */
-function firstValid(expr: Expr, index: Variable, active: ReadonlySet<Variable> = new Set()): number {
+/** Returns the first iteration from `start` on in which all terms of some formulas exist. */
+function firstIterationOf(formulas: readonly Expr[], start: number): number {
+  const first = Math.max(start, ...formulas.map((formula) => firstValid(formula, COUNTER, start)));
+  return first === start ? start : firstIterationOf(formulas, first);
+}
+
+/**
+ * Returns the smallest value of an index at which all terms of an expression exist.
+ *
+ * @param from - The first value that is in question. A divisor that is 0 later on removes no earlier values.
+ */
+function firstValid(expr: Expr, index: Variable, from: number, active: ReadonlySet<Variable> = new Set()): number {
   const above = (least: number, at: Expr): number => least - (offsetFrom(at, index) ?? Infinity);
   const own = (): number[] => {
-    if (isApply(expr, 'divide')) return [above(1, expr.args[1])];
+    if (isApply(expr, 'divide')) return above(0, expr.args[1]) === from ? [from + 1] : [];
     if (expr.op === 'reduce' && expr.by !== 'sum' && expr.by !== 'prod')
       return [above(constantIndex(expr.args[0]) ?? -Infinity, expr.args[1])];
     if (expr.op !== 'variable' || !expr.variable.equations || active.has(expr.variable)) return [];
     const { axes, equations } = expr.variable;
     const { pattern, value } = equations.at(-1)!;
     return pattern.map((bound, axis) => {
-      if (typeof bound === 'number' || offsetFrom(expr.args[axis], index) === undefined) return -Infinity;
+      const offset = typeof bound === 'number' ? undefined : offsetFrom(expr.args[axis], index);
+      if (typeof bound === 'number' || offset === undefined) return -Infinity;
       const hasStart = equations.some((equation) => typeof equation.pattern[axis] === 'number');
       const ofRule = hasStart
         ? -Infinity
-        : firstValid(value, bound.index, new Set([...active, expr.variable])) + bound.offset;
+        : firstValid(value, bound.index, from + offset - bound.offset, new Set([...active, expr.variable])) +
+          bound.offset;
       return above(Math.max(axes[axis].first ?? -Infinity, ofRule), expr.args[axis]);
     });
   };
   // A conditional may treat the first iterations separately.
   const args = expr.op === 'if' ? expr.args.slice(0, 1) : expr.args;
-  return Math.max(-Infinity, ...own(), ...args.map((arg) => firstValid(arg, index, active)));
+  return Math.max(-Infinity, ...own(), ...args.map((arg) => firstValid(arg, index, from, active)));
 }
 
 /** In `x + u` with `u ~ normal(0, 1)`, every coordinate would get the same number. */
