@@ -68,16 +68,8 @@ it('notices a change in each field of each kind of syntax', () => {
   expect(all.flatMap(([original, ...changed]) => changed.filter((text) => read(text) === read(original)))).toEqual([]);
 });
 
-const atPoint = (point: string) => (formula: string) => [formula.replaceAll(/\bx\b(?!\*)/g, point)];
-
-/** Each returns the entries of `where` for a changed assumption. */
+/** Each returns the entries of `where` for a changed assumption. generatedChanges.slow.ts changes its symbols and its range. */
 const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => string[]>> = {
-  'on a set': (formula) => [`${formula}, ∀ x ∈ U`],
-  'along the run': atPoint('x_k'),
-  'in late iterations': (formula) => [`${atPoint('x_k')(formula)}, ∀ k >= 3`],
-  'at the start': atPoint('x_0'),
-  'at the end': atPoint('x_T'),
-  'of another function': (formula) => [formula.replaceAll(/\bf(?=[(*_])/g, 'p')],
   'as an equation': (formula) => [formula.replace(/[<>]=/, '=')],
   strictly: (formula) => [formula.replace(/([<>])=/, '$1')],
   'with a real constant': (formula, constant) => (constant ? [formula, `${constant} ∈ ℝ`] : [formula]),
@@ -103,9 +95,5 @@ it('notices each change of the formula of a built-in assumption', () => {
       .map(({ name }) => name);
     return names.length > 0 ? [[kind, names.join(' ')]] : [];
   });
-  // A formula about the method's one stochastic gradient is the assumption on the noise at all points.
-  const ofNoise = originals
-    .filter(({ holds }) => holds.includes('g(x)') && hypothesesIn(atPoint('x_k')(holds)))
-    .map(({ name }) => name);
-  expect(Object.fromEntries(lost)).toEqual({ 'along the run': ofNoise.join(' ') });
+  expect(Object.fromEntries(lost)).toEqual({});
 });
