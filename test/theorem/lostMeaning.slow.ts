@@ -60,7 +60,7 @@ it('notices a change in each field of each kind of syntax', () => {
   const read = (text: string) =>
     readingOf({
       assumes: ['smooth(L)', 'minimizer'],
-      method: 'x_{k+1} = x_k - (c + eta_k)*∇f(x_k)',
+      method: 'x_{k+1} = x_k - (c + eta_k)*g(x_k)',
       where: ['c ∈ ℝ', 'eta_k > 0', text],
     });
   const all = Object.values(SYNTAX);
@@ -68,16 +68,8 @@ it('notices a change in each field of each kind of syntax', () => {
   expect(all.flatMap(([original, ...changed]) => changed.filter((text) => read(text) === read(original)))).toEqual([]);
 });
 
-const atPoint = (point: string) => (formula: string) => [formula.replaceAll(/\bx\b(?!\*)/g, point)];
-
-/** Each returns the entries of `where` for a changed assumption. */
+/** Each returns the entries of `where` for a changed assumption. generatedChanges.slow.ts changes its symbols and its range. */
 const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => string[]>> = {
-  'on a set': (formula) => [`${formula}, ∀ x ∈ U`],
-  'along the run': atPoint('x_k'),
-  'in late iterations': (formula) => [`${atPoint('x_k')(formula)}, ∀ k >= 3`],
-  'at the start': atPoint('x_0'),
-  'at the end': atPoint('x_T'),
-  'of another function': (formula) => [formula.replaceAll(/\bf(?=[(*_])/g, 'p')],
   'as an equation': (formula) => [formula.replace(/[<>]=/, '=')],
   strictly: (formula) => [formula.replace(/([<>])=/, '$1')],
   'with a real constant': (formula, constant) => (constant ? [formula, `${constant} ∈ ℝ`] : [formula]),
@@ -85,7 +77,7 @@ const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => s
 
 /** A restriction of the claim does not count, since it is no change of the assumption. */
 const hypothesesIn = (where: readonly string[]): string | undefined =>
-  readingOf({ method: 'x_{k+1} = x_k - ∇f(x_k)', where })?.split('\n')[1];
+  readingOf({ method: 'x_{k+1} = x_k - g(x_k)', where })?.split('\n')[1];
 
 it('notices each change of the formula of a built-in assumption', () => {
   const originals = Object.entries(assumptions).flatMap(([name, { holds: conditions, constants }]) => {

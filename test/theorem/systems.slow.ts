@@ -1,6 +1,7 @@
 /** Tests methods that are systems of indexed equations: their values against plain loops, their readings and their errors. */
 
 import { describe, expect, it } from 'vitest';
+import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
 import { seededStreams } from '../../src/numerics/random.js';
@@ -88,6 +89,24 @@ describe('a sample', () => {
     expect(difference('∇f(x_k; ξ_{k,1})', '∇f(x_k; ξ_{k,2-1})')).toBe(0);
     expect(difference('∇f(x_k; ξ_{k,1})', '∇f(x_k; ξ_{k,2})')).toBeGreaterThan(0);
     expect(difference('∇f(x_k; ξ_k)', '∇f(x_k; ζ_k)')).toBeGreaterThan(0);
+  });
+
+  it('has only its written indices, so workers can share it', () => {
+    const distance = (sample: string): number => {
+      const method = `q ~ bernoulli(1/2); y_i = x - ∇f(x; ${sample})/L, i = 1..2; x+ = y_1`;
+      return run({ assumes: NOISY, method, claim: '|y_1 - y_2| <= 1' }, 'gaussian').values[1];
+    };
+    expect(distance('ξ')).toBe(0);
+    expect(distance('ξ_i')).toBeGreaterThan(0);
+  });
+
+  it.each(['', '; q_k ~ bernoulli(1/2)'])('needs the counter if the method has it%s', (line) => {
+    const define = (gradient: string) => () =>
+      stated({ ...BASE, assumes: NOISY, method: `x_{k+1} = x_k - ${gradient}/L${line}` });
+    for (const gradient of ['∇f(x_k; ξ)', '∇f(x_k; ξ_1)', '(sum_{i=1}^{2} ∇f(x_k; z_i))', '∇f(x_k; ξ_{s_k})'])
+      expect(define(gradient), gradient).toThrow('Give it the counter as an index');
+    for (const gradient of ['∇f(x_k; ξ_k)', '(sum_{i=1}^{2} ∇f(x_k; z_{i,k}))'])
+      expect(define(gradient), gradient).not.toThrow();
   });
 });
 
@@ -181,7 +200,12 @@ describe('the reading', () => {
     [{ method: `x_0 = 0; ${INNER}` }, 'x_0 = 0_d'],
     [{ where: ['c_k = c', 'c_0 = 5', 'c > 0'], claim: 'c_k <= 1' }, 'c_0 = 5; c_k = cBase'],
     [{ method: `${INNER.replace('{k,2}', '{k,H}')}; j = 0..H-1` }, 'y_{k, H}'],
-    [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'a_0 in (0, 1]'],
+    [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'Infinity if k > 0 else 1'],
+    [{ where: ['a_k >= a_{k-1}', 'a_k <= 2', 'a_0 >= 1'], claim: 'a_k <= 2' }, '-Infinity if k > 0 else 1), 2]'],
+    [
+      { method: `${INNER}; u_{i,k} = a_{i,k}*x_k, i = 1..2`, where: ['0 < a_{i,k} <= 1, i = 1..2'] },
+      'a_{i, k} in (0, 1]',
+    ],
   ])('keeps what %j says', (text, expected) => {
     expect(readingOf(text)).toContain(expected);
   });
@@ -197,6 +221,11 @@ describe('the reading', () => {
 
 it.each<[string, Partial<TestText>]>([
   ['m needs an initial value', { method: `${INNER}; m_{k+1} = m_k/2 + ∇f(x_k)` }],
+  [
+    'whether f or r is the objective',
+    { assumes: SUM, method: INNER.replace('∇f(y_{k,j})', '(∇f_1(y_{k,j}) + ∇r(y_{k,j}))') },
+  ],
+  ['a number or a multiple of a unit vector', { claim: '|sum_{i=1}^{d} (∇_i f(x_k))^2| <= 1' }],
   ['the loop over j has no initial value', { method: 'y_{k,j+1} = y_{k,j} - ∇f(x_k)/L; x_{k+1} = y_{k,2}' }],
   [
     'which random numbers',
@@ -209,6 +238,16 @@ it.each<[string, Partial<TestText>]>([
   ['only an explicit bound', { claim: 'f(x_k) - f* = O(1/k)' }],
   ['leaves out a_k for the index 0', { where: ['a_k > 0', 'a_k <= 1, ∀ k >= 3'], claim: 'a_k <= 1' }],
   ['only some terms of a', { where: ['a_k > 0', 'a_k <= 1, ∀ k <= 3'], claim: 'a_k <= 1' }],
+  ['leaves out the last iterations', { where: ['a_k > 0', 'a_k <= 1, k = 0..T-2'], claim: 'a_k <= 1' }],
+  ['without a range', { where: ['a_k > 0', 'a_k <= 1, k = 0..T-1'], claim: 'a_k <= 1' }],
+  ['without a range', { where: ['a_k <= 1', '0 < a_k, k = 0..T-1'], claim: 'a_k <= 1' }],
+  ['without a range', { method: `${INNER}; u_{i,k} = a_{i,k}*x_k, i = 1..3`, where: ['0 < a_{i,k} <= 1, i = 1..2'] }],
+  ['the same plain indices', { where: ['a_{k,j} > 0', 'a_{k,k} <= 1'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['a_{k,j} > 0', 'a_{j,k} <= 1'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['0 < a_{k,j} <= 1', 'a_{k,1} >= 1/2'], claim: 'a_{k,1} <= 1' }],
+  ['the same plain indices', { where: ['a_k > 0', 'a_{k+1} <= 1'], claim: 'a_k <= 1' }],
+  ['the same plain indices', { where: ['a_k > 0', 'a_T <= 1'], claim: 'a_k <= 1' }],
+  ['the first term a_0', { where: ['a_{k+1} <= a_k', 'a_3 <= 1'], claim: 'a_k <= 1' }],
   ['cannot be used here', { where: ['|x_k - x*| <= R'] }],
   ['about the initial point', { assumes: ['sublevel-smooth(L)'], method: `x_0 = 0; ${INNER}` }],
   ['cannot set it', { assumes: [...SMOOTH, 'quasar-convex(c)'], method: `x_0 = 0; ${INNER}` }],
@@ -225,6 +264,12 @@ it.each<[string, Partial<TestText>]>([
 ])('says "%s"', (message, text) => {
   expect(() => stated({ ...BASE, ...text })).toThrow(BoundlabError);
   expect(() => stated({ ...BASE, ...text })).toThrow(message);
+});
+
+it('skips an iteration for a divisor that is 0 only at the start', () => {
+  const verdictOf = (claim: string) => check(stated({ ...BASE, claim }).theorem, { quick: true }).verdict;
+  expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/k')).toBe('holds');
+  expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/(k - 3) when k != 3')).toBe('violated');
 });
 
 it('compresses vectors in a theorem without a function', () => {

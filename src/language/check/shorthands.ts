@@ -17,15 +17,7 @@ import {
   ungrouped,
 } from '../syntax/ast.js';
 import { fail, type Span, spanText } from '../syntax/source.js';
-import {
-  flattened,
-  offsetOf,
-  offsetsUsed,
-  operandNodes,
-  scriptsOf,
-  symbolsOfStatement,
-  targetNodes,
-} from './targets.js';
+import { flattened, offsetOf, offsetsUsed, operandNodes, scriptsOf, targetNodes } from './targets.js';
 
 export interface ShorthandSetting {
   readonly counter: string;
@@ -68,7 +60,7 @@ export function explicitRule(original: readonly StatementNode[], setting: Shorth
       'the number of iterations cannot be fixed here',
       `Write ${setting.counter} >= ${loop.first}, and end the claim with when ${setting.counter} <= ${loop.last.digits}.`,
     );
-  const body = original.filter((one) => !loopOf(one, setting.counter) && !isPreviousStart(one) && !isInSet(one));
+  const body = original.filter((one) => !loopOf(one, setting.counter) && !earlierValueOf(one) && !isInSet(one));
   const samples = new Samples(withoutUnitVectors(withCallsDefined(withStartsChained(body, setting.iterate))), setting);
   const statements = withGradientDefined(samples.statements, setting);
   const { sampling, isOfComponents, drawnUpTo, noiseTerm } = samples;
@@ -80,7 +72,7 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
   const { span } = statement;
   if (statement.kind === 'range' && bareName(statement.target) === counter && statement.first.kind === 'number')
     return { first: Number(statement.first.digits), last: statement.last, span };
-  if (equatedIndices(statement) === '0,1') return { first: 1, isOfStart: true, span };
+  if (earlierValueOf(statement)?.index === 0) return { first: 1, isOfStart: true, span };
   if (statement.kind !== 'suppose') return undefined;
   const { condition } = statement;
   const isBound =
@@ -89,16 +81,26 @@ export function loopOf(statement: StatementNode, counter: string): ExplicitRule[
   return { first: Number(condition.right.digits) + Number(condition.operator === '>'), span };
 }
 
-/** `x_{-1} = x_0` is the convention for every variable. */
-const isPreviousStart = (statement: StatementNode): boolean => equatedIndices(statement) === '-1,0';
+/** A line such as `x_{-1} = x_0`. The engines give every variable its initial value before the start. */
+export interface EarlierValue {
+  readonly name: string;
+  readonly isFamily: boolean;
+  /** The smaller of the two indices. */
+  readonly index: number;
+  readonly span: Span;
+}
 
-/** Returns '0,1' for the lines `x_0 = x_1` and `x_1 = x_0`. */
-function equatedIndices(statement: StatementNode): string | undefined {
+/** Reads a line that equates two successive terms of a variable, up to `x_0 = x_1`. */
+export function earlierValueOf(statement: StatementNode): EarlierValue | undefined {
   if (statement.kind !== 'assign') return undefined;
   const [a, b] = [statement.target, statement.value].map(scriptsOf);
-  const indices = [a, b].map((use) => (use?.scripts.length === 1 ? offsetOf(use.scripts[0]) : undefined));
-  const offsets = indices.flatMap((index) => (index && !index.symbol ? index.offset : []));
-  return a?.head.name === b?.head.name ? offsets.toSorted().join() : undefined;
+  if (!a || !b || a.head.name !== b.head.name) return undefined;
+  const [ofA, ofB] = [a, b].map(({ scripts }) => scripts.slice(0, -1).map(bareName));
+  if (ofA.includes(undefined) || ofA.join() !== ofB.join()) return undefined;
+  const indices = [a, b].flatMap(({ scripts }) => scripts.slice(-1).flatMap((script) => offsetOf(script) ?? []));
+  const [earlier, later] = indices.flatMap(({ symbol, offset }) => (symbol ? [] : offset)).sort((i, j) => i - j);
+  if (later !== earlier + 1 || later > 1) return undefined;
+  return { name: a.head.name, isFamily: ofA.length > 0, index: earlier, span: statement.span };
 }
 
 /** `x_0 ∈ X` goes without saying. */
@@ -207,6 +209,13 @@ function mayHaveSample(node: Node): node is NodeOf<'call' | 'derivative'> {
     : hasOneMore || (args.length === 2 && callee.subscripts.length === 1);
 }
 
+export const rejectFixedSample = ({ name }: NameNode, counter: string, span: Span): never =>
+  fail(
+    span,
+    'a sample that stays the same in all iterations, or belongs to an earlier one, is not supported',
+    `Give it the counter as an index, as in ${name}_${counter} or ${name}_{i,${counter}}.`,
+  );
+
 /** Rewrites the stochastic gradients of a rule. */
 class Samples {
   readonly statements: readonly StatementNode[];
@@ -261,11 +270,23 @@ class Samples {
     if (!sample || (node.kind !== 'derivative' && node.kind !== 'call')) return undefined;
     if (node.kind === 'derivative') this.expectObjective(node.callee);
     if (bareName(sample) === UNNAMED_SAMPLE) this.expectOnePoint(node);
+    else if (node.args.length === 2 || scriptsOf(sample)!.scripts.length > 0) this.expectNewSample(sample);
     this.sampling = node.args.length === 2 ? 'argument' : 'component';
     const [component] = node.args.length === 2 ? node.callee.subscripts : [];
     this.isOfComponents ||= component !== undefined;
     return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample), component);
   };
+
+  /** The written indices identify a sample. It is new in each iteration only if it has the counter, or if a line draws it. */
+  private expectNewSample(sample: Node): void {
+    const { counter } = this.setting;
+    const hasCounter = (node: Node): boolean =>
+      scriptsOf(node)?.scripts.some((script) => offsetOf(script)?.symbol === counter) ?? false;
+    const namesCounter = this.all.flatMap(targetNodes).some(hasCounter);
+    const isDrawn = this.all.some((line) => line.kind === 'draw' && structureOf(line.target) === structureOf(sample));
+    if (namesCounter && !hasCounter(sample) && !isDrawn)
+      rejectFixedSample(scriptsOf(sample)!.head, counter, sample.span);
+  }
 
   private expectOnePoint({ args: [point], span }: NodeOf<'call' | 'derivative'>): void {
     this.point ??= structureOf(point);
@@ -343,13 +364,6 @@ class Samples {
   private workerOf(sample: Node): readonly Node[] {
     const { head, scripts } = scriptsOf(sample)!;
     const time = scripts.find((script) => offsetOf(script)?.symbol === this.setting.counter);
-    const namesCounter = this.all.flatMap(symbolsOfStatement).includes(this.setting.counter);
-    if (!time && namesCounter && scripts.some(({ kind }) => kind === 'number'))
-      fail(
-        sample.span,
-        'a sample that stays the same in all iterations is not supported',
-        `Give it the subscript ${this.setting.counter}.`,
-      );
     const key = `${head.name} ${time && offsetOf(time)!.offset}`;
     this.first ??= { key, name: head.name };
     if (key !== this.first.key)
