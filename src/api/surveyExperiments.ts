@@ -53,7 +53,7 @@ export function runExperiment(experiment: SurveyExperiment, seed: number, contro
   });
   const main = measure(experiment);
   const others = (experiment.others ?? []).map(measure);
-  const withStatus = (wanted: Reproduction['status']) => [main, ...others].find(({ status }) => status === wanted);
+  const withStatus = (expected: Reproduction['status']) => [main, ...others].find(({ status }) => status === expected);
   const { status, reason } = withStatus('bound exceeded') ?? withStatus('inconclusive') ?? main;
   return {
     schema: 'boundlab/survey@2',

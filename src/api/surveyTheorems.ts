@@ -158,13 +158,13 @@ export function surveyTheorem(
 ): SurveyEntry[] {
   const [{ id }] = positions;
   const theorem = library.theorems[id];
-  const shown = positions.map((position) => findClaim(id, position));
-  const claims = theorem.claims.filter((claim) => shown.includes(claim));
+  const cellClaims = positions.map((position) => findClaim(id, position));
+  const claims = theorem.claims.filter((claim) => cellClaims.includes(claim));
   const verdict = testClaims(id, { ...theorem, claims }, seed, control);
   const { maxIterations = 0, maxWorkers = 0, maxDimension } = verdict.search ?? {};
   const ratesByClaim = claims.map((claim) => (rates ? reproduceClaim(id, claim, seed, control) : []));
   return positions.map((position, i): SurveyEntry => {
-    const index = claims.indexOf(shown[i]);
+    const index = claims.indexOf(cellClaims[i]);
     const [rate, ...furtherRates] = ratesByClaim[index];
     return {
       schema: 'boundlab/survey@2',

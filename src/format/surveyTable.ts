@@ -160,8 +160,8 @@ function describeEntry(entry: TableEntry, cite: Cite): CellItem {
   };
 }
 
-const hasRateWith = (entry: TableEntry, wanted: Reproduction['status']): boolean =>
-  ratesOf(entry).some(({ status }) => status === wanted);
+const hasRateWith = (entry: TableEntry, expected: Reproduction['status']): boolean =>
+  ratesOf(entry).some(({ status }) => status === expected);
 
 function markOf(entry: TableEntry): string {
   const { verdict, proved, vacuous } = entry;

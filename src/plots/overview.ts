@@ -32,7 +32,7 @@ export function overviewPanels(experimentOf: (row: string) => ExperimentPlot | u
 const COLORS = ['paper', 'ink', 'muted', 'grid', 'measured', 'violated'] as const;
 
 /** A theme whose colors are the CSS variables of {@link THEME_STYLE}. */
-const ADAPTIVE: Theme = {
+const VARIABLE_COLORS: Theme = {
   ...themeOf(),
   ...Object.fromEntries(COLORS.map((name) => [name, `var(--${name})`])),
   series: themeOf().series.map((_, i) => `var(--series-${i})`),
@@ -50,7 +50,7 @@ export const THEME_STYLE = `:root { ${variables('light')} }
 
 /** Draws one panel without its headline. It needs {@link THEME_STYLE}. */
 export function panelSvg(experiment: ExperimentPlot): string {
-  const { data, layout } = experimentFigure(experiment, { theme: ADAPTIVE, height: PANEL.height });
+  const { data, layout } = experimentFigure(experiment, { theme: VARIABLE_COLORS, height: PANEL.height });
   return toSvg({ data, layout }, { ...PANEL, label: `${experiment.yLabel} against ${experiment.xLabel}` });
 }
 
@@ -69,9 +69,9 @@ export function overviewSvg(experiments: readonly ExperimentPlot[]): string {
   const size = { width: PANEL.width * COLUMNS, height: rowHeight * Math.ceil(experiments.length / COLUMNS) };
   const root = {
     ...{ xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox: `0 0 ${size.width} ${size.height}` },
-    ...{ 'font-family': FONT, fill: ADAPTIVE.ink, role: 'img' },
+    ...{ 'font-family': FONT, fill: VARIABLE_COLORS.ink, role: 'img' },
     'aria-label': experiments.map(({ headline }) => headline).join('. '),
   };
-  const background = element('rect', { ...size, fill: ADAPTIVE.paper });
+  const background = element('rect', { ...size, fill: VARIABLE_COLORS.paper });
   return `${element('svg', root, [element('style', {}, THEME_STYLE), background, ...panels].join('\n'))}\n`;
 }
