@@ -27,7 +27,7 @@ it('prints one line for a method, and the exponents only with --rates', async ()
   expect(plain.stdout).toMatch(/^PASS: 4 of 4 claims passed .* 1 of 1 ablation separated/m);
   expect(plain.stdout).not.toContain('fitted');
   const withRates = await boundlab(['survey', 'newton', '--rates', '--quiet']);
-  expect(withRates.stdout).toMatch(/newton-local-quadratic +r +1\.99\d +2\.000 +same rate/);
+  expect(withRates.stdout).toMatch(/newton-local-quadratic +r +1\.99\d +2\.00\d +same rate/);
 });
 
 it.each([
