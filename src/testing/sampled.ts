@@ -126,7 +126,10 @@ export function testBySampling(
   if (whyUndecided) outcome = { ...outcome, verdict: 'inconclusive', reason: whyUndecided };
   const { verdict, logE, reason, flags, runsNeeded, cell } = outcome;
   const intervals = cells.map(({ entry, estimate, at }) => {
-    const { runs, mean, lower, upper } = estimate.assess(resolution.expectation);
+    const { runs, ...assessed } = estimate.assess(resolution.expectation);
+    const [mean, lower, upper] = [assessed.mean, assessed.lower, assessed.upper].map((ratio) =>
+      estimate instanceof SampledMean ? estimate.overBound(ratio) : ratio,
+    );
     const tally = tallyFor(tallies, entry);
     tally.runs = runs;
     tally.comparisons += runs;

@@ -92,3 +92,11 @@ it.each(['E[X^2] <= 10^6', 'Var[X] <= 10^6'])(
     expect(verdictOf('E[X] = 2*a')).toBe('inconclusive');
   },
 );
+
+it('prints the ratio of a sampled mean relative to its bound, and not to a loose variance', () => {
+  const definition = { parameters: { d: '1..2', a: '[0, 1]^d' }, where: { u: '~ normal' } };
+  const loose = theorem({ ...definition, claim: 'E[u^2] >= 1.1', samplingBound: 'Var[u^2] <= 10000' });
+  const { verdict, claims } = check(loose, { quick: true });
+  expect(verdict).toBe('inconclusive');
+  expect(claims[0].tightness).toBeCloseTo(1.1, 1);
+});

@@ -68,7 +68,13 @@ export class SampledMean implements SampledClaim {
     return this.stored.subarray(0, this.count);
   }
 
-  /** The values in units of the bound, clipped at 1e30. */
+  /** Converts a value of `ratios` into measured/bound. A bound of 0 has no such ratio, so the value is then kept. */
+  overBound(ratio: number): number {
+    const size = Math.abs(this.claim.bound);
+    return size === 0 || size === this.scale.unit ? ratio : 1 + ((ratio - 1) * this.scale.unit) / size;
+  }
+
+  /** The values, clipped at 1e30. The bound is 1, and the unit is its distance from the least value, or the declared deviation. */
   ratios(): Float64Array {
     const { least, unit } = this.scale;
     const { bound, knowledge } = this.claim;
