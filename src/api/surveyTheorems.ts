@@ -146,7 +146,7 @@ export function testClaims(id: string, theorem: Theorem, seed: number, control?:
 export interface SurveyOptions extends NetworkOptions {
   /** The seed of the tests and of the noise. Default 1. */
   readonly seed?: number;
-  /** Also fits the exponent of each cell, as `reproduce` does. This takes about three times as long. Default false. */
+  /** Also fits the exponent of each cell, as `reproduce` does, which takes longer. Default false. */
   readonly rates?: boolean;
 }
 
