@@ -216,6 +216,12 @@ function expectEffectiveSweep(theorem: Theorem, spec: DemoSpec, where: string): 
 function findAblation({ ablations }: Theorem, name: string, where: string): Ablation {
   const changes = ablations.filter((ablation) => ablation.method ?? ablation.with ?? ablation.observe);
   const found = changes.find(({ drops }) => drops === name);
+  if (found?.parameters)
+    throw new DefinitionError({
+      where,
+      problem: `the ablation ${formatValue(name)} changes parameters, but it must run on the method's test case`,
+      advice: 'Write the other values into its method.',
+    });
   if (found) return found;
   const names = changes.map(({ drops }) => drops);
   throw new DefinitionError({

@@ -58,6 +58,20 @@ describe('a demonstration with an ablation', () => {
     );
   });
 
+  it('rejects an ablation whose parameters it would ignore', () => {
+    const longSteps = theorem({
+      assumes: ['convex', 'smooth(L)', 'minimizer'],
+      method: 'x+ = x - h*∇f(x)/L',
+      parameters: { h: '(0, 1]' },
+      claim: 'gap <= L*D^2/(4*k*h + 2)',
+      without: {
+        limit: { method: 'x+ = x - h*∇f(x)/L', parameters: { h: '2' }, counterexample: wide, reason: 'too long' },
+      },
+      demo: { without: 'limit', on: on(wide, { h: 1 }), sweep: { k: [10, 1000] } },
+    });
+    expect(() => measureRate(longSteps)).toThrow(/changes parameters/);
+  });
+
   it('takes rounding errors for neither an excess nor a separation', () => {
     const round = spectralQuadratic({ d: 5, spread: 2, start: 0.3 });
     const linear = theorem({
