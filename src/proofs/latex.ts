@@ -10,7 +10,7 @@ import type { Claim, Theorem } from '../simulation/theorem.js';
 import { attempt } from './attempt.js';
 import type { Condition } from './checker/assumptions.js';
 import { type Goal, goalsOf } from './checker/check.js';
-import { splitName } from './checker/facts.js';
+import { conditionName, splitName } from './checker/facts.js';
 import { COMPONENT, parseIn, STEP_SIZE } from './checker/obligation.js';
 import { type ProofStatement, readStatement } from './checker/statement.js';
 import type { Remainders } from './squaresLatex.js';
@@ -31,14 +31,22 @@ const BUILT_IN: Readonly<Record<string, string>> = {
   'orthogonal-direction': 'that the new gradient is orthogonal to the search direction',
   'orthogonal-step': 'that the new gradient is orthogonal to the step',
   polyak: "the definition of Polyak's step size",
+  preconditioned: 'that each entry of the denominator lies between its least and its largest possible value',
+  triangle: 'the triangle inequality',
 };
 
 const weightsOf = ({ scale: _, squares: __, ...weights }: Multipliers = {}): [string, string][] =>
   Object.entries(weights).map(([key, weight]) => [key, String(weight)]);
 
+const TARGETS: Readonly<Record<string, string>> = {
+  each: ' of each component',
+  drawn: ' of the drawn component',
+  set: '',
+};
+
 function titleOf(name: string): string {
   const [property, target] = name.split('@');
-  const of = target === 'each' ? ' of each component' : target && target !== 'set' ? ` of $${target}$` : '';
+  const of = target ? (TARGETS[target] ?? ` of $${target}$`) : '';
   return `the ${property === 'pl' ? 'PL' : property.replaceAll('-', ' ')} inequality${of}`;
 }
 
@@ -64,7 +72,7 @@ class ProofPrinter {
 
   /** Returns the conditions of assumptions that some multipliers use, by name. */
   conditionsOf(all: readonly (Multipliers | undefined)[]): [string, Condition][] {
-    const names = new Set(all.flatMap(weightsOf).map(([key]) => splitName(key).name));
+    const names = new Set(all.flatMap(weightsOf).map(([key]) => conditionName(splitName(key).name)));
     return [...this.statement.assumptions.conditions].filter(([name]) => names.has(name));
   }
 
@@ -76,12 +84,14 @@ class ProofPrinter {
   }
 
   private inequality(key: string): string {
-    const { name, args } = splitName(key);
-    const condition = this.statement.assumptions.conditions.get(name);
+    const { name, args, event } = splitName(key);
+    const condition = this.statement.assumptions.conditions.get(conditionName(name));
     if (!condition && !BUILT_IN[name])
       return `${name.startsWith('invariant') ? 'the invariant' : `the lemma \\emph{${name.replace('+', '')}}`}${name.endsWith('+') ? ' after the step' : ''}`;
     const preposition = condition && !contains(condition.holds, isDraw) ? 'at' : 'for';
-    return `${condition ? titleOf(name) : BUILT_IN[name]}${args.length > 0 ? ` ${preposition} ${args.map((one) => this.argument(one)).join(', ')}` : ''}`;
+    const operands = args.length > 0 ? ` ${preposition} ${args.map((one) => this.argument(one)).join(', ')}` : '';
+    const restriction = event === undefined ? '' : `, on the event $${this.formula(event)}$`;
+    return `${condition ? titleOf(name) : BUILT_IN[name]}${operands}${restriction}`;
   }
 
   private obligation(title: string, remainder: string[] | undefined, multipliers: Multipliers): string[] {
@@ -107,7 +117,7 @@ class ProofPrinter {
   }
 
   private caseLines(part: ProofCase): string[] {
-    const { state = [], feasible = [], early = [] } = part;
+    const { state = [], feasible = [], secondMoments = [], early = [] } = part;
     const { counter, first } = this.statement.rule.notation;
     const sense = this.statement.inExpectation ? ' in expectation' : '';
     // An early iteration without multipliers is usually one that the claim excludes.
@@ -127,6 +137,10 @@ class ProofPrinter {
     return [
       ...state.map((text) => `By induction, $${this.formula(text)}$.`),
       ...feasible.map((text) => `By induction, $${this.formula(text)}$ stays in the feasible set.`),
+      ...secondMoments.map(
+        (text) =>
+          `By induction, the entries of $${this.formula(text)}$ lie between $0$ and the squared gradient bound.`,
+      ),
       ...goals.flatMap((goal) => {
         const lines = introduction(goal);
         return [

@@ -156,12 +156,13 @@ function regionOf(
   const exceptions = uncovered
     .filter(({ length }) => length > 1)
     .map((conditions) => `unless ${conditions.map(print).join(' and ')}`);
+  const sequences = statement.sequences.filter(({ isAuxiliary }) => !isAuxiliary);
   return [
     ...(isFixed || isLemma ? [] : [`every ${rule.notation.counter} >= ${first}`]),
     ...timed.map(print),
     ...(usesHorizon && !isFixed && isUpToHorizon ? [`${rule.notation.counter} <= ${last}`] : []),
     ...texts,
-    ...statement.sequences.map(({ term, lower, upper }) => {
+    ...sequences.map(({ term, lower, upper }) => {
       const from = lower ? `${print(lower.value)} ${lower.isStrict ? '<' : '<='} ` : '';
       const to = upper ? ` ${upper.isStrict ? '<' : '<='} ${print(upper.value)}` : '';
       return from + print(term) + to;

@@ -178,6 +178,29 @@ export function bestLossOf({ variable, args: [sum], gives }: ExprOf<'minimize'>)
   return isLoss ? sum : undefined;
 }
 
+/** `any v: |v - center| <= radius`. Without a center, the ball lies around 0. */
+export interface Ball {
+  readonly target: Reference;
+  readonly center?: Expr;
+  readonly radius: Expr;
+}
+
+const normOf = (expr: Expr): Expr | undefined =>
+  expr.op === 'norm' && expr.norm === 'euclidean' ? expr.args[0] : undefined;
+
+/** Recognizes the choice of one vector from a ball. */
+export function ballOf(statement: Statement): Ball | undefined {
+  if (statement.kind !== 'choose' || statement.targets.length > 1 || !statement.condition) return undefined;
+  const { targets, condition } = statement;
+  const [target] = targets;
+  const [difference, radius] = isApply(condition, '<=') ? [normOf(condition.args[0]), condition.args[1]] : [];
+  if (!difference || !radius || mentions(radius, target.variable)) return undefined;
+  if (isSame(difference, target)) return { target, radius };
+  const others = isApply(difference, 'subtract') ? difference.args.filter((side) => !isSame(side, target)) : [];
+  const isCenter = others.length === 1 && !isScalar(others[0]) && !mentions(others[0], target.variable);
+  return isCenter ? { target, center: others[0], radius } : undefined;
+}
+
 /** `any d: |d - ∇f(y)| <= radius`, an inexact gradient. */
 export interface InexactGradient {
   readonly target: Reference;
@@ -188,19 +211,12 @@ export interface InexactGradient {
 }
 
 export function inexactGradientOf(statement: Statement): InexactGradient | undefined {
-  if (statement.kind !== 'choose' || statement.targets.length > 1 || !statement.condition) return undefined;
-  const {
-    targets: [target],
-    condition,
-  } = statement;
-  const normOf = (expr: Expr): Expr | undefined =>
-    expr.op === 'norm' && expr.norm === 'euclidean' ? expr.args[0] : undefined;
-  const [difference, radius] = isApply(condition, '<=') ? [normOf(condition.args[0]), condition.args[1]] : [];
-  if (!difference || !radius || !isApply(difference, 'subtract') || mentions(radius, target.variable)) return undefined;
-  const gradient = difference.args.find((side) => !isSame(side, target));
+  const ball = ballOf(statement);
+  const gradient = ball?.center;
   const isExact =
     gradient && isQuery(gradient, 'gradient') && gradient.of!.role === 'objective' && gradient.indexCount === 0;
-  if (!isExact || !difference.args.some((side) => isSame(side, target))) return undefined;
+  if (!isExact) return undefined;
+  const { target, radius } = ball;
   const constantOf = (expr: Expr): string | undefined =>
     expr.op === 'variable' && expr.variable.role === 'schedule' ? expr.variable.name : undefined;
   const isRelative =

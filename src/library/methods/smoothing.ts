@@ -4,14 +4,14 @@ import { method } from '../../simulation/method.js';
 
 /**
  * Low-pass-filter SGD (LPF-SGD) with an isotropic Gaussian filter.
- * Update: `y = x`; `M times: u ~ normal, y = y - eta/M*g(x + s*u)`; `x+ = y`.
+ * Update: `i = 1..M`; `u_i ~ normal`; `x+ = x - eta*mean_i g_i(x + s*u_i)`.
  * Parameters: `eta` (step size), `s` (width of the filter), `M` (gradients per iteration).
  *
  * @see Bisla, Wang and Choromanska (2022), arXiv:2201.08025.
  */
 export const lpfSgd = method({
   title: 'Low-pass-filter SGD',
-  steps: ['y = x', 'M times: u ~ normal, y = y - eta/M*g(x + s*u)', 'x+ = y'],
+  steps: ['i = 1..M', 'u_i ~ normal', 'x+ = x - eta*mean_i g_i(x + s*u_i)'],
 });
 
 /**

@@ -32,6 +32,7 @@ export const within = defineOracle<(g: Vector, radius: Scalar, out: Vector, stre
   coordinates({ A, space: { coordinates } }) {
     const kinds = new WeakMap<Stream, ErrorKind>();
     return (g, radius, out, stream, k) => {
+      if (A.compare(radius, A.of(0)) < 0) unsupportedOperation('the radius in an `any` line is negative');
       if (k === 0 || !kinds.has(stream)) kinds.set(stream, ERRORS[stream.index(ERRORS.length)]);
       const exact = coordinates.read(g);
       const error = errorDirection(A, kinds.get(stream)!, exact, stream);

@@ -16,6 +16,8 @@ export interface ArbitrarySequence {
   readonly term: Expr;
   readonly lower?: Limit;
   readonly upper?: Limit;
+  /** Set if it is not part of the theorem, but stands for a squared norm in the update rule. */
+  readonly isAuxiliary?: true;
 }
 
 export interface NumericalHypotheses {

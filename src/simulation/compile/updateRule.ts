@@ -9,7 +9,13 @@
 
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Statement, UpdateRule, Variable } from '../../language/ir/nodes.js';
-import { explicitStep, type InexactGradient, inexactGradientOf } from '../../language/ir/rewrites.js';
+import {
+  type Ball,
+  ballOf,
+  explicitStep,
+  type InexactGradient,
+  inexactGradientOf,
+} from '../../language/ir/rewrites.js';
 import {
   allStatements,
   conjuncts,
@@ -421,27 +427,32 @@ export class CompiledRule {
 
   private choose(statement: Extract<Statement, { kind: 'choose' }>): void {
     const inexact = inexactGradientOf(statement);
+    const ball = statement.targets[0].variable.isPosition && !inexact ? undefined : ballOf(statement);
+    const choice = (target: Reference, out: Code<Vector>): Code => {
+      if (inexact?.assumption) return this.inexactGradient(inexact, out);
+      return ball ? this.pointOfBall(ball, out) : anyVector(target, out);
+    };
     for (const target of statement.targets) {
       if (indicesOf(target).length > 0)
         unsupported(target, 'Only an initial value can be arbitrary for each component.');
-      this.store(statement, target, (storage) =>
-        this.builder.emit(
-          inexact ? this.inexactGradient(inexact, vectorOf(storage)) : anyVector(target, vectorOf(storage)),
-        ),
-      );
+      this.store(statement, target, (storage) => this.builder.emit(choice(target, vectorOf(storage))));
       this.builder.assigned(target);
     }
-    if (!inexact && statement.condition) this.suppose(statement.condition);
+    if (!ball && statement.condition) this.suppose(statement.condition);
   }
 
-  private inexactGradient({ gradient, radius, assumption }: InexactGradient, out: Code<Vector>): Code {
+  private inexactGradient({ gradient }: InexactGradient, out: Code<Vector>): Code {
     const stream = compileStream(this.c, 'error');
-    if (assumption) {
-      const x = this.c.vector(gradient.args[0]);
-      return (run) => run.oracle.inexactGradient(x(run), out(run), stream(run));
-    }
-    const [exact, most] = [this.c.vector(gradient), this.c.scalar(radius)];
-    return (run) => run.oracle.within(exact(run), most(run), out(run), stream(run), run.k);
+    const x = this.c.vector(gradient.args[0]);
+    return (run) => run.oracle.inexactGradient(x(run), out(run), stream(run));
+  }
+
+  private pointOfBall({ center, radius }: Ball, out: Code<Vector>): Code {
+    const stream = compileStream(this.c, 'error');
+    // A new vector is 0 until it is written.
+    const middle = center ? this.c.vector(center) : this.builder.newVector();
+    const most = this.c.scalar(radius);
+    return (run) => run.oracle.within(middle(run), most(run), out(run), stream(run), run.k);
   }
 
   private suppose(conditions: Expr): void {

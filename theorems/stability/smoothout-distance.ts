@@ -1,0 +1,60 @@
+import { on, theorem } from 'boundlab';
+import { linearLosses } from 'boundlab/scenarios';
+import { largestSequence } from '../sequences.js';
+import { DISTANCE_ONLY } from './symbols.js';
+
+export default theorem({
+  title: 'Distance of two runs of SmoothOut on neighboring samples, smooth convex',
+  summary:
+    'On $n$ convex, $L$-smooth, $G$-Lipschitz losses with $\\eta_k \\le 2/L$, replacing one example moves the iterate of ' +
+    'SmoothOut by at most $\\frac{2G}{n}\\sum_{j<k} \\eta_j$ in expectation',
+  notes:
+    'The runs x and y are coupled as in stability/sgd-distance, and share their perturbations. The bound is that of SGD, ' +
+    'and its extension is ours. For the generalization gap, which is only tested, see stability/smoothout-convex.',
+  source: ['hardt2016, for the argument', 'wen2018, for the method'],
+  tier: 'core',
+  survey: {
+    method: 'smoothout',
+    setting: 'generalization',
+    order: 'ηT/n',
+    baseline: 'SGD’s bound',
+    note: DISTANCE_ONLY,
+  },
+
+  assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: [
+    'y0 = x0',
+    'u ~ uniform',
+    'c ~ 1..n',
+    'any v: |v| <= G',
+    'x+ = x - eta_k*∇f_c(x + a*(2*u - 1))',
+    'y+ = y - eta_k*(v if c = 1 else ∇f_c(y + a*(2*u - 1)))',
+  ],
+  where: ['0 < eta_k <= 2/L', 'a >= 0'],
+  symbols: { a: 'largest perturbation of a coordinate [X]' },
+  claim: 'E[|x - y|] <= 2*G/n*sum_{j<k} eta_j',
+  standing:
+    'derived: Both runs use the same perturbation, and a shifted loss is still convex and L-smooth. So the argument of stability/sgd-distance applies.',
+
+  testRanges: { T: '1..8', a: '[0, 2]' },
+  proof: {
+    norms: true,
+    invariant: '|x - y| <= 2*G/n*sum_{j<k} eta_j',
+    step: {
+      'nonexpansive-step@drawn(c_k, x + a*(2*u_k - 1), y + a*(2*u_k - 1), eta_k) when c_k != 1': '1',
+      'triangle(1, x - y, -eta_k, ∇f_{c_k}(x + a*(2*u_k - 1)), eta_k, v_k) when c_k = 1': '1',
+      'lipschitz@drawn(c_k, query(k, 1)) when c_k = 1': 'eta_k',
+      'condition when c_k = 1': 'eta_k',
+    },
+  },
+  examples: slopes(),
+  mutants: {
+    'G/n*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'half the bound' },
+    '2*G/n^2*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'an extra factor 1/n' },
+  },
+});
+
+/** Both examples have the loss x. */
+function slopes() {
+  return on(linearLosses({ examples: [[1], [1]], L: 1, start: [0] }), { ...largestSequence('eta'), a: 1, T: 8 });
+}
