@@ -299,8 +299,10 @@ export const book: ReadingOrder = {
     'Adaptive steps': {
       'Can past gradients set the step size?': [
         'adaptive/adagrad-norm-regret',
+        'adaptive/adagrad-norm-damped-regret',
         'adaptive/adagrad-norm-convex-unknown-L',
         'adaptive/adagrad-norm-nonconvex',
+        'adaptive/adagrad-norm-any-step-size',
       ],
       'What does a step size for each weight bring?': [
         'adaptive/adagrad-diagonal-regret',
@@ -312,6 +314,7 @@ export const book: ReadingOrder = {
       ],
       'What changes if old gradients are forgotten?': [
         'adaptive/rmsprop-nonconvex',
+        'adaptive/rmsprop-nonconvex-epsilon',
         'adaptive/rmsprop-convex',
         'adaptive/sc-rmsprop',
         'adaptive/adadelta-scale-invariance',
@@ -562,6 +565,7 @@ export const book: ReadingOrder = {
         'distributed/async-sgd-convex',
         'distributed/async-sgd-strongly-convex',
         'distributed/async-sgd-arbitrary-delay-convex',
+        'distributed/async-sgd-random-arrivals',
       ],
       'What if nobody waits for anybody?': ['distributed/hogwild-sparse', 'distributed/asynchrony-begets-momentum'],
       'How far do workers drift apart between two rounds?': ['distributed/local-sgd-client-drift-exact'],
@@ -752,6 +756,8 @@ export const book: ReadingOrder = {
       'Do two runs from different starts stay together?': ['stability/expansivity'],
       'How much can one example change a run of SGD?': [
         'stability/sgd-convex-uniform',
+        'stability/sgd-distance',
+        'stability/gd-distance',
         'stability/sgd-strongly-convex',
         'stability/sgd-nonconvex-decaying-step',
         'stability/gd-nonconvex-full-batch',
@@ -760,8 +766,10 @@ export const book: ReadingOrder = {
         'stability/gd-nonsmooth-convex',
         'stability/lpf-sgd',
         'stability/lpf-sgd-convex',
+        'stability/lpf-sgd-distance',
         'stability/entropy-sgd-convex',
         'stability/smoothout-convex',
+        'stability/smoothout-distance',
         'stability/sam-convex',
         'stability/sam-strongly-convex',
       ],

@@ -11,9 +11,18 @@ export default theorem({
   notes:
     'Guo et al. prove this rate for every method whose coordinate-wise step sizes lie between two constants, here ' +
     'eta/(Ginf + eps) and eta/eps. The bound follows their argument, with constants of our own and step sizes up ' +
-    'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square.',
+    'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the ' +
+    'usual eps = 1e-8, the admissible steps are so short that the bound says little.',
   source: ['guo2021', 'li2023adam'],
   tier: 'core',
+  survey: {
+    method: 'adam',
+    setting: 'non-convex',
+    order: '1/√T',
+    claim: 'euclidean',
+    after: 'guo2021',
+    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
+  },
 
   assumes: [
     'smooth(L)',
@@ -32,12 +41,64 @@ export default theorem({
     eps: '$\\varepsilon$ constant added to the denominator [F/X]',
     eta: 'step size [X]',
   },
-  claim:
-    'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#adam-with-a-fixed-epsilon',
+  claims: {
+    entrywise: {
+      claim:
+        'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
+      standing: 'derived: docs/explanation/derivations.md#adam-with-a-fixed-epsilon',
+      tightness: { 0.98: on(exact(), { beta1: 0, T: 1 }) },
+      mutants: {
+        '(Ginf + eps)*(2*Delta/(eta*k) + sigma2/(2*eps)*(1 - beta1 + 1/((1 - beta1)*k)))': {
+          counterexample: on(parabola(0.01), rademacher({ B: 0.3 }), {
+            beta1: 0,
+            beta2: 0.5,
+            eps: '100*G',
+            eta: '(1 - beta1)*eps/L',
+            T: 10,
+          }),
+          reason: 'half the noise term',
+        },
+        '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
+          counterexample: on(exact(), { eps: '0.01*G', beta1: 0, T: 20 }),
+          reason: 'replaces the denominator Ginf + eps by eps',
+        },
+      },
+    },
+    euclidean: {
+      claim:
+        'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
+      summary: 'the same with the bound G on the Euclidean norm, which is at least Ginf',
+      standing: 'derived: docs/explanation/derivations.md#adam-with-a-fixed-epsilon',
+      proof: {
+        from: 1,
+        each: ['beta1 > 0'],
+        secondMoments: ['v'],
+        invariant:
+          '2*gap/eta + beta1^2/(eps*(1 - beta1))*|m - ∇f(x)|^2 + 1/(G + eps)*sum_{j<k} |∇f(x_j)|^2 <= 2*Delta/eta + sigma2/eps*((1 - beta1)*k + 1/(1 - beta1))',
+        start: {
+          'descent(x0, x)': '2/eta',
+          'preconditioned(0)': '2/(G*eta^2)',
+          'smooth(x0, x)': 'beta1^2/(eps*(1 - beta1)^2)',
+          'bounded-variance(0)': '1/(eps*(1 - beta1))',
+        },
+        step: {
+          'descent(x, x+)': '2/eta',
+          preconditioned: '2/(G*eta^2)',
+          'smooth(x, x+)': 'beta1^2/(eps*(1 - beta1)^2)',
+          'bounded-variance': '(1 - beta1)/eps',
+        },
+        conclusion: { scale: 'k/(G + eps)', 'bounded-below(x)': '2/eta' },
+      },
+      mutants: {
+        '(G + eps)*(Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k)))': {
+          counterexample: on(exact(), { beta1: 0, T: 1 }),
+          reason: 'half the first term',
+        },
+      },
+    },
+  },
 
   testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
-  tightness: { 0.98: on(exact(), { beta1: 0, T: 1 }) },
   examples: on(parabola(2), noNoise({ sigma2: 0 }), {
     beta1: 0.5,
     beta2: 0.9,
@@ -45,22 +106,6 @@ export default theorem({
     eta: '(1 - beta1)*eps/L',
     T: 40,
   }),
-  mutants: {
-    '(Ginf + eps)*(2*Delta/(eta*k) + sigma2/(2*eps)*(1 - beta1 + 1/((1 - beta1)*k)))': {
-      counterexample: on(parabola(0.01), rademacher({ B: 0.3 }), {
-        beta1: 0,
-        beta2: 0.5,
-        eps: '100*G',
-        eta: '(1 - beta1)*eps/L',
-        T: 10,
-      }),
-      reason: 'half the noise term',
-    },
-    '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
-      counterexample: on(exact(), { eps: '0.01*G', beta1: 0, T: 20 }),
-      reason: 'replaces the denominator Ginf + eps by eps',
-    },
-  },
   without: {
     eta: {
       counterexample: on(exact(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { linearOnBox } from 'boundlab/scenarios';
-import { LARGEST_BETA } from './decayFactors.js';
+import { largestSequence } from '../sequences.js';
 
 export default theorem({
   title: 'RMSProp, convex: O(√T) regret',
@@ -45,7 +45,7 @@ export default theorem({
 });
 
 function alternating() {
-  return on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [1] }), LARGEST_BETA, {
+  return on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [1] }), largestSequence('beta'), {
     c: 1,
     alpha: 8,
     delta: 0.01,
@@ -54,5 +54,10 @@ function alternating() {
 }
 
 function damped() {
-  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), LARGEST_BETA, { c: 1, alpha: 1, delta: 100, T: 20 });
+  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), largestSequence('beta'), {
+    c: 1,
+    alpha: 1,
+    delta: 100,
+    T: 20,
+  });
 }

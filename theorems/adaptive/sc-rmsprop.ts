@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { squaredOnInterval } from 'boundlab/scenarios';
-import { LARGEST_BETA } from './decayFactors.js';
+import { largestSequence } from '../sequences.js';
 
 export default theorem({
   title: 'SC-RMSProp, strongly convex: logarithmic regret',
@@ -64,7 +64,7 @@ export default theorem({
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */
 function squared(mu: number, targets: number[]) {
-  return on(squaredOnInterval({ mu, radius: 1, targets, start: 1 }), LARGEST_BETA, {
+  return on(squaredOnInterval({ mu, radius: 1, targets, start: 1 }), largestSequence('beta'), {
     c: 1,
     alpha: 'Ginf^2/mu',
     delta: 1,

@@ -12,8 +12,8 @@ export default theorem({
   notes:
     'A step size of order sqrt(n/T) gives the rate O(1/sqrt(n T)) of centralized mini-batch SGD once T is ' +
     'large. Here rho is the second largest absolute eigenvalue of W; the source writes rho for its square. ' +
-    'The first claim is stated for D1 >= 0, because otherwise its left side has no lower bound and its mean cannot ' +
-    'be tested by sampling. ' +
+    'The limit on eta in the first claim is equivalent to D2 > 0 and D1 >= 0. For D1 < 0 its left side has no lower ' +
+    'bound, and its mean cannot be tested by sampling. ' +
     'The other two claims allow step sizes that are longer by a factor of order sqrt(n), and their network ' +
     'terms have no factor n.',
   source: 'lian2017, Theorem 1',
@@ -47,8 +47,32 @@ export default theorem({
   claims: {
     published: {
       claim:
-        'E[D1*meanGradSquared + (1 - eta*L)/2*mean_{j<k} nodeGradSquared_j] <= Delta/(eta*k) + eta*L*sigma2/(2*n) + n*(eta*L)^2/D2*(sigma2/(1 - rho^2) + 9*zeta2/(1 - rho)^2) when k >= 1 and D2 > 0 and D1 >= 0',
+        'E[D1*meanGradSquared + (1 - eta*L)/2*mean_{j<k} nodeGradSquared_j] <= Delta/(eta*k) + eta*L*sigma2/(2*n) + n*(eta*L)^2/D2*(sigma2/(1 - rho^2) + 9*zeta2/(1 - rho)^2) when k >= 1 and eta <= (1 - rho)/(6*L*sqrt(n))',
       standing: 'lian2017, Theorem 1',
+      proof: {
+        state: ['x = mean_i x_i'],
+        lemmas: {
+          consensus: {
+            invariant: 'mean_i |x_i - x|^2 <= 2*eta^2*(sigma2/(1 - rho^2) + 9*zeta2/(1 - rho)^2)',
+            step: {
+              consensus: '(1 + rho^2)/2',
+              mixing: '2*(2 + rho)/(1 + 5*rho)',
+              'smooth@each(x_i, x)': '2*(2 + rho)*eta^2/(1 - rho)',
+              'dissimilarity(x)': '(2 + rho)*eta^2/(1 - rho)',
+              'bounded-variance': 'eta^2',
+            },
+          },
+        },
+        invariant:
+          'gap + eta*D1*(sum_{j<k} |∇f(x_j)|^2) + eta*(1 - eta*L)/2*(sum_{j<k} nodeGradSquared_j) <= Delta + k*eta^2*L*(sigma2/(2*n) + eta*L*(sigma2/(1 - rho^2) + 9*zeta2/(1 - rho)^2))',
+        step: {
+          'descent(x, x+)': '1',
+          'smooth@each(x_i, x)': 'eta/2',
+          consensus: 'eta*L^2/2',
+          'bounded-variance': 'L*eta^2/(2*n)',
+        },
+        conclusion: { scale: 'eta*k', 'bounded-below(x)': '1' },
+      },
       tightness: { 0.85: on(noiseless(), { eta: '0.03*(1 - rho)/L', T: 100 }) },
     },
     rate: {

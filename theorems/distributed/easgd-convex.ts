@@ -25,6 +25,17 @@ export default theorem({
     'derived: A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
 
   testRanges: { T: '1..10', p: '1..3' },
+  proof: {
+    invariant:
+      'mean_i |x_i - x*|^2 + alpha/beta*|x - x*|^2 + 2*eta/beta*gap + 2*eta*sum_{j<k} (f(x_j) - f*) <= (1 + alpha/beta)*D^2 + 2*eta/beta*Delta + k*eta^2*sigma2',
+    step: {
+      'interpolation(query(k, 1), x*)': '2*eta',
+      'convex(x+, x)': '2*eta*(1 - beta)/beta',
+      'convex(x+, query(k, 1))': '2*eta',
+      'bounded-variance': 'eta^2',
+    },
+    conclusion: { scale: '2*eta*k', 'bounded-below(x)': '2*eta/beta' },
+  },
   mutants: {
     'D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2': {
       counterexample: on(descending(), { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),

@@ -1,5 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gaussian, noNoise, scenarios, tiltedCopies } from 'boundlab/scenarios';
+import { withinRound } from './rounds.js';
 
 export default theorem({
   title: 'Local SGD (FedAvg), heterogeneous non-convex',
@@ -35,6 +36,15 @@ export default theorem({
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2) when k >= 1 and eta*L*(H - 1) <= 1/2',
       standing:
         'derived: In the second claim, u = eta L (H - 1) <= 1/2 gives (1 + eta L)^(H - 1) <= exp(u) <= 1 + 1.3 u. Then use (a + b)^2 <= 2 a^2 + 2 b^2.',
+      proof: [
+        { when: 'H < 2', ...descent('0', { spread: '1' }) },
+        descent('4*eta^2*(sigma2 + (H - 1)*zeta2)*mod(k, H)*(1 + (mod(k, H)/(H - 1))^2)', {
+          spread: 'H/(H - 1)*(1 + 1/(2*(H - 1)))',
+          'smooth@each(x_i, x)': '2*H*eta^2',
+          'dissimilarity(x)': '2*H*eta^2',
+          'bounded-variance': 'eta^2',
+        }),
+      ],
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2)':
           'a quarter of the first term',
@@ -79,6 +89,24 @@ export default theorem({
     note: 'The runs start next to the minimizer and have little noise, so they measure only the client drift.',
   },
 });
+
+/** Proves the first claim from a bound on the spread of the workers, and the multipliers for that bound. */
+function descent(spread: string, step: Record<string, string>) {
+  return {
+    each: ['mod(k, H)'],
+    state: ['x = mean_i x_i'],
+    lemmas: { spread: { invariant: `mean_i |x_i - x|^2 <= ${spread}`, step: withinRound(step) } },
+    invariant:
+      'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta/2*(eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2))',
+    step: {
+      'descent(x, x+)': '1',
+      'smooth@each(x_i, x)': 'eta/2',
+      spread: 'eta*L^2/2',
+      'bounded-variance': 'L*eta^2/(2*n)',
+    },
+    conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
+  };
+}
 
 function bowls(start: number, pulls: readonly number[]) {
   return tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: pulls.map((pull) => [pull]) });

@@ -9,6 +9,26 @@ import {
   quadratic,
   spectralSoftAbsolute,
 } from 'boundlab/scenarios';
+import { withinRound } from './rounds.js';
+
+/** Gradient steps are nonexpansive, so only the noise moves the workers apart. */
+const SPREAD = {
+  invariant: 'mean_i |x_i - x|^2 <= (1 - 1/M)*eta^2*sigma2*mod(k, H)',
+  step: withinRound({
+    spread: '1',
+    'interpolation(query(k, 1), x)': '2*eta',
+    'interpolation(x, query(k, 1))': '2*eta',
+    'bounded-variance': '(1 - 1/M)*eta^2',
+  }),
+};
+
+/** One step of the mean of the workers. */
+const STEP = {
+  'interpolation(query(k, 1), x*)': '2*eta',
+  'descent(query(k, 1), x)': '2*eta',
+  spread: 'eta*L',
+  'bounded-variance': 'eta^2/M',
+};
 
 export default theorem({
   title: 'Local SGD, identical data, convex',
@@ -32,6 +52,16 @@ export default theorem({
       claim:
         'E[f(mean_{j=1}^{k} x_j) - f*] <= 2*D^2/(eta*k) + 2*eta*sigma2/M + 4*eta^2*L*sigma2*(H - 1) when k >= 1 and eta <= 1/(4*L)',
       standing: 'khaled2020',
+      proof: {
+        each: ['mod(k, H)'],
+        state: ['x = mean_i x_i'],
+        lemmas: { spread: SPREAD },
+        invariant:
+          '|x - x*|^2 + 2*eta*(sum_{j=1}^{k} (f(x_j) - f*)) - 2*eta*gap <= D^2 + k*eta^2*sigma2*(1/M + eta*L*(H - 1))',
+        start: { 'bounded-below(x)': '2*eta' },
+        step: STEP,
+        conclusion: { scale: '2*eta*k', 'jensen(mean_{j=1}^{k} x_j)': '2*eta*k', 'descent(x*, x)': '2*eta' },
+      },
       mutants: { '2*D^2/(eta*k)': { counterexample: parabola(0, 0.25, 4, 1), reason: 'no noise term' } },
     },
     sharp: {
@@ -39,6 +69,15 @@ export default theorem({
       summary: 'smaller constants, for step sizes up to 1/L',
       standing:
         'derived: Let V be the mean squared distance of the workers from their mean x, and m their mean gradient. Smooth convexity gives mean_i <∇f(x_i), x - x*> >= gap + |m|^2/(2 L) - L V/2, so a step decreases E|x - x*|^2 by at least 2 eta gap - eta L V - eta^2 sigma^2/M. Gradient steps are nonexpansive, so j steps after a round E[V] <= (1 - 1/M) eta^2 sigma^2 j, and j is at most (H - 1)/2 on average.',
+      proof: {
+        each: ['mod(k, H)'],
+        state: ['x = mean_i x_i'],
+        lemmas: { spread: SPREAD },
+        invariant:
+          '|x - x*|^2 + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2 + k*eta^2*sigma2/M + 2*eta*k*drift - L*eta^3*(1 - 1/M)*sigma2*mod(k, H)*(H - mod(k, H))/2',
+        step: STEP,
+        conclusion: { scale: '2*eta*k' },
+      },
       attainedAt: parabola(10, 1, 1, 0.001),
       tightness: { 0.97: parabola(0.001, 1, 60, 1) },
       mutants: {

@@ -2,6 +2,13 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { coordinateSigns, hilltop, huber, noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
 
+/** The iterations that remain in the round. */
+const LEFT = '(H - mod(k, H))';
+/** What the workers' spread can cost during these iterations, relative to its cost in one. */
+const WEIGHT = `${LEFT}/(1 - ${LEFT}*(${LEFT} - 1)/(2*H^2))`;
+const BUDGET = 'Delta + k*eta/2*(eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1))';
+const DESCENT = { 'descent(x, x+)': '1', 'smooth(query(k, 1), x)': 'eta/2' };
+
 export default theorem({
   title: 'Local SGD, identical data, non-convex',
   summary:
@@ -29,6 +36,19 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       assumes: ['bounded-below'],
       standing: 'wang2021cooperative, Corollary 2',
+      proof: {
+        each: ['mod(k, H)'],
+        state: ['x = mean_i x_i'],
+        lemmas: {
+          round: {
+            invariant: `gap + eta/2*(sum_{j<k} |∇f(x_j)|^2) + eta*L^2/2*${WEIGHT}*mean_i |x_i - x|^2 <= ${BUDGET} + eta^3*L^2*sigma2/2*mod(k, H)*${LEFT}`,
+            step: { ...DESCENT, 'bounded-variance': `L*eta^2/(2*M) + eta^3*L^2*(${LEFT} - 1)` },
+          },
+        },
+        invariant: `gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= ${BUDGET}`,
+        step: { invariant: `1 - 1/${LEFT}`, round: `1/${LEFT}`, ...DESCENT, 'bounded-variance': 'L*eta^2/(2*M)' },
+        conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
+      },
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
         eta: '1/(L*H)',
         H: 1,

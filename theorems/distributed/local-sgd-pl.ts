@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { coordinateSigns, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { withinRound } from './rounds.js';
 
 export default theorem({
   title: 'Local SGD under the PL inequality, identical data',
@@ -21,6 +22,30 @@ export default theorem({
     'derived: The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
 
   testRanges: { T: '1..8', H: '1..4', M: '1..3' },
+  proof: {
+    assuming: ['mu <= L'],
+    each: ['mod(k, H)'],
+    state: ['x = mean_i x_i'],
+    lemmas: {
+      spread: {
+        invariant: 'mean_i |x_i - x|^2 <= eta^2*sigma2*mod(k, H)*(1 + 2*mod(k, H)/H)',
+        step: withinRound({
+          spread: '(1 + 1/(2*H))^2',
+          'smooth(query(k, 1), x)': 'eta^2*(1 + 2*H)',
+          'bounded-variance': 'eta^2',
+        }),
+      },
+    },
+    invariant: 'gap <= (1 - eta*mu)^k*Delta + (eta*L*sigma2*(1/M + 3*eta*L*(H - 1)))/(2*mu)',
+    step: {
+      invariant: '1 - eta*mu',
+      'descent(x, x+)': '1',
+      'pl(x)': 'eta/2',
+      'smooth(query(k, 1), x)': 'eta/2',
+      spread: 'eta*L^2/2',
+      'bounded-variance': 'L*eta^2/(2*M)',
+    },
+  },
   mutants: {
     '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M^2 + 3*eta*L*(H - 1))': {
       counterexample: on(noisy(), { H: 1, eta: 0.5 }),

@@ -40,6 +40,11 @@ export default theorem({
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
+      proof: {
+        invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta/2*(eta*L*sigma2/M + L^2*s^2*d)',
+        step: { 'descent(x, x+)': '1', 'smooth(query(k, 1), x)': 'eta/2', 'bounded-variance': 'L*eta^2/(2*M)' },
+        conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
+      },
       mutants: {
         '2*Delta/(eta*k) + eta*L*sigma2/M': {
           counterexample: perturbed(),
@@ -54,6 +59,15 @@ export default theorem({
       assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
+      proof: {
+        invariant: '|x - x*|^2 + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2 + k*eta*(eta*sigma2/M + L*s^2*d)',
+        step: {
+          'interpolation(query(k, 1), x*)': '2*eta',
+          'descent(query(k, 1), x)': '2*eta',
+          'bounded-variance': 'eta^2/M',
+        },
+        conclusion: { scale: '2*eta*k' },
+      },
       mutants: {
         'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': { counterexample: perturbed(), reason: 'half the floor' },
       },
@@ -63,6 +77,17 @@ export default theorem({
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
+      proof: {
+        assuming: ['mu <= L'],
+        invariant: 'gap <= (1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(2*mu)',
+        step: {
+          invariant: '1 - eta*mu',
+          'descent(x, x+)': '1',
+          'pl(x)': 'eta/2',
+          'smooth(query(k, 1), x)': 'eta/2',
+          'bounded-variance': 'L*eta^2/(2*M)',
+        },
+      },
       mutants: {
         '(1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(4*mu)': {
           counterexample: perturbed(),

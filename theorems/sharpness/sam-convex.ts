@@ -1,5 +1,4 @@
 import { on, theorem } from 'boundlab';
-import { stochasticSam } from 'boundlab/methods';
 import { noNoise, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +8,7 @@ export default theorem({
     '\\frac{\\eta\\sigma^2}{2} + \\eta L\\rho\\sigma + \\frac{L\\rho^2}{2}$',
   notes:
     'The bound is ours. Both gradients of an iteration use the same sample, whose noise is the same at both ' +
-    'points.',
+    'points. So the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first.',
   source: 'foret2021, for the method',
   tier: 'core',
   survey: {
@@ -21,7 +20,7 @@ export default theorem({
   },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
-  method: stochasticSam,
+  method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
   where: ['0 < eta <= 1/L', 'rho > 0'],
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
@@ -29,6 +28,19 @@ export default theorem({
     'derived: Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
 
   testRanges: { T: '1..8', rho: '[0.001, 1]' },
+  proof: {
+    assuming: ['sigma2 > 0'],
+    invariant:
+      '|x - x*|^2 + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2 + k*eta*(eta*sigma2 + 2*eta*L*rho*sqrt(sigma2) + L*rho^2)',
+    step: {
+      'interpolation(query(k, 2), x*)': '2*eta',
+      'descent(query(k, 2), x)': '2*eta',
+      'smooth(query(k, 2), x)': 'eta^2*sqrt(sigma2)/(L*rho)',
+      normalized: 'eta*L*rho*(rho + eta*sqrt(sigma2))',
+      'bounded-variance': 'eta^2*(1 + L*rho/sqrt(sigma2))',
+    },
+    conclusion: { scale: '2*eta*k' },
+  },
   mutants: {
     'D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/4': {
       counterexample: descending(),

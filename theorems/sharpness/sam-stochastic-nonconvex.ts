@@ -1,5 +1,4 @@
 import { on, theorem } from 'boundlab';
-import { stochasticSam } from 'boundlab/methods';
 import { quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
@@ -11,7 +10,8 @@ export default theorem({
   notes:
     'Both gradients of an iteration use the same sample. Si and Yun prove this rate for smooth sample losses, ' +
     'and show that the term in rho^2 is unavoidable. Here the noise of a sample is the same at both points, ' +
-    'and the constants are ours.',
+    'so the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first. The ' +
+    'constants are ours.',
   source: ['si2023', 'andriushchenko2022, without normalization'],
   tier: 'core',
   survey: {
@@ -22,7 +22,7 @@ export default theorem({
   },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
-  method: stochasticSam,
+  method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
   where: [
     '0 < eta <= 1/L',
     'rho > 0',
@@ -36,6 +36,16 @@ export default theorem({
     'derived: The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
 
   testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
+  proof: {
+    invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta/2*(radius + noise)',
+    step: {
+      'descent(x, x+)': '1',
+      'smooth(query(k, 2), x)': 'eta*(1 + eta*L)/2',
+      normalized: 'eta*(1 + eta*L)/2*L^2*rho^2',
+      'bounded-variance': 'eta^2*L',
+    },
+    conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
+  },
   tightness: { 0.99: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
   mutants: {
     'start + radius': { counterexample: noisy(), reason: 'omits the noise term' },
