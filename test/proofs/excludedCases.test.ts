@@ -55,6 +55,13 @@ it.each<[string, object, object?]>([
     { method: 'x+ = x if a_k > 0 else x - g(x)/L', where: ['a_k >= sigma2'], claim: STAYS },
   ],
   ['a state is a divisor', { method: 's0 = sigma2; s+ = s; r+ = s/s; x+ = x - g(x)/L', claim: 'r >= 1 when k = 1' }],
+  [
+    'an adaptive step size is a divisor',
+    {
+      method: 's0 = sigma2; s+ = s + |g(x)|^2; r+ = sqrt(s+)/sqrt(s+); x+ = x - g(x)/sqrt(s+)',
+      claim: 'r >= 1 when k = 1',
+    },
+  ],
 ])('leaves sigma2 = 0 open if %s', (_, fields, conclusion = {}) => {
   const proof = { assuming: ['sigma2 > 0'], conclusion };
   const outcome = outcomeOf({ assumes: ['smooth(L)', 'bounded-variance(sigma2)'], ...fields, proof });

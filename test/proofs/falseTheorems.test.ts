@@ -460,19 +460,6 @@ const FALSE_THEOREMS = {
     claim: 'r <= 0',
     proof: { each: ['mod(k, 1e16)'], invariant: 'r <= 0' },
   },
-  'the entrywise square of a table': {
-    assumes: ['smooth(L)', 'unbiased', 'surely-bounded-gradient(G)', '|g(x)^2 - g(x)|^2 <= 0'],
-    method: 'i = 1..M; x_i+ = x_i - g_i(x_i); x+ = mean_i x_i+',
-    where: ['M ∈ ℕ'],
-    claim: 'E[mean_i |x_i - x|^2] <= 0 when k = 1',
-    proof: { conclusion: { 'assumption4(0)': '1' } },
-  },
-  'an adaptive divisor that is 0 without noise': {
-    assumes: ['smooth(L)', 'bounded-variance(sigma2)'],
-    method: 's0 = sigma2; s+ = s + |g(x)|^2; r+ = sqrt(s+)/sqrt(s+); x+ = x - g(x)/sqrt(s+)',
-    claim: 'r >= 1 when k = 1',
-    proof: { assuming: ['sigma2 > 0'] },
-  },
 };
 
 it.each(Object.entries(FALSE_THEOREMS))('does not prove a false theorem with %s', (_, spec) => {

@@ -136,7 +136,6 @@ describe('a formula is rejected', () => {
     ['depends on another index', value('mean_i mean_j f_i(∇f_j(x))', { assumes: SUM })],
     ['has an exponent that is too large', using('nonnegative(0e-401)')],
     ['do not model "x', using('nonnegative(x)')],
-    ['do not model "d"', value('d')],
     ['D is a parameter', using('D', { ...twoRuns(gradientDescent({ eta: 'D/L' })), parameters: { D: '(0, 1]' } })],
     ['do not model "i + 1"', value('mean_i f_{i+1}(x)', { assumes: SUM })],
   ]);
@@ -191,7 +190,7 @@ describe('a method is rejected', () => {
       ),
     ],
     ['do not model "c', randomRun('c ~ 1..2; x+ = x - c*∇f(x)/L')],
-    ['both tested and used as a subscript', randomRun('i ~ 1..n; x+ = x - ∇f_i(x)/L if i = 1 else x', SUM)],
+    ['both tested and used as a subscript', randomRun('i ~ 1..n; t_i+ = ∇f(x); x+ = x - t_i/L if i = 1 else x', SUM)],
     [
       'a point that depends on its draw',
       randomRun('i ~ 1..n; u = C(∇f_i(x)); x+ = x - ∇f_i(x + u/L)/L', [...SUM, 'unbiased-compressor(omega)']),

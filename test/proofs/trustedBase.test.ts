@@ -9,18 +9,21 @@ const [trusted, untrusted] = section.split('These files have about ');
 /** Lists the files in the first column of a table. A name without a folder is in that of the first file of its row. */
 const filesIn = (table: string): string[] =>
   [...table.matchAll(/^\| (`\S+\/\S+\.ts`[^|]*)\|/gm)].flatMap(([, cell]) => {
-    const paths = cell.match(/[\w/]+\.ts/g)!;
+    const paths = cell.match(/[\w/.]+\.ts/g)!;
     return paths.map((path) => `src/${dirname(paths[0])}/${basename(path)}`);
   });
 
 const checker = readdirSync('src/proofs/checker').map((name) => `src/proofs/checker/${name}`);
 
-it('lists every file of the checker, and all arithmetic that it imports', () => {
+it('lists every file of the checker', () => {
   expect(filesIn(trusted)).toEqual(expect.arrayContaining(checker));
-  const imported = checker.flatMap((path) => readFileSync(path, 'utf8').match(/numerics\/[\w/]+/g) ?? []);
-  expect(filesIn(trusted + untrusted)).toEqual(
-    expect.arrayContaining([...new Set(imported)].map((one) => `src/${one}.ts`)),
-  );
+});
+
+it('names every other file whose code the checker imports', () => {
+  const imports = checker.flatMap((path) => [
+    ...readFileSync(path, 'utf8').matchAll(/^import (?!type )[^;]*'\.\.\/\.\.\/(.*)\.js';$/gm),
+  ]);
+  expect(filesIn(section)).toEqual(expect.arrayContaining([...new Set(imports.map(([, path]) => `src/${path}.ts`))]));
 });
 
 it('states the number of lines to within 100', () => {
