@@ -174,6 +174,8 @@ export class Evidence {
         return `${this.between(name, component, property !== 'interpolation')}.interpolation ${positive()} ${all}`;
       case 'range-interpolation':
         return `of_above ${positive()} (${this.leastSquares}.2.2 ${y} ${x} ${rest[1]} ${rest[0]})`;
+      case 'nonexpansive-step':
+        return decline('the export does not translate the inequality nonexpansive-step');
       case 'descent':
         return `${this.between(name, component)}.high ${all}`;
       case 'smooth':

@@ -28,6 +28,12 @@ import { functionOf } from './statement.js';
 /** A fact that holds for every outcome of the random draws, or only on average. */
 export type Fact = PointFact | MeanFact;
 
+/** The names of the inequalities that the export translates, apart from the conditions of the assumptions. */
+const TRANSLATED = [
+  ...['condition', 'mixing', 'normalized', 'orthogonal-direction', 'orthogonal-step', 'polyak'],
+  ...['D', 'Delta', 'minimum', 'bound', 'square', 'nonnegative', 'jensen'],
+];
+
 /** A node of the update rule in one iteration. */
 interface Occurrence {
   readonly expr: Expr;
@@ -65,8 +71,10 @@ export class Facts {
     const { run, statement } = this;
     const { printer, numbers, terms } = run;
     if (this.invariants.has(key)) return [this.invariant(key)];
-    const { name, args } = splitName(key);
+    const { name, args, event } = splitName(key);
     const condition = statement.assumptions.conditions.get(name);
+    const isTranslated = event === undefined && (condition || TRANSLATED.includes(name));
+    if (!isTranslated) decline(`the export does not translate the inequality ${key}`);
     if (condition)
       return IR.contains(condition.holds, isDraw)
         ? this.ofCalls(name, condition, args)
@@ -88,7 +96,7 @@ export class Facts {
       const proof = run.script.have(has('weak', numbers.multiplier(expr, scope)), 'by positivity');
       return [{ sign: 'weak', form: single(terms.one, numbers.peek(expr, scope)), proof }];
     }
-    if (name !== 'jensen' || expr.op !== 'reduce' || expr.by !== 'mean')
+    if (expr.op !== 'reduce' || expr.by !== 'mean')
       return decline(`the export does not translate the inequality ${key}`);
     const inequality = jensen(statement, numbers.obligation!.runs[0], expr);
     const { terms: points } = printer.summand(expr, scope);

@@ -299,7 +299,8 @@ export function proveGoal(
     const { draw, target, size } = flip.coin;
     const [difference, probability] = [space.subtract(first, second), numbers.divisor(size, {})];
     const [indicator, factor] = [`(if ${coinText(flip.coin)} then (1 : R) else 0)`, terms.print(difference, '0')];
-    if (terms.dependsOn(factor, draw)) decline('the outcomes of a coin flip depend on its draw');
+    if (terms.dependsOn(factor, draw))
+      decline('a random integer both selects a branch or an entry to update, and occurs in the new values');
     for (const { script, flip: own } of runs)
       script.rewrite(indicator, own!.outcome ? '1' : '0', `if_${own!.outcome ? 'pos' : 'neg'} coin'`);
     numbers.script.have(has('strict', cast(printer.natural(size))), 'count_pos _');

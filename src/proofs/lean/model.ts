@@ -157,6 +157,8 @@ export class Model {
     const { target, value, each } = line;
     if (value.op === 'draw') {
       if (IR.isScalar(value)) this.sites.push({ expr: value, variable: target.variable, isInLoop });
+      else if (this.statement.inExpectation && !IR.isInitial(line))
+        decline(`the export does not translate expectations over the random vector ${target.variable.name}`);
       // A random vector is treated as an arbitrary one: what holds for every vector also holds for a random one.
       else this.add({ kind: kindOf(target), variable: target.variable, line });
       return;

@@ -8,7 +8,16 @@
  */
 
 import { START } from '../../language/check/condition.js';
-import { apply, COUNT, conditional, literal, NOW, oracleIndices, reference } from '../../language/ir/build.js';
+import {
+  apply,
+  COUNT,
+  conditional,
+  DIMENSION,
+  literal,
+  NOW,
+  oracleIndices,
+  reference,
+} from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -89,9 +98,9 @@ export class Printer {
     const [sign, precedence] = INFIX[primitive] ?? [];
     if (primitive === 'add' && second.op === 'oracle' && this.problem.isZero(second, scope))
       return [this.text(first, scope, SUM), SUM];
+    if (isEntrywise(expr)) this.unsupported(expr);
     if (primitive === 'multiply' && !IR.isScalar(expr)) {
       const [factor, vector] = IR.isScalar(first) ? args : args.toReversed();
-      if (!IR.isScalar(factor)) this.unsupported(expr);
       return [`${this.typed(factor, scope)} * ${this.text(vector, scope, POWER)}`, PRODUCT];
     }
     if (precedence === PRODUCT && !IR.isScalar(expr))
@@ -114,7 +123,6 @@ export class Printer {
       case 'min': {
         const rewritten = this.rewritten(expr);
         if (rewritten) return this.node(rewritten, scope);
-        if (!IR.isScalar(expr)) this.unsupported(expr);
         return [[primitive, ...args.map((arg) => this.typed(arg, scope))].join(' '), APPLICATION];
       }
       default:
@@ -219,6 +227,7 @@ export class Printer {
     if (variable === START) return this.problem.start;
     if (scope.counts?.has(variable)) return cast(this.natural(expr, scope));
     if (!isOfRun(expr)) {
+      if (variable === DIMENSION) decline('the export does not translate the dimension d');
       if (expr.args.length > 0 || (variable.role !== 'parameter' && variable !== COUNT)) this.unsupported(expr);
       const name = this.problem.symbol(variable.symbol);
       return this.model.naturals.has(variable.symbol) ? cast(name) : name;
@@ -342,6 +351,15 @@ export class Printer {
     const [index] = oracleIndices(call);
     return index && (call.of?.role === 'loss' ? this.natural(index, scope) : this.text(index, scope));
   }
+}
+
+/** Tests for an operation on the entries of a vector, such as `x + 1` or `x/y`, which an inner product space lacks. */
+function isEntrywise(expr: ExprOf<'apply'>): boolean {
+  if (expr.type.kind !== 'vector') return false;
+  if (IR.isApply(expr, 'add', 'subtract')) return expr.args.some(IR.isScalar);
+  if (IR.isApply(expr, 'multiply')) return !expr.args.some(IR.isScalar);
+  if (IR.isApply(expr, 'divide', 'divideOrZero')) return !IR.isScalar(expr.args[1]);
+  return !IR.isApply(expr, 'negate');
 }
 
 /** Recognizes a gossip step `sum_j W_ij*v_j`, and returns its i and its v_j. */

@@ -30,6 +30,20 @@ interface Case {
   readonly part: ProofCase;
 }
 
+/** An invariant of a case: its name in the proof, its name in Lean, and the two goals of its induction. */
+interface Invariant {
+  readonly name: string;
+  readonly fact: string;
+  readonly start: Goal;
+  readonly step: Goal;
+}
+
+/** Returns a function that applies the proof of an invariant to one iteration. */
+const instancesOf =
+  (invariants: readonly Invariant[]) =>
+  (name: string, time: Count): string =>
+    `${applied(invariants.find((one) => one.name === name)!.fact, countText(time))} (by omega) (by omega)`;
+
 const NO_STATE: KnownState = { equations: [], feasible: new Map() };
 
 /** The proof of one case. */
@@ -87,7 +101,11 @@ class CaseProof {
     const shift = `obtain ⟨${ORIGIN}, rfl⟩ : ∃ m, l' = m + ${history} := ⟨l' - ${history}, by omega⟩`;
     const intro = history > 0 ? ["intro l' _ _ ih'", shift] : [`intro ${ORIGIN} _ _ ih'`];
     const proof = ['refine induction_between ?_ ?_', bullet(['intro _', ...start]), bullet([...intro, ...step])];
-    return `fact ${name} : ∀ ${ORIGIN} : Nat, ${first} ≤ ${ORIGIN} → ${ORIGIN} ≤ ${this.k} → ${statement} := by\n${indent(proof)}`;
+    return `fact ${name} : ${this.inEveryIteration(first, statement)} := by\n${indent(proof)}`;
+  }
+
+  private inEveryIteration(first: number, statement: string): string {
+    return `∀ ${ORIGIN} : Nat, ${first} ≤ ${ORIGIN} → ${ORIGIN} ≤ ${this.k} → ${statement}`;
   }
 
   private state(): string[] {
@@ -128,9 +146,9 @@ class CaseProof {
   }
 
   /** Prints an invariant. If it is about expectations, it is the sign of the expectation of a difference. */
-  private invariant(expr: Expr): string {
+  private invariant(expr: Expr, time = count(ORIGIN)): string {
     const { printer } = this;
-    const scope = at(count(ORIGIN));
+    const scope = at(time);
     if (!this.setting.statement.inExpectation) return printer.text(expr, scope);
     const [a, b] = (IR.isApply(expr, '>=') ? expr.args.toReversed() : expr.args).map((side) =>
       printer.text(side, scope),
@@ -141,24 +159,70 @@ class CaseProof {
     );
   }
 
+  private prove(goal: Goal, proofOf: (name: string, time: Count) => string): string[] {
+    return this.stage(goal.stage, `(state' ${ORIGIN} (by omega) (by omega))`, (numbers, state) =>
+      proveGoal(numbers, state, goal, proofOf),
+    );
+  }
+
+  /** Proves the invariants one after the other. No step may use a later invariant. */
+  private separateInductions(invariants: readonly Invariant[]): string[] {
+    const { from, history } = this.setting;
+    return invariants.map(({ name, fact, start, step }, i) => {
+      const later = invariants.slice(i + 1).map((one) => one.name);
+      const usable = new Map([...step.invariants].filter(([key]) => !later.includes(key)));
+      const proofOf = instancesOf(invariants);
+      const base = this.prove(start, proofOf);
+      const next = this.prove({ ...step, invariants: usable }, (key, time) =>
+        key === name ? "ih'" : proofOf(key, time),
+      );
+      return this.induction(fact, from, this.invariant(start.expr), base, next, history);
+    });
+  }
+
+  /** Proves the invariants by one induction on their conjunction. */
+  private simultaneousInduction(invariants: readonly Invariant[]): string[] {
+    const { from, history } = this.setting;
+    const position = (name: string): number => invariants.findIndex((one) => one.name === name);
+    const conjunct = (proof: string, i: number): string => `${proof}${'.2'.repeat(i)}.1`;
+    const proveAll = (which: 'start' | 'step', time: Count): string[] => {
+      const proofOf = (name: string, { offset }: Count): string =>
+        offset === time.offset ? invariants[position(name)].fact : conjunct("ih'", position(name));
+      const facts = invariants.map(({ fact, [which]: goal }) => {
+        const proof = this.prove(goal, proofOf);
+        return `fact ${fact} : ${this.invariant(goal.expr, time)} := by\n${indent(proof)}`;
+      });
+      return [...facts, `exact ⟨${invariants.map(({ fact }) => fact).join(', ')}, trivial⟩`];
+    };
+    const texts = invariants.map(({ start }) => this.invariant(start.expr));
+    const conjunction = [...texts.map((text) => `(${text})`), 'True'].join(' ∧ ');
+    const start = proveAll('start', count('', from));
+    const step = proveAll('step', count(ORIGIN, history + 1));
+    return [
+      this.induction("invariants'", from, conjunction, start, step, history),
+      ...invariants.map(({ fact }, i) => {
+        const proof = `fun l' low' high' => ${conjunct("(invariants' l' low' high')", i)}`;
+        return `fact ${fact} : ${this.inEveryIteration(from, texts[i])} := ${proof}`;
+      }),
+    ];
+  }
+
   write(part: ProofCase): string[] {
     const { setting, printer, k } = this;
     const { from, history, horizon, statement } = setting;
     const goals = goalsOf(statement, part);
     const names = [...goals.find(({ stage }) => stage.kind === 'conclusion')!.invariants.keys()];
-    const nameOf = (name: string): string => `invariant${names.length > 1 ? names.indexOf(name) + 1 : ''}'`;
-    const prove = (goal: Goal, own?: string): string[] =>
-      this.stage(goal.stage, `(state' ${ORIGIN} (by omega) (by omega))`, (numbers, state) =>
-        proveGoal(numbers, state, goal, (name, time) =>
-          name === own ? "ih'" : `${applied(nameOf(name), countText(time))} (by omega) (by omega)`,
-        ),
-      );
+    const invariants = names.map((name, i) => ({
+      name,
+      fact: `invariant${names.length > 1 ? i + 1 : ''}'`,
+      start: goals[2 * i],
+      step: goals[2 * i + 1],
+    }));
+    const prove = (goal: Goal): string[] => this.prove(goal, instancesOf(invariants));
     const T = horizon && !statement.usesHorizon && printer.model.name('T', statement.rule.notation.horizon);
     if (T) printer.model.admit('T');
-    const inductions = names.map((name, i) => {
-      const [start, step] = goals.slice(2 * i);
-      return this.induction(nameOf(name), from, this.invariant(start.expr), prove(start), prove(step, name), history);
-    });
+    const usesLater = invariants.some(({ step }, i) => names.slice(i + 1).some((name) => name in step.multipliers));
+    const inductions = usesLater ? this.simultaneousInduction(invariants) : this.separateInductions(invariants);
     const [conclusion, ...early] = goals.slice(2 * names.length);
     const late = [
       `obtain ⟨${ORIGIN}, position⟩ : ∃ m, ${k} = m + ${history} := ⟨${k} - ${history}, by omega⟩`,
@@ -268,6 +332,16 @@ function sequences(printer: Printer, stated: number): string[] {
   });
 }
 
+/** Refuses the rules of the checker that have no counterpart in the export. */
+function refuseUntranslatedRules(statement: ProofStatement, cases: readonly Case[]): void {
+  if (statement.sequences.some(({ isAuxiliary }) => isAuxiliary))
+    decline('the export does not translate a step size that depends on a sum of squared norms');
+  for (const { part } of cases) {
+    if (part.secondMoments) decline('the export does not translate entrywise operations on vectors');
+    if (part.norms) decline('the export does not translate proofs with `norms`');
+  }
+}
+
 /**
  * Writes a theorem and its proof, for use in the namespace of the prelude.
  *
@@ -277,6 +351,7 @@ function sequences(printer: Printer, stated: number): string[] {
 export function writeTheorem(name: string, statement: ProofStatement, proof: Proof): string {
   const { cases, uncovered } = casesOf(statement, proof);
   if (uncovered.length > 0) decline('the proof does not cover all parameter values');
+  refuseUntranslatedRules(statement, cases);
   const printer = new Printer(new Model(statement));
   const { model, problem } = printer;
   const header = writeStatement(

@@ -1,0 +1,57 @@
+/** Tests that the export to Lean refuses, with a reason, the proofs that the checker accepts but it cannot translate. */
+import { describe, expect, it } from 'vitest';
+import { checkProof } from '../../../src/proofs/checker/check.js';
+import { readStatement } from '../../../src/proofs/checker/statement.js';
+import { HINTS } from '../../../src/proofs/hints.js';
+import { exportClaim } from '../../../src/proofs/lean/records.js';
+import { theorem as define } from '../../../src/theorem/theorem.js';
+import { library } from '../../support/library.js';
+
+/** Returns why a theorem is not exported, after checking that its proof is valid. */
+function refusal(definition: Parameters<typeof define>[0]): string | undefined {
+  const theorem = define(definition);
+  const [claim] = theorem.claims;
+  expect(checkProof(readStatement(theorem, claim), claim.proof!, HINTS)).toMatchObject({ isValid: true });
+  return exportClaim('example', theorem, 0).reason;
+}
+
+describe('the export to Lean', () => {
+  it.each([
+    ['adaptive/adagrad-norm-damped-regret', 'a step size that depends on a sum of squared norms'],
+    ['adaptive/rmsprop-nonconvex-epsilon', 'entrywise operations on vectors'],
+    ['distributed/local-sgd-pl', '"mod(k + 1, H)"'],
+    ['sharpness/smoothout', 'expectations over the random vector u'],
+    ['stability/sgd-distance', 'proofs with `norms`'],
+  ])('refuses %s', (id, subject) => {
+    expect(exportClaim(id, library.theorems[id], 0).reason).toBe(`the export does not translate ${subject}`);
+  });
+
+  it('refuses an update of a random entry that depends on which entry is drawn', () => {
+    const id = 'distributed/async-sgd-random-arrivals';
+    expect(exportClaim(id, library.theorems[id], 0).reason).toContain('selects a branch or an entry to update');
+  });
+
+  it('refuses the sum of a vector and a number', () => {
+    const reason = refusal({ method: 'x+ = x + 1', claim: '0 <= |x|^2', proof: {} });
+    expect(reason).toBe('the export does not translate "x_k + 1"');
+  });
+
+  it('refuses the dimension', () => {
+    const reason = refusal({ method: 'x+ = x', claim: '0 <= d + |x|^2', proof: {} });
+    expect(reason).toBe('the export does not translate the dimension d');
+  });
+
+  it('refuses cases by a period that the theorem does not mention', () => {
+    const reason = refusal({ method: 'x+ = x', claim: '0 <= |x|^2', proof: { each: ['mod(k, 2)'] } });
+    expect(reason).toBe('the export does not translate "mod(k, 2)"');
+  });
+
+  it('refuses an inequality that is restricted to an event', () => {
+    const reason = refusal({
+      method: ['any v: |v|^2 <= 1', 'x+ = v'],
+      claim: '|x|^2 <= 1 + |x0|^2',
+      proof: { invariant: '|x|^2 <= 1 + |x0|^2', step: { invariant: '0', 'condition when k >= 0': '1' } },
+    });
+    expect(reason).toBe('the export does not translate the inequality condition when k >= 0');
+  });
+});
