@@ -20,7 +20,7 @@ import {
   polynomial,
   squareRoot,
 } from '../checker/field.js';
-import type { Region } from '../checker/region.js';
+import { intervalOfSign, type Region } from '../checker/region.js';
 import type { NamedChange } from '../parametrization.js';
 import { decline, type Script } from './script.js';
 
@@ -44,13 +44,13 @@ interface Evident {
  * The Lean name of a coordinate, with proofs of its lower bound 0 (`low`) and its upper bound 1 (`high`) if it has
  * them.
  */
-interface Coordinate {
+export interface Coordinate {
   readonly name: string;
   readonly low?: string;
   readonly high?: string;
 }
 
-type RegionSymbol = Region['symbols'][number];
+export type RegionSymbol = Region['symbols'][number];
 
 /** Prints the Lean proposition that a term has a sign. */
 export const has = (sign: Sign, text: string): string => `Has .${sign} (${text})`;
@@ -82,7 +82,7 @@ export class Coordinates {
   constructor(
     readonly region: Region,
     private readonly script: Script,
-    private readonly describe: { symbol(name: string): Coordinate; count(value: Fraction): string },
+    private readonly describe: { symbol(symbol: RegionSymbol): Coordinate; count(value: Fraction): string },
   ) {}
 
   /** Gives a Lean name to the coordinate that the checker created for a value, unless it already has one. */
@@ -92,6 +92,12 @@ export class Coordinates {
     if (index === undefined) return;
     this.named.set(index, coordinate);
     if (mayBeZero) intervals[index] = { ...intervals[index], has0: true };
+  }
+
+  /** Like {@link adopt}, for a number whose sign the checker may know, but the Lean proof does not. */
+  adoptUnsigned(value: Fraction, name: string): void {
+    this.adopt(value, { name });
+    for (const index of coordinatesOf(value)) this.region.intervals[index] = intervalOfSign(undefined);
   }
 
   private creator(index: number): RegionSymbol | undefined {
@@ -140,7 +146,7 @@ export class Coordinates {
       const [name, low, high, equation] = script.obtain('uhhh', `Has.powerUnit ${signed(a)} ${bounded} ${exponent}`);
       return defined(equation, { name, low, high });
     }
-    if (symbol.name !== 'max' && symbol.name !== 'min') return this.describe.symbol(symbol.name);
+    if (symbol.name !== 'max' && symbol.name !== 'min') return this.describe.symbol(symbol);
     const [first, second] = [this.text(a), this.text(b)];
     const names =
       kind === 'unit'

@@ -14,7 +14,7 @@ import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.
 import * as IR from '../../language/ir/traverse.js';
 import { MINUS_ONE, ONE } from '../checker/field.js';
 import { NOTHING, type Space, single } from '../checker/space.js';
-import type { Equation } from './model.js';
+import { type Equation, isChoice } from './model.js';
 import { type NumberScope, type Numbers, ORIGIN } from './numbers.js';
 import { gossipStep, type Printer } from './printer.js';
 import { at, type Count, cast, count, countText, shifted, withTerm } from './scope.js';
@@ -132,9 +132,9 @@ export abstract class Evaluator {
     return text;
   }
 
-  /** Returns the branch that a conditional takes. */
-  branch(expr: Expr, scope: Bindings): Expr {
-    const [holds, proof] = this.numbers.decide(expr.args[0], scope, (test) => {
+  /** Decides a condition for this outcome of the coin flip, and proves it or its negation. */
+  decide(condition: Expr, scope: Bindings): [holds: boolean, proof: string] {
+    return this.numbers.decide(condition, scope, (test) => {
       const [integer] = test.args;
       const draw = this.terms.randomIndices.get(this.index(integer, scope))!;
       const coin = {
@@ -142,12 +142,17 @@ export abstract class Evaluator {
         target: this.printer.sides(test, scope)[1],
         size: this.printer.siteOf(integer)!.expr.args[1],
       };
-      if (!IR.isApply(test, '=')) this.printer.unsupported(test);
+      if (!IR.isApply(test, '=', '!=')) this.printer.unsupported(test);
       if (!this.flip) throw new CoinNeeded(coin);
-      return coinText(coin) === coinText(this.flip.coin)
-        ? [this.flip.outcome, "coin'"]
-        : decline('the proof depends on several coin flips');
+      if (coinText(coin) !== coinText(this.flip.coin)) decline('the proof depends on several coin flips');
+      if (IR.isApply(test, '=')) return [this.flip.outcome, "coin'"];
+      return this.flip.outcome ? [false, "(not_not_intro coin')"] : [true, "coin'"];
     });
+  }
+
+  /** Returns the branch that a conditional takes. */
+  branch(expr: Expr, scope: Bindings): Expr {
+    const [holds, proof] = this.decide(expr.args[0], scope);
     const chosen = expr.args[holds ? 1 : 2];
     this.script.rewrite(
       this.printer.text(expr, scope),
@@ -238,7 +243,9 @@ export abstract class Evaluator {
       return this.vector(equation.args[1], inner);
     }
     let entry = printer.value(variable, time, undefined, subscript ? [HOLE] : [], scope);
-    if (found && printer.isRandom(variable)) {
+    const isChosen = model.equations.some((one) => one.variable === variable && isChoice(one));
+    if (isChosen) terms.choices.add(entry);
+    else if (found && printer.isRandom(variable)) {
       const isIterate = variable === model.statement.rule.iterate;
       entry = isIterate
         ? printer.problem.start
@@ -348,6 +355,7 @@ export abstract class Evaluator {
         : terms.number(printer.text(expr, scope));
     }
     if (expr.op === 'reduce') return this.scalarSum(expr, scope);
+    if (expr.op === 'norm' && this.hasNorms) return this.norm(expr, scope);
     if (IR.isApply(expr, 'add', 'subtract'))
       return space.add(this.form(first, scope), this.form(second, scope), expr.primitive === 'add' ? ONE : MINUS_ONE);
     if (IR.isApply(expr, 'negate')) return space.scale(this.form(first, scope), MINUS_ONE);
@@ -363,6 +371,22 @@ export abstract class Evaluator {
     return IR.isApply(expr, 'power') && printer.isSquaredRoot(expr)
       ? this.form(first.args[0], scope)
       : printer.unsupported(expr);
+  }
+
+  /** Whether the proof treats each norm as an unknown number, and does not square it. */
+  private get hasNorms(): boolean {
+    return this.numbers.obligation!.setting.statement.norms === true;
+  }
+
+  private norm(expr: Expr, scope: Bindings): Form {
+    const [text, vector] = [this.printer.text(expr, scope), this.vector(expr.args[0], scope)];
+    if (vector.size === 0) {
+      this.script.rewrite(text, '0', 'sqrt_eq (le_refl 0) (by algebra)');
+      return NOTHING;
+    }
+    const canonical = this.terms.apply('norm', vector);
+    this.script.rewrite(text, canonical, 'congrArg norm (by algebra)');
+    return this.terms.number(canonical);
   }
 
   private scalarSum(expr: ExprOf<'reduce'>, scope: Bindings): Form {
@@ -384,9 +408,9 @@ export abstract class Evaluator {
     return expr.by === 'sum' ? this.space.scale(mean, this.numbers.value(last, scope)) : mean;
   }
 
-  private isRoot(expr: Expr): boolean {
-    if (expr.op === 'norm' || IR.isApply(expr, 'sqrt')) return this.printer.model.dependsOnRun(expr);
-    return IR.isApply(expr, 'multiply', 'divide') && expr.args.some((arg) => this.isRoot(arg));
+  private isRoot(expr: Expr, includesNorms = true): boolean {
+    if ((expr.op === 'norm' && includesNorms) || IR.isApply(expr, 'sqrt')) return this.printer.model.dependsOnRun(expr);
+    return IR.isApply(expr, 'multiply', 'divide') && expr.args.some((arg) => this.isRoot(arg, includesNorms));
   }
 
   private root(expr: Expr, scope: Bindings): Root {
@@ -423,7 +447,7 @@ export abstract class Evaluator {
   relation(expr: Expr, scope: Bindings): { sign: 'zero' | 'weak'; text: string; form: Form; iff: string } {
     const sides = IR.isApply(expr, '>=') ? expr.args.toReversed() : expr.args;
     const [sign, lemma] = IR.isApply(expr, '=') ? (['zero', 'eq_iff'] as const) : (['weak', 'le_iff'] as const);
-    const isSquared = sides.some((side) => this.isRoot(side));
+    const isSquared = sides.some((side) => this.isRoot(side, !this.hasNorms));
     const [a, b] = sides.map((side) =>
       isSquared
         ? this.root(side, scope)

@@ -163,7 +163,7 @@ export class Evidence {
     args: readonly string[],
     positive: () => string,
   ): string {
-    const { problem } = this.printer;
+    const { problem, model } = this.printer;
     const [property] = key.split('@');
     const [x, y, ...rest] = args;
     const [least, all] = [this.stated('minimizer'), args.join(' ')];
@@ -175,7 +175,8 @@ export class Evidence {
       case 'range-interpolation':
         return `of_above ${positive()} (${this.leastSquares}.2.2 ${y} ${x} ${rest[1]} ${rest[0]})`;
       case 'nonexpansive-step':
-        return decline('the export does not translate the inequality nonexpansive-step');
+        model.modules.add('Norms');
+        return `${this.between(name, component, true)}.nonexpansive ${this.sign(problem.about('smooth', name), 'strict')} ${all}`;
       case 'descent':
         return `${this.between(name, component)}.high ${all}`;
       case 'smooth':

@@ -7,13 +7,13 @@
  */
 
 import { quantifiedIn } from '../../language/check/condition.js';
-import { apply, COUNTER, NOW, sampledComponent } from '../../language/ir/build.js';
+import { apply, COUNTER, magnitude, NOW, sampledComponent } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference } from '../../language/ir/nodes.js';
 import { isDraw } from '../../language/ir/randomness.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { type Condition, symbolNamed } from '../checker/assumptions.js';
-import { type Invariants, jensen, RECORDED, splitName } from '../checker/facts.js';
+import { conditionName, type Invariants, jensen, RECORDED, splitName } from '../checker/facts.js';
 import { COMPONENT } from '../checker/obligation.js';
 import { single } from '../checker/space.js';
 import { has } from './coordinates.js';
@@ -28,10 +28,13 @@ import { functionOf } from './statement.js';
 /** A fact that holds for every outcome of the random draws, or only on average. */
 export type Fact = PointFact | MeanFact;
 
+/** Returns the proof of an invariant in an iteration. `isNext` tells whether that is the one after the step. */
+export type InvariantProof = (name: string, k: Count, isNext: boolean) => string;
+
 /** The names of the inequalities that the export translates, apart from the conditions of the assumptions. */
 const TRANSLATED = [
   ...['condition', 'mixing', 'normalized', 'orthogonal-direction', 'orthogonal-step', 'polyak'],
-  ...['D', 'Delta', 'minimum', 'bound', 'square', 'nonnegative', 'jensen'],
+  ...['D', 'Delta', 'minimum', 'bound', 'square', 'nonnegative', 'jensen', 'triangle'],
 ];
 
 /** A node of the update rule in one iteration. */
@@ -42,11 +45,10 @@ interface Occurrence {
 
 /** Looks up the named inequalities in one symbolic run. */
 export class Facts {
-  /** @param proofOf - Returns the proof of an invariant in an iteration. */
   constructor(
     private readonly run: Oracles,
     private readonly invariants: Invariants,
-    private readonly proofOf: (name: string, k: Count) => string,
+    private readonly proofOf: InvariantProof,
   ) {}
 
   private get statement() {
@@ -72,9 +74,15 @@ export class Facts {
     const { printer, numbers, terms } = run;
     if (this.invariants.has(key)) return [this.invariant(key)];
     const { name, args, event } = splitName(key);
-    const condition = statement.assumptions.conditions.get(name);
-    const isTranslated = event === undefined && (condition || TRANSLATED.includes(name));
-    if (!isTranslated) decline(`the export does not translate the inequality ${key}`);
+    const condition = statement.assumptions.conditions.get(conditionName(name));
+    if (!condition && !TRANSLATED.includes(name)) decline(`the export does not translate the inequality ${key}`);
+    // The checker allows an event only for inequalities that hold in every run.
+    if (event !== undefined && !run.decide(numbers.obligation!.parse(event), this.scope())[0]) return [];
+    if (condition && name !== conditionName(name)) {
+      const component = run.index(this.checked(args[0]), this.scope());
+      return [this.ofPoints(conditionName(name), condition, args.slice(1), component)];
+    }
+    if (name === 'triangle') return [this.triangle(args)];
     if (condition)
       return IR.contains(condition.holds, isDraw)
         ? this.ofCalls(name, condition, args)
@@ -126,7 +134,7 @@ export class Facts {
   private invariant(key: string): Fact {
     const { expr, isNext } = this.invariants.get(key)!;
     const k = shifted(this.run.numbers.k, Number(isNext));
-    const proof = this.proofOf(isNext ? key.slice(0, -1) : key, k);
+    const proof = this.proofOf(isNext ? key.slice(0, -1) : key, k, isNext);
     if (!this.statement.inExpectation) return this.comparison(expr, at(k), () => proof);
     return { ...this.run.relation(expr, at(k)), proof: `Average.of_mean.mpr (${proof})` };
   }
@@ -154,6 +162,19 @@ export class Facts {
             `Equal.sub (Eq.symm ${definition})`,
           ];
     return { sign: 'zero', form, proof: run.script.have(has('zero', text), proof) };
+  }
+
+  /** Proves |a*u + b*v + ...| <= |a|*|u| + |b|*|v| + ... for the arguments a, u, b, v, ... */
+  private triangle(nodes: readonly Node[]): PointFact {
+    const args = nodes.map((node) => this.checked(node));
+    const pairs = args.flatMap((weight, i) => (i % 2 === 0 ? [[weight, args[i + 1]]] : []));
+    const total = (terms: readonly Expr[]): Expr => terms.reduce((a, b) => apply('add', [a, b]));
+    const sum = total(pairs.map((pair) => apply('multiply', pair)));
+    const bound = total(pairs.map((pair) => apply('multiply', pair.map(magnitude))));
+    const proof = pairs.map(() => 'norm_smul_le _ _').reduce((a, b) => applied('norm_add_le', a, b));
+    this.run.printer.model.modules.add('Norms');
+    const inequality = apply('<=', [magnitude(sum), bound]);
+    return this.comparison(inequality, this.scope(inequality), () => proof);
   }
 
   private minimum(expr: ExprOf<'reduce'>, index?: Expr): PointFact {
@@ -296,13 +317,14 @@ export class Facts {
     return this.run.value(IR.isQuery(expr, 'prox', 'project', 'linearMinimizer') ? expr : expr.args[0], scope);
   }
 
-  private ofPoints(key: string, condition: Condition, nodes: readonly Node[]): PointFact {
+  /** @param randomIndex - The component that the condition is applied to, if it is drawn at random. */
+  private ofPoints(key: string, condition: Condition, nodes: readonly Node[], randomIndex?: string): PointFact {
     const { run } = this;
     const { printer, numbers, terms, evidence } = run;
     const { problem } = printer;
     const { holds, when, target } = condition;
     const [property, name] = [key.split('@')[0], functionOf(target)];
-    const component = target === 'each' ? terms.slot(problem.size) : undefined;
+    const component = target === 'each' ? (randomIndex ?? terms.slot(problem.size)) : undefined;
     const [left, args, premises, points] = [[...nodes], [] as string[], [] as string[], [] as Value[]];
     let scope: Bindings = { target: target || undefined, component, counts: new Map([[COUNTER, numbers.k]]) };
     for (const { kind, variable } of quantifiedIn(condition))

@@ -19,15 +19,23 @@ const OPTIONS = ['unusedVariables', 'unusedSimpArgs', 'unusedSectionVars'].map(
 
 const IMPORT = 'import Boundlab\n';
 
-/** The modules in `Boundlab/`. Each imports only earlier ones. */
+/** The modules in `Boundlab/` that form the prelude. Each imports only earlier ones. */
 const MODULES = ['Basic', 'Polynomial', 'Tactics', 'Convexity', 'Sublevel', 'Probability', 'Rules', 'Arithmetic'];
+
+const isImport = (line: string): boolean => line.startsWith('import ');
+
+/** Returns the text of a module without its imports. */
+const moduleText = (name: string): string =>
+  SOURCES[name]
+    .split('\n')
+    .filter((line) => !isImport(line))
+    .join('\n');
 
 /** Returns the prelude as one text. Compiled, it is the module `Boundlab` that the files import. */
 export function preludeText(): string {
   const lines = MODULES.flatMap((name) => SOURCES[name].split('\n'));
-  const isImport = (line: string): boolean => line.startsWith('import ');
   const imports = new Set(lines.filter((line) => isImport(line) && !line.startsWith('import Boundlab.')));
-  return [...imports, ...OPTIONS, ...lines.filter((line) => !isImport(line))].join('\n');
+  return [...imports, ...OPTIONS, ...MODULES.map(moduleText)].join('\n');
 }
 
 /**
@@ -41,12 +49,14 @@ export function theoremText(id: string, theorem: Theorem, index: number, proof: 
   const restricted = theorem.statement.recognitions?.find(({ impliesClassOn }) => impliesClassOn !== 'space');
   if (restricted) throw new UnsupportedError(`the export would assume ${restricted.text} at all points`);
   const name = `${id.replace(/[«»\n]/g, '')}${index > 0 ? `, claim ${index + 1}` : ''}`;
+  const { text, modules } = writeTheorem(name, readStatement(theorem, theorem.claims[index]), proof);
   return [
     `\n/-! Written by boundlab for Lean ${LEAN_VERSION}. Read the statement of the theorem: Lean checks the rest. -/`,
     ...OPTIONS,
     'set_option maxHeartbeats 0\nset_option maxRecDepth 100000',
+    ...modules.map(moduleText),
     'namespace Boundlab\nopen Lean.Grind Std Classical\nvariable {R : Type} [Reals R] {E : Type} [Space R E]\n',
-    writeTheorem(name, readStatement(theorem, theorem.claims[index]), proof),
+    text,
     `end Boundlab\n#print axioms Boundlab.«${name}»\n`,
   ].join('\n');
 }

@@ -19,11 +19,11 @@ import { HINTS } from '../hints.js';
 import type { FoundSquare } from '../squares.js';
 import { has } from './coordinates.js';
 import { type Coin, CoinNeeded, coinText, type KnownState } from './evaluator.js';
-import { type Fact, Facts } from './facts.js';
+import { type Fact, Facts, type InvariantProof } from './facts.js';
 import type { Numbers } from './numbers.js';
 import { Oracles } from './oracles.js';
 import type { Printer } from './printer.js';
-import { at, type Count, cast, shifted } from './scope.js';
+import { at, cast, shifted } from './scope.js';
 import { bullet, decline } from './script.js';
 import {
   type Atom,
@@ -155,6 +155,7 @@ function stateVector(name: string, run: Oracles, obligation: Obligation): Vector
 function gradientVector(of: string, point: Vector, run: Oracles): Vector {
   const { space, printer } = run;
   const [loss, round] = of.split(' ');
+  if (loss === 'component') decline('a square contains the gradient of a component whose index the method tests');
   const subscript = of === 'each' ? HOLE : round && printer.natural(NOW, at(shifted(run.origin, Number(round))));
   const { vector: value } = run.gradient(loss, point, subscript);
   return of === 'T' ? space.subtract(point, value) : value;
@@ -237,17 +238,8 @@ function averaged(numbers: Numbers, coin: Coin, [heads, tails]: readonly Term[][
   ];
 }
 
-/**
- * Returns the tactics that prove a goal.
- *
- * @param proofOf - Returns the proof of an invariant in an iteration.
- */
-export function proveGoal(
-  numbers: Numbers,
-  state: KnownState,
-  goal: Goal,
-  proofOf: (name: string, k: Count) => string,
-): string[] {
+/** Returns the tactics that prove a goal. */
+export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proofOf: InvariantProof): string[] {
   const { coordinates, printer } = numbers;
   const obligation = numbers.obligation!;
   const { region, space } = obligation;
@@ -359,6 +351,9 @@ export function proveGoal(
   subtractSquares();
   subtractZeroMeans();
   substituteInitial();
+  const overDraws = means.map(({ fact }) => fact as MeanFact).filter(({ over }) => typeof over === 'object');
+  if (overDraws.some(({ text }) => terms.dependsOnChoice(text)))
+    decline('the proof needs the vector of an `any` line to be independent of a draw');
   if (rest.size > 0) decline(`${goal.label} leaves ${[...rest.keys()].map(({ text }) => text).join(', ')}`);
 
   const pointwise = byOutcome(

@@ -11,6 +11,7 @@ import { apply, COUNT, conditional, HORIZON, literal, NOW, reference, variable }
 import type { Expr, Statement as Line, Reference, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
 import { isDeterministic } from '../checker/history.js';
+import type { ArbitrarySequence } from '../checker/hypotheses.js';
 import type { ProofStatement } from '../checker/statement.js';
 import { decline } from './script.js';
 
@@ -34,6 +35,10 @@ export interface Equation {
   readonly line?: Line;
 }
 
+/** Tests for a line `any v: ...` that chooses one vector in each iteration, and does not store it as a state. */
+export const isChoice = ({ kind, line, variable: { role, axes } }: Equation): boolean =>
+  line?.kind === 'choose' && kind === 'step' && role === 'local' && axes.length === 1;
+
 /** A node of the update rule that makes a random draw in every iteration. */
 export interface Site {
   readonly expr: Expr;
@@ -54,6 +59,8 @@ export class Model {
   readonly counts = new Set<string>();
   /** The binders of the theorem. Each is added when it is first used. */
   readonly binders: string[] = [];
+  /** The modules in `Boundlab/` whose lemmas the proof uses, apart from those of the prelude. */
+  readonly modules = new Set<'Norms'>();
   /** Whether the statement has been written. From then on, no binder can be added. */
   isClosed = false;
   private readonly names = new Map<unknown, string>();
@@ -107,7 +114,13 @@ export class Model {
     if (this.declared.has(key)) return name;
     if (this.isClosed) decline(`the proof uses ${preferred}, which the statement does not mention`);
     this.declared.add(key);
-    this.binders.push(binders(name));
+    try {
+      this.binders.push(binders(name));
+    } catch (error) {
+      // The caller may skip the hypothesis that it is printing, and a later use must not find the name declared.
+      this.declared.delete(key);
+      throw error;
+    }
     return name;
   }
 
@@ -127,6 +140,11 @@ export class Model {
 
   equation(of: Variable, kind: Equation['kind']): Equation | undefined {
     return this.equations.find((one) => one.variable === of && one.kind === kind);
+  }
+
+  /** Returns the limits of a sequence of parameters, such as the step sizes eta_k. */
+  arbitrarySequence(of: Variable): ArbitrarySequence | undefined {
+    return this.statement.sequences.find(({ term }) => IR.isVariable(term, of));
   }
 
   /** Returns the number of entries of a table. */

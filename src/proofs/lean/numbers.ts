@@ -13,11 +13,14 @@ import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import type { Environment } from '../checker/evaluator.js';
 import { type Fraction, fraction, integerOf, negate, ZERO } from '../checker/field.js';
+import { keyOfTerms } from '../checker/history.js';
+import type { ArbitrarySequence } from '../checker/hypotheses.js';
 import { Obligation, type Setting, type Stage } from '../checker/obligation.js';
 import type { SymbolicRun } from '../checker/oracles.js';
 import { EmptyRegion } from '../checker/region.js';
+import { canonicalKey } from '../checker/statement.js';
 import { type Observer, parametrize } from '../parametrization.js';
-import { Coordinates, has, type Sign, type Signed } from './coordinates.js';
+import { type Coordinate, Coordinates, has, type RegionSymbol, type Sign, type Signed } from './coordinates.js';
 import type { Printer } from './printer.js';
 import { at, type Count, cast, count, countText, type Scope, shifted } from './scope.js';
 import { applied, decline, type Script } from './script.js';
@@ -54,7 +57,7 @@ export class Numbers {
     const observer: Observer = {
       region: (region) => {
         const describe = {
-          symbol: (name: string) => this.symbol(name),
+          symbol: (symbol: RegionSymbol) => this.symbol(symbol),
           count: (value: Fraction) => this.countOf(value),
         };
         this.coordinates = new Coordinates(region, script, describe);
@@ -80,9 +83,13 @@ export class Numbers {
     return this.coordinates.region;
   }
 
-  private symbol(name: string): { name: string; low?: string } {
+  private symbol({ name, operands }: RegionSymbol): Coordinate {
     const { printer, script } = this;
     const { problem, model } = printer;
+    const sequence = model.statement.sequences.find(({ term }) => name === `term ${canonicalKey(term)}`);
+    if (sequence) return this.term(sequence, operands[0]);
+    if (/^(sum|product) /.test(name))
+      decline('the export does not translate a sum or product over iterations in a multiplier');
     if (name === 'the iteration') {
       const [origin, history] = [cast(ORIGIN), this.history];
       return {
@@ -97,6 +104,34 @@ export class Numbers {
     const inside = problem.has('feasible-set') ? ` ${model.hypothesis('start_feasible')}` : '';
     const sign = name === 'D' ? 'norm_nonneg _' : `sub_nonneg (${model.hypothesis('minimizer')} _${inside})`;
     return { name: text, low: script.have(has('weak', text), `of_eq (${sign}) ${model.hypothesis(`${name}_def`)}`) };
+  }
+
+  /** Introduces the coordinate of one term of an arbitrary sequence, which measures its position between the limits. */
+  private term(sequence: ArbitrarySequence, time: Fraction): Coordinate {
+    const { printer, script, region } = this;
+    const { lower, upper } = sequence;
+    const name = printer.problem.arbitrarySequence(sequence);
+    const base = this.k.base;
+    const offset = integerOf(region.subtract(time, this.valueOf(count(base)))) ?? -1;
+    if (offset < 0) decline(`the proof uses a term of ${name} outside the iterations that it executes`);
+    const k = countText(count(base, offset));
+    const text = applied(name, k);
+    const [above, below] = [lower, upper].map((limit) => {
+      if (!limit) return undefined;
+      this.value(limit.value, {});
+      const hypothesis = applied(printer.model.hypothesis(`${name}_${limit.side}`), k);
+      return `(Has.${limit.isStrict ? 'lt' : 'le'}_iff.mp (${hypothesis}))`;
+    });
+    if (!above && !below) return { name: `(${text})` };
+    if (!above || !below) {
+      const [distance, low] = script.obtain('uhh', above ? `Has.above ${above}` : `Has.below ${below}`);
+      return { name: distance, low };
+    }
+    const [from, to] = [lower!, upper!].map((limit) => printer.typed(limit.value, {}));
+    const room = `(Has.of_eq (a := ${to} - ${from} - (${text} - ${from})) ${below} (by algebra))`;
+    const [position, low, high, equation] = script.obtain('uhhh', `Has.scaled ${room} ${above}`);
+    script.rewrite(text, `${from} + (${to} - ${from}) * ${position}`, `by rw [← ${equation}]; algebra`);
+    return { name: position, low, high };
   }
 
   /** Prints the symbolic exponent of a power, which is the origin or the horizon. */
@@ -180,6 +215,7 @@ export class Numbers {
     const rewritten = printer.rewritten(expr);
     if (rewritten) this.value(rewritten, scope);
     else if (expr.op === 'variable') this.variable(expr, scope, text, value);
+    else if (expr.op === 'reduce' && expr.by === 'sum' && expr.index.sort === 'iteration') this.sum(expr, scope);
     else if (expr.op === 'if') {
       const [holds, proof] = this.decide(first, scope);
       this.value(expr.args[holds ? 1 : 2], scope);
@@ -221,6 +257,25 @@ export class Numbers {
       this.value(equation!.value!, instance.scope);
       define(applied(printer.equationName(equation!), ...instance.args));
     } else coordinates.text(value);
+  }
+
+  /** Splits the last terms off a sum of numbers. The sum up to the origin is a coordinate, whose sign is not proved. */
+  private sum(expr: ExprOf<'reduce'>, scope: NumberScope): void {
+    const { printer, script, region } = this;
+    const { terms, length, termAt } = printer.summand(expr, scope);
+    const total = (offset: number): string => applied('total', terms, countText(count(length.base, offset)));
+    if (length.offset < 0 || (length.base && length.base !== ORIGIN)) printer.unsupported(expr);
+    if (length.base) {
+      const [key, origin] = [`sum ${keyOfTerms(expr)}`, this.valueOf(count(ORIGIN))];
+      const symbol = region.symbols.find(({ name, operands }) => name === key && region.equals(operands[0], origin));
+      const { value } = symbol ?? printer.unsupported(expr);
+      this.coordinates.adoptUnsigned(value, `(${total(0)})`);
+    } else script.rewrite(total(0), '0', 'rfl');
+    for (let offset = 0; offset < length.offset; offset++) {
+      const inner = termAt(count(length.base, offset));
+      this.value(expr.args[2], inner);
+      script.rewrite(total(offset + 1), `${total(offset)} + (${printer.text(expr.args[2], inner)})`, 'rfl');
+    }
   }
 
   /** Returns a proof of the value of a power, unless its exponent is a numeral. */

@@ -211,7 +211,7 @@ export class Printer {
       const operands = base.args.map((arg) => atom(countText(this.count(arg, scope))));
       return count(operands.join(` ${INFIX[base.primitive][0]} `), offset);
     }
-    if (base.op !== 'variable') return this.unsupported(expr);
+    if (base.op !== 'variable' || base.args.length > 0) return this.unsupported(expr);
     const { symbol } = base.variable;
     const [bound, definition] = [scope.counts?.get(base.variable), this.model.statement.definitions.get(symbol)];
     if (bound || definition) return shifted(bound ?? this.count(definition!, {}), offset);
@@ -226,6 +226,8 @@ export class Printer {
     const { variable } = expr;
     if (variable === START) return this.problem.start;
     if (scope.counts?.has(variable)) return cast(this.natural(expr, scope));
+    const sequence = IR.isScalar(expr) && expr.args.length === 1 && this.model.arbitrarySequence(variable);
+    if (sequence) return applied(this.problem.arbitrarySequence(sequence), this.natural(expr.args[0], scope));
     if (!isOfRun(expr)) {
       if (variable === DIMENSION) decline('the export does not translate the dimension d');
       if (expr.args.length > 0 || (variable.role !== 'parameter' && variable !== COUNT)) this.unsupported(expr);
@@ -359,7 +361,7 @@ function isEntrywise(expr: ExprOf<'apply'>): boolean {
   if (IR.isApply(expr, 'add', 'subtract')) return expr.args.some(IR.isScalar);
   if (IR.isApply(expr, 'multiply')) return !expr.args.some(IR.isScalar);
   if (IR.isApply(expr, 'divide', 'divideOrZero')) return !IR.isScalar(expr.args[1]);
-  return !IR.isApply(expr, 'negate');
+  return !IR.isApply(expr, 'negate', '=', '!=');
 }
 
 /** Recognizes a gossip step `sum_j W_ij*v_j`, and returns its i and its v_j. */

@@ -6,9 +6,10 @@
  * probability distribution (see `Boundlab/`). A fact is the name of an assumption, such as 'smooth'.
  */
 
-import { COUNT, HORIZON, reference, sampledComponent } from '../../language/ir/build.js';
-import type { Expr, ExprOf, Query, Variable } from '../../language/ir/nodes.js';
+import { COUNT, COUNTER, HORIZON, reference, sampledComponent } from '../../language/ir/build.js';
+import type { Expr, ExprOf, Query, Reference, Variable } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
+import type { ArbitrarySequence } from '../checker/hypotheses.js';
 import type { Model, Site } from './model.js';
 import type { Count, Scope } from './scope.js';
 import { applied, atom, decline } from './script.js';
@@ -74,6 +75,23 @@ export class Problem {
     const line = `obtain ⟨${x}, ${fact}⟩ : ∃ ${x} : R, copy (${x} = ${value()}) := ⟨_, rfl⟩`;
     if (!this.auxiliary.includes(line)) this.auxiliary.push(line);
     return x;
+  }
+
+  /** Declares a sequence of parameters, with one hypothesis for each limit of its terms. */
+  arbitrarySequence({ term, lower, upper }: ArbitrarySequence): string {
+    const { model, printer } = this;
+    const { variable } = term as Reference;
+    return model.declare(variable, variable.name, (name) => {
+      const k = model.name(COUNTER, model.statement.rule.notation.counter);
+      const ranges = [lower ?? [], upper ?? []].flat().map(({ side, value, isStrict }) => {
+        // Such a limit may be meant only up to the horizon, and contradict the other one after it.
+        if (IR.mentions(value, COUNTER))
+          decline(`the export does not translate a limit of ${name} that depends on ${k}`);
+        const sides = side === 'lower' ? [printer.text(value), `${name} ${k}`] : [`${name} ${k}`, printer.text(value)];
+        return this.assume(`${name}_${side}`, `∀ ${k}, ${sides.join(isStrict ? ' < ' : ' ≤ ')}`);
+      });
+      return [`{${name} : Nat → R}`, ...ranges].join(' ');
+    });
   }
 
   get size(): string {

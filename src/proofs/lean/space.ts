@@ -84,6 +84,8 @@ export class Terms {
   readonly sizes: string[] = [];
   /** The random integers, by their terms. */
   readonly randomIndices = new Map<string, Draw>();
+  /** The vectors that an adversary chooses. They are taken to depend on every draw. */
+  readonly choices = new Set<string>();
   readonly one: Atom = { text: '1' };
   private readonly atoms = new Map<string, Atom>();
   private readonly expansions = new Map<string, string>();
@@ -216,11 +218,20 @@ export class Terms {
     return this.apply(head, vector);
   }
 
-  /** Tests whether a term mentions a draw, also inside abbreviations. */
+  /** Tests whether a term mentions a draw, or a choice that may depend on it. */
   dependsOn(text: string, draw: Draw): boolean {
+    return this.mentions(text, draw.text) || this.dependsOnChoice(text);
+  }
+
+  dependsOnChoice(text: string): boolean {
+    return [...this.choices].some((choice) => this.mentions(text, choice));
+  }
+
+  /** Tests whether a term contains another one, also inside abbreviations. */
+  private mentions(text: string, part: string): boolean {
     return (
-      text.includes(draw.text) ||
-      [...this.expansions].some(([call, expansion]) => text.includes(call) && this.dependsOn(expansion, draw))
+      text.includes(part) ||
+      [...this.expansions].some(([call, expansion]) => text.includes(call) && this.mentions(expansion, part))
     );
   }
 

@@ -14,7 +14,7 @@ import { isDraw } from '../../language/ir/randomness.js';
 import { isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
 import { type Condition, mentionsStart, symbolNamed } from '../checker/assumptions.js';
-import type { Equation } from './model.js';
+import { type Equation, isChoice } from './model.js';
 import type { Printer } from './printer.js';
 import { at, count, type Scope, withTerm } from './scope.js';
 import { applied, atom, decline, forAll } from './script.js';
@@ -152,7 +152,7 @@ export function equationText(printer: Printer, equation: Equation): string | und
   const [r, i, s] = ['r', 'i', 's'].map((one) => model.name(`bound ${one}`, one));
   const { target, args, scope } = printer.instance(equation, count(counterOf(printer)), count(r), i);
   if (value) return forAll(args, `${target} = ${printer.text(value, scope)}`);
-  if (!printer.isRandom(variable)) {
+  if (!printer.isRandom(variable) || isChoice(equation)) {
     if (line?.kind === 'choose' && line.condition && kind !== 'start')
       return forAll(args, printer.text(line.condition, scope));
     if (line?.kind !== 'assign' || line.value.op !== 'minimize') return undefined;
@@ -166,6 +166,17 @@ export function equationText(printer: Printer, equation: Equation): string | und
   const isIterate = variable === model.statement.rule.iterate;
   const first = isIterate ? problem.start : model.declare(`start ${variable.id}`, `${variable.name}_0`, binder);
   return forAll(args, `${target} = ${applied(first, ...args.slice(1))}`);
+}
+
+/** Returns the name of the hypothesis that a choice does not depend on later draws. */
+export const causalityName = ({ model, problem }: Printer, { variable }: Equation): string =>
+  model.hypothesis(`causal_${problem.sequence(variable)}`);
+
+/** Prints that the vector chosen in iteration k depends only on the draws up to iteration k. */
+function causalityText(printer: Printer, { variable }: Equation): string {
+  const [k, j] = [counterOf(printer), printer.model.name('bound j', 'j')];
+  const v = printer.problem.sequence(variable);
+  return `∀ ω ω' ${k}, (∀ ${j}, ${j} ≤ ${k} → ω ${j} = ω' ${j}) → ${v} ω ${k} = ${v} ω' ${k}`;
 }
 
 /**
@@ -203,6 +214,8 @@ export function writeStatement(printer: Printer, assuming: readonly Expr[]): str
   for (const equation of model.equations) {
     const text = equationText(printer, equation);
     if (text) model.binders.push(`(${printer.equationName(equation)} : ${text})`);
+    if (isChoice(equation) && printer.isRandom(equation.variable))
+      model.binders.push(`(${causalityName(printer, equation)} : ${causalityText(printer, equation)})`);
   }
   for (const one of conditions) if (!IR.mentions(one, COUNTER)) optional(() => suppose(one));
   model.binders.push(`(${k} : Nat)`);

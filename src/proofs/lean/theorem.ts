@@ -17,13 +17,14 @@ import type { ProofStatement } from '../checker/statement.js';
 import { has } from './coordinates.js';
 import type { KnownState } from './evaluator.js';
 import { feasibleText } from './evidence.js';
+import type { InvariantProof } from './facts.js';
 import { byOutcome, forEachOutcome, proveGoal } from './identity.js';
-import { Model } from './model.js';
+import { type Equation, isChoice, Model } from './model.js';
 import { Numbers, ORIGIN } from './numbers.js';
 import { Printer } from './printer.js';
 import { at, type Count, count, countText, shifted, withTerm } from './scope.js';
 import { applied, bullet, decline, forAll, indent, Script } from './script.js';
-import { counterOf, equationText, expectationOf, writeStatement } from './statement.js';
+import { causalityName, counterOf, equationText, expectationOf, writeStatement } from './statement.js';
 
 interface Case {
   readonly setting: Setting;
@@ -159,7 +160,7 @@ class CaseProof {
     );
   }
 
-  private prove(goal: Goal, proofOf: (name: string, time: Count) => string): string[] {
+  private prove(goal: Goal, proofOf: InvariantProof): string[] {
     return this.stage(goal.stage, `(state' ${ORIGIN} (by omega) (by omega))`, (numbers, state) =>
       proveGoal(numbers, state, goal, proofOf),
     );
@@ -186,8 +187,8 @@ class CaseProof {
     const position = (name: string): number => invariants.findIndex((one) => one.name === name);
     const conjunct = (proof: string, i: number): string => `${proof}${'.2'.repeat(i)}.1`;
     const proveAll = (which: 'start' | 'step', time: Count): string[] => {
-      const proofOf = (name: string, { offset }: Count): string =>
-        offset === time.offset ? invariants[position(name)].fact : conjunct("ih'", position(name));
+      const proofOf: InvariantProof = (name, _, isNext) =>
+        isNext || which === 'start' ? invariants[position(name)].fact : conjunct("ih'", position(name));
       const facts = invariants.map(({ fact, [which]: goal }) => {
         const proof = this.prove(goal, proofOf);
         return `fact ${fact} : ${this.invariant(goal.expr, time)} := by\n${indent(proof)}`;
@@ -273,18 +274,26 @@ function split(printer: Printer, cases: readonly Case[], depth: number, script: 
 function adaptedness(printer: Printer): string[] {
   const { model } = printer;
   const random = model.equations.filter(({ variable }) => printer.isRandom(variable));
+  const redrawn = (value: string): string => value.replace(' ω ', " (redraw ω l' ξ) ");
   const same = (kind: string, round?: Count): string =>
     random
       .filter((one) => one.kind === kind)
       .map(({ variable }) => {
         const index = model.sizeOf(variable) ? ["i'"] : [];
         const value = printer.value(variable, count(ORIGIN), round, index);
-        return `(${index.map((i) => `∀ ${i}, `).join('')}${value.replace(' ω ', " (redraw ω l' ξ) ")} = ${value})`;
+        return `(${index.map((i) => `∀ ${i}, `).join('')}${redrawn(value)} = ${value})`;
       })
       .join(' ∧ ');
-  const lemmas = [...random.map((one) => printer.equationName(one)), 'redraw_other', 'and_self', 'implies_true'].join(
-    ', ',
-  );
+  const choices = random.filter(isChoice);
+  const ofChoice = (choice: Equation): string => {
+    const value = printer.value(choice.variable, count(ORIGIN));
+    const statement = `∀ ω l' ξ ${ORIGIN}, ${ORIGIN} < l' → ${redrawn(value)} = ${value}`;
+    const proof = `fun ω _ ξ _ _ => ${causalityName(printer, choice)} _ _ _ fun _ _ => redraw_other ω ξ (by omega)`;
+    return `fact ${lemmaOf(choice)} : ${statement} := ${proof}`;
+  };
+  const lemmaOf = (one: Equation): string =>
+    isChoice(one) ? `choice${choices.indexOf(one) + 1}'` : printer.equationName(one);
+  const lemmas = [...random.map(lemmaOf), 'redraw_other', 'and_self', 'implies_true'].join(', ');
   const simplify = (...more: string[]): string => `simp (disch := omega) only [${[lemmas, ...more].join(', ')}]`;
   const rounds = same('round', count("r'"));
   const inLoop = [
@@ -298,6 +307,7 @@ function adaptedness(printer: Printer): string[] {
   ];
   const step = rounds ? [...inLoop, simplify("ih'", "rounds'")] : [simplify("ih'")];
   return [
+    ...choices.map(ofChoice),
     `fact adapted : ∀ ω l' ξ ${ORIGIN}, ${ORIGIN} ≤ l' → ${same('start')} := by`,
     indent([
       `intro ω l' ξ ${ORIGIN}`,
@@ -333,25 +343,28 @@ function sequences(printer: Printer, stated: number): string[] {
 }
 
 /** Refuses the rules of the checker that have no counterpart in the export. */
-function refuseUntranslatedRules(statement: ProofStatement, cases: readonly Case[]): void {
+function declineUntranslatedRules(statement: ProofStatement, cases: readonly Case[]): void {
   if (statement.sequences.some(({ isAuxiliary }) => isAuxiliary))
     decline('the export does not translate a step size that depends on a sum of squared norms');
-  for (const { part } of cases) {
-    if (part.secondMoments) decline('the export does not translate entrywise operations on vectors');
-    if (part.norms) decline('the export does not translate proofs with `norms`');
-  }
+  if (cases.some(({ part }) => part.secondMoments))
+    decline('the export does not translate entrywise operations on vectors');
 }
 
 /**
  * Writes a theorem and its proof, for use in the namespace of the prelude.
  *
  * @param proof - A proof that the checker accepts, and whose cases cover all parameter values.
+ * @returns The text, and the modules in `Boundlab/` that it needs in addition to the prelude.
  * @throws {@link UnsupportedError} if they use something that the export does not translate.
  */
-export function writeTheorem(name: string, statement: ProofStatement, proof: Proof): string {
+export function writeTheorem(
+  name: string,
+  statement: ProofStatement,
+  proof: Proof,
+): { text: string; modules: string[] } {
   const { cases, uncovered } = casesOf(statement, proof);
   if (uncovered.length > 0) decline('the proof does not cover all parameter values');
-  refuseUntranslatedRules(statement, cases);
+  declineUntranslatedRules(statement, cases);
   const printer = new Printer(new Model(statement));
   const { model, problem } = printer;
   const header = writeStatement(
@@ -373,5 +386,6 @@ export function writeTheorem(name: string, statement: ProofStatement, proof: Pro
     ...defined,
     ...(statement.inExpectation ? adaptedness(printer) : []),
   ];
-  return `theorem «${name}»\n${indent([indent(header)])} := by\n${indent([...preamble, 'open Arithmetic in', ...body])}\n`;
+  const text = `theorem «${name}»\n${indent([indent(header)])} := by\n${indent([...preamble, 'open Arithmetic in', ...body])}\n`;
+  return { text, modules: [...model.modules] };
 }

@@ -15,13 +15,28 @@ function text(name = ID, id = ID, claim = 0): string {
   return theoremText(name, theorem, claim, theorem.claims[claim].proof!);
 }
 
+function documentedStatements(): string[] {
+  const page = readFileSync('docs/explanation/lean.md', 'utf8');
+  return [...page.matchAll(/```lean\n([^`]*)```/g)].map(([, statement]) => statement);
+}
+
 afterEach(() => void vi.unstubAllEnvs());
 
 describe('the export to Lean', () => {
   it('writes the statement that the documentation shows', () => {
-    const [, documented] = /```lean\n([^`]*)```/.exec(readFileSync('docs/explanation/lean.md', 'utf8'))!;
+    const [documented] = documentedStatements();
     expect(documented).toContain(': f (x k) - f x_star ≤ L * D ^ 2 / (4 * (k : R) * h + 2) := by');
     expect(text()).toContain(documented);
+  });
+
+  it('writes the stability theorem that the documentation shows', () => {
+    const id = 'stability/sgd-distance';
+    expect(text(id, id)).toContain(documentedStatements()[1]);
+  });
+
+  it('adds the lemmas about norms only to a file that uses them', () => {
+    expect(text('stability', 'stability/gd-distance')).toContain('theorem norm_add_le');
+    expect(leanFile(text(), true)).not.toContain('norm_add_le');
   });
 
   it('imports the prelude, or contains it in a standalone file', () => {

@@ -19,6 +19,11 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
   'online/ogd-fixed-step': { 'steeper losses': ['‖ ≤ G', '‖ ≤ 100 * G'] },
   'operators/krasnoselskii-mann': { 'half the bound': ['≤ 2 * D * sqrt', '≤ D * sqrt'] },
   'stability/expansivity': { 'half the expansion': ['(1 + eta * L) ^ k', '(1 + eta * L / 2) ^ k'] },
+  'stability/gd-distance': { 'half the bound': ['2 * G / N', 'G / N'] },
+  'stability/sgd-distance': {
+    'half the bound': ['2 * G / (n : R)', 'G / (n : R)'],
+    'longer steps': ['eta k ≤ 2 / L', 'eta k ≤ 3 / L'],
+  },
 };
 
 const TIMEOUT = 1_200_000;
@@ -35,7 +40,7 @@ describe.skipIf('why' in findLean())('Lean', { timeout: TIMEOUT }, () => {
     // The change is also made in the proof, so that the file does not fail only because the two differ.
     it.each(Object.entries(changes))('rejects %s', (_, [from, to]) => {
       const text = exported(id);
-      expect(text.slice(0, text.indexOf(':= by'))).toContain(from);
+      expect(text.slice(text.indexOf('theorem «')).split(':= by')[0]).toContain(from);
       expect(answer(text.replaceAll(from, to)).status).toBe('refused');
     });
   });

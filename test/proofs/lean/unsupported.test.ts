@@ -8,7 +8,7 @@ import { theorem as define } from '../../../src/theorem/theorem.js';
 import { library } from '../../support/library.js';
 
 /** Returns why a theorem is not exported, after checking that its proof is valid. */
-function refusal(definition: Parameters<typeof define>[0]): string | undefined {
+function exportError(definition: Parameters<typeof define>[0]): string | undefined {
   const theorem = define(definition);
   const [claim] = theorem.claims;
   expect(checkProof(readStatement(theorem, claim), claim.proof!, HINTS)).toMatchObject({ isValid: true });
@@ -21,7 +21,7 @@ describe('the export to Lean', () => {
     ['adaptive/rmsprop-nonconvex-epsilon', 'entrywise operations on vectors'],
     ['distributed/local-sgd-pl', '"mod(k + 1, H)"'],
     ['sharpness/smoothout', 'expectations over the random vector u'],
-    ['stability/sgd-distance', 'proofs with `norms`'],
+    ['stability/lpf-sgd-distance', 'expectations over the random vector u'],
   ])('refuses %s', (id, subject) => {
     expect(exportClaim(id, library.theorems[id], 0).reason).toBe(`the export does not translate ${subject}`);
   });
@@ -32,26 +32,47 @@ describe('the export to Lean', () => {
   });
 
   it('refuses the sum of a vector and a number', () => {
-    const reason = refusal({ method: 'x+ = x + 1', claim: '0 <= |x|^2', proof: {} });
+    const reason = exportError({ method: 'x+ = x + 1', claim: '0 <= |x|^2', proof: {} });
     expect(reason).toBe('the export does not translate "x_k + 1"');
   });
 
   it('refuses the dimension', () => {
-    const reason = refusal({ method: 'x+ = x', claim: '0 <= d + |x|^2', proof: {} });
+    const reason = exportError({ method: 'x+ = x', claim: '0 <= d + |x|^2', proof: {} });
     expect(reason).toBe('the export does not translate the dimension d');
   });
 
   it('refuses cases by a period that the theorem does not mention', () => {
-    const reason = refusal({ method: 'x+ = x', claim: '0 <= |x|^2', proof: { each: ['mod(k, 2)'] } });
+    const reason = exportError({ method: 'x+ = x', claim: '0 <= |x|^2', proof: { each: ['mod(k, 2)'] } });
     expect(reason).toBe('the export does not translate "mod(k, 2)"');
   });
 
-  it('refuses an inequality that is restricted to an event', () => {
-    const reason = refusal({
-      method: ['any v: |v|^2 <= 1', 'x+ = v'],
-      claim: '|x|^2 <= 1 + |x0|^2',
-      proof: { invariant: '|x|^2 <= 1 + |x0|^2', step: { invariant: '0', 'condition when k >= 0': '1' } },
+  it('refuses a sequence whose limits depend on k', () => {
+    const reason = exportError({
+      method: 'x+ = a_k*x',
+      where: ['0 < a_k <= 1/(k + 1)'],
+      claim: '0 <= |x|^2',
+      proof: {},
     });
-    expect(reason).toBe('the export does not translate the inequality condition when k >= 0');
+    expect(reason).toBe('the export does not translate a limit of a that depends on k');
+  });
+
+  it('refuses a proof that needs the sign of a sum over iterations', () => {
+    const reason = exportError({
+      method: 'x+ = a_k*x',
+      where: ['a_k > 0'],
+      claim: '0 <= |x|^2 + sum_{j<k} a_j',
+      proof: {},
+    });
+    expect(reason).toContain('sign');
+  });
+
+  it('refuses a variance bound at a point that an adversary chooses', () => {
+    const reason = exportError({
+      assumes: ['unbiased', 'bounded-variance(sigma2)'],
+      method: ['any v: |v|^2 <= 1', 'x+ = g(v) - ∇f(v)'],
+      claim: 'E[|x|^2] <= sigma2 + |x0|^2',
+      proof: { invariant: '|x|^2 <= sigma2 + |x0|^2', step: { invariant: '0', 'bounded-variance': '1' } },
+    });
+    expect(reason).toBe('the proof needs the vector of an `any` line to be independent of a draw');
   });
 });
