@@ -488,7 +488,9 @@ function labelsOf({
   const description = standardSymbol(variable, symbolInfo)?.description;
   const title = leftSideTitle(underTest.theorem, claim);
   // Titles are written for the iteration k. Other sweeps measure at the end of a run.
-  const measured = swept === 'k' ? title : title.replace(/(?<![A-Za-z])k\b/g, 'T');
+  // The title of a system's claim about the horizon is the author's text.
+  const isWritten = underTest.theorem.system !== undefined && underTest.mentioned.has('T');
+  const measured = swept === 'k' || isWritten ? title : title.replace(/(?<![A-Za-z])k\b/g, 'T');
   return {
     variable,
     ...(!spec.stepsTo && !spec.observe && { measure: formulaText(claim.left, claim.notation) }),

@@ -16,6 +16,7 @@ import {
   theoremUnderTest,
 } from '../simulation/experiment.js';
 import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../simulation/givenValues.js';
+import { isMeasured } from '../simulation/measure.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
 import type { Claim, Measurements, Theorem } from '../simulation/theorem.js';
 import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
@@ -205,7 +206,7 @@ function tableOf(simulation: Simulation): RunTable {
     outside,
     seed,
     runs,
-    constants: statedValues(theorem, constants),
+    constants: withoutQuantities(statedValues(theorem, constants)),
     claims: theorem.claims.map((claim, i) => ({
       text: claimText(claim),
       quantifier: claim.quantifier.kind,
@@ -213,15 +214,22 @@ function tableOf(simulation: Simulation): RunTable {
     })),
     rows: observed[0].rows.map((measurements, index) => ({
       at: rowIndices(measurements, floatField),
-      measured: meansOf(observed.map(({ rows }) => rows[index])),
+      measured: meansOf(
+        observed.map(({ rows }) => rows[index]),
+        (symbol) => isMeasured(theorem, symbol, index, testCase.parameters.T),
+      ),
       claims: columns.map(({ sides }) => sides[index] ?? null),
     })),
   };
 }
 
-function meansOf(rows: readonly Measurements[]): Record<string, number> {
+/** Leaves out the parts of claims that have no name. */
+const withoutQuantities = (values: Readonly<Record<string, number>>): Record<string, number> =>
+  Object.fromEntries(Object.entries(values).filter(([symbol]) => !symbol.startsWith('#')));
+
+function meansOf(rows: readonly Measurements[], hasValue: (symbol: string) => boolean): Record<string, number> {
   const measured = Object.keys(rowScope({}, rows[0], floatField)).filter(
-    (symbol) => !(symbol in rowIndices(rows[0], floatField)),
+    (symbol) => !(symbol in rowIndices(rows[0], floatField)) && hasValue(symbol),
   );
   const values = (symbol: string): number[] =>
     rows.map((measurements) => floatField.toNumber(rowScope({}, measurements, floatField)[symbol]));

@@ -7,7 +7,7 @@ import { explainContradictions, findContradictions } from '../reproduce/contradi
 import { exceedsBound, meanInterval, type Samples, summarize } from '../reproduce/fit.js';
 import { methodSymbols, planRun } from '../reproduce/planRun.js';
 import { type SampledRuns, sampleRuns } from '../reproduce/sampleRuns.js';
-import { parameterValues, shortValue } from '../reproduce/setting.js';
+import { describeArbitraryValues, parameterValues, shortValue } from '../reproduce/setting.js';
 import { chooseMeasure } from '../reproduce/sharedMeasure.js';
 import { claimStatement, inEngineSymbols, symbolText } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
@@ -56,6 +56,10 @@ export function runMethods(theorems: Theorems, options: RunOptions, control?: Co
   const setting = [
     ...describeProblem(on, curves, seed),
     ...entries.flatMap((entry, i) => describeParameters(entry, [outcomes[i]])),
+    ...outcomes.flatMap(({ plan }, i) => {
+      const values = describeArbitraryValues(plan.underTest, plan.testCase);
+      return values ? `Arbitrary values of ${entries[i].name}: ${values}` : [];
+    }),
   ];
   const labels = { title: on.title, xLabel: 'k (iteration)', yLabel: shared.title };
   return tabulate({ ...labels, setting, variable: 'k', measure: shared.name, seed }, curves);

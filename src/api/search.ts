@@ -77,5 +77,13 @@ export function addSearchRounds(verdict: Verdict, rounds: readonly SearchRound[]
 function updateClaim(claim: ClaimVerdict, { best, verdict }: SearchRound): ClaimVerdict {
   const tightness = Math.max(claim.tightness ?? 0, best?.ratio ?? 0);
   if (verdict !== 'violated') return { ...claim, tightness };
-  return { ...claim, tightness, verdict, reason: undefined, vacuous: undefined, insensitiveConstants: undefined };
+  return {
+    ...claim,
+    tightness,
+    verdict,
+    reason: undefined,
+    vacuous: undefined,
+    leftSideIsZero: undefined,
+    insensitiveConstants: undefined,
+  };
 }

@@ -52,6 +52,7 @@ export function evidenceRows(verdict: Verdict): LabeledRow[] {
     ['Ablations', ...ablationLines(verdict)],
     ['Certificate', ...certificateLines(verdict)],
     ['Proof', ...proofLines(verdict)],
+    ['Skipped', ...(verdict.skippedTests ?? [])],
     ['Warning', ...warnings(verdict)],
   ];
 }
@@ -208,6 +209,11 @@ export function warnings(verdict: Verdict): string[] {
     ...verdict.claims.flatMap(({ index, vacuous }) =>
       vacuous
         ? `${claimPrefix(verdict, index)}vacuous in the tested range: the tests also pass for a method that does not move`
+        : [],
+    ),
+    ...verdict.claims.flatMap(({ index, leftSideIsZero }) =>
+      leftSideIsZero
+        ? `${claimPrefix(verdict, index)}the left side is 0 on every instance, so any nonnegative bound would pass`
         : [],
     ),
     ...verdict.mutants.flatMap(({ claim, killingTests }) =>

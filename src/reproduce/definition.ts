@@ -24,7 +24,7 @@ import type { DemoSpec } from '../theorem/demoSpec.js';
 /** The objective of tuning, and the parameters that it leaves unchanged. */
 export interface Goal {
   /** Default: the bound at the horizon. */
-  readonly cost?: (bound: (k: number) => number) => number;
+  readonly cost?: (bound: (k: number) => number, scope: Readonly<Record<string, number>>) => number;
   readonly fixed?: Readonly<Record<string, number>>;
 }
 
@@ -55,6 +55,8 @@ export interface Demo {
   readonly casesAt: (value: number) => readonly TestCase[];
   /** Set if the demonstration is declared, so that its formulas can be evaluated on another problem. */
   readonly declaredAt?: (value: number) => DeclaredCase;
+  /** Whether `stepsTo` counts gradients instead of iterations, because the length of an epoch is tuned. */
+  readonly countsGradients?: boolean;
   /** Set if the parameters are tuned, so that they can be tuned on another problem. */
   readonly goal?: Goal;
   /** The limit on the work of each sweep. A declared demonstration has none. */

@@ -4,12 +4,14 @@ import { formatNumber } from '../common/layout.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
+import { seededStreams } from '../numerics/random.js';
 import type { Axis } from '../problems/assumption.js';
 import { statedValues, symbolText } from '../simulation/describe.js';
-import { buildSetup } from '../simulation/experiment.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { isOfFamily } from '../simulation/hypotheses.js';
 import { parameterFormula } from '../simulation/method.js';
 import type { Theorem } from '../simulation/theorem.js';
+import { arbitraryValues } from '../testing/arbitraryChoices.js';
 import { isStepSize } from './definition.js';
 import type { Sweep } from './sweep.js';
 
@@ -37,10 +39,26 @@ export function describeSetting(sweep: Sweep): string[] {
     Compressor: [title('compressor')],
     Noise: [describeNoise(sweep)],
     Steps: describeParameters(sweep),
+    'Arbitrary values': [describeArbitraryValues(underTest, sweep.lastTestCase())],
   };
   return Object.entries(lines).flatMap(([label, parts]) =>
     parts.some(Boolean) ? `${label}: ${parts.filter(Boolean).join(', ')}` : [],
   );
+}
+
+/** The number of iterations whose arbitrary values are listed, and the largest number of values. */
+const LISTED = { steps: 8, values: 8 };
+
+/** Lists the first values that a run of a system takes for its arbitrary variables, such as delays. */
+export function describeArbitraryValues(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
+  const { system, instance } = underTest.theorem;
+  if (!system || !instance) return undefined;
+  const steps = Math.min(LISTED.steps, testCase.parameters.T);
+  const values = Object.entries(arbitraryValues(underTest, testCase, seededStreams(0), steps));
+  const texts = values.map(([name, [first, ...others]]) =>
+    others.length > 0 ? `${name} = (${shortValue(first)}, ...)` : `${name} = ${shortValue(first)}`,
+  );
+  return [...texts.slice(0, LISTED.values), '... (a periodic pattern, not the worst case)'].join(', ');
 }
 
 export function describeNoise(sweep: Sweep): string {

@@ -74,7 +74,7 @@ export function tune(
         if (!isAdmissible(free)) return Number.NaN;
         Object.assign(scope, prepare(underTest, caseOf(free), 'float64').run(seededStreams(0), [0], true).scope);
       }
-      return cost ? cost(boundIn(scope)) : evaluate(scope);
+      return cost ? cost(boundIn(scope), scope) : evaluate(scope);
     };
     const best = minimizeBound(rules, { ...constants, T, k: T }, score, { fixed, isAdmissible, staysTypical: true });
     if (best) return { testCase: caseOf(best.free), scope: best.scope, bound: boundIn(best.scope), cost: best.value };

@@ -34,10 +34,11 @@ import { testUnits } from './rescale.js';
 import { type EarlierResults, type SearchStage, searchStage } from './searchStage.js';
 import type { SearchHelper } from './searchTasks.js';
 import { shrink } from './shrink.js';
+import { listSkippedTests } from './skippedTests.js';
 import { overall, settingReports, statisticsOf, tightnessOf, tightnessRecord, worstStage } from './summary.js';
 import { retryUntilApplicable, testClaim } from './testClaim.js';
 import { listTestedRanges } from './testedRanges.js';
-import { isVacuous } from './vacuity.js';
+import { isLeftSideZero, isVacuous } from './vacuity.js';
 import { checkWellFormed } from './validation.js';
 import { type ClaimVerdict, type StageOutcome, VERDICT_SCHEMA, type Verdict } from './verdict.js';
 import { type WorstCaseStage, worstCaseStage } from './worstCaseStage.js';
@@ -266,6 +267,7 @@ function checkStages(
   const found = violation && buildCounterexample(underTest, violation, circumstances);
   const estimated = estimatedHypothesis(theorem);
   const testedRanges = listTestedRanges(theorem, searched);
+  const skippedTests = listSkippedTests(theorem);
   const drawnSymbols = theorem.proposals.families.map(({ name }) => name);
   const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
   return {
@@ -282,6 +284,7 @@ function checkStages(
     seconds: (now() - started) / 1000,
     stages: Object.fromEntries(STAGES.map((stage) => [stage, stages[stage]!])) as Record<Stage, StageOutcome>,
     stageReasons: why,
+    ...(skippedTests.length > 0 && { skippedTests }),
     ...(estimated && { estimatedHypothesis: estimated }),
     ...(budget.cutShort.length > 0 && { cutShort: budget.cutShort }),
     ...(units.warning && { unitWarning: units.warning }),
@@ -350,6 +353,7 @@ function claimVerdict(evidence: Evidence, index: number): ClaimVerdict {
     reason: result.reason ?? byWorstCase ?? whyUndecided,
     flags: result.flags,
     ...(holds && isVacuous(runner, claim, evidenceOfClaim.entries) && { vacuous: true }),
+    ...(holds && isLeftSideZero(runner, claim, best, pool) && { leftSideIsZero: true }),
     ...(insensitiveConstants.length > 0 && { insensitiveConstants }),
   };
 }

@@ -472,7 +472,7 @@ function halvings(first: number): number[] {
  */
 function extendedHorizon(theorem: Theorem, factor: number): number {
   const [, longest] = theorem.horizon;
-  return theorem.method || theorem.system ? Math.min(factor * longest, claimedHorizons(theorem)[1]) : longest;
+  return theorem.method ? Math.min(factor * longest, claimedHorizons(theorem)[1]) : longest;
 }
 
 function prolonged(theorem: Theorem): Theorem {

@@ -100,6 +100,8 @@ export interface ClaimVerdict {
   readonly flags: readonly string[];
   /** Set if the tests of this claim also pass for a method that does not move. */
   readonly vacuous?: true;
+  /** Set if the left side was 0 on every instance, so that any nonnegative bound would have passed. */
+  readonly leftSideIsZero?: true;
   /** The result for a claim with an unspecified constant. */
   readonly order?: OrderResult;
   /** The numbers in the bound that can be halved and doubled without any test failing. They are generous, or wrong. */
@@ -304,6 +306,8 @@ export interface Verdict {
   /** A written-out hypothesis that the test problems are not certified to satisfy. Its constants were estimated. */
   readonly estimatedHypothesis?: string;
   readonly stageReasons: Readonly<Partial<Record<Stage, string>>>;
+  /** The tests of an update rule that do not apply to a system of indexed equations, each with its reason. */
+  readonly skippedTests?: readonly string[];
   /** The parts that did less than planned, because their share of the work was spent. A higher level has more. */
   readonly cutShort?: readonly BudgetPart[];
   readonly claims: readonly ClaimVerdict[];

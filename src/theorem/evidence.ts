@@ -8,6 +8,7 @@ import type { Expr } from '../language/ir/nodes.js';
 import { userName } from '../language/ir/symbols.js';
 import { formulaText } from '../language/print/formula.js';
 import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../simulation/caseSpec.js';
+import type { BoundMethod } from '../simulation/method.js';
 import { checkRule, ruleOf, splitList, typicalValues } from '../simulation/parameterRules.js';
 import type { Ablation, DeclaredCase, Mutant, Theorem } from '../simulation/theorem.js';
 import { longRunExperiment } from './asymptotics.js';
@@ -21,7 +22,9 @@ import {
   withAccuracy,
 } from './checkClaims.js';
 import { defined } from './claims.js';
+import { complete } from './complete/complete.js';
 import { parseDefinitions } from './complete/trees.js';
+import { normalizedNames } from './declarations.js';
 import {
   checkHypotheses,
   constantFormula,
@@ -234,7 +237,11 @@ function changesOf(
   const added = Object.keys(parameters ?? {}).filter(
     (name) => !parameterNames(context).includes(context.symbolOf(name)),
   );
-  const tuned = method && context.run && otherMethod(context.run, context.subject, method, added);
+  const tuned =
+    method &&
+    (context.system
+      ? withEquations(context, { method, parameters, claim: text }, claim, where)
+      : context.run && otherMethod(context.run, context.subject, method, added));
   const other = variant
     ? context.spec.experiment?.but(variant as never)
     : definitions
@@ -256,6 +263,32 @@ function changesOf(
       ),
     }),
   };
+}
+
+/** Returns the method of a theorem about a system in which the equations are replaced. */
+function withEquations(
+  context: CheckedTheorem,
+  { method, parameters, claim: variant }: Pick<AblationSpec, 'method' | 'parameters' | 'claim'>,
+  claim: NamedClaim,
+  where: string,
+): BoundMethod {
+  const at = (field: string): string => (field === 'method' ? `${where}.method` : context.at(field));
+  if (typeof method !== 'string' && !Array.isArray(method))
+    throw new DefinitionError({
+      where: at('method'),
+      problem: 'only other equations can replace indexed equations',
+      advice: 'Write the changed method as text.',
+    });
+  const { written, feature } = context.definition.system!;
+  const changed = { ...written, method, ...(parameters && { parameters: { ...written.parameters, ...parameters } }) };
+  const definition = normalizedNames(complete(changed, at, false, feature), at);
+  const other = checkClaims(checkHypotheses(declareNames(definition, at)));
+  // Reading the claims tells the system which quantities to compute.
+  for (const own of other.claims) {
+    for (const text of Object.keys(own.spec.mutants ?? {})) other.reader.variant({ text, where }, own);
+    if (variant && own.name === claim.name) other.reader.variant({ text: variant, where }, own);
+  }
+  return { method: other.system!.fields.method, with: {} };
 }
 
 /** Returns the experiment of a theorem about data in which some definitions are replaced. */

@@ -39,6 +39,9 @@ interface Setting {
   readonly at: FieldName;
 }
 
+/** It covers delays that are about as long as the runs of the random tests. */
+const RANGE_ABOVE_RUNS = '[0, 32]';
+
 export class NumericalHypotheses {
   readonly statement: Statement;
   readonly defaults: readonly Default[];
@@ -74,6 +77,7 @@ export class NumericalHypotheses {
       {
         check: (node) => subject.scope.check(node),
         expand: (expr) => (setting.data ? expand(expr, isNotNumber) : subject.prepare(expr)),
+        selectsRuns: subject.selectsRuns,
         intervals,
       },
     );
@@ -104,7 +108,7 @@ export class NumericalHypotheses {
   }
 
   get testRanges(): Rules | undefined {
-    const all = { ...this.proposal.testRanges, ...this.spec.testRanges };
+    const all = { ...this.rangesAboveRuns(), ...this.proposal.testRanges, ...this.spec.testRanges };
     return Object.keys(all).length > 0 ? all : undefined;
   }
 
@@ -178,6 +182,20 @@ export class NumericalHypotheses {
       where: statementTexts({ ...this.ofWhere, symbols }, print, this.setting.notation.counter),
       when: ofWhen.map(({ original }) => print(original)),
     };
+  }
+
+  /**
+   * Proposes test ranges for the symbols whose only limit is a lower one that a run decides, as in `max_k tau_k <= c`.
+   * Few runs would meet it in the usual range around 0.
+   */
+  private rangesAboveRuns(): Rules {
+    const { symbols, hypotheses } = this.ofWhere;
+    const ofRuns = this.ofClaims.filter((condition) => this.setting.subject.selectsRuns?.(condition));
+    const isAboveRuns = (symbol: string): boolean =>
+      ofRuns.some((condition) => directLimit(condition, symbol)?.side === 'lower') &&
+      !hypotheses.some(({ holds }) => directLimit(holds, symbol));
+    const real = [...symbols].flatMap(([symbol, { kind }]) => (kind === 'real' ? symbol : []));
+    return Object.fromEntries(real.filter(isAboveRuns).map((symbol) => [userName(symbol), RANGE_ABOVE_RUNS]));
   }
 
   private print(expr: Expr): string {

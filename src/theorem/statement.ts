@@ -24,6 +24,8 @@ export interface CheckedSymbol extends FreeSymbol {
 export interface StatementSetting {
   readonly check: (node: Node) => Expr;
   readonly expand: (expr: Expr) => Expr;
+  /** Tests for a condition that is decided in a run, so that it restricts the claims. */
+  readonly selectsRuns?: (condition: Expr) => boolean;
   /** The ranges of the symbols that are not free. */
   readonly intervals: Intervals;
 }
@@ -44,7 +46,7 @@ export function checkConditions(
 ): { statement: Statement; ofClaims: Expr[]; defaults: { id: DefaultId; holds: Expr }[] } {
   const checked = withoutRepeats(conditions.map((condition) => checkCondition(condition, setting)));
   const isOfClaims = ({ holds, forAllIterations }: Hypothesis): boolean =>
-    !forAllIterations && selectsIterations(holds);
+    !forAllIterations && (selectsIterations(holds) || setting.selectsRuns?.(holds) === true);
   const { hypotheses, signs } = withDefaults(symbols, checked, setting.intervals);
   const stepLimits = checked.filter(({ origin }) => origin === 'default');
   return {

@@ -47,6 +47,8 @@ export interface TheoremSubject {
   /** Returns a formula that may also use quantities that are observed. */
   formula(expr: Expr): Expr;
   claimFormulas(claim: CheckedClaim): ClaimFormulas;
+  /** Tests for a hypothesis that only a run can decide. It becomes a condition of the claims. */
+  readonly selectsRuns?: (condition: Expr) => boolean;
   /** Returns the formula of a side for display, with the names of the definitions that `prepare` has expanded. */
   abbreviated?(expr: Expr): Expr;
 }

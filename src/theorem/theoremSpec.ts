@@ -367,7 +367,8 @@ export interface ParsedClaim {
 export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where' | 'method'> {
   readonly method?: Method | ConfiguredMethod | RuleNode;
   /** It is set in place of `method` if that is a system of indexed equations. */
-  readonly system?: SystemSpec;
+  /** A system also has the theorem as it was written, in which an ablation replaces the method. */
+  readonly system?: SystemSpec & { readonly written: TheoremSpec<Rules> };
   readonly where?: DefinitionNodes;
   readonly parsedClaims: readonly ParsedClaim[];
   /** Parses a further claim, such as a mutant, in the author's symbols. */

@@ -235,7 +235,6 @@ it.each<[string, Partial<TestText>]>([
   ['the method has none', { assumes: NOISY }],
   ['may be random', { method: `${INNER} + u_k; u_k ~ normal`, claim: 'E[f(x_{k+1})] <= f(x_k)' }],
   ['added to a vector', { method: `${INNER} + u_k; u_k ~ normal(0, 1)` }],
-  ['only an explicit bound', { claim: 'f(x_k) - f* = O(1/k)' }],
   ['leaves out a_k for the index 0', { where: ['a_k > 0', 'a_k <= 1, ∀ k >= 3'], claim: 'a_k <= 1' }],
   ['only some terms of a', { where: ['a_k > 0', 'a_k <= 1, ∀ k <= 3'], claim: 'a_k <= 1' }],
   ['leaves out the last iterations', { where: ['a_k > 0', 'a_k <= 1, k = 0..T-2'], claim: 'a_k <= 1' }],

@@ -234,8 +234,8 @@ export function fieldCoordinates(A: Field, items: (x: Vector) => Scalar[]): Coor
     read(x) {
       const from = items(x);
       // Array.from takes ten times as long for a Float64Array.
-      const out: Scalar[] = [];
-      for (let i = 0; i < from.length; i++) out.push(from[i]);
+      const out = new Array<Scalar>(from.length);
+      for (let i = 0; i < from.length; i++) out[i] = from[i];
       return out;
     },
     write(x, coordinates) {

@@ -65,7 +65,7 @@ export function readQuestion(underTest: TheoremUnderTest, question: WorstCaseQue
   const { horizon, symbols: given = {}, draw, silent } = question;
   const { theorem, id } = underTest;
   expectHorizon(id, horizon);
-  if (theorem.system) throw new UnsupportedError('the method has several indices or matrices');
+  if (theorem.system) throw new UnsupportedError(`the method has ${theorem.system.feature}`);
   if (!theorem.method) throw new UnsupportedError('the theorem has no `method`');
   if (theorem.problem) throw new UnsupportedError('the theorem is about one function, not a class');
   const { [TAKEN]: stepSize, ...others } = given;

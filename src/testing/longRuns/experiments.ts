@@ -13,10 +13,10 @@ const SAMPLED_HORIZONS = [64, 256, 1024];
 const LENGTHS = [1, 2, 3, 4, 8, 16, 32, 48];
 
 export function lengthenedCases(underTest: TheoremUnderTest, pool: readonly Entry[]): TestCaseSource {
-  const { observe, system, horizon } = underTest.theorem;
+  const { observe, horizon } = underTest.theorem;
   if (observe?.estimates) return enlargedCases(withHypothesesAsRanges(underTest), pool);
   // Any other custom experiment may enumerate its paths without counting that work.
-  const isCustom = observe && !system && !observe.twoRunsOf;
+  const isCustom = observe && !observe.twoRunsOf;
   return {
     names: ['test case'],
     horizons: isCustom ? [Math.ceil(1.25 * horizon[1])] : HORIZONS,

@@ -1,7 +1,7 @@
 /** Gives L, mu, G and beta their usual meaning in a theorem that is given on a command line or in a form. */
 
 import type { Default } from '../defaults.js';
-import { isSystem } from '../system/text.js';
+import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
 import { undefinedSymbols } from './openSymbols.js';
 import { sortHypotheses } from './sort.js';
@@ -21,7 +21,7 @@ export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Ru
   declared: TheoremSpec<Rules>;
   defaults: Default[];
 } {
-  if (!standardSymbols || isSystem(spec, (field) => field)) return { declared: spec, defaults: [] };
+  if (!standardSymbols || systemFeatureOf(spec, (field) => field)) return { declared: spec, defaults: [] };
   const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(sortHypotheses(spec, (field) => field));
   const used =
     spec.method === undefined && !spec.assumes?.length
@@ -48,7 +48,7 @@ export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Ru
 
 /** Returns the symbols that neither a theorem nor a default declares. */
 export function undeclaredSymbols(spec: TheoremSpec<Rules>): string[] {
-  if (isSystem(spec, (field) => field)) return [];
+  if (systemFeatureOf(spec, (field) => field)) return [];
   const { symbols, steps } = undefinedSymbols(sortHypotheses(withStandardSymbols(spec).declared, (field) => field));
   return symbols.filter((name) => !steps.includes(name) && !Object.hasOwn(CONSTANTS, name));
 }

@@ -11,8 +11,13 @@ import { primed, symbolFor } from '../../language/ir/symbols.js';
 /** The dimension, under a name that no definition can hide. */
 export const DIMENSION_NAME = "d'";
 
+/** The symbol of the number of nodes, if that differs from the number of components. */
+export const NODES_SYMBOL = '#nodes';
+
 /** A method that consists of indexed equations, in standard form. */
 export interface SystemSpec {
+  /** What an update rule cannot have, with the text that has it. Completes the sentence "The method has ...". */
+  readonly feature: string;
   /** The counter has the author's values, so `first` is 0. */
   readonly notation: Notation & { readonly count: string };
   /** The first value of the counter, and the index of the initial point. */
@@ -30,6 +35,8 @@ export interface SystemSpec {
   readonly positions: readonly string[];
   readonly hasObjective: boolean;
   readonly hasNetwork: boolean;
+  /** The name of the number of nodes, unless there is one node for each component. */
+  readonly nodes?: string;
 }
 
 export interface SystemNames {
@@ -42,7 +49,7 @@ export interface SystemNames {
   readonly definitions?: readonly ParsedDefinition[];
 }
 
-/** Hints for the symbols that only an update rule has. */
+/** Hints for the symbols that have no meaning without an iterate, an assumption or a range. */
 const SUGGESTIONS = {
   gap: 'Write it out, as in f(x_k) - f*.',
   dist: 'Write it out, as in |x_k - x*|.',
@@ -76,7 +83,9 @@ export function checkSystem(system: SystemSpec, names: SystemNames): CheckedSyst
   if (!system.hasObjective) builtIn.hide(DIMENSION.name);
   const start = variable(point, 'parameter', { symbol: '#start', type: POINT });
   declare(point, start);
-  const size = reference(COUNT);
+  const nodes = system.nodes && variable(system.nodes, 'parameter', { symbol: NODES_SYMBOL, isInteger: true });
+  if (nodes) declare(nodes.name, nodes);
+  const size = reference(nodes || COUNT);
   if (system.hasNetwork)
     builtIn.declare('W', {
       value: oracle('mixingWeight', [], { type: { kind: 'matrix', rows: size, columns: size }, span: NOWHERE }),

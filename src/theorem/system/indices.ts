@@ -100,12 +100,10 @@ export function joinLabels(text: SystemText): void {
         fixedIndex(subscripts[position]) === undefined,
     );
   };
-  const labelled = text.lines
-    .map((line) => targetOf(line)!)
-    .flatMap((target) => {
-      const positions = target.subscripts.flatMap((_, position) => (isIndex(target, position) ? [] : position));
-      return positions.length > 0 ? { target, positions } : [];
-    });
+  const labelled = [...text.lines.map((line) => targetOf(line)!), ...labelledNumbers(text)].flatMap((target) => {
+    const positions = target.subscripts.flatMap((_, position) => (isIndex(target, position) ? [] : position));
+    return positions.length > 0 ? { target, positions } : [];
+  });
   const withLabels = (node: Node): Node | undefined => {
     if (node.kind !== 'name') return undefined;
     const found = labelled.find(
@@ -120,6 +118,26 @@ export function joinLabels(text: SystemText): void {
     return { ...node, name, subscripts: node.subscripts.filter((_, i) => !found.positions.includes(i)) };
   };
   text.rewrite(withLabels);
+}
+
+/**
+ * Returns the τ_th of `τ_th >= 1` beside a family τ_k: a number that the method uses and a hypothesis limits, whose
+ * subscript has no meaning of its own.
+ */
+function labelledNumbers(text: SystemText): NameNode[] {
+  const { entries, lines, nodes } = text;
+  const ofMethod = nodesIn(lines.filter(({ isOfMethod }) => isOfMethod)).map((node) => structureOf(node));
+  const isLabelled = (side: Node): side is NameNode => {
+    if (side.kind !== 'name' || side.subscripts.length === 0 || !ofMethod.includes(structureOf(side))) return false;
+    const uses = nodes.filter((node) => structureOf(node) === structureOf(side));
+    const isLabel = (label: string | undefined): boolean =>
+      label !== undefined &&
+      label !== DEFAULT_NOTATION.horizon &&
+      !text.numbers.has(label) &&
+      nodes.filter((node) => bareName(node) === label).length === uses.length;
+    return side.subscripts.map(bareName).every(isLabel);
+  };
+  return entries.flatMap((entry) => (text.isLine(entry) ? [] : subjectsOf(entry))).filter(isLabelled);
 }
 
 /** Returns the symbols that have a range, that a sum or a step binds, or that both sides of an equation have. */

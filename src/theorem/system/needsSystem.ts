@@ -8,6 +8,7 @@ import { isMatrixFunctionName } from '../../language/check/calls.js';
 import { GRADIENT_NAMES } from '../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../language/syntax/ast.js';
+import { type Span, spanText } from '../../language/syntax/source.js';
 import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import type { Property } from '../complete/assumptions.js';
 import { headOf, isEquation, type Relation, sidesOf } from '../complete/relations.js';
@@ -24,28 +25,39 @@ export const isOfNetwork = (assumption: Property | string): boolean =>
 export const assumesNetwork = ({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>): boolean =>
   assumes.some((text) => isOfNetwork({ name: text.split('(')[0].trim().replaceAll(' ', '-'), constants: [] }));
 
-export function needsSystem(
+/**
+ * Returns the first part of a method that an update rule cannot have, with its text. The result completes the sentence
+ * "The method has ...".
+ */
+export function findSystemFeature(
   spec: TheoremSpec<Rules>,
   method: readonly Relation[],
   where: readonly Relation[],
-): boolean {
+): string | undefined {
   const lines = method.filter(isEquation);
-  if (hasSeveralIndices(lines)) return true;
+  const quoted = (feature: string, part: Located | undefined): string | undefined =>
+    part && `${feature}, in "${spanText(part.span).trim()}"`;
+  const ofIndices = quoted('several indices', findSeveralIndices(lines));
+  if (ofIndices) return ofIndices;
   // The author's own function has its own data and derivatives.
   const isOwnFunction = ({ kind, left }: Relation): boolean =>
     kind === 'equation' &&
     left.kind === 'call' &&
     bareName(left.callee) === 'f' &&
     !hasOracle(left, [...method, ...where]);
-  if (spec.parameters?.x0 !== undefined || where.some(isOwnFunction)) return false;
+  if (spec.parameters?.x0 !== undefined || where.some(isOwnFunction)) return undefined;
   return (
-    hasOtherStarts(lines) ||
-    hasOtherDraws(method, where) ||
-    hasArbitraryFamily(method, where) ||
-    hasComputedIteration(lines) ||
-    hasOnlyFamilies(lines) ||
-    hasMatrices(method, where, assumesNetwork(spec))
+    quoted('an initial value in another iteration', findOtherStart(lines)) ??
+    quoted('a distribution or a set with parameters', findOtherDraw(method, where)) ??
+    quoted('arbitrary values with indices', findArbitraryFamily(method, where)) ??
+    quoted('a computed iteration', findComputedIteration(lines)) ??
+    quoted('only copies or coordinates of an iterate', findOnlyFamily(lines)) ??
+    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec)))
   );
+}
+
+interface Located {
+  readonly span: Span;
 }
 
 /** Tests whether the definition of f is in terms of its components, as `f(x) = 1/n*sum_i f_i(x)` is. */
@@ -54,7 +66,7 @@ const hasOracle = (left: Node, relations: readonly Relation[]): boolean =>
     (node) => node.kind === 'call' && node.callee.name === 'f' && node.callee.subscripts.length + node.args.length > 1,
   );
 
-function hasSeveralIndices(lines: readonly Relation[]): boolean {
+function findSeveralIndices(lines: readonly Relation[]): Located | undefined {
   const stepped = steppedSymbols(lines);
   const isStepped = (script: Node): boolean => stepped.includes(offsetOf(script)?.symbol ?? '');
   const hasOtherIndex = (line: Relation): boolean => {
@@ -66,7 +78,13 @@ function hasSeveralIndices(lines: readonly Relation[]): boolean {
       scripts.some((script) => bareName(script) !== undefined && bareName(script) === bareName(node.subscript));
     return scripts.length > 2 || Boolean(isAbove) || (scripts.some(isStepped) && nodesIn([line]).some(isCoordinate));
   };
-  return stepped.length > 1 || lines.some(hasOtherIndex);
+  const isOfSecondLoop = (line: Relation): boolean => steppedSymbols([line]).some((symbol) => symbol !== stepped[0]);
+  const ofLoops = stepped.length > 1 ? lines.filter(({ left }) => scriptsOf(left)?.scripts.length !== 1) : [];
+  return (
+    lines.find(hasOtherIndex) ??
+    ofLoops.find((line) => steppedSymbols([line]).length > 0) ??
+    lines.find(isOfSecondLoop)
+  )?.left;
 }
 
 /** Returns the index of `x_0` or `x^0`. */
@@ -75,8 +93,8 @@ function numberedAt(node: Node): number | undefined {
   return script && !another && !script.symbol ? script.offset : undefined;
 }
 
-/** Tests for λ_0 beside y_1, and for a first step that has its own formula. */
-function hasOtherStarts(lines: readonly Relation[]): boolean {
+/** Looks for λ_0 beside y_1, and for a first step that has its own formula. */
+function findOtherStart(lines: readonly Relation[]): Located | undefined {
   const stepsAhead = (name?: string): boolean =>
     lines.some(({ left }) => {
       const [script, another] = scriptsOf(left)?.scripts.map(offsetOf) ?? [];
@@ -86,10 +104,10 @@ function hasOtherStarts(lines: readonly Relation[]): boolean {
   const formulas = starts.filter((line) => line.kind === 'equation' && numberedAt(line.right) === undefined);
   const isFirstStep = (line: Relation): boolean =>
     nodesIn([line]).some((node) => stepsAhead(headOf(node)) && numberedAt(node) === numberedAt(line.left)! - 1);
-  return new Set(formulas.map(({ left }) => numberedAt(left))).size > 1 || formulas.some(isFirstStep);
+  return formulas.find((line) => numberedAt(line.left) !== numberedAt(formulas[0].left) || isFirstStep(line));
 }
 
-function hasOtherDraws(method: readonly Relation[], where: readonly Relation[]): boolean {
+function findOtherDraw(method: readonly Relation[], where: readonly Relation[]): Located | undefined {
   const all = [...method, ...where];
   const isOther = (relation: Relation): boolean => {
     if (isListedFamily(relation.left)) return true;
@@ -102,11 +120,11 @@ function hasOtherDraws(method: readonly Relation[], where: readonly Relation[]):
     const hasSizes = distribution.sizes.length > 0 && !VECTOR_DRAWS.includes(distribution.name);
     return distribution.args.length > 0 || isVector || hasSizes;
   };
-  return all.some(isOther) || nodesIn(method).some((node) => node.kind === 'call' && node.callee.name === COIN);
+  return all.find(isOther) ?? nodesIn(method).find((node) => node.kind === 'call' && node.callee.name === COIN);
 }
 
-/** Tests for `u_t ∈ X`, and for limits on a symbol with two indices. */
-function hasArbitraryFamily(method: readonly Relation[], where: readonly Relation[]): boolean {
+/** Looks for `u_t ∈ X`, and for limits on a symbol with two indices. */
+function findArbitraryFamily(method: readonly Relation[], where: readonly Relation[]): Located | undefined {
   const all = [...method, ...where];
   const defined = all.filter(isEquation).map(({ left }) => headOf(left));
   const ofNoise = nodesIn(method).flatMap((node) => {
@@ -128,8 +146,8 @@ function hasArbitraryFamily(method: readonly Relation[], where: readonly Relatio
   const isIndexedRange = (relation: Relation): boolean =>
     relation.kind === 'member' && relation.set.kind === 'integers' && indexCount(relation.left) > 0;
   return (
-    method.some(isIndexedRange) ||
-    all.some(
+    method.find(isIndexedRange) ??
+    all.find(
       (relation) =>
         !isEquation(relation) &&
         [relation.left, ...('right' in relation ? [relation.right] : [])].some(
@@ -139,16 +157,16 @@ function hasArbitraryFamily(method: readonly Relation[], where: readonly Relatio
   );
 }
 
-/** Tests for a method that only updates the copies or the coordinates x_{i,k}. An update rule has one vector as its iterate. */
-function hasOnlyFamilies(lines: readonly Relation[]): boolean {
+/** Looks for a method that only updates the copies or the coordinates x_{i,k}. An update rule has one vector as its iterate. */
+function findOnlyFamily(lines: readonly Relation[]): Located | undefined {
   const isUpdate = (line: Relation): boolean =>
     scriptsOf(line.left)?.head.mark === '+' || steppedSymbols([line]).length > 0;
   const updates = lines.filter(isUpdate);
-  return updates.length > 0 && updates.every(({ left }) => scriptsOf(left)!.scripts.length > 1);
+  return updates.every(({ left }) => scriptsOf(left)!.scripts.length > 1) ? updates[0]?.left : undefined;
 }
 
-/** Tests for `x_{k - tau}`. An iteration that only a sum selects, as in `sum_j x_{k-j}`, fits an update rule. */
-function hasComputedIteration(lines: readonly Relation[]): boolean {
+/** Looks for `x_{k - tau}`. An iteration that only a sum selects, as in `sum_j x_{k-j}`, fits an update rule. */
+function findComputedIteration(lines: readonly Relation[]): Located | undefined {
   const [counter] = steppedSymbols(lines);
   const nodes = nodesIn(lines);
   const isSequence = (name: string): boolean =>
@@ -160,14 +178,14 @@ function hasComputedIteration(lines: readonly Relation[]): boolean {
     const isSelected = ungrouped(script).kind !== 'name' && names.some((name) => bound.includes(name!));
     return !offsetOf(script) && names.includes(counter) && !(isSelected && ungrouped(script).kind === 'binary');
   };
-  return nodes.some((node) => {
+  return nodes.find((node) => {
     const use = scriptsOf(node);
     if (use?.scripts.length !== 1 || !counter || !isSequence(use.head.name)) return false;
     return isComputed(use.scripts[0]);
   });
 }
 
-function hasMatrices(method: readonly Relation[], where: readonly Relation[], hasNetwork: boolean): boolean {
+function findMatrix(method: readonly Relation[], where: readonly Relation[], hasNetwork: boolean): Located | undefined {
   const ofMethod = nodesIn(method.filter(isEquation));
   const nodes = [
     ...ofMethod,
@@ -206,10 +224,10 @@ function hasMatrices(method: readonly Relation[], where: readonly Relation[], ha
     !all.flatMap(sidesOf).some((side) => bareName(side) === node.callee.name) &&
     !isDefined(node.callee.name);
   return (
-    nodes.some(isHessian) ||
-    products.some(isOuter) ||
-    ofMethod.some(isOfMatrix) ||
-    all.some(isDeclared) ||
-    (hasNetwork && !isDefined('W') && nodesIn(all).some((node) => bareName(node) === 'W'))
+    nodes.find(isHessian) ??
+    products.find(isOuter)?.at(-1) ??
+    ofMethod.find(isOfMatrix) ??
+    all.find(isDeclared) ??
+    (hasNetwork && !isDefined('W') ? nodesIn(all).find((node) => bareName(node) === 'W') : undefined)
   );
 }

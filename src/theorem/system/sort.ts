@@ -35,8 +35,11 @@ import { countsIn, type StandardForm, toStandardForm } from './standardForm.js';
 import { fixedIndex, indexSymbol, type Line, SystemText, targetOf } from './text.js';
 import { callNode, nodesIn } from './trees.js';
 
-/** @throws {@link FormulaError} if a formula cannot be parsed, or has no meaning. */
-export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheorem {
+/**
+ * @param feature - What makes the method a system.
+ * @throws {@link FormulaError} if a formula cannot be parsed, or has no meaning.
+ */
+export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: string): SortedTheorem {
   const text = new SystemText(spec, at);
   const { named: written, writtenOut } = splitAssumptions(sourcesOf(spec.assumes ?? [], at('assumes')), {
     isAsInPaper: isAsInPaper(text.sources),
@@ -74,7 +77,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
   );
   // A compressor takes its dimension from the objective.
   const hasObjective = form.objectives.length > 0 || given.some((one) => !isOfNetwork(one));
-  const builtIn = [...(hasObjective ? ['d'] : []), ...(assumesNetwork(spec) ? ['W'] : [])];
+  const builtIn = [...(hasObjective ? ['d'] : []), ...(assumesNetwork(spec) ? ['W', form.nodes ?? []].flat() : [])];
   const known = [
     ...parsed.declared,
     ...constants.names,
@@ -107,6 +110,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
 
   const { notation, first, start, objectives, positions, starts } = form;
   const system: SystemSpec = {
+    feature,
     notation,
     first,
     start,
@@ -120,6 +124,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName): SortedTheor
     startsAtPoint: starts.own && targetOf(starts.own)!.name,
     hasObjective,
     hasNetwork: assumesNetwork(spec),
+    nodes: form.nodes,
   };
   const ofLines = lines.map((line) => targetOf(line)!.name);
   const numbers = [...new Set([...known, ...conditions.symbols.keys()])].filter(
@@ -238,6 +243,7 @@ function parsedTheorem(
       ...text.lines.map((line) => targetOf(line)!.name),
       ...assumptions.flatMap(constantsOf),
       notation.count,
+      form.nodes ?? [],
       form.starts.point ?? [],
     ].flat(),
     functions: [],

@@ -6,6 +6,7 @@ import { offsetOf } from '../../language/check/targets.js';
 import { reference, variable } from '../../language/ir/build.js';
 import type { Notation } from '../../language/ir/nodes.js';
 import { allNodes, bareName, type Node, nameNode } from '../../language/syntax/ast.js';
+import { isFreeIn } from '../../language/syntax/extent.js';
 import { fail, spanText } from '../../language/syntax/source.js';
 import type { Property } from '../complete/assumptions.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
@@ -13,6 +14,7 @@ import { type ObjectiveStructure, objectiveStructure } from '../complete/functio
 import { constantsOf } from '../complete/parse.js';
 import { headOf, parseRelations, type Relation } from '../complete/relations.js';
 import { symbolOf, symbolsIn } from '../complete/scalars.js';
+import { claimNodes } from '../complete/trees.js';
 import type { Default } from '../defaults.js';
 import { type Arbitrary, arbitraryLine, dropConstantSequences, takeArbitrary } from './arbitrary.js';
 import { DIMENSION_NAME, type SystemSpec } from './check.js';
@@ -40,9 +42,10 @@ import {
 import { VECTOR_DRAWS } from './needsSystem.js';
 import { attachRanges, coordinateSymbols } from './ranges.js';
 import { identifySamples } from './samples.js';
+import { expandQuantities, limitDelays } from './shorthands.js';
 import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
-import { callNode, isProjectionCall, namesIn, nodesIn, unusedName } from './trees.js';
+import { callNode, indexNode, isProjectionCall, namesIn, nodesIn, rewriteNodes, unusedName } from './trees.js';
 
 export interface FormSetting {
   readonly notation?: Partial<Notation>;
@@ -53,7 +56,7 @@ export interface FormSetting {
 }
 
 export interface StandardForm
-  extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions'> {
+  extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions' | 'nodes'> {
   readonly isFirstGuessed: boolean;
   readonly starts: Starts;
   /** The assumptions that definitions of the objective state or imply. */
@@ -76,7 +79,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   );
   drawCoins(text, counter);
   addCounter(text, counter);
-  const { count, properties, objectives, regularizer } = readFunctions(text, counter, setting);
+  const { count, nodes, properties, objectives, regularizer } = readFunctions(text, counter, setting);
   const indices = indexSymbols(text).add(counter);
   const limited = text.entries
     .flatMap((entry) => (text.isLine(entry) ? [] : subjectsOf(entry)))
@@ -100,7 +103,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
       !named.some(({ name }) => name === 'uniform-sampling'),
   });
   const loop = attachRanges(text, counter);
-  const size = nameNode(setting.hasNetwork ? count : DIMENSION_NAME, text.entries[0].span);
+  const size = nameNode(setting.hasNetwork ? (nodes ?? count) : DIMENSION_NAME, text.entries[0].span);
   text.rewrite((node) =>
     node.kind === 'number' && node.isBold && node.subscripts.length === 0 && Number(node.digits) === 1
       ? { ...node, subscripts: [size] }
@@ -134,6 +137,11 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   const ofMethod = text.lines.flatMap((line) => (line.isOfMethod ? targetOf(line)!.name : []));
   const needed = neededBy(ofMethod, text.lines);
   const iterate = given.iterate ?? starredName(text) ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
+  const start = first + step - 1;
+  const ofDelays = limitDelays(text, counter);
+  // With a regularizer, it is not clear whether a gap includes it.
+  if (objectives.length > 0 && !regularizer)
+    expandQuantities(text, { iterate, counter, objective: objectives[0], start, point: starts.point }, setting.assumed);
   const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
   return {
     notation: {
@@ -146,7 +154,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
       ...(regularizer && { regularizer }),
     },
     first,
-    start: first + step - 1,
+    start,
     isFirstGuessed: isGuessed,
     variables: [
       ...new Set([
@@ -155,11 +163,13 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
       ]),
     ],
     objectives,
+    nodes,
     positions: [...new Set([...positions, iterate, DEFAULT_NOTATION.iterate])],
     starts,
     properties,
     defaults: [
       ...starts.defaults.map(defaultOf),
+      ...ofDelays,
       ...(isGuessed ? [{ id: 'first index', text: `${counter} >= ${first}` } as const] : []),
       ...[...chosen.flatMap(({ sign }) => sign ?? []), ...roots.map((name) => `${name} >= 0`)].map(
         (sign): Default => ({ id: 'sign', text: sign }),
@@ -346,12 +356,21 @@ function readFunctions(
       'Assume finite-sum(n).',
     );
   const count = stated ?? inferred ?? (counter === 'n' || text.uses('n') ? unusedName(['m', 'N'], text.nodes) : 'n');
+  const hasValue = (name: string): boolean =>
+    text.numbers.has(name) || text.lines.some((line) => targetOf(line)!.name === name);
+  const [nodes] = stated ? ofNodes.filter((name) => name !== stated && !hasValue(name)) : [];
+  if (nodes && ofNodes.length > 1)
+    fail(
+      text.entries[0].span,
+      `it is not clear whether the network has ${ofNodes[0]} or ${ofNodes[1]} nodes`,
+      'Give all indices of W the same range.',
+    );
   // That a count is a natural number goes without saying.
   text.remove(
     text.entries.filter(
       (entry) =>
         entry.kind === 'member' &&
-        bareName(entry.left) === count &&
+        [count, nodes ?? count].includes(bareName(entry.left)!) &&
         entry.set.kind === 'named' &&
         entry.set.name === 'Naturals',
     ),
@@ -360,7 +379,7 @@ function readFunctions(
   const implied: Property[] = isImplied
     ? [{ name: 'finite-sum', constants: [reference(variable(count, 'parameter'))], default: 'components' }]
     : [];
-  return { count, objectives, regularizer, properties: [...properties, ...implied] };
+  return { count, nodes, objectives, regularizer, properties: [...properties, ...implied] };
 }
 
 /** Returns the symbols for the number of nodes: the limits of the indices of W, and the rows of a matrix. */
@@ -412,10 +431,18 @@ function findHorizon(text: SystemText, counter: string, count: string): string {
     ].flatMap((limit) => offsetOf(limit)?.symbol ?? []);
     return limits.length > 0 ? limits : [name];
   };
+  const isFreeInClaims = (name: string): boolean =>
+    text.claims.some(({ tree }) => claimNodes(tree).some((node) => isFreeIn(name, node)));
   const defined = [
     counter,
     count,
-    ...text.lines.flatMap((line) => [targetOf(line)!.name, ...targetOf(line)!.subscripts.map(indexSymbol)]),
+    ...text.lines.map((line) => targetOf(line)!.name),
+    // The K of a definition of xbar_K is the horizon if a claim is about xbar_K.
+    ...text.lines.flatMap((line) =>
+      targetOf(line)!
+        .subscripts.map(indexSymbol)
+        .filter((symbol) => line.isOfMethod || !isFreeInClaims(symbol ?? '')),
+    ),
   ];
   const candidates = times
     .flatMap((time) => offsetOf(time)?.symbol ?? [])
@@ -425,6 +452,12 @@ function findHorizon(text: SystemText, counter: string, count: string): string {
     ? DEFAULT_NOTATION.horizon
     : (candidates[0] ?? DEFAULT_NOTATION.horizon);
 }
+
+/** Returns the k - τ of the index max(k - τ, 0). */
+const withoutLimit = (index: Node): Node =>
+  index.kind === 'call' && index.callee.name === 'max' && fixedIndex(index.args[1]) !== undefined
+    ? index.args[0]
+    : index;
 
 /** Returns the symbols that count something: sizes, the ends of ranges, and indices without a range. */
 export function countsIn(nodes: readonly Node[], lines: readonly Line[]): string[] {
@@ -438,7 +471,7 @@ export function countsIn(nodes: readonly Node[], lines: readonly Line[]): string
       node.kind === 'reduce' ? (node.binder.upper?.value ?? []) : node.kind === 'number' ? node.subscripts : [],
     ),
     ...namesIn(nodes).flatMap(({ name, subscripts }) =>
-      families.some((family) => family.name === name) ? subscripts : [],
+      families.some((family) => family.name === name) ? subscripts.map(withoutLimit) : [],
     ),
     ...lines.flatMap((line) => {
       if (line.kind !== 'draw') return [];
@@ -457,8 +490,14 @@ export function countsIn(nodes: readonly Node[], lines: readonly Line[]): string
   ];
   const isPlain = (node: Node): boolean =>
     allNodes(node).every((part) => ['binary', 'number', 'group'].includes(part.kind) || symbolOf(part));
+  const withoutMembers = (node: Node): Node =>
+    rewriteNodes(node, (part) =>
+      part.kind === 'name' && part.subscripts.length > 0 && families.some(({ name }) => name === part.name)
+        ? indexNode(undefined, 0, part.span)
+        : undefined,
+    );
   return counting
     .filter(isPlain)
-    .flatMap((node) => (node.kind === 'name' && node.subscripts.length > 0 ? [] : symbolsIn(node)))
+    .flatMap((node) => (node.kind === 'name' && node.subscripts.length > 0 ? [] : symbolsIn(withoutMembers(node))))
     .filter((name) => !bound.includes(name) && name !== DIMENSION_NAME);
 }

@@ -18,7 +18,7 @@ import {
 } from '../complete/trees.js';
 import type { FieldName } from '../subject.js';
 import type { ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
-import { needsSystem } from './needsSystem.js';
+import { findSystemFeature } from './needsSystem.js';
 import { mapRelation, namesIn, nodesIn, rewriteNodes } from './trees.js';
 
 /** A relation of the method or of `where`. */
@@ -48,11 +48,11 @@ export const fixedIndex = (script: Node | undefined): number | undefined =>
 
 const isPlain = (item: Item): boolean => item.kind !== 'choose' && item.kind !== 'repeat';
 
-/** Tests whether the method of a theorem is a system of indexed equations. */
-export function isSystem(spec: TheoremSpec<Rules>, at: FieldName): boolean {
+/** Returns what makes the method of a theorem a system of indexed equations. An update rule gives undefined. */
+export function systemFeatureOf(spec: TheoremSpec<Rules>, at: FieldName): string | undefined {
   const items = sourcesOf([spec.method].flat(), at('method')).map(parseQuantified);
-  if (items.length === 0 || !items.flat().every(isPlain)) return false;
-  return needsSystem(spec, items.flatMap(relationsIn), whereRelations(spec, at));
+  if (items.length === 0 || !items.flat().every(isPlain)) return undefined;
+  return findSystemFeature(spec, items.flatMap(relationsIn), whereRelations(spec, at));
 }
 
 function whereRelations({ where = [] }: TheoremSpec<Rules>, at: FieldName, distinct = (source: Source) => source) {

@@ -1,0 +1,12 @@
+/** Lists the tests of an update rule that a system of indexed equations does not get. */
+
+import type { Theorem } from '../simulation/theorem.js';
+
+/** The worst case and the proof are not listed, since their stages give their own reasons. */
+export function listSkippedTests({ system }: Theorem): string[] {
+  if (!system) return [];
+  const tests = [`units: the method has ${system.feature}`];
+  if (!system.hasObjective) tests.push('search at large sizes: the method has no objective');
+  if (!system.hasIterate) tests.push('test for vacuity: no variable is a point of the problem in each iteration');
+  return tests;
+}
