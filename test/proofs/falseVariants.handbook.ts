@@ -72,7 +72,7 @@ function statusAfter(key: string, edits: Edits): string {
   const { parameters, where, when } = spec;
   const method = 'rule' in spec.method ? spec.method.rule : spec.method;
   // The text of a configured method lacks the values of its parameters.
-  const isConfigured = 'with' in spec.method;
+  const isConfigured = Object.hasOwn(spec.method, 'with');
   let text = JSON.stringify({ assumes: [...spec.assumes!, ...assumes], method, parameters, where, when, claim, proof });
   for (const [from, to] of Object.entries(edits)) {
     expect(text).toContain(from);
