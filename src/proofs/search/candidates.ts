@@ -33,6 +33,7 @@ interface Point {
 
 /** Maps a condition to a stronger one. The weaker condition is left out if the theorem has both. */
 const IMPLIED_BY: Readonly<Record<string, string>> = {
+  'nonexpansive-step': 'interpolation',
   smooth: 'interpolation',
   'convex-interpolation': 'interpolation',
   convex: 'strongly-convex',

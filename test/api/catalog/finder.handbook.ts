@@ -76,7 +76,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
     ["Newton's method quadratic convergence", /^second-order\/newton-local-quadratic$/],
   ],
   'methods that an identity or a counterexample also names': [
-    ['Adam', /^adam\/nonconvex-momentum$/],
+    ['Adam', /^adam\/nonconvex-(momentum|epsilon)$/],
     ['Muon', /^adaptive\/(lmo-stochastic-momentum|spectral-descent|muon-inexact-polar)$/],
     ['error feedback', /^compression\/ef-sgd-nonconvex$/],
     ['Shampoo', /^adaptive\/shampoo-regret$/],
