@@ -14,6 +14,7 @@ import { speedBench } from './speed.js';
 import { startBench } from './start.js';
 import { statisticsBench } from './statistics.js';
 import { writeSummaryPage } from './summaryPage.js';
+import { systemsBench } from './systems.js';
 import { table } from './table.js';
 import { timed } from './timed.js';
 import { userCheckBench } from './userCheck.js';
@@ -28,6 +29,7 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
   start: startBench,
   python: pythonBench,
   methods: methodsBench,
+  systems: systemsBench,
   simulation: simulationBench,
   statistics: statisticsBench,
   'worst-case': worstCaseBench,

@@ -133,6 +133,14 @@ describe('the function run', () => {
     expect(valuesOf({ method, claim: '|x_k| <= 1' }, '|x|')[0]).toBeCloseTo(20, 10);
   });
 
+  it('runs a method whose iterate has no initial value', () => {
+    const method = 'x_{k+1} = mean_{i=1}^{2} (w_{i,k} - ∇f(w_{i,k})/L); w_{i,k+1} = x_{k+1}, i = 1..2; w_{i,0} = w_0';
+    const claim = 'f(w_{1,k}) - f* <= 1';
+    expect(valuesOf({ method, claim }, 'gap')).toEqual(
+      valuesOf({ method: 'x_{k+1} = x_k - ∇f(x_k)/L', claim: 'gap <= 1' }).map((gap) => expect.closeTo(gap, 12)),
+    );
+  });
+
   it('shows a random iterate only at the horizon', () => {
     const { rows } = tableOf({ where: ['q ~ 0..T-1'], claim: 'E[f(x_q) - f*] <= Delta' });
     expect(rows.map(({ x }) => x)).toEqual([6]);

@@ -40,7 +40,9 @@ export function sample(
   const { distribution, span } = expr;
   const [a, b] = args as readonly Scalar[];
   const array = (entry: () => Scalar): DenseValue =>
-    sizes.reduceRight<() => DenseValue>((inner, size) => () => listOf(size, inner), entry)();
+    sizes.length === 0
+      ? entry()
+      : sizes.reduceRight<() => DenseValue>((inner, size) => () => listOf(size, inner), entry)();
   const standard = (name = distribution): DenseValue => array(() => A.of(STANDARD_SAMPLERS[name]!(random)));
   const scaled = (value: DenseValue, factor: Scalar): DenseValue => zipEntries(value, factor, A.mul);
   switch (distribution) {
