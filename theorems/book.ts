@@ -233,6 +233,7 @@ export const book: ReadingOrder = {
       'Does clipped SGD still end at the minimum?': ['sgd/clipping-skewed-noise'],
       'Can a full gradient now and then remove the noise?': [
         'variance-reduction/svrg',
+        'variance-reduction/svrg-inner-loop',
         'variance-reduction/l-svrg',
         'variance-reduction/sarah',
       ],
@@ -314,6 +315,7 @@ export const book: ReadingOrder = {
       ],
       'What changes if old gradients are forgotten?': [
         'adaptive/rmsprop-nonconvex',
+        'adaptive/rmsprop-random-iterate',
         'adaptive/rmsprop-nonconvex-epsilon',
         'adaptive/rmsprop-convex',
         'adaptive/sc-rmsprop',
@@ -579,6 +581,7 @@ export const book: ReadingOrder = {
       'Is one average at the end enough?': ['distributed/one-shot-average-bias'],
       'What if workers have different data?': [
         'distributed/fedavg-fixed-point',
+        'distributed/fedavg-constant-step',
         'distributed/fedavg-strongly-convex',
         'distributed/local-gd-heterogeneous-convex',
         'distributed/local-sgd-heterogeneous-nonconvex',
@@ -674,6 +677,7 @@ export const book: ReadingOrder = {
       'Does the network matter to decentralized SGD?': [
         'decentralized/d-psgd',
         'decentralized/d-psgd-pl',
+        'decentralized/dsgd-identical-nonconvex',
         'decentralized/matcha-nonconvex',
         'decentralized/matcha',
         'decentralized/al-dsgd',
@@ -756,6 +760,7 @@ export const book: ReadingOrder = {
       'Do two runs from different starts stay together?': ['stability/expansivity'],
       'How much can one example change a run of SGD?': [
         'stability/sgd-convex-uniform',
+        'stability/sgd-neighboring-sets',
         'stability/sgd-distance',
         'stability/gd-distance',
         'stability/sgd-strongly-convex',

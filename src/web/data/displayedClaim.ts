@@ -121,6 +121,8 @@ function symbolOf(expr: Expr): string | undefined {
   if (
     expr.op !== 'variable' ||
     expr.variable.expression ||
+    // The initial point of a system has no name of the author's.
+    expr.variable.symbol.startsWith('#') ||
     expr.variable.role === 'index' ||
     expr.variable.role === 'argument'
   )

@@ -1,0 +1,23 @@
+import { theorem } from 'boundlab';
+
+export default theorem({
+  title: 'Two runs of SGD on neighboring training sets, any step sizes',
+  summary:
+    'For convex, $\\beta$-smooth and $L$-Lipschitz losses and $\\alpha_t \\le 2/\\beta$, replacing one of $n$ examples changes the expected loss on any example by at most $\\frac{2L^2}{n}\\sum_t \\alpha_t$',
+  notes:
+    'The two runs are a system of indexed equations, and the step sizes and the examples are arbitrary. For the generalization gap, see stability/sgd-convex-uniform.',
+  source: 'hardt2016, Theorem 3.8',
+
+  assumes: ['convex@each', 'smooth(beta)@each', 'lipschitz(L)@each'],
+  method: [
+    'i_t ~ 1..n',
+    'w_{t+1} = w_t - alpha_t*∇f(w_t; z_{i_t})',
+    'v_0 = w_0',
+    'v_{t+1} = v_t - alpha_t*∇f(v_t; y_{i_t})',
+  ],
+  where: ['n ∈ ℕ', 'z_1, ..., z_n ∈ Z', 'y_1 ∈ Z', 'y_i = z_i, i = 2..n', '0 < alpha_t <= 2/beta'],
+  claim: 'sup_z E[|f(w_T; z) - f(v_T; z)|] <= 2*L^2/n*sum_{t=0}^{T-1} alpha_t',
+  standing: 'hardt2016, Theorem 3.8',
+  symbols: { n: 'number of examples', zBase: '$z$ any test example' },
+  mutants: { 'L^2/(2*n)*sum_{t=0}^{T-1} alpha_t': 'a quarter of the bound' },
+});
