@@ -10,7 +10,7 @@ import { factor, fraction, magnitude } from '../large/sizes.js';
 export const roundedKink = scenario({
   title: 'Absolute value with a cubic kink',
   formula: 'f(x) = M*(w*x^2/2 - |x|^3/6) for |x| <= w = width*D, and linear beyond',
-  satisfies: 'convex minimizer hessian-lipschitz twice-differentiable sublevel-radius',
+  satisfies: 'convex minimizer hessian-lipschitz sublevel-radius',
   onlyFor: [['hessian-lipschitz']],
   demoOnly: true,
   instance: record({ M: factor, D: magnitude, width: fraction }),
@@ -43,7 +43,6 @@ export const roundedKink = scenario({
         convex: [],
         minimizer: [],
         'hessian-lipschitz': [M],
-        'twice-differentiable': [],
         'sublevel-radius': [length],
       },
     };

@@ -134,7 +134,8 @@ describe('the function run', () => {
   });
 
   it('runs a method whose iterate has no initial value', () => {
-    const method = 'x_{k+1} = mean_{i=1}^{2} (w_{i,k} - ∇f(w_{i,k})/L); w_{i,k+1} = x_{k+1}, i = 1..2; w_{i,0} = w_0';
+    const method =
+      'x_{k+1} = mean_{i=1}^{2} (w_{i,k} - ∇f(w_{i,k})/L); w_{i,k+1} = x_{k+1}, i = 1..2; c_k ~ bernoulli(1)';
     const claim = 'f(w_{1,k}) - f* <= 1';
     expect(valuesOf({ method, claim }, 'gap')).toEqual(
       valuesOf({ method: 'x_{k+1} = x_k - ∇f(x_k)/L', claim: 'gap <= 1' }).map((gap) => expect.closeTo(gap, 12)),
