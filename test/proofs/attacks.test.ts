@@ -77,7 +77,11 @@ describe('random vectors', () => {
     ['two draws cancel', NEGATIVE_NUMBER, step(['u ~ normal', 'v ~ normal', 'x+ = x + u - v'], 'd')],
     ['a draw is independent of itself', NEGATIVE_NUMBER, step(['u ~ normal', 'x+ = x + u + u'], '2*d')],
     ['a uniform vector has mean 0', NO_SQUARES, step(['u ~ uniform', 'x+ = x + u'], 'd/12')],
-    ['a variance is ignored', 'several indices or matrices', step(['u ~ normal(0, 4)^d', 'x+ = x + u - 0*∇f(x)'], 'd')],
+    [
+      'a variance is ignored',
+      'a distribution or a set with parameters',
+      step(['u ~ normal(0, 4)^d', 'x+ = x + u - 0*∇f(x)'], 'd'),
+    ],
     ['a moment holds in every run', NO_SQUARES, { method: walk, claim: '|x - x0|^2 <= d when k = 1' }],
     ['a parameter d is the dimension', 'rename it', step(walk, '1/2', { parameters: { d: '(0, 1/2]' } })],
     ['a definition of d is the dimension', NEGATIVE_NUMBER, step(walk, 'd', { where: { d: '100' } })],
