@@ -132,7 +132,7 @@ module.exports = {
       'Figures are built from plain data, so a page can show them without the engines.',
       { path: '^src/plots/' },
       {
-        pathNot: '^src/plots/|^src/(common/greek|common/escaped|numerics/fitLine|api/resultTable)[.]ts$',
+        pathNot: '^src/plots/|^src/(common/greek|common/escaped|numerics/fitLine|api/(rateTable|resultTable))[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
     ),

@@ -7,7 +7,7 @@ import { handbookBench } from './handbook.js';
 import { methodsBench } from './methods.js';
 import { pageBench } from './page.js';
 import { proofsBench } from './proofs.js';
-import { pythonBench } from './python.js';
+import { figuresBench, pythonBench } from './python.js';
 import { askedBench, foundProofsBench, questionsBench, sharperBench } from './questions.js';
 import { simulationBench } from './simulation.js';
 import { speedBench } from './speed.js';
@@ -28,6 +28,7 @@ async function checkBench(): Promise<string> {
 const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promise<string> | string>> = {
   start: startBench,
   python: pythonBench,
+  figures: figuresBench,
   methods: methodsBench,
   systems: systemsBench,
   simulation: simulationBench,

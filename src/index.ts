@@ -12,6 +12,7 @@ export { type Builtin, builtins } from './api/builtins.js';
 export { type CheckOptions, check } from './api/check.js';
 export { type CheckIterateOptions, checkIterate, type IterateCheck } from './api/checkIterate.js';
 export type { Control, Progress } from './api/control.js';
+export type { Curves } from './api/curves.js';
 export type { DataInput } from './api/data.js';
 export * from './api/definers.js';
 export { freeSymbols, toLatex, unitsOf } from './api/formulas.js';
@@ -19,14 +20,18 @@ export { library, type TheoremInput, type UserDefinitions } from './api/handbook
 export type { ListResult } from './api/list.js';
 export { list } from './api/listHandbook.js';
 export type { ReproduceOptions } from './api/measureRates.js';
+export { type MethodAt, method } from './api/methodAt.js';
+export type { Graph } from './api/problem/graph.js';
 export type { ProblemOptions, ScenarioChoice } from './api/problem/parts.js';
+export type { PenaltyOptions } from './api/problem/penalty.js';
 export { type DataProblemOptions, Problem } from './api/problem/problem.js';
+export type { RowOptions } from './api/problem/rows.js';
 export type { FunctionOptions, Loss } from './api/problem/userFunction.js';
 export { type Oracles, oracles, type ProblemDescription } from './api/problems.js';
 export { type ProveOptions, type ProveResult, prove } from './api/prove.js';
 export { type Replay, type ReplayOptions, replay } from './api/replay.js';
 export type { CurvePoint, CurveSummary, ResultRow, ResultTable } from './api/resultTable.js';
-export type { RunOptions, Theorems } from './api/runMethods.js';
+export type { RunLength, RunOptions } from './api/runMethods.js';
 export { type Scan, type ScanAxis, type ScanOptions, scan } from './api/scan.js';
 export {
   type LoggedSchedule,

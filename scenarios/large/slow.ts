@@ -9,8 +9,8 @@ import type { Facts } from '../../src/problems/facts.js';
 import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
 import { piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
 import { separable } from '../../src/problems/functions/ridges.js';
+import { WHOLE_SPACE } from '../../src/problems/functions/sets.js';
 import { generatedAs, integer, record } from '../../src/problems/generators.js';
-import type { Proximal } from '../../src/problems/problem.js';
 import { scenario } from '../../src/problems/scenario.js';
 import { quadratic } from '../strongly-convex/quadratic.js';
 import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
@@ -23,14 +23,6 @@ const count = generatedAs(integer(1, 4), integer(1, 100_000));
  */
 const COMMON = { scale: factor, D: magnitude, d: count, startRatio: factor };
 const COMMON_SCALING = { scale: 'magnitude', D: 'distance', d: 'dimension', startRatio: [-2, 2] } as const;
-
-/** An unconstrained problem is also a constrained and a composite one. */
-export const WHOLE_SPACE: Proximal = {
-  value: (A) => A.of(0),
-  prox(_A, x, _step, out) {
-    for (let i = 0; i < x.length; i++) out[i] = x[i];
-  },
-};
 
 const curvatureFacts = ({ scale, kappa }: { scale: number; kappa: number }, suffix = ''): Facts => ({
   [`strongly-convex${suffix}`]: [roundedDown(scale / kappa)],

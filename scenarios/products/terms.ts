@@ -2,10 +2,9 @@
 import { roundedUp } from '../../src/numerics/gram.js';
 import type { Facts } from '../../src/problems/facts.js';
 import { l1Norm } from '../../src/problems/functions/l1Norm.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
+import { boxSet, WHOLE_SPACE } from '../../src/problems/functions/sets.js';
 import type { Proximal } from '../../src/problems/problem.js';
 import { initialPoint } from '../large/sizes.js';
-import { WHOLE_SPACE } from '../large/slow.js';
 import { type Instance, type Row, unitLength } from './fields.js';
 
 export interface PlacedTerm {

@@ -1,4 +1,4 @@
-/** Reads the user's data and a loss into a certified problem, for `analyze` and for the option `data` of other use cases. */
+/** Reads the user's data and a loss into a certified problem, for `analyze` and for `Problem.fromData`. */
 
 import { formatValue, InstanceError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
@@ -6,19 +6,10 @@ import { type CertifiedModel, certifyModel } from '../diagnostics/data/constants
 import { type CsvOptions, parseCsv } from '../diagnostics/data/csv.js';
 import { type DataArrays, type Dataset, datasetFromArrays } from '../diagnostics/data/dataset.js';
 import { isLibsvm, parseLibsvm } from '../diagnostics/data/libsvm.js';
-import { buildModel, LOSS_NAMES, type ModelOptions } from '../diagnostics/data/model.js';
-import {
-  acceptsData,
-  type DataScenarios,
-  dataScenarios,
-  instanceFor,
-  unmetAssumptions,
-} from '../diagnostics/data/scenarios.js';
-import type { ComposedInstance } from '../simulation/experiment.js';
+import { buildModel, type LinearModel, LOSS_NAMES, type ModelOptions } from '../diagnostics/data/model.js';
+import { type DataScenarios, dataScenarios } from '../diagnostics/data/scenarios.js';
 import type { Library } from '../simulation/registry.js';
 import { type Control, reporter } from './control.js';
-import type { LoadedTheorem } from './handbook.js';
-import { validateOptions } from './optionFields.js';
 
 /** The text of a CSV or LIBSVM file, or a matrix with labels. The name appears in messages. */
 export type DataInput = { readonly name?: string } & ({ readonly text: string } | DataArrays);
@@ -26,7 +17,7 @@ export type DataInput = { readonly name?: string } & ({ readonly text: string } 
 export interface DataOptions extends ModelOptions, CsvOptions {}
 
 /** The data together with its loss. */
-export interface DataProblem extends DataOptions {
+export interface DataWithLoss extends DataOptions {
   readonly input: DataInput;
 }
 
@@ -48,7 +39,11 @@ export interface LoadedData {
 }
 
 /** @throws {@link InstanceError} if the data is malformed or too large, or an option does not apply to it. */
-export function loadData(input: DataInput, options: DataOptions, base: Library, control?: Control): LoadedData {
+export function readModel(
+  input: DataInput,
+  options: DataOptions,
+  report: (message: string) => void,
+): { model: LinearModel; labels: Dataset['labels'] } {
   if (options.loss === undefined)
     throw new InstanceError({
       where: '--loss',
@@ -57,23 +52,20 @@ export function loadData(input: DataInput, options: DataOptions, base: Library, 
     });
   if (options.huberThreshold !== undefined && options.loss !== 'huber')
     throw new InstanceError({ where: '--huber-threshold', problem: 'this option requires --loss huber' });
+  const dataset = readDataset(input, options, report);
+  return { model: buildModel(dataset, options), labels: dataset.labels };
+}
+
+/** @throws {@link InstanceError} as {@link readModel} does. */
+export function loadData(input: DataInput, options: DataOptions, base: Library, control?: Control): LoadedData {
   const report = reporter(control);
-  const certified = certifyModel(buildModel(readDataset(input, options, report), options), report);
+  const certified = certifyModel(readModel(input, options, report).model, report);
   const data = dataScenarios(certified);
   return {
     certified,
     data,
     library: { ...base, scenarios: Object.assign(extensionOf(base.scenarios), data.scenarios) },
   };
-}
-
-/** Like {@link loadData}, for the option `data` of a use case. */
-export function loadProblem(problem: DataProblem, base: Library, control?: Control): LoadedData {
-  if (typeof problem !== 'object')
-    throw new InstanceError({ where: 'data', expected: '{ input, loss, ... }', received: formatValue(problem) });
-  const { input, ...options } = problem;
-  validateOptions(options, DATA_OPTIONS);
-  return loadData(input, options, base, control);
 }
 
 function readDataset(input: DataInput, options: DataOptions, report: (message: string) => void): Dataset {
@@ -105,35 +97,4 @@ function rejectCsvOptions(name: string, options: CsvOptions): void {
   for (const [option, flag] of Object.entries(CSV_FLAGS))
     if (options[option as keyof CsvOptions])
       throw new InstanceError({ where: flag, problem: `this option is for CSV files, and ${name} is not one` });
-}
-
-/**
- * Prepares a theorem to run on the user's data. Stochastic gradients then come from sampled rows.
- *
- * @returns The theorem in a library that has the data as scenarios, and the option `instance` that selects them.
- * @throws {@link InstanceError} if the data is invalid, or an assumption of the theorem is not certified for it.
- */
-export function theoremOnData(
-  loaded: LoadedTheorem,
-  problem: DataProblem,
-  { ignoreAssumptions = false }: { readonly ignoreAssumptions?: boolean } = {},
-  control?: Control,
-): { loaded: LoadedTheorem; instance: ComposedInstance } {
-  const { id, theorem } = loaded;
-  const advice = 'With --all, `boundlab analyze` lists the theorems that apply.';
-  if (!acceptsData(theorem))
-    throw new InstanceError({
-      where: '--data',
-      problem: `${id} is not about a method on an arbitrary objective`,
-      advice,
-    });
-  const { certified, data, library } = loadProblem(problem, loaded.library, control);
-  const unmet = unmetAssumptions(theorem, library, data);
-  if (unmet.length > 0 && !ignoreAssumptions)
-    throw new InstanceError({
-      where: '--data',
-      problem: `${id} assumes ${unmet.join(', ')}, which is not certified for the ${data.instance.objective.scenario}`,
-      advice: certified.constants.mu > 0 ? advice : `--ridge makes the loss strongly convex. ${advice}`,
-    });
-  return { loaded: { ...loaded, library }, instance: instanceFor(theorem, library, data) };
 }

@@ -6,15 +6,12 @@
  */
 
 import { DefinitionError, FormulaError, MissingOracleError } from '../common/errors.js';
-import { type CertifiedModel, withConditionNumber } from '../diagnostics/data/constants.js';
-import { dataScenarios } from '../diagnostics/data/scenarios.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
 import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
-import { at } from '../problems/scenario.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
 import { type ControlResult, runAblation, runControls } from '../reproduce/controls.js';
-import { dataProblem, type ModelName, population } from '../reproduce/dataProblem.js';
+import { type ModelName, population } from '../reproduce/dataProblem.js';
 import {
   countDemos,
   DEFAULT_RUNS,
@@ -27,7 +24,7 @@ import {
 } from '../reproduce/definition.js';
 import { exponentOf, meanInterval } from '../reproduce/fit.js';
 import { observeCurves } from '../reproduce/observation.js';
-import { assumesMinimizer, isStochastic, moveToData, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
+import { assumesMinimizer, isStochastic, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
 import { planDemo, rateClaims } from '../reproduce/plan.js';
 import {
   approachesBound,
@@ -39,7 +36,7 @@ import {
   testBound,
 } from '../reproduce/rules.js';
 import { compareWithBound, runUntilDecided, testSeparation } from '../reproduce/separation.js';
-import { describeNoise, describeSetting, parameterValues } from '../reproduce/setting.js';
+import { describeNoise, describeSetting, parameterValues, shortValue } from '../reproduce/setting.js';
 import { leftSideTitle } from '../reproduce/sharedMeasure.js';
 import { refineIfAffordable, Sweep } from '../reproduce/sweep.js';
 import { claimStatement } from '../simulation/describe.js';
@@ -48,16 +45,20 @@ import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { Counterexample } from '../testing/verdict.js';
 import type { AxisScale, DemoSpec } from '../theorem/demoSpec.js';
 import { type Control, reporter } from './control.js';
-import { type DataProblem, loadProblem } from './data.js';
+import type { DataWithLoss } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 import { findObjection, type Objection } from './objection.js';
+import type { Problem } from './problem/problem.js';
+import { problemOfFile, problemOfImages, scenariosOf } from './problem/realData.js';
+import type { RateStatus } from './resultTable.js';
+import { FITTED_LENGTHS, sweepOn } from './sweepOn.js';
 
 /** The number of results that `reproduce` has for a theorem: one for each declared demonstration, or a planned one. */
 export const countRates = (theorem: Theorem): number => countDemos(theorem) || Math.min(1, rateClaims(theorem).length);
 
 /** The options of {@link reproduce}. */
-export interface ReproduceOptions extends UserDefinitions {
+export interface DemoOptions extends UserDefinitions {
   /** Selects one of the theorem's demonstrations. Default 0. */
   readonly demoIndex?: number;
   /** The seed of the noise. The problem does not depend on it. Default 1. */
@@ -65,7 +66,7 @@ export interface ReproduceOptions extends UserDefinitions {
   /** The number of independent runs at each point, if the method is random. Default: as declared, or 4, and 16 if the slope is then too uncertain. */
   readonly runs?: number;
   /** Trains on 'fashion-mnist' instead, or a linear model on the user's data. The exponent is then reported, but not tested. */
-  readonly data?: string | DataProblem;
+  readonly data?: string | DataWithLoss;
   /** With 'fashion-mnist': multinomial logistic regression, or a network of about 10,000 weights. Default 'logistic'. */
   readonly model?: ModelName;
 }
@@ -83,7 +84,7 @@ export interface Reproduction {
    * `separated` means that the method satisfies the bound and its ablation does not. Only `bound exceeded` (on this problem)
    * and `violated` (in the quick check) are evidence against the theorem. On real data the slope is `measured`, but not tested.
    */
-  readonly status: 'separated' | 'same rate' | 'faster' | 'bound exceeded' | 'violated' | 'inconclusive' | 'measured';
+  readonly status: RateStatus;
   /** Why the result is inconclusive, where the bound is exceeded, or where the ablation ends. */
   readonly reason?: string;
   /** For `violated`: the counterexample of the quick check. */
@@ -140,7 +141,7 @@ export interface Reproduction {
   readonly data?: {
     readonly name: string;
     /** For the user's data: the loss. */
-    readonly model: ModelName | DataProblem['loss'];
+    readonly model: ModelName | DataWithLoss['loss'];
     /** Whether f* is certified. Otherwise the lower bound 0 takes its role. */
     readonly hasMinimizer?: boolean;
     /** Estimated constants are not bounds, so the theorem need not hold with them. With `unknown` ones there is no bound. */
@@ -160,7 +161,7 @@ export interface Reproduction {
  * @returns The status `inconclusive` with a reason if no problem or sweep fits.
  * @throws {@link DefinitionError} if the theorem states no rate, or a declared demonstration is outside its hypotheses.
  */
-export function reproduce(theorem: TheoremInput, options: ReproduceOptions = {}, control?: Control): Reproduction {
+export function reproduce(theorem: TheoremInput, options: DemoOptions = {}, control?: Control): Reproduction {
   const loaded = resolveTheorem(theorem, options, ['demoIndex', 'seed', 'runs', 'data', 'model']);
   const { demoIndex = 0 } = options;
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
@@ -207,7 +208,7 @@ function measureFirst(
   underTest: TheoremUnderTest,
   claims: readonly Claim[],
   declared: Demo | undefined,
-  options: ReproduceOptions,
+  options: DemoOptions,
   control?: Control,
 ): Reproduction {
   const { id, theorem } = underTest;
@@ -240,7 +241,7 @@ const NOT_MEASURED: Measurement = {
   ...{ points: [], initial: null, vacuous: false, controls: [], setting: [], problem: [], constants: {}, runs: 0 },
 };
 
-function expectOwnProblem({ where }: Demo, { data, model }: ReproduceOptions): void {
+function expectOwnProblem({ where }: Demo, { data, model }: DemoOptions): void {
   if (data === undefined && model === undefined) return;
   throw new DefinitionError({
     where,
@@ -254,7 +255,7 @@ function expectSeveralRuns(runs: number | undefined): void {
   throw new DefinitionError({ where: 'runs', problem: 'an interval needs at least 2 runs', advice: 'Use 4 or more.' });
 }
 
-function observe(demo: Demo, options: ReproduceOptions, control?: Control): Measurement {
+function observe(demo: Demo, options: DemoOptions, control?: Control): Measurement {
   expectOwnProblem(demo, options);
   const { seed = 1, runs = demo.spec.runs ?? DEFAULT_RUNS } = options;
   const report = fractionReporter(control);
@@ -285,7 +286,7 @@ function observe(demo: Demo, options: ReproduceOptions, control?: Control): Meas
 }
 
 /** Tests the bound on the method, and on the ablation that the demonstration names. */
-function separate(demo: Demo, options: ReproduceOptions, control?: Control): Measurement {
+function separate(demo: Demo, options: DemoOptions, control?: Control): Measurement {
   expectOwnProblem(demo, options);
   const { seed = 1, runs = demo.spec.runs ?? DEFAULT_RUNS } = options;
   expectSeveralRuns(runs);
@@ -310,9 +311,9 @@ function fractionReporter(control?: Control): (message: string, fraction: number
   return (message, fraction) => report(message, undefined, fraction);
 }
 
-function demonstrate(given: Demo, options: ReproduceOptions, control?: Control): Measurement {
-  const report = reporter(control);
-  const { demo, data } = chooseProblem(given, options, report);
+function demonstrate(given: Demo, options: DemoOptions, control?: Control): Measurement {
+  const { demo, data, on } = chooseProblem(given, options, control);
+  if (on) return measureOn(on, demo, data!, options, control);
   const runs = options.runs ?? (data && !demo.spec.experiment ? 1 : demo.spec.runs);
   if (!data) expectSeveralRuns(runs);
   const progress = fractionReporter(control);
@@ -406,11 +407,12 @@ function loadData(name: string): LabeledData {
   });
 }
 
+/** @returns With `on`, the problem on which the horizon is to be swept. */
 function chooseProblem(
   demo: Demo,
-  { data: name = demo.spec.model && 'fashion-mnist', model: chosen }: ReproduceOptions,
-  report: (message: string) => void,
-): { demo: Demo; data?: Reproduction['data'] } {
+  { data: name = demo.spec.model && 'fashion-mnist', model: chosen }: DemoOptions,
+  control?: Control,
+): { demo: Demo; data?: Reproduction['data']; on?: Problem } {
   if (typeof name !== 'string' && chosen !== undefined)
     throw new DefinitionError({
       where: 'model',
@@ -418,7 +420,7 @@ function chooseProblem(
       advice: 'Use --model with --data fashion-mnist.',
     });
   if (name === undefined) return { demo };
-  if (typeof name !== 'string') return onUserData(demo, name, report);
+  if (typeof name !== 'string') return onUserData(demo, name, control);
   const model = chosen ?? demo.spec.model ?? 'logistic';
   if (demo.spec.experiment && demo.spec.model) {
     const constants = model === 'logistic' ? 'certified' : 'unknown';
@@ -427,53 +429,88 @@ function chooseProblem(
       data: { name, model, constants, approximate: false },
     };
   }
-  report('computing the constants of the model');
+  reporter(control)('computing the constants of the model');
   const hasMinimizer = assumesMinimizer(demo);
-  const problem = dataProblem(loadData(name), model, hasMinimizer);
-  const data = {
-    name,
-    model,
-    ...(hasMinimizer && { hasMinimizer }),
-    constants: problem.constants,
-    approximate: isStochastic(demo),
-  };
-  return { demo: moveToData(demo, problem), data };
-}
-
-function onUserData(
-  demo: Demo,
-  problem: DataProblem,
-  report: (message: string) => void,
-): { demo: Demo; data: Reproduction['data'] } {
-  const { certified } = loadProblem(problem, demo.underTest.library, { onProgress: ({ message }) => report(message) });
-  const { L, mu } = certified.constants;
-  const isLinear = demo.spec.stepsTo !== undefined;
+  const constants = model === 'logistic' ? 'certified' : 'estimated';
   return {
-    demo: isLinear
-      ? sweepRidge(demo, L / mu, (kappa) => asScenarios(withConditionNumber(certified, kappa, report)))
-      : moveToData(demo, asScenarios(certified)),
-    data: {
-      name: certified.model.name,
-      model: problem.loss,
-      hasMinimizer: isLinear || certified.minimizer.status === 'certified',
-      constants: 'certified',
-      approximate: !isLinear && isStochastic(demo),
-    },
+    demo,
+    data: { name, model, ...(hasMinimizer && { hasMinimizer }), constants, approximate: isStochastic(demo) },
+    on: problemOfImages(loadData(name), model, hasMinimizer),
   };
 }
 
-function asScenarios(certified: CertifiedModel) {
-  const { instance, scenarios } = dataScenarios(certified);
-  const [objective, noise] = [instance.objective, instance.noise].map((part) =>
-    at(scenarios[part.scenario], part.instance),
-  );
-  return { objective, noise, constants: 'certified' as const };
+/** A linear rate has no exponent in T, so its iterations are counted while a ridge term varies the condition number. */
+function onUserData(demo: Demo, file: DataWithLoss, control?: Control) {
+  const on = problemOfFile(file, control);
+  const isLinear = demo.spec.stepsTo !== undefined;
+  const hasMinimizer = isLinear || on.minimizer !== undefined;
+  const data = {
+    name: file.input.name ?? 'data',
+    model: file.loss,
+    hasMinimizer,
+    constants: 'certified',
+    approximate: false,
+  } as const;
+  if (!isLinear) return { demo, data, on };
+  const { L, mu = 0 } = on.constants;
+  const withKappa = (kappa: number): Problem => {
+    const ridge = (file.ridge ?? 0) + (L - kappa * mu) / (kappa - 1);
+    return L / mu <= kappa ? on : problemOfFile({ ...file, ridge }, control);
+  };
+  return {
+    demo: sweepRidge(demo, L / mu, (kappa) => scenariosOf(withKappa(kappa), `kappa = ${shortValue(kappa)}`)),
+    data,
+  };
 }
 
-/** Real data follow no power law. Their bound is tested only if the constants are certified and the values are exact. */
+/** The ranges of the horizon on real data. An iteration with the full gradient costs as much as hundreds with a mini-batch. */
+const HORIZONS = { exact: [1, 1000], stochastic: [20, 20_000] } as const;
+
+/** Measures the claim of a demonstration as the library's `reproduce` does with the option `on`. */
+function measureOn(
+  on: Problem,
+  demo: Demo,
+  data: NonNullable<Reproduction['data']>,
+  { seed = 1, runs = 1 }: DemoOptions,
+  control?: Control,
+): Measurement {
+  const subject = { ...demo.underTest, displayName: demo.underTest.id, isUserTheorem: false };
+  const sweep = { T: HORIZONS[isStochastic(demo) ? 'stochastic' : 'exact'] };
+  const { curves, rows, xLabel, yLabel, setting } = sweepOn(on, subject, { sweep, seed, runs }, control);
+  const [{ status, note, fitted, interval, boundSlope }] = curves;
+  const isExact = data.constants === 'certified' && !data.approximate;
+  const isExcess = isExact && (status === 'bound exceeded' || status === 'inconclusive');
+  const hasBound = rows.some(({ bound }) => bound !== null);
+  return {
+    ...NOT_MEASURED,
+    ...(isExcess ? { status, reason: note! } : { status: 'measured' }),
+    ...(!isExcess && note !== null && (hasBound ? { note } : { caveat: `no bound applies: ${note}` })),
+    variable: 'T',
+    measure: rows[0].measure,
+    xLabel,
+    yLabel,
+    fitted,
+    interval,
+    boundSlope,
+    fittedPoints: FITTED_LENGTHS,
+    points: rows.map(({ x, value, bound, low, high }) => ({
+      x,
+      measured: value,
+      bound,
+      ...(low !== null && { low, high: high! }),
+    })),
+    setting,
+    noise: rows[0].noise,
+    problem: [{ scenario: on.scenario, title: on.title, instance: on.instance }],
+    constants: Object.fromEntries(Object.entries(on.constants).filter(([name]) => demo.underTest.mentioned.has(name))),
+    runs: rows[0].runs,
+    data,
+  };
+}
+
+/** Real data follow no power law. Their bound is tested only if the constants are certified. */
 function classify(sweep: Sweep, fit: Fit, data: Reproduction['data']): Judgment | { status: 'measured' } {
-  const isExact = !data || (data.constants === 'certified' && !data.approximate);
-  const excess = isExact ? testBound(sweep, fit) : undefined;
+  const excess = !data || data.constants === 'certified' ? testBound(sweep, fit) : undefined;
   return excess ?? (data ? { status: 'measured' } : compareSlopes(sweep.demo, fit));
 }
 

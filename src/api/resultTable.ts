@@ -1,6 +1,17 @@
 /** The one table that `run` and `reproduce` return, and its construction from curves. */
 
-import type { Reproduction } from './reproduce.js';
+import { COSTS, type Cost } from '../reproduce/cost.js';
+import type { AxisScale } from '../theorem/demoSpec.js';
+
+/** The status of a measured rate. */
+export type RateStatus =
+  | 'separated'
+  | 'same rate'
+  | 'faster'
+  | 'bound exceeded'
+  | 'violated'
+  | 'inconclusive'
+  | 'measured';
 
 /** A point of a curve. A number that is missing or not finite is null. */
 export interface CurvePoint {
@@ -17,15 +28,24 @@ export interface CurvePoint {
 /** One row of the table. It has a further column for each parameter, which is null for a curve without it. */
 export interface ResultRow extends CurvePoint {
   readonly curve: string;
+  /** The id of the theorem, or the title of a method without one. */
   readonly theorem: string;
   readonly role: 'method' | 'control';
-  /** The meaning of `x`, such as 'k', 'T' or 'eta'. */
+  /** The meaning of `x`, such as 'k', 'passes', 'T' or 'eta'. */
   readonly variable: string;
   readonly measure: string;
   readonly problem: string;
   readonly noise: string;
   readonly runs: number;
   readonly seed: number;
+  /**
+   * On a given problem: the mean cost of the runs up to this point. A gradient is that of one example, and a pass is as
+   * many gradients as there are examples. Rounds of communication are null unless they are counted.
+   */
+  readonly iterations: number | null;
+  readonly gradients: number | null;
+  readonly passes: number | null;
+  readonly rounds: number | null;
   readonly [parameter: string]: string | number | null;
 }
 
@@ -36,7 +56,7 @@ export type CurveSummary = {
   /** A control is the same experiment without a part of the method. */
   readonly role: 'method' | 'control';
   /** Only 'bound exceeded' (on this problem) and 'violated' (in the quick check of `reproduce`) refute the theorem. */
-  readonly status: Reproduction['status'] | 'within bound' | 'no bound' | 'assumption contradicted';
+  readonly status: RateStatus | 'within bound' | 'no bound' | 'assumption contradicted' | 'diverged';
   /** The reason for the status, or a caveat. */
   readonly note: string | null;
   /** The claim that gives the bound. */
@@ -58,10 +78,12 @@ export interface ResultTable {
   readonly xLabel: string;
   readonly yLabel: string;
   /** Set if the experiment chooses the scales of its figure. */
-  readonly xScale?: Reproduction['xScale'];
-  readonly yScale?: Reproduction['yScale'];
+  readonly xScale?: AxisScale;
+  readonly yScale?: AxisScale;
   /** The problem, the noise and the parameters, in words. */
   readonly setting: readonly string[];
+  /** If it is set, the figure shows this one line in place of the setting and the notes of the curves. */
+  readonly caption?: string;
   /** The measure at the initial point, if a bound above it would guarantee no progress. */
   readonly initial?: number | null;
   readonly curves: readonly CurveSummary[];
@@ -73,6 +95,7 @@ export interface MeasuredCurve extends Partial<CurveSummary>, Pick<ResultRow, 'p
   readonly theorem: string;
   readonly points: readonly (Partial<CurvePoint> & {
     readonly x: number;
+    readonly cost?: Cost;
     readonly parameters?: Readonly<Record<string, number>>;
   })[];
 }
@@ -84,9 +107,23 @@ const finite = (value: number | null | undefined): number | null => (Number.isFi
 export function tabulate({ variable, measure, seed, ...heading }: Heading, all: readonly MeasuredCurve[]): ResultTable {
   const names = new Set(all.flatMap(({ points }) => points.flatMap(({ parameters = {} }) => Object.keys(parameters))));
   const rows = all.flatMap(({ name, theorem, role = 'method', problem, noise, runs, points }) =>
-    points.map(({ x, value, low, high, bound, parameters }): ResultRow => {
+    points.map(({ x, value, low, high, bound, cost, parameters }): ResultRow => {
       const numbers = { value: finite(value), low: finite(low), high: finite(high), bound: finite(bound) };
-      const row = { curve: name, theorem, role, variable, x, measure, ...numbers, problem, noise, runs, seed };
+      const costs = Object.fromEntries(COSTS.map((unit) => [unit, finite(cost?.[unit])]));
+      const row = {
+        curve: name,
+        theorem,
+        role,
+        variable,
+        x,
+        measure,
+        ...numbers,
+        problem,
+        noise,
+        runs,
+        seed,
+        ...costs,
+      };
       const columns = [...names].map((symbol) => [symbol in row ? `${symbol}_` : symbol, finite(parameters?.[symbol])]);
       return { ...row, ...Object.fromEntries(columns) };
     }),
@@ -106,59 +143,17 @@ export function tabulate({ variable, measure, seed, ...heading }: Heading, all: 
   return { schema: 'boundlab/results@1', ...heading, curves, rows };
 }
 
-/** The fields of a measured rate that its figure shows. */
-export type ReproductionPlot = Pick<
-  Reproduction,
-  | 'title'
-  | 'xLabel'
-  | 'yLabel'
-  | 'controls'
-  | 'setting'
-  | 'caveat'
-  | 'fitted'
-  | 'boundSlope'
-  | 'points'
-  | 'initial'
-  | 'vacuous'
-  | 'status'
-  | 'data'
->;
+/** These statuses need no remark in a figure. */
+const UNREMARKABLE: readonly CurveSummary['status'][] = ['within bound', 'measured'];
 
-/** Converts a measured rate with its controls. */
-export function rateTable(rate: ReproductionPlot & Partial<Reproduction>, name = 'measured'): ResultTable {
-  const { title, xLabel, yLabel, initial, data, variable = xLabel, seed = 1, runs = 1 } = rate;
-  const { status, claim, fitted, interval, boundSlope } = rate;
-  const common = {
-    theorem: rate.id ?? title,
-    problem: rate.problem?.[0]?.title ?? '',
-    noise: rate.noise ?? 'none',
-    runs,
-  };
-  const toPoints = (points: readonly { x: number; measured: number | null }[]) =>
-    points.map(({ measured, ...point }) => ({ ...point, value: measured }));
-  const notes = [rate.reason, rate.caveat, rate.vacuous && 'the bound is above the initial value'];
-  const note = notes.filter(Boolean).join('; ') || null;
-  const setting = [...rate.setting, ...(data ? [`Constants: ${data.constants}`] : [])];
-  const hasOwnScales = status === 'separated' || rate.xScale !== undefined || rate.yScale !== undefined;
-  const scales = hasOwnScales && { xScale: rate.xScale ?? 'log', yScale: rate.yScale ?? 'log' };
-  const heading = {
-    title,
-    xLabel,
-    yLabel,
-    ...scales,
-    setting,
-    initial,
-    variable,
-    measure: rate.measure ?? yLabel,
-    seed,
-  };
-  return tabulate(heading, [
-    { ...common, name, status, note, claim, fitted, interval, boundSlope, points: toPoints(rate.points) },
-    ...rate.controls.map((control) => ({
-      ...common,
-      ...control,
-      role: 'control' as const,
-      points: toPoints(control.points),
-    })),
-  ]);
+/** Returns the one line under the title of a figure: the statuses that a reader must not miss, and then some details. */
+export function captionOf(
+  curves: readonly Pick<MeasuredCurve, 'name' | 'status' | 'role'>[],
+  details: readonly string[],
+): string {
+  const methods = curves.filter(({ role }) => role !== 'control');
+  const remarks = methods.flatMap(({ name, status = 'measured' }) =>
+    UNREMARKABLE.includes(status) ? [] : `${methods.length > 1 ? `${name}: ` : ''}${status}`,
+  );
+  return [...remarks, ...details].join('; ');
 }

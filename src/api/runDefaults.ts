@@ -133,20 +133,6 @@ export function typicalRun(underTest: TheoremUnderTest, given: UserTestCase, see
   return { underTest, testCase: completeTestCase(underTest, point, seed) };
 }
 
-/** Runs on a given instance with parameters from the middle of their ranges, or with random ones if those are not admissible. */
-export function typicalRunOn(
-  underTest: TheoremUnderTest,
-  instance: ComposedInstance,
-  given: UserTestCase,
-  seed: number,
-): ChosenRun {
-  const defaults = { T: DEMO_STEPS, ...medianChoices(underTest) };
-  const fixed = withDefaults(underTest.theorem.parameters, parametersOf(underTest, given), defaults);
-  const parameters = chooseParameters(underTest, instance, MIDDLE, fixed);
-  const isAdmissible = parameters && ruledOut(underTest, { instance, parameters }) === undefined;
-  return { underTest, testCase: isAdmissible ? { instance, parameters } : completeTestCase(underTest, given, seed) };
-}
-
 function distinctObjectives(all: readonly ScenarioCombination[]): ScenarioCombination[] {
   const objectiveOf = ({ parts }: ScenarioCombination): string | undefined =>
     parts.find(([axis]) => axis === 'objective')?.[1];

@@ -2,7 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import type { Control } from '../api/control.js';
-import type { DataInput, DataOptions, DataProblem } from '../api/data.js';
+import type { DataInput, DataOptions, DataWithLoss } from '../api/data.js';
 import { stderr } from './streams.js';
 import { FileError, systemReason, UsageError } from './usage.js';
 
@@ -56,7 +56,7 @@ export function dataOptions({
 }
 
 /** Turns `--data FILE` and the flags of its loss into the option `data` of a use case. */
-export function dataProblem(flags: DataOptions & { readonly data?: string }): DataProblem | undefined {
+export function dataProblem(flags: DataOptions & { readonly data?: string }): DataWithLoss | undefined {
   const options = dataOptions(flags);
   if (flags.data !== undefined) return { input: readDataFile(flags.data), ...options };
   if (Object.values(options).every((value) => value === undefined)) return undefined;

@@ -17,9 +17,9 @@ import type { ProblemDescription } from '../api/problems.js';
 import type { ProveResult } from '../api/prove.js';
 import type { Reproduction } from '../api/reproduce.js';
 import type { ResultTable } from '../api/resultTable.js';
-import type { RunRow, RunTable } from '../api/run.js';
 import type { ScheduleResult } from '../api/schedule.js';
 import type { TheoremDescription } from '../api/show.js';
+import type { SimulationRow, SimulationTable } from '../api/simulateTestCase.js';
 import type { SurveyLine } from '../api/survey.js';
 import type { TestProblem } from '../api/testProblems.js';
 import type { TheoremJson } from '../api/theoremJson.js';
@@ -48,7 +48,7 @@ export type ShowJson = TheoremDescription;
 /** `check --evaluations --json` */
 export type SearchJson = SearchOutput;
 /** `run --json` */
-export type RunJson = Omit<RunTable, 'rows'> & { readonly rows: readonly WithNonFinite<RunRow>[] };
+export type RunJson = Omit<SimulationTable, 'rows'> & { readonly rows: readonly WithNonFinite<SimulationRow>[] };
 /** A line of `reproduce --json`. */
 export type ReproduceJson = Reproduction;
 /** A line of `survey --json`. */

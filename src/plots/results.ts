@@ -37,7 +37,7 @@ const FEW_POINTS = 15;
 const HEADROOM = 1e4;
 
 /**
- * Plots each curve of a result with its bound. The subtitle names the problem, the noise and the parameters.
+ * Plots each curve of a result with its bound. The subtitle is the caption of the result, or else its setting.
  *
  * @example
  * const on = Problem.fromScenario('large/spectral-quadratic');
@@ -68,13 +68,8 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   const [xRange, yRange] = [paddedRange(xs, view.logX, 0.03), paddedRange(ys, view.logY, 0.06)];
 
   const title = wrapped([table.title], (width - 36) / 8.8);
-  const bandNote = methods.flat().some((row) => reachesZero(row, view))
-    ? ['Where an interval includes 0, only its upper half is shaded.']
-    : [];
-  const subtitle = wrapped(
-    [...table.curves.flatMap((curve) => verdict(curve, methods.length)), ...table.setting, ...bandNote],
-    (width - 36) / 6.7,
-  );
+  const hasHalfBand = methods.flat().some((row) => reachesZero(row, view));
+  const subtitle = notesOf(table, hasHalfBand, Math.floor((width - 36) / 6.7));
   const top = 26 + 21 * title.length + 16.5 * subtitle.length;
   const layout = frame(
     theme,
@@ -94,6 +89,17 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
     },
   );
   return { data, layout: { ...layout, title: { ...layout.title, text: title.join('<br>') } } };
+}
+
+/** Returns the lines under the title. A caption keeps as many of its parts as fit into one line. */
+function notesOf({ caption, curves, setting }: ResultTable, hasHalfBand: boolean, columns: number): string[] {
+  const methods = curves.filter(({ role }) => role === 'method').length;
+  const band = hasHalfBand ? ['Where an interval includes 0, only its upper half is shaded.'] : [];
+  if (caption === undefined)
+    return wrapped([...curves.flatMap((curve) => verdict(curve, methods)), ...setting, ...band], columns);
+  const parts = [...caption.split('; '), ...(hasHalfBand ? ['only the upper half of some intervals is shaded'] : [])];
+  while (parts.length > 1 && parts.join('; ').length > columns) parts.pop();
+  return wrapped([parts.join('; ')], columns).slice(0, 1);
 }
 
 /** On a log axis, the lower half of such an interval would cover everything below the curve. */
@@ -139,7 +145,8 @@ function curveTraces(
     legendgroup: name,
     hovertemplate: '%{x:.4~g}: %{y:.4~g}',
   } as const;
-  const measured = { ...common, name: name + slopeText(curve.fitted), y: rows.map(({ value }) => drawable(value)) };
+  const remark = curve.status === 'diverged' ? ' (diverged)' : slopeText(curve.fitted);
+  const measured = { ...common, name: name + remark, y: rows.map(({ value }) => drawable(value)) };
   const label = rows.length > 0 ? measured.name : `${name} (no result)`;
   if (curve.role === 'control') return [{ ...measured, name: label, line: { color, width: 2, dash: 'dot' } }];
 
@@ -180,6 +187,9 @@ function curveTraces(
 
 type Rows = readonly ResultRow[];
 
+/** The variables whose points come from one run. */
+const ALONG_RUN = ['k', 'gradients', 'passes', 'rounds'];
+
 function chooseScales({ curves }: ResultTable, methods: readonly Rows[]): Scales {
   const rows = methods.flat();
   const sides = rows.flatMap(({ value, bound }) => [value ?? [], bound ?? []].flat());
@@ -188,13 +198,16 @@ function chooseScales({ curves }: ResultTable, methods: readonly Rows[]): Scales
   if (size === 0 || sides.some((side) => side < -1e-9 * size)) return 'linear';
   if (curves.some(({ fitted }) => fitted !== null)) return 'log-log';
   const isShort = new Set(rows.map(({ x }) => x)).size <= 3;
-  return isShort || (curves[0].variable === 'k' && methods.some(decaysGeometrically)) ? 'log-linear' : 'log-log';
+  return isShort || (ALONG_RUN.includes(curves[0].variable) && methods.some(decaysGeometrically))
+    ? 'log-linear'
+    : 'log-log';
 }
 
-/** Tests whether the logarithm of the bound is closer to linear in k than in log k. */
+/** Tests whether the logarithm of the bound, or of a curve without one, is closer to linear in k than in log k. */
 function decaysGeometrically(rows: Rows): boolean {
-  const points = rows.filter(({ x, bound }) => x > 0 && bound !== null && bound > 0);
-  const y = points.map(({ bound }) => Math.log(bound!));
+  const side = rows.some(({ bound }) => bound !== null) ? 'bound' : 'value';
+  const points = rows.filter((row) => row.x > 0 && row[side] !== null && row[side] > 0);
+  const y = points.map((row) => Math.log(row[side]!));
   const quality = (scale: (k: number) => number): number =>
     fitLine(
       points.map(({ x }) => scale(x)),

@@ -56,6 +56,8 @@ export interface ConcreteProblem extends BackEndProblem {
   readonly problem?: ProblemData;
   readonly noise?: Noise;
   readonly compressor?: Compressor;
+  /** Samples the gradient of a component from its own examples, if the noise can. */
+  readonly sampleComponent?: (i: number, x: Vector, out: Vector, stream: Stream) => void;
 }
 
 /** The problem for exact expectations, where a vector is an affine function of the noise. */

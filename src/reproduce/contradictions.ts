@@ -8,6 +8,16 @@ import { testAssumption } from '../simulation/validateScenario.js';
 import type { RunPlan } from './planRun.js';
 import type { SampledRuns } from './sampleRuns.js';
 
+/** The facts that the user does not declare. */
+const BY_CONSTRUCTION = [
+  'unbiased',
+  'uniform-sampling',
+  'finite-sum',
+  'constrained',
+  'bounded-set',
+  'linearly-minimizable',
+];
+
 /** Returns a description of each declared assumption that is false, by its name. Finding none is not a proof. */
 export function findContradictions(all: readonly SampledRuns[]): Map<string, string> {
   const found = new Map<string, string>();
@@ -18,9 +28,10 @@ export function findContradictions(all: readonly SampledRuns[]): Map<string, str
     const { objective, noise } = buildSetup(underTest, testCase.instance);
     const testPoints = runs.visited.filter((x) => x.every(Number.isFinite));
     const setup = { objective: { ...objective!, testPoints }, noise };
-    // Mini-batches are unbiased by construction, and the constants of added noise are certified.
-    const { unbiased: _, ...facts } = { ...objective!.facts, ...(runs === noisy && noise!.float64 && noise!.facts) };
+    // The constants of added noise are certified.
+    const facts = { ...objective!.facts, ...(runs === noisy && noise!.float64 && noise!.facts) };
     for (const [fact, values] of Object.entries(facts)) {
+      if (BY_CONSTRUCTION.includes(fact)) continue;
       const [property, target = ''] = fact.split('@');
       const assumption = underTest.library.assumptions[property];
       if (found.has(fact) || !testAssumption(assumption, setup, values, stream('declared', fact), target)) continue;

@@ -4,7 +4,6 @@
  */
 
 import { DefinitionError } from '../common/errors.js';
-import type { Scalar, Vector } from '../numerics/spaces/space.js';
 import type { ScenarioInstance } from '../problems/scenario.js';
 import {
   buildSetup,
@@ -13,18 +12,10 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from '../simulation/experiment.js';
-import type { Measure } from '../simulation/measure.js';
-import type { Oracle } from '../simulation/method.js';
 import { requirementsOf, satisfiesAll } from '../simulation/registry.js';
-import type { DataProblem } from './dataProblem.js';
-import { type Demo, isStepSize, logSpaced, sweepsIterations } from './definition.js';
+import type { DataParts } from './dataProblem.js';
+import { type Demo, isStepSize, logSpaced } from './definition.js';
 import { expectTuned, HORIZON } from './tuning.js';
-
-/** The ranges of the sweep. An iteration with the full gradient costs as much as hundreds with a minibatch. */
-const [FULL_GRADIENTS, MINIBATCHES] = [
-  [1, 1000],
-  [20, 20_000],
-] as const;
 
 /** Whether the method uses stochastic gradients. */
 export const isStochastic = ({ underTest, where }: Demo): boolean =>
@@ -46,35 +37,6 @@ export function moveToPopulation(demo: Demo, objective: ScenarioInstance): Demo 
 
 const ADVICE = 'Choose a theorem on smooth or convex functions, such as sgd/nonconvex-fixed-step.';
 
-/**
- * Returns a demonstration that sweeps the iterations on the given problem.
- *
- * @throws {@link DefinitionError} unless the original sweeps the iterations too, and the problem satisfies its
- * assumptions.
- */
-export function moveToData(demo: Demo, problem: DataProblem): Demo {
-  const { underTest, spec, swept, where } = demo;
-  const parts = partsFor(demo, problem);
-  if (!underTest.theorem.method || !sweepsIterations(demo))
-    throw new DefinitionError({
-      where,
-      problem: `on real data, ${swept} cannot be swept`,
-      advice: `${ADVICE} For one run on a data file, use \`boundlab run\` with --data.`,
-    });
-
-  const measures = isStochastic(demo)
-    ? underTest.theorem.measures.map(withSparseGradients)
-    : underTest.theorem.measures;
-  const moved = withScenarios({ ...underTest, theorem: { ...underTest.theorem, measures } }, parts);
-  const [first, last] = isStochastic(demo) ? MINIBATCHES : FULL_GRADIENTS;
-  const values = logSpaced(first, last, swept === 'k' ? 13 : 7);
-  return {
-    ...demo,
-    ...{ underTest: moved, spec: { yLabel: spec.yLabel }, values, fittedPoints: values.length, goal: undefined },
-    casesAt: (T) => [caseOn(demo, moved, T, parts)],
-  };
-}
-
 /** The range of condition numbers, and the accuracy, which is limited by the rounding error of the computed minimizer. */
 const LINEAR = { first: 10, last: 1e4, points: 7, stepsTo: 1e-6 };
 
@@ -85,7 +47,7 @@ const LINEAR = { first: 10, last: 1e4, points: 7, stepsTo: 1e-6 };
  * @param problemAt - Adds the ridge term that gives a smaller condition number.
  * @throws {@link DefinitionError} if the problem does not satisfy the assumptions, or its condition number is about 1.
  */
-export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number) => DataProblem): Demo {
+export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number) => DataParts): Demo {
   const { underTest, spec, where } = demo;
   if (kappa < 2)
     throw new DefinitionError({
@@ -116,7 +78,7 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
 }
 
 /** The objective, and the noise if the method needs it. */
-function partsFor(demo: Demo, problem: DataProblem): ScenarioInstance[] {
+function partsFor(demo: Demo, problem: DataParts): ScenarioInstance[] {
   const { underTest, where } = demo;
   const parts = isStochastic(demo) ? [problem.objective, problem.noise] : [problem.objective];
   const unmet = requirementsOf(underTest.library, underTest.theorem, where).flatMap(({ requirement: { fact } }) =>
@@ -147,7 +109,7 @@ function caseOn(
   [objective, noise]: readonly ScenarioInstance[],
 ): TestCase {
   const instance = composeInstance(moved.library, { objective, noise });
-  if (demo.goal) return expectTuned(moved, instance, sweepsIterations(demo) ? value : HORIZON, demo.goal).testCase;
+  if (demo.goal) return expectTuned(moved, instance, HORIZON, demo.goal).testCase;
   const [declared] = demo.casesAt(value);
   const smoothness = (of: TestCase['instance']): number => buildSetup(moved, of).objective!.facts.smooth?.[0] ?? 1;
   const scaled = Object.entries(declared.parameters).map(([name, x]) => [
@@ -157,51 +119,4 @@ function caseOn(
   const formulas = demo.declaredAt?.(value).formulas;
   const parameters = Object.fromEntries(scaled.filter(([name]) => !formulas?.[name]));
   return resolveDeclaredCase(moved, { objective, noise, parameters, formulas });
-}
-
-/** The factor by which k grows before the full gradient is evaluated again. */
-const REFRESH = 1.5;
-
-/**
- * Approximates a measure by evaluating the full gradient and loss at the iterate only for log-spaced k, and holding them in between.
- * An average over T iterations then costs about 20 passes over the data instead of T.
- */
-function withSparseGradients(measure: Measure): Measure {
-  const { title, symbol, dimension, latex } = measure;
-  const start: Measure['start'] = (view) => {
-    const { oracle, space } = view;
-    const lastGradient = space.zeros();
-    let [k, nextRefresh] = [0, 0];
-    let isBetweenReads = false;
-    let iterate: Vector | undefined;
-    const gradient: Oracle['gradient'] = (x, out) => {
-      if (x !== iterate) return oracle.gradient(x, out);
-      if (k >= nextRefresh) {
-        oracle.gradient(x, lastGradient);
-        nextRefresh = Math.max(k + 1, REFRESH * k);
-      }
-      space.copy(out, lastGradient);
-    };
-    let lastLoss: { value: Scalar; until: number } | undefined;
-    const value: Oracle['value'] = (x) => {
-      if (x !== iterate || !isBetweenReads) return oracle.value(x);
-      if (!lastLoss || k >= lastLoss.until) lastLoss = { value: oracle.value(x), until: Math.max(k + 1, REFRESH * k) };
-      return lastLoss.value;
-    };
-    const inner = measure.start({
-      ...view,
-      oracle: Object.assign(Object.create(oracle) as Oracle, { gradient, value }),
-    });
-    const observer = typeof inner === 'function' ? { read: inner } : inner;
-    return {
-      each(x, now) {
-        [iterate, k] = [x, now];
-        isBetweenReads = true;
-        observer.each?.(x, now);
-        isBetweenReads = false;
-      },
-      read: observer.read,
-    };
-  };
-  return { title, symbol, dimension, latex, start };
 }

@@ -1,11 +1,11 @@
-/** Plans the run of a theorem's method on a given problem: its parameters, and the claim that applies. */
+/** Plans the run of a method on a given problem: its parameters, and the claim of its theorem that applies. */
 
 import { InstanceError } from '../common/errors.js';
 import { formatValues } from '../common/layout.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import { AXES } from '../problems/assumption.js';
 import { definedParameters } from '../simulation/bindParameters.js';
-import { parameterText } from '../simulation/describe.js';
+import { parameterText, symbolText } from '../simulation/describe.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -13,8 +13,8 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from '../simulation/experiment.js';
-import { rulesBehind } from '../simulation/givenValues.js';
-import { hypothesesOf } from '../simulation/hypotheses.js';
+import { formulasOf, rulesBehind } from '../simulation/givenValues.js';
+import { hypothesesOf, hypothesisOf } from '../simulation/hypotheses.js';
 import { parameterFormula } from '../simulation/method.js';
 import { isForeign, requirementsOf } from '../simulation/registry.js';
 import type { Claim, Theorem } from '../simulation/theorem.js';
@@ -22,7 +22,7 @@ import { minimizeBound } from '../simulation/tuneBound.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import { NoExperiment, reduceToClaim } from './definition.js';
 import { rateClaims } from './plan.js';
-import { isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
+import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
 import { allConstants, fixedParameters, givenNumbers, tune } from './tuning.js';
 
 export interface RunPlan {
@@ -32,7 +32,17 @@ export interface RunPlan {
   readonly claim?: Claim;
   /** Why there is none. */
   readonly reason?: string;
+  /** Converts the bound of the claim to one on the gap, if the claim is about the distance. */
+  readonly toGap?: (bound: number) => number;
+  /** Whether a parameter was chosen for the horizon. */
+  readonly isTuned: boolean;
+  /** Whether the theorem assumes a network. */
+  readonly isGossip: boolean;
 }
+
+type Run = Omit<RunPlan, 'isTuned' | 'isGossip'>;
+
+type Values = Readonly<Record<string, number>>;
 
 /** The symbols on which the iterates of the method depend directly. */
 export const methodSymbols = ({ method, with: formulas }: Theorem): string[] =>
@@ -43,8 +53,8 @@ export const methodSymbols = ({ method, with: formulas }: Theorem): string[] =>
 /**
  * Tunes the free parameters for the first claim that applies, preferring the claims about the measure.
  *
- * @throws {@link InstanceError} if the problem lacks a part that the method needs, or if no claim applies and a
- *   parameter of the method has no value.
+ * @throws {@link InstanceError} if the problem lacks a part that the method needs, or if a parameter of the method
+ *   has no value and none can be chosen.
  */
 export function planRun(
   original: TheoremUnderTest,
@@ -53,30 +63,72 @@ export function planRun(
   shared: SharedMeasure,
 ): RunPlan {
   const { theorem } = original;
-  const instance = neededParts(original, problem);
+  const isMethodAlone = theorem.claims.length === 0;
+  const needed = neededParts(original, problem);
+  const instance = isMethodAlone ? problem : needed;
+  const run = isMethodAlone ? planMethod(original, instance, T) : planTheorem(original, instance, T, shared);
+  const isFree = (name: string): boolean =>
+    theorem.parameters[name]?.kind !== 'formula' && !(name in (theorem.fixedValues ?? {}));
+  const isTuned = original.mentioned.has('T') || Object.keys(run.underTest.theorem.parameters).some(isFree);
+  return { ...run, isTuned, isGossip: needed.network !== undefined };
+}
+
+function planTheorem(original: TheoremUnderTest, instance: ComposedInstance, T: number, shared: SharedMeasure): Run {
+  const { theorem } = original;
   const all = upperBounds(theorem);
-  const relevant = all.filter((claim) => isAbout(shared, theorem, claim));
+  const L = smoothnessOf(original, instance);
+  const converted = L === undefined ? [] : all.filter((claim) => distanceExponent(shared, theorem, claim));
+  const relevant = [...all.filter((claim) => isAbout(shared, theorem, claim)), ...converted];
   let reason: string | undefined;
   for (const claim of shared.claim ? relevant : new Set([...relevant, ...all])) {
     const underTest = reduceToClaim(original, claim);
     const testCase = tuneOrExplain(underTest, instance, T);
+    const exponent = distanceExponent(shared, theorem, claim);
     if (typeof testCase === 'string') reason ??= testCase;
     else if (!relevant.includes(claim))
       return { underTest, testCase, reason: reason ?? `the theorem bounds "${leftSideTitle(theorem, claim)}" instead` };
-    else if (theorem.claims.includes(claim)) return { underTest, testCase, claim };
-    else return { underTest, testCase, reason: 'the constant of the bound is unspecified' };
+    else if (!theorem.claims.includes(claim))
+      return { underTest, testCase, reason: 'the constant of the bound is unspecified' };
+    else return { underTest, testCase, claim, toGap: exponent ? (bound) => (L! / 2) * bound ** exponent : undefined };
   }
   return planWithoutClaim(original, instance, T, shared, reason ?? 'the theorem states no upper bound');
 }
 
-const ADVICE = {
+/** Returns an L with gap <= L/2*|x - x*|^2. With a penalty, the gradient need not vanish at x*, and there is none. */
+function smoothnessOf(underTest: TheoremUnderTest, instance: ComposedInstance): number | undefined {
+  const { smooth, minimizer } = factsOf(underTest.library, buildSetup(underTest, instance));
+  return minimizer && smooth?.[0];
+}
+
+/** A method without a theorem has formulas for all its parameters. */
+function planMethod(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Run {
+  const { theorem } = underTest;
+  const constants = { ...allConstants(underTest, instance, T), k: 0 };
+  const unset = [...new Set([...methodSymbols(theorem), ...Object.keys(theorem.parameters)])].filter(
+    (name) => !(name in constants),
+  );
+  if (unset.length === 0)
+    return {
+      underTest: { ...underTest, theorem: { ...theorem, parameters: {} } },
+      testCase: { instance, parameters: { T } },
+    };
+  const names = unset.map((name) => symbolText(theorem, name));
+  throw new InstanceError({
+    where: `method ${theorem.title}`,
+    problem: `${names.join(', ')} ${names.length > 1 ? 'have' : 'has'} no value`,
+    advice: `Give one with method(...).at({ ${names[0]}: ... }).`,
+  });
+}
+
+/** How a problem gets each part that a method may need. */
+export const PART_ADVICE = {
   noise: 'Create it with noise: { batch: 32 } or noise: { variance: 0.1 }.',
-  network: "Create it with network: { scenario: 'large/uniform-ring' }.",
+  network: "Create it with workers: 10 and network: 'ring'.",
   compressor: "Create it with compressor: { scenario: 'compressors/random-k', entries: 2 }.",
 };
 
 function neededParts({ id, theorem, library }: TheoremUnderTest, problem: ComposedInstance): ComposedInstance {
-  const where = `theorem ${id}`;
+  const where = `${theorem.claims.length > 0 ? 'theorem' : 'method'} ${id}`;
   const assumed = requirementsOf(library, theorem, where).map(({ assumption }) => assumption.axis);
   const axes = AXES.filter((axis) => axis === 'objective' || assumed.includes(axis));
   for (const axis of axes)
@@ -84,7 +136,7 @@ function neededParts({ id, theorem, library }: TheoremUnderTest, problem: Compos
       throw new InstanceError({
         where,
         problem: `the problem has no ${axis}, which the method needs`,
-        advice: ADVICE[axis],
+        advice: PART_ADVICE[axis],
       });
   return Object.fromEntries(axes.map((axis) => [axis, problem[axis]]));
 }
@@ -95,9 +147,9 @@ function tuneOrExplain(underTest: TheoremUnderTest, instance: ComposedInstance, 
   const facts = factsOf(library, buildSetup(underTest, instance));
   const assumed = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
   const unmet = assumed.filter((fact) => !facts[fact] || facts[fact].includes(Number.POSITIVE_INFINITY));
-  if (unmet.length > 0) return `the problem is not known to satisfy ${unmet.join(', ')}`;
   if (isForeign(library, library.scenarios[instance.objective!.scenario], assumed))
     return 'the theorem does not allow for the constraint or the penalty of the problem';
+  if (unmet.length > 0) return `the problem is not known to satisfy ${unmet.join(', ')}`;
   try {
     // A bound that depends on the run cannot be minimized beforehand.
     const tuned = tune(underTest, instance, T, dependsOnRun(underTest) ? { cost: () => 1 } : {});
@@ -120,19 +172,24 @@ function tuneOrExplain(underTest: TheoremUnderTest, instance: ComposedInstance, 
 
 const dependsOnRun = ({ theorem }: TheoremUnderTest): boolean => !rateClaims(theorem).includes(theorem.claims[0]);
 
-/** Keeps only the parameters that the run needs. The others may be undefined outside the hypotheses. */
+/**
+ * Keeps only the parameters that the run needs, since the others may be undefined outside the hypotheses. Those without
+ * a given value get a typical one from their ranges.
+ */
 function planWithoutClaim(
   original: TheoremUnderTest,
   instance: ComposedInstance,
   T: number,
   { claim }: SharedMeasure,
   reason: string,
-): RunPlan {
+): Run {
   const { id, theorem } = original;
   const given = givenNumbers(original, instance, T);
   const needed = claim ? Object.keys(theorem.parameters) : [...methodSymbols(theorem), ...Object.keys(given)];
   const parameters = rulesBehind(theorem.parameters, needed, given);
-  const available = new Set(Object.keys({ ...allConstants(original, instance, T), ...given, k: 0 }));
+  const constants = allConstants(original, instance, T);
+  const values = { ...typicalValues(parameters, constants, given), ...given };
+  const available = new Set(Object.keys({ ...constants, ...values, k: 0 }));
   for (const [name, rule] of Object.entries(parameters))
     if (rule.kind === 'formula' && freeSymbols(rule.formula).every((symbol) => available.has(symbol)))
       available.add(name);
@@ -141,9 +198,18 @@ function planWithoutClaim(
     throw new InstanceError({
       where: `theorem ${id}`,
       problem: `no bound applies, so ${unset.join(', ')} cannot be chosen: ${reason}`,
-      advice: `To run the method without a bound, set ${unset.join(', ')} with at(...).`,
+      advice: `To run the method without a bound, set ${unset.join(', ')} with at(...), or with --set in the terminal.`,
     });
   const reduced = claim ? reduceToClaim(original, claim) : original;
   const underTest = { ...reduced, theorem: { ...reduced.theorem, parameters } };
-  return { underTest, testCase: { instance, parameters: { ...given, T } }, reason };
+  return { underTest, testCase: { instance, parameters: { ...values, T } }, reason };
+}
+
+/** Chooses the free parameters, unless a range or a definition needs a constant that the problem lacks. */
+function typicalValues(rules: Theorem['parameters'], constants: Values, given: Values): Values {
+  const open = Object.fromEntries(Object.entries(rules).filter(([name]) => !(name in given)));
+  const scope = { ...constants, ...given };
+  const formulas = Object.values(open).flatMap((rule) => [rule, hypothesisOf(rule)].flatMap(formulasOf));
+  const isKnown = formulas.flatMap((formula) => freeSymbols(formula)).every((name) => name in scope || name in open);
+  return (isKnown && minimizeBound(open, scope, () => 1, { staysTypical: true })?.free) || {};
 }

@@ -106,7 +106,7 @@ export function assumesGrowth({ id, theorem, library }: Assuming): boolean {
 }
 
 /** @throws {@link NoExperiment} if no scenario of variable size satisfies the assumptions. */
-export function chooseProblems(underTest: Assuming): Problems {
+export function chooseProblems(underTest: Assuming, { allowsL1 = true } = {}): Problems {
   const { id, theorem, library } = underTest;
   const required = requirementsOf(library, theorem, `theorem ${id}`);
   const factsOn = (axis: Axis): string[] =>
@@ -114,7 +114,9 @@ export function chooseProblems(underTest: Assuming): Problems {
   const assumed = impliedProperties(library, factsOn('objective'));
   const hasConditionNumber = assumesGrowth(underTest);
   // An l1 penalty would set the flat coordinates to 0, and hide the condition number.
-  const terms = assumed.has('composite') ? [...(hasConditionNumber ? [] : ['l1']), 'box', 'free'] : ['free', 'box'];
+  const terms = assumed.has('composite')
+    ? [...(hasConditionNumber || !allowsL1 ? [] : ['l1']), 'box', 'free']
+    : ['free', 'box'];
   const products = terms.flatMap((term) =>
     (assumed.has('finite-sum') ? PIECES_OF_SUMS : PIECES).flatMap((piece) =>
       FAMILIES.map((family) => `products/${piece}-${family}-${term}`),

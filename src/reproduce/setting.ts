@@ -15,11 +15,11 @@ import { arbitraryValues } from '../testing/arbitraryChoices.js';
 import { isStepSize } from './definition.js';
 import type { Sweep } from './sweep.js';
 
-/** Rounds to three digits, or to more where that would give 1, which is the excluded limit of many parameters. */
+/** Rounds to three digits, or to as many as six where that would give 1, which is the excluded limit of many parameters. */
 export function shortValue(value: number): string {
   if (Number.isInteger(value)) return formatNumber(value);
   let digits = 3;
-  while (Number(value.toPrecision(digits)) === 1) digits++;
+  while (digits < 6 && Number(value.toPrecision(digits)) === 1) digits++;
   return formatNumber(value, digits);
 }
 

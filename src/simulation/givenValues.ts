@@ -2,6 +2,7 @@
 
 import { InstanceError } from '../common/errors.js';
 import { evaluate, freeSymbols } from '../language/ir/formula.js';
+import type { Expr } from '../language/ir/nodes.js';
 import { bindParameters, definedParameters } from './bindParameters.js';
 import { hypothesisOf } from './hypotheses.js';
 import type { Theorem } from './theorem.js';
@@ -41,15 +42,17 @@ export function evaluateGiven(theorem: Theorem, given: GivenValues, constants: (
   return values;
 }
 
+/** Returns the definition of a parameter, or the ends of its range. */
+export const formulasOf = (rule: Rules[string]): Expr[] =>
+  rule.kind === 'formula' ? [rule.formula] : rule.kind === 'range' ? [rule.low, rule.high] : [];
+
 /** Returns the rules of the named parameters and of those that they depend on. A given value ends a chain. */
 export function rulesBehind(rules: Rules, names: readonly string[], given: Values = {}): Rules {
   const needed = new Set(names);
   for (const name of needed) {
     if (!Object.hasOwn(rules, name) || name in given) continue;
-    for (const rule of [rules[name], hypothesisOf(rules[name])]) {
-      const formulas = rule.kind === 'formula' ? [rule.formula] : rule.kind === 'range' ? [rule.low, rule.high] : [];
-      for (const symbol of formulas.flatMap((formula) => freeSymbols(formula))) needed.add(symbol);
-    }
+    const formulas = [rules[name], hypothesisOf(rules[name])].flatMap(formulasOf);
+    for (const symbol of formulas.flatMap((formula) => freeSymbols(formula))) needed.add(symbol);
   }
   return Object.fromEntries(Object.entries(rules).filter(([name]) => needed.has(name)));
 }

@@ -78,7 +78,7 @@ export interface TheoremJson extends Partial<ClaimJson> {
   readonly standardSymbols?: boolean;
 }
 
-const BUILTIN_METHODS = Object.fromEntries(
+export const BUILTIN_METHODS = Object.fromEntries(
   Object.entries(methods).filter(([, value]) => Object.hasOwn(value, 'init')),
 ) as Readonly<Record<string, Method>>;
 

@@ -1,7 +1,7 @@
 /** Tests that `run` and `replay` accept every instance that satisfies the hypotheses, also outside the test ranges. */
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../src/api/replay.js';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { InstanceError } from '../../src/common/errors.js';
 import { theorem } from '../../src/theorem/theorem.js';
 
@@ -16,7 +16,7 @@ describe('a theorem about data', () => {
   const instance = { m: 5, x: [-3, 3, 3, 3] };
 
   it('runs with lengths, integers and entries outside the test ranges', () => {
-    expect(run(norms, { instance }).rows[0].claims[0]).toMatchObject({ left: 12, right: 60 });
+    expect(simulateTestCase(norms, { instance }).rows[0].claims[0]).toMatchObject({ left: 12, right: 60 });
   });
 
   it('replays such an instance', () => {
@@ -29,7 +29,7 @@ describe('a theorem about data', () => {
     ['a fraction', { m: 4.5, x: [1] }],
     ['a vector', { m: 5, x: [0, 0, 0] }],
   ])('rejects %s that violates the hypotheses', (_, invalid) => {
-    expect(() => run(norms, { instance: invalid })).toThrow(InstanceError);
+    expect(() => simulateTestCase(norms, { instance: invalid })).toThrow(InstanceError);
   });
 });
 
@@ -42,14 +42,14 @@ describe('a theorem that defines its function', () => {
     testRanges: { p: '2..3', x0: '[1, 2]' },
     claim: 'gap <= Delta',
   });
-  const { scenario } = run(power, { steps: 1 });
+  const { scenario } = simulateTestCase(power, { steps: 1 });
 
   it('runs with an integer and an initial point outside the test ranges', () => {
-    const { rows } = run(power, { scenario, instance: { p: 8, x0: -8 }, steps: 1 });
+    const { rows } = simulateTestCase(power, { scenario, instance: { p: 8, x0: -8 }, steps: 1 });
     expect(rows.map(({ measured }) => measured.gap)).toEqual([4, 49 / 16]);
   });
 
   it('rejects an integer that violates the hypotheses', () => {
-    expect(() => run(power, { scenario, instance: { p: 1, x0: 1 }, steps: 1 })).toThrow(InstanceError);
+    expect(() => simulateTestCase(power, { scenario, instance: { p: 1, x0: 1 }, steps: 1 })).toThrow(InstanceError);
   });
 });

@@ -1,6 +1,7 @@
 /** Tests problems with their noise, and the comparison of methods on them. */
 import { describe, expect, it } from 'vitest';
 import { check, type Loss, Problem, type Results, reproduce, run, theorem } from '../../src/index.js';
+import { resultsFigure } from '../../src/plots/index.js';
 
 const gd = theorem('gd/convex-last-iterate-exact');
 const sgd = theorem('sgd/nonconvex-fixed-step');
@@ -197,21 +198,19 @@ describe('run', () => {
     const { curves, setting } = run({ GD: gd.at({ h: 1 }) }, noisy);
     expect(curves[0].note).toBe('the problem is not known to satisfy convex');
     expect(setting.join()).toContain('not used by GD');
-    expect(() => run(gd, noisy)).toThrow('eta cannot be chosen');
+    expect(statuses(run(gd, noisy))).toEqual(['no bound']);
   });
 
   it('counts the gradients of an inner loop', () => {
-    const { curves, figure } = run([gd, gd.withMethod(['y = x', '5 times: y = y - eta*∇f(y)', 'x+ = y'])], {
-      on: huber,
-      steps: 3,
-    });
-    expect(curves.map(({ note }) => note)).toEqual([null, expect.stringContaining('evaluates 5 gradients')]);
-    expect(figure.layout.title?.subtitle?.text).toContain('evaluates 5 gradients');
+    const inner = gd.withMethod(['y = x', '5 times: y = y - eta*∇f(y)', 'x+ = y']);
+    const results = run({ gd, inner }, { on: huber, steps: 3 });
+    expect(column(results, 'gradients', 'gd')).toEqual([0, 1, 2, 3]);
+    expect(column(results, 'gradients', 'inner')).toEqual([0, 5, 10, 15]);
   });
 
   it('counts a sample once if the rule uses it twice', () => {
     const on = Problem.fromData(features, labels, { loss: 'logistic', noise: { batch: 4 } });
-    expect(run('adam/nonconvex-epsilon', { on, steps: 20, runs: 2 }).curves[0].note).toBeNull();
+    expect(run('adam/nonconvex-epsilon', { on, steps: 20, runs: 2 }).rows.at(-1)?.gradients).toBe(80);
   });
 
   it('says that SVRG draws its own samples', () => {
@@ -225,15 +224,26 @@ describe('run', () => {
   });
 
   it('explains a curve that crosses its bound by rounding errors', () => {
-    const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 1 });
+    const { minimizer, constants } = Problem.fromData(features, labels, {
+      loss: 'logistic',
+      ridge: 1,
+      intercept: false,
+    });
+    const ridge: Loss = (w, rows) => {
+      const [value, gradient] = logistic(w, rows);
+      return [value + (w[0] ** 2 + w[1] ** 2) / 2, w.map((wj, j) => wj + gradient[j])];
+    };
+    const known = { assumes: ['smooth(L)', 'strongly-convex(mu)'], constants: { L: constants.L, mu: 1 } };
+    const on = Problem.fromFunction(ridge, { ...known, start: [0, 0], examples: 40, minimizer });
     const [curve] = run('gd/strongly-convex-distance', { on, steps: 100 }).curves;
     expect(curve.slack).toBeLessThan(1);
     expect(curve).toMatchObject({ status: 'within bound', note: expect.stringContaining('rounding errors') });
   });
 
   it('shades only the upper half of an interval that includes 0 on a log axis', () => {
-    const { rows, figure } = run({ SGD: sgd }, { ...noisy, runs: 2, measure: '|∇f(x)|^2' });
-    const wide = rows.find(({ low }) => low! < 0)!;
+    const results = run({ SGD: sgd }, { ...noisy, runs: 2, measure: '|∇f(x)|^2' });
+    const figure = resultsFigure(results, { width: 1400 });
+    const wide = results.rows.find(({ low }) => low! < 0)!;
     expect(figure.data[0]).toMatchObject({ name: 'SGD: low', y: expect.arrayContaining([wide.value]) });
     expect(figure.layout.title?.subtitle?.text).toContain('upper half');
   });
@@ -264,7 +274,7 @@ describe('reproduce', () => {
     const { rows, curves } = reproduce(sgd, { ...noisy, sweep: { eta: [1e-3, 1] } });
     expect(rows[0]).toEqual({ ...run(sgd.at({ eta: 1e-3 }), noisy).rows.at(-1), variable: 'eta', x: 1e-3 });
     expect(rows.at(-1)?.bound).toBeNull();
-    expect(curves[0].note).toContain('no bound at 1 of the points');
+    expect(curves[0].note).toContain('leave out 1 of the points');
   });
 
   it('fits the slopes only inside the hypotheses', () => {
@@ -281,7 +291,7 @@ describe('reproduce', () => {
   });
 
   it('rejects options that would have no effect', () => {
-    expect(() => reproduce(sgd, { steps: 10 })).toThrow('need a given problem');
+    expect(() => reproduce(sgd, { steps: 10 })).toThrow('needs a given problem');
     expect(() => reproduce(sgd, noisy)).toThrow('the horizon is swept');
     expect(() => reproduce(sgd.at({ eta: 1 }), { ...noisy, sweep: { eta: [1, 2] } })).toThrow('already has a value');
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { claimText } from '../../src/simulation/describe.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { everyNth } from '../support/nightly.js';
@@ -28,7 +28,7 @@ describe('series', () => {
 
   it('gives the numbers of run', () => {
     const { at, bound, measured, params } = series(FIXED);
-    const { rows, params: same } = run(FIXED, { tight: true });
+    const { rows, params: same } = simulateTestCase(FIXED, { tight: true });
     expect(params).toEqual(same);
     expect(at).toEqual(rows.map(({ at: { k } }) => k));
     expect(bound).toEqual(rows.map(({ claims }) => claims[0]?.right));

@@ -5,7 +5,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { describe, expect, it } from 'vitest';
-import type { RunTable } from '../../src/api/run.js';
+import type { SimulationTable } from '../../src/api/simulateTestCase.js';
 import { library } from '../support/library.js';
 import { boundlab, emptyFolder, jsonLines, MAIN } from './boundlab.js';
 
@@ -78,7 +78,7 @@ describe('boundlab run --parquet', () => {
       ['run', SGD, '--runs', '3', '--steps', '4', '--parquet', 'runs.parquet', '--json'],
       folder,
     );
-    const [table] = jsonLines<RunTable>(ended);
+    const [table] = jsonLines<SimulationTable>(ended);
     const bytes = readFileSync(join(folder, 'runs.parquet'));
     const file = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength) as ArrayBuffer;
     const rows = await parquetReadObjects({ file });

@@ -56,7 +56,7 @@ const measurements = {
 /** Requests to `serve` for the results that no command prints. */
 const SERVED: readonly (readonly [schema: string, method: string, params: object])[] = [
   ['bound', 'bound', { symbols: { L: 1, D: 1, h: 1, k: 1 } }],
-  ['results', 'run', { theorem: undefined, theorems: [{ theorem: GD, at: { h: [1] } }], on: problem, steps: 3 }],
+  ['results', 'run', { theorem: undefined, curves: [{ theorem: GD, at: { h: [1] } }], on: problem, steps: 3 }],
   ['problem', 'problem', { problem }],
   ['problem', 'testProblems', { count: 0, set: { h: 1 } }],
   ['iterate', 'checkIterate', { problem, k: 1, iterates: [[1]], set: { h: 1 } }],

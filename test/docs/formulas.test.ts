@@ -1,14 +1,15 @@
 /** Executes the tables of the reference of the formula language. The header of a table selects its test. */
 import { on } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { FormulaError } from '../../src/common/errors.js';
 import { theorem } from '../../src/theorem/theorem.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/formulas.md');
 
-const lastValue = (spec: object): number => run(theorem(spec as never), { tight: true }).rows.at(-1)!.claims[0]!.right;
+const lastValue = (spec: object): number =>
+  simulateTestCase(theorem(spec as never), { tight: true }).rows.at(-1)!.claims[0]!.right;
 
 /** Evaluates a formula with the vectors and the matrix of the page. */
 function onData(formula: string, where?: Record<string, string>): number {

@@ -10,9 +10,9 @@ import { check } from '../../src/api/check.js';
 import { library } from '../../src/api/handbook.js';
 import { Problem } from '../../src/api/problem/problem.js';
 import { replay } from '../../src/api/replay.js';
-import { run } from '../../src/api/run.js';
 import { runMethods } from '../../src/api/runMethods.js';
 import { scan } from '../../src/api/scan.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
 import { merge } from '../../src/cli/commands/merge.js';
 import { verify } from '../../src/cli/commands/verify.js';
@@ -124,7 +124,7 @@ const certificate = once(() => {
 });
 
 /** The theorem is also run, because many errors only show then. */
-const read = (text: never): unknown => run(theorem(text), { steps: 2 });
+const read = (text: never): unknown => simulateTestCase(theorem(text), { steps: 2 });
 
 export const inputPoints: readonly InputPoint[] = [
   { name: 'a theorem', valid: smooth, enter: read },
@@ -141,7 +141,7 @@ export const inputPoints: readonly InputPoint[] = [
       }),
     }),
     enter: (given: never) =>
-      run('gd/convex-last-iterate-exact', {
+      simulateTestCase('gd/convex-last-iterate-exact', {
         scenarios: { valley: scenario(given) },
         scenario: 'valley',
         instance: { L: 1, start: 1 },
@@ -172,7 +172,7 @@ export const inputPoints: readonly InputPoint[] = [
   {
     name: 'options of run',
     valid: () => ({ ...point(), steps: 3, seed: 1, runs: 2 }),
-    enter: (given: never) => run('gd/pl-linear', given),
+    enter: (given: never) => simulateTestCase('gd/pl-linear', given),
   },
   {
     name: 'options of replay',

@@ -1,7 +1,7 @@
 /** Constructs of the formula language with their standard values, and the eight contexts in which a formula can stand. */
 
 import { quadratic } from 'boundlab/scenarios';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { assumption } from '../../src/problems/assumption.js';
@@ -160,7 +160,7 @@ const claimOn = (construct: Construct, right = construct.text): string => `-|${i
 
 /** Returns the right side of the claim after some iterations. */
 function rightSide(spec: Partial<TestText>, iterations?: number): number {
-  const { rows } = run(theorem(spec as never), { tight: true });
+  const { rows } = simulateTestCase(theorem(spec as never), { tight: true });
   return rows.find(({ at }) => iterations === undefined || at.k === iterations)!.claims[0]!.right;
 }
 

@@ -3,7 +3,7 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { expect } from 'vitest';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
 
@@ -20,7 +20,7 @@ export const aboutData = (claim: string, where?: Fields): Theorem =>
   } as never);
 
 export const valueOnData = (formula: string, where?: Fields): number =>
-  run(aboutData('-|u| <= value', { ...where, value: formula }), { tight: true }).rows[0].claims[0]!.right;
+  simulateTestCase(aboutData('-|u| <= value', { ...where, value: formula }), { tight: true }).rows[0].claims[0]!.right;
 
 /** By default, the method halves x on f(x) = |x|^2/2 from (4.8, 6.4), so the norms of the iterates are 8, 4, 2 and 1. */
 export const aboutRun = (fields: Fields): Theorem =>
@@ -34,7 +34,7 @@ export const aboutRun = (fields: Fields): Theorem =>
 
 /** Returns the value of a formula after the last of three iterations. */
 export const valueOnRun = (formula: string, fields?: Fields): number =>
-  run(aboutRun({ claim: `${formula} <= 1`, ...fields }), { tight: true }).rows.at(-1)!.claims[0]!.left;
+  simulateTestCase(aboutRun({ claim: `${formula} <= 1`, ...fields }), { tight: true }).rows.at(-1)!.claims[0]!.left;
 
 /** Returns the lines after "Read as". */
 export const readingOf = (fields: Fields): readonly string[] => aboutRun({ examples: undefined, ...fields }).reading();

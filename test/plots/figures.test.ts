@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { tabulate } from '../../src/api/resultTable.js';
-import { run as runTestCase } from '../../src/api/run.js';
 import type { Scan } from '../../src/api/scan.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { Problem, run } from '../../src/index.js';
 import {
   type Figure,
@@ -105,7 +105,7 @@ describe('resultsFigure', () => {
 
   it('says where a test case breaks the bound', () => {
     const instance = { objective: { scenario: 'convex/huber', instance: { L: 1, kink: 4, start: 1 } } };
-    const { plots } = runTestCase(GD, { instance, set: { h: 2 }, steps: 3, ignoreAssumptions: true }, undefined, {
+    const { plots } = simulateTestCase(GD, { instance, set: { h: 2 }, steps: 3, ignoreAssumptions: true }, undefined, {
       plot: true,
     });
     expect(resultsFigure(plots![0]).layout.title?.subtitle?.text).toContain('the claim fails at k = 1');

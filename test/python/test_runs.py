@@ -7,11 +7,13 @@ from pathlib import Path
 
 import boundlab as bl
 import matplotlib.pyplot as plt
+import numpy as np
 import pytest
 
 ROOT = Path(__file__).parents[2]
 GUIDE = (ROOT / "docs/how-to/compare-methods.md").read_text("utf-8")
-IN_ENGINE = ["synthetic", "linear", "rate"]
+WITHOUT_THEOREM = ["plain", "batches"]
+IN_ENGINE = ["synthetic", "linear", "reduced", "lasso", "federated", "rate", *WITHOUT_THEOREM]
 WITH_OWN_LOSS = ["own", "mine", "swept"]
 
 
@@ -47,8 +49,9 @@ def test_a_loss_in_each_language_gives_the_same_rows_up_to_rounding(python, type
 
 
 def test_the_examples_have_their_bounds(python):
-    names = set(IN_ENGINE + WITH_OWN_LOSS) - {"rate"}
+    names = set(IN_ENGINE + WITH_OWN_LOSS) - {"rate", *WITHOUT_THEOREM}
     assert {curve.status for name in names for curve in python[name].curves} == {"within bound"}
+    assert [curve.status for curve in python["plain"].curves] == ["measured", "measured", "diverged"]
     assert python["rate"].curves[0].status == "same rate"
 
 
@@ -74,10 +77,51 @@ def test_results_on_the_same_axes_stay_distinct_and_in_view():
 
 
 def test_an_unknown_option_is_named_next_to_the_python_options():
-    with pytest.raises(bl.DefinitionError, match='"prox".*lower_bound'):
-        bl.Problem.from_function(lambda w: (w @ w, 2 * w), [1], prox=lambda w, step: w)
-    with pytest.raises(bl.DefinitionError, match='"l1".*huber_threshold'):
-        bl.Problem.from_data([[1], [2]], [0, 1], loss="squared", l1=1)
+    with pytest.raises(bl.DefinitionError, match='"heldOut".*lower_bound.*held_out'):
+        bl.Problem.from_function(lambda w: (w @ w, 2 * w), [1], heldOut=1)
+    with pytest.raises(bl.DefinitionError, match='"l1".*noise'):
+        bl.Problem.from_assumptions(["convex"], l1=1)
+
+
+def test_a_proximal_map_in_python_gives_the_curve_of_the_l1_penalty(python):
+    def shrink(x, step):
+        return np.sign(x) * np.maximum(0, np.abs(x) - step * 0.1)
+
+    X, y = python["X"][:, :3], python["y"]
+    own = bl.Problem.from_data(X, y, loss="squared", prox=shrink, penalty=lambda x: 0.1 * np.abs(x).sum())
+    builtin = bl.Problem.from_data(X, y, loss="squared", l1=0.1)
+    first, second = (bl.run("fista", on, 10).to_pandas()["value"].tolist() for on in (own, builtin))
+    assert first == pytest.approx(second, abs=1e-10)
+
+
+def test_the_optimum_of_a_function_is_computed_once():
+    calls = []
+
+    def loss(w):
+        calls.append(w)
+        return np.cosh(w - 1).sum(), np.sinh(w - 1)
+
+    p = bl.Problem.from_function(loss, [0, 2], assumes=["convex", "smooth(L)"], constants={"L": 2})
+    assert abs(p.minimum - 2) <= p.accuracy < 1e-10
+    calls.clear()
+    assert p.value([1, 1]) == 2
+    assert len(calls) < 5
+
+
+def test_an_optimizer_in_python_is_a_curve_with_a_cost(python):
+    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", held_out=0.2, noise={"batch": 5})
+    step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="1/L")
+    curves = {"code": step, "rule": bl.method("x+ = x - g(x)/L")}
+    rows = bl.run(curves, on, gradients=100, runs=2, measure="testLoss").to_pandas()
+    code, rule = (rows[rows["curve"] == name] for name in curves)
+    assert code["x"].tolist() == list(range(0, 101, 5))
+    assert code["value"].tolist() == pytest.approx(rule["value"].tolist(), rel=1e-12)
+
+
+def test_sweeps_an_option_by_its_python_name(python):
+    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", ridge=0.1, held_out=100)
+    rows = bl.reproduce("nesterov", on, sweep={"training_size": [10, 400]}, steps=5, measure="testGap").rows
+    assert [rows[0]["gradients"], rows[-1]["gradients"]] == [50, 2000]
 
 
 def test_reproduces_the_rate_of_a_new_theorem():

@@ -219,3 +219,20 @@ def test_rounding_at_a_kink_is_no_reason_to_refuse():
     data = (100 * inputs + 300, (inputs.sum(1) > 0).long())
     report = bl.diagnose(model, torch.nn.CrossEntropyLoss(), data, torch.optim.SGD(model.parameters(), 0.1))
     assert len(report.loss) == 401
+
+
+def test_run_on_a_model_has_the_losses_of_a_plain_training_loop():
+    torch.manual_seed(0)
+    inputs, targets = torch.randn(20, 3, dtype=torch.float64), torch.randint(2, (20,))
+    net = torch.nn.Sequential(torch.nn.Linear(3, 4), torch.nn.Tanh(), torch.nn.Linear(4, 2)).double()
+    loss = torch.nn.CrossEntropyLoss()
+    results = bl.run(bl.torch_optimizer(torch.optim.Adam, lr=0.1), bl.Problem.from_model(net, loss, inputs, targets), 9)
+
+    adam, plain = torch.optim.Adam(net.parameters(), lr=0.1), []
+    for _ in range(10):
+        adam.zero_grad()
+        value = loss(net(inputs), targets)
+        value.backward()
+        adam.step()
+        plain.append(value.item())
+    assert [row["value"] for row in results.rows] == pytest.approx(plain, rel=1e-10)

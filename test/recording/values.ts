@@ -1,7 +1,7 @@
 /** Evaluates both sides of a theorem's claims on fixed test cases, for the recording. */
 
 import { library } from '../../src/api/handbook.js';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
@@ -42,7 +42,7 @@ export function recordValues(id: string, recorded: readonly RecordedInput[] | un
 
 function evaluate(id: string, { instance, params }: RecordedInput): RecordedCase {
   // The test cases that a theorem names itself may lie outside the ranges that tests draw from.
-  const table = run(id, { instance, set: params, runs: RUNS, seed: 1, ignoreAssumptions: true });
+  const table = simulateTestCase(id, { instance, set: params, runs: RUNS, seed: 1, ignoreAssumptions: true });
   const claims = table.claims.map((_, claim): ClaimValues => {
     const applicable = table.rows.flatMap(({ claims }, row) => (claims[claim] ? [row] : []));
     const { length } = applicable;

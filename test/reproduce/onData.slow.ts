@@ -8,10 +8,7 @@ import { stream } from '../../src/numerics/random.js';
 import type { Noise, Problem } from '../../src/problems/problem.js';
 import { logisticRegression, tanhNetwork } from '../../src/reproduce/classifiers.js';
 import { dataProblem } from '../../src/reproduce/dataProblem.js';
-import { moveToData } from '../../src/reproduce/onData.js';
-import { planDemo } from '../../src/reproduce/plan.js';
 import { coordinateSigns, spectralDented } from '../../src/scenarios.js';
-import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { testAssumption } from '../../src/simulation/validateScenario.js';
 import { library } from '../support/library.js';
 import { measureRate } from './measureRate.js';
@@ -76,12 +73,6 @@ describe('logistic regression', () => {
     expect(variance).toBeLessThan(noise.facts['bounded-variance'][0]);
     // The squared norm of a sum of centered terms has the expectation draws*variance.
     expect(dot(sum, sum)).toBeLessThan(3 * draws * variance);
-  });
-
-  it('rejects a theorem whose assumptions are not certified', () => {
-    const id = 'gd/convex-last-iterate-exact';
-    const demo = planDemo(theoremUnderTest(id, library.theorems[id], library), library.theorems[id].claims[0]);
-    expect(() => moveToData(demo, problem)).toThrow(/not known to satisfy minimizer/);
   });
 
   it('has a minimizer with a ridge term, and stays convex and Lipschitz', () => {

@@ -1,7 +1,7 @@
 /** Tests that every use case treats the definition of a parameter as a hypothesis. */
 
 import { describe, expect, it } from 'vitest';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { InstanceError, UnsupportedError } from '../../src/common/errors.js';
 import { ask, bestRate, bound, replay, worstCase } from '../../src/index.js';
 import { evaluate } from '../../src/language/ir/formula.js';
@@ -50,7 +50,7 @@ describe('bindParameters', () => {
 describe.each(
   Object.entries<(id: string, set: Values) => unknown>({
     worstCase: (id, set) => worstCase(id, { steps, set: { L: 2, ...set }, valueOnly: true }).bound,
-    run: (id, set) => run(id, { instance, steps, set }).rows,
+    run: (id, set) => simulateTestCase(id, { instance, steps, set }).rows,
     series: (id, set) => series(id, { instance, horizon: steps, params: set }),
     replay: (id, set) => replay(id, { instance, steps, set }),
     bound: (id, set) => bound(id, { L: 2, D: 1, k: steps, ...set }),
@@ -73,11 +73,11 @@ describe.each(
 
 it('evaluates a formula with the constants of the problem', () => {
   const eta = '1/(5*L)';
-  expect(run(GD, { instance, steps, set: { eta } }).params.h).toBe(0.2);
+  expect(simulateTestCase(GD, { instance, steps, set: { eta } }).params.h).toBe(0.2);
   expect(worstCase(GD, { steps, set: { L: 2, eta }, valueOnly: true }).symbols.h).toBe(0.2);
   expect(bestRate('gd/strongly-convex-distance', { set: { L: 4, mu: 1, eta: '1/L' } }).rate).toBeCloseTo(0.5625, 5);
-  expect(() => run(GD, { instance, steps, set: { eta: '3/L' } })).toThrow('h = 3');
-  expect(() => run(GD, { instance, steps, set: { eta: 'h/L' } })).toThrow('h has no fixed value');
+  expect(() => simulateTestCase(GD, { instance, steps, set: { eta: '3/L' } })).toThrow('h = 3');
+  expect(() => simulateTestCase(GD, { instance, steps, set: { eta: 'h/L' } })).toThrow('h has no fixed value');
 });
 
 it('replaces the free parameter of a default test case', () => {

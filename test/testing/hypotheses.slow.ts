@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { ask } from '../../src/api/ask.js';
 import { check } from '../../src/api/check.js';
 import { prove } from '../../src/api/prove.js';
-import { run } from '../../src/api/run.js';
 import { show } from '../../src/api/show.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import type { Theorem } from '../../src/simulation/theorem.js';
@@ -118,7 +118,7 @@ describe('a theorem with an arbitrary sequence and a radius', () => {
 
   it('is reported in the symbols of its author', () => {
     const report = explainVerdict(check(defined, { quick: true })).split('Reproduce:')[0];
-    const { constants, claims } = run(defined);
+    const { constants, claims } = simulateTestCase(defined);
     const text = JSON.stringify([report, show(defined), constants, claims, worstCase(defined, { steps: 2 }).symbols]);
     expect(
       defined.proposals.families.flatMap(({ parameters }) => parameters).filter((name) => text.includes(name)),

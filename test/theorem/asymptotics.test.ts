@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isotropicQuadratic } from '../../scenarios/index.generated.js';
 import { check } from '../../src/api/check.js';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { on } from '../../src/simulation/caseSpec.js';
 import { theorem } from '../../src/theorem/theorem.js';
 import { expectClose } from '../support/expectClose.js';
@@ -26,7 +26,7 @@ describe('a claim about the long run', () => {
   });
 
   it('may use the rate, which is sqrt(beta) for complex eigenvalues', () => {
-    const { rows } = run(theorem({ ...isotropic, claim: 'rate = sqrt(beta)' }), {
+    const { rows } = simulateTestCase(theorem({ ...isotropic, claim: 'rate = sqrt(beta)' }), {
       instance: { objective: { scenario: 'distributed/isotropic-quadratic', instance: { curvature: 2, start: [1] } } },
       set: { beta: 0.25, q: 1 },
     });
@@ -48,7 +48,10 @@ describe('a claim about the long run', () => {
 describe('a rate', () => {
   const bowl = { objective: { scenario: 'distributed/isotropic-quadratic', instance: { curvature: 2, start: [1] } } };
   const rowOf = (text: object, params = {}) =>
-    run(theorem({ assumes: ['isotropic(h)'], claim: 'rate <= 1', ...text }), { instance: bowl, set: params }).rows[0];
+    simulateTestCase(theorem({ assumes: ['isotropic(h)'], claim: 'rate <= 1', ...text }), {
+      instance: bowl,
+      set: params,
+    }).rows[0];
 
   it('is distinguished from 1 up to rounding', () =>
     expectClose(rowOf({ method: 'x+ = x - 1e-12*∇f(x)/h' }).claims[0]!.left, 1 - 1e-12, { scale: 1 }));

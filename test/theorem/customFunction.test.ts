@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { formulaText } from '../../src/language/print/formula.js';
 import { on } from '../../src/simulation/caseSpec.js';
 import { parseDefinitions } from '../../src/theorem/complete/trees.js';
@@ -46,7 +46,7 @@ describe('a theorem about a user-defined function', () => {
   });
 
   it('can be run and replayed on a test case', () => {
-    const { rows } = run(theorem(parabola), {
+    const { rows } = simulateTestCase(theorem(parabola), {
       instance: { objective: { scenario: 'f(x) = h*x^2/2', instance: { h: 2, x0: 1 } } },
       set: { eta: 0.25, T: 2 },
     });
@@ -102,7 +102,7 @@ describe('a theorem about a user-defined function', () => {
         before: { claim: '|x|^2 <= |x-|^2' },
       },
     });
-    const { rows } = run(valley, {
+    const { rows } = simulateTestCase(valley, {
       instance: { objective: { scenario: 'f(x) = (x_1*x_2)^2/2', instance: { x0: [2, 1] } } },
       set: { T: 2 },
     });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../src/api/run.js';
+import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { theorem } from '../../src/theorem/theorem.js';
 
 const norms = {
@@ -15,7 +15,9 @@ describe('a theorem about data', () => {
       where: { p_ti: '1 if i = 1 or i = t else q_{t-1,i} + p_{t-1,i-1}', q_ti: 'p_ti' },
       claim: 'sum_{i=1}^n q_{n,i} = 2^(n - 1)',
     });
-    expect(run(pascal, { instance: { own: { n: 5 } } }).rows[0].claims).toMatchObject([{ left: 16, right: 16 }]);
+    expect(simulateTestCase(pascal, { instance: { own: { n: 5 } } }).rows[0].claims).toMatchObject([
+      { left: 16, right: 16 },
+    ]);
   });
 
   it('reads sums, rows of matrices, and definitions', () => {
@@ -28,7 +30,7 @@ describe('a theorem about data', () => {
         u: [3, -4],
       },
     };
-    const { rows } = run(
+    const { rows } = simulateTestCase(
       theorem({
         parameters: { n: '1..3', d: '1..3', z: '[-5, 5]^(n x d)', u: '[-5, 5]^d', c: '[0, 9]' },
         where: { p_i: '<z_i, u>', largest: 'max_i |p_i|' },

@@ -7,7 +7,7 @@ import { evidenceRows } from '../../src/format/evidence.js';
 import { on, Problem, run } from '../../src/index.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
 import { seededStreams } from '../../src/numerics/random.js';
-import { watchGradients } from '../../src/reproduce/probes.js';
+import { CostMeter } from '../../src/reproduce/cost.js';
 import { Members } from '../../src/simulation/dense/members.js';
 import { buildSetup, floatField, prepare, type TheoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
@@ -92,10 +92,10 @@ describe('a long run', () => {
 
 it('counts one gradient for each node, and none for the claim', () => {
   const claim = 'E[sum_{i=1}^{m} |∇f(x_{i,k})|^2] <= 1';
-  let count = 0;
+  const meter = new CostMeter({ examples: 1, samplesComponent: false, countsRounds: false }, true);
   const underTest = stated({ assumes: [...NOISY, 'doubly-stochastic'], method: GOSSIP, claim });
-  const { network } = leftSides(underTest, 10, (method) => watchGradients(method, () => count++));
-  expect(count).toBe(10 * network!.nodes);
+  const { network } = leftSides(underTest, 10, (method) => meter.watch(method));
+  expect(meter.read(10).gradients).toBe(10 * network!.nodes);
 });
 
 it('continues from the iterate of a control that stops', () => {

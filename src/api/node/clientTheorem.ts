@@ -3,6 +3,7 @@
 import { DefinitionError } from '../../common/errors.js';
 import { externalMethod } from '../../diagnostics/optimizers/externalMethod.js';
 import type { RunSegment } from '../../diagnostics/optimizers/program.js';
+import type { ConfiguredMethod, MethodText } from '../../simulation/method.js';
 import { specFromJson } from '../../theorem/json.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from '../handbook.js';
 import { withMethod } from '../theoremAt.js';
@@ -17,14 +18,22 @@ interface RemoteOptimizer {
   readonly follow: (segments: readonly RunSegment[]) => number[][][];
 }
 
+function remoteMethod(json: unknown): ConfiguredMethod | undefined {
+  const { name, settings, follow }: RemoteOptimizer = Object(json);
+  return typeof follow === 'function' ? externalMethod(name, settings, () => follow) : undefined;
+}
+
+/** @param json - The name of a built-in method, an update rule or its lines, or the client's optimizer. */
+export const resolveClientMethod = (json: TheoremJson['method']): MethodText =>
+  remoteMethod(json) ?? specFromJson({ method: json }).method!;
+
 /**
  * @param json - A handbook id, the source text of a theorem, or `{ original, method }` for a theorem with another method.
  * @throws {@link DefinitionError} if the id is unknown or the theorem is invalid.
  */
 export function resolveClientTheorem(json: string | TheoremJson, definitions: UserDefinitions = {}): LoadedTheorem {
   const { original, method, ...others } = Object(json);
-  const { name, settings, follow }: RemoteOptimizer = Object(method);
-  const remote = typeof follow === 'function' ? externalMethod(name, settings, () => follow) : undefined;
+  const remote = remoteMethod(method);
   if (original === undefined)
     return resolveJson(remote ? { ...(json as TheoremJson), method: undefined } : json, definitions, remote);
   const [extra] = Object.keys(others);

@@ -4,16 +4,26 @@ import { DefinitionError, InstanceError } from '../../common/errors.js';
 import { formatNumber } from '../../common/layout.js';
 import { extensionOf } from '../../common/lazy.js';
 import { checkFields } from '../../common/validateFields.js';
+import { plainKernels } from '../../numerics/kernels.js';
 import { hash } from '../../numerics/random.js';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
 import type { Axis } from '../../problems/assumption.js';
+import type { Facts } from '../../problems/facts.js';
+import { WHOLE_SPACE } from '../../problems/functions/sets.js';
 import { record, sample } from '../../problems/generators.js';
-import type { Noise, Problem } from '../../problems/problem.js';
+import type { Network, Noise, Objective, Problem } from '../../problems/problem.js';
 import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
 import type { Scenario } from '../../problems/scenario.js';
+import type { Prices } from '../../reproduce/cost.js';
 import { miniBatches } from '../../reproduce/miniBatches.js';
+import type { Accuracy } from '../../reproduce/optimum.js';
+import { shortValue } from '../../reproduce/setting.js';
 import type { ComposedInstance, NamedInstance } from '../../simulation/experiment.js';
+import type { Measure } from '../../simulation/measure.js';
 import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../simulation/registry.js';
 import { OPTION_FIELDS } from '../optionFields.js';
+import { buildNetwork, type Graph } from './graph.js';
+import type { Rows } from './rows.js';
 
 /** The name of a scenario, and values for some of its fields. */
 export interface ScenarioChoice {
@@ -28,8 +38,11 @@ export interface ProblemOptions {
    * to each coordinate, scaled so that E|g - ∇f|^2 has this value. Default: none.
    */
   readonly noise?: { readonly batch: number } | { readonly variance: number } | ScenarioChoice;
-  /** The mixing matrix of a decentralized method, such as `{ scenario: 'large/uniform-ring' }`. */
-  readonly network?: ScenarioChoice;
+  /**
+   * The graph of a decentralized method, with one node for each worker: 'ring', 'path', 'star', 'complete', an adjacency
+   * matrix, a symmetric doubly stochastic matrix, or a scenario. Edges without weights get Metropolis weights.
+   */
+  readonly network?: Graph | ScenarioChoice;
   /** For example `{ scenario: 'compressors/random-k', entries: 2 }`. */
   readonly compressor?: ScenarioChoice;
 }
@@ -38,14 +51,33 @@ export interface ProblemOptions {
 export interface ProblemParts {
   readonly library: Library;
   readonly instance: ComposedInstance;
-  /** The constants of a function are declared by the user. All others are certified. */
-  readonly source: 'scenario' | 'data' | 'function';
+  /** The constants of a function are declared by the user, and those of a pilot run are estimated. The others are certified. */
+  readonly source: 'scenario' | 'data' | 'function' | 'pilot run';
+  /** Set if the optimum was computed. */
+  readonly accuracy?: Accuracy;
+  /** The number of rows in a full gradient. Default: the number of components, or 1. */
+  readonly examples?: number;
+  /** The rows of each worker. */
+  readonly shards?: Rows['shards'];
+  /** The number of rows in a stochastic gradient, if it is a mini-batch. */
+  readonly batch?: number;
+  /** The rows, the penalty and so on, in a few words each. */
+  readonly details?: readonly string[];
+  /** The measures that only this problem has. */
+  readonly measures?: readonly Measure[];
+  /** Set if a stochastic method cannot afford a full gradient in every iteration for its measure. */
+  readonly isLarge?: boolean;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Adds a part that is already built, as a scenario with one instance. */
-export function withPart(parts: ProblemParts, axis: Axis, title: string, part: Problem | Noise): ProblemParts {
+export function withPart(
+  parts: ProblemParts,
+  axis: Axis,
+  title: string,
+  part: Problem | Noise | Network,
+): ProblemParts {
   const satisfies = Object.keys(part.facts);
   const scenario: Scenario = { axis, title, satisfies, needs: [], instance: record({}), build: () => part };
   const scenarios = Object.assign(extensionOf(parts.library.scenarios), { [title]: scenario });
@@ -116,10 +148,56 @@ export function withOptions(
   for (const axis of ['noise', 'network', 'compressor'] as const) {
     const choice = options[axis];
     if (choice === undefined) continue;
-    if (axis === 'noise' && !('scenario' in choice)) parts = withNoise(parts, host, choice, batchesOf);
-    else parts = withScenario(parts, host, axis, choice as ScenarioChoice);
+    if (axis === 'network') expectNodes(parts, host);
+    if (typeof choice === 'object' && 'scenario' in choice) parts = withScenario(parts, host, axis, choice);
+    else if (axis === 'noise') parts = withNoise(parts, host, choice as object, batchesOf);
+    else if (axis === 'network') parts = withGraph(parts, host, choice as Graph);
+    else throw new DefinitionError({ where: axis, problem: 'the field "scenario" is missing' });
   }
   return parts;
+}
+
+function expectNodes({ source, shards }: ProblemParts, { components }: Problem): void {
+  if (source === 'scenario' ? components : shards) return;
+  throw new InstanceError({
+    where: 'network',
+    problem: 'the problem has no workers, which are the nodes',
+    advice: source === 'scenario' ? "Choose a finite sum, such as 'large/split-quadratic'." : 'Add workers: 10.',
+  });
+}
+
+function withGraph(parts: ProblemParts, { components }: Problem, graph: Graph): ProblemParts {
+  const network = buildNetwork(graph, components!.length);
+  const title = `${typeof graph === 'string' ? graph : 'your'} graph, rho = ${shortValue(network.facts.mixing[0])}`;
+  return withPart(parts, 'network', title, network);
+}
+
+/** Returns the measures `trainingLoss`, `testLoss` and their difference `testGap`, or none if no row is held out. */
+export function heldOutMeasures(
+  { training, heldOut }: Rows,
+  lossOn: (rows: readonly number[]) => Objective,
+): Measure[] {
+  if (heldOut.length === 0) return [];
+  const difference = (
+    symbol: string,
+    title: string,
+    added: readonly number[],
+    subtracted?: readonly number[],
+  ): Measure => ({
+    symbol,
+    title,
+    dimension: 'F',
+    latex: `\\text{${title}}`,
+    start() {
+      const [first, second] = [added, subtracted].map((rows) => rows && lossOn(rows).float64(plainKernels));
+      return (x) => floatField.of(first!.value(floatsOf(x)) - (second?.value(floatsOf(x)) ?? 0));
+    },
+  });
+  return [
+    difference('trainingLoss', 'training loss', training),
+    difference('testLoss', 'test loss', heldOut),
+    difference('testGap', 'test minus training loss', heldOut, training),
+  ];
 }
 
 function withScenario(parts: ProblemParts, host: Problem, axis: Axis, { scenario: name, ...given }: ScenarioChoice) {
@@ -143,10 +221,10 @@ function withNoise(
   checkFields(choice, { batch: OPTION_FIELDS.batch, variance: OPTION_FIELDS.variance }, 'noise');
   if ((batch === undefined) === (variance === undefined))
     throw new DefinitionError({ where: 'noise', problem: 'exactly one of batch, variance and scenario is needed' });
-  if (batch !== undefined) return withPart(parts, 'noise', `mini-batches of ${batch}`, batchesOf(batch));
+  if (batch !== undefined) return withPart({ ...parts, batch }, 'noise', `mini-batches of ${batch}`, batchesOf(batch));
   const size = Math.sqrt(variance! / host.dim);
   const signs = parts.library.scenarios['large/coordinate-signs'].build({ size }, host) as Noise;
-  return withPart(parts, 'noise', `random signs with variance ${formatNumber(variance!)}`, signs);
+  return withPart(parts, 'noise', `random signs with variance ${formatNumber(variance!, 3)}`, signs);
 }
 
 /** The noise of sampling one component, with the constants that follow from those of the components. */
@@ -164,4 +242,33 @@ function oneComponent({ library }: ProblemParts, host: Problem): Noise {
     .map((scenario) => scenario.build({}, { ...host, facts }) as Noise);
   const merged = Object.assign({}, UNIFORM_SAMPLING.facts, ...models.map((noise) => noise.facts));
   return { ...UNIFORM_SAMPLING, facts: merged, constants: models[0]?.constants };
+}
+
+/** Gives a problem without a penalty the term h = 0, whose proximal step is the identity. */
+export function withZeroPenalty(parts: ProblemParts): ProblemParts {
+  const { scenario: name } = parts.instance.objective!;
+  const original = parts.library.scenarios[name];
+  const { proximal, facts } = buildPart<Problem>(parts, 'objective')!;
+  if (proximal) return parts;
+  const added: Facts = 'minimizer' in allFacts(parts.library, facts) ? { constrained: [] } : {};
+  const build: Scenario['build'] = (instance) => {
+    const problem = original.build(instance) as Problem;
+    return { ...problem, proximal: WHOLE_SPACE, facts: { ...problem.facts, ...added } };
+  };
+  const scenario = { ...original, satisfies: [...original.satisfies, ...Object.keys(added)], build };
+  const scenarios = Object.assign(extensionOf(parts.library.scenarios), { [name]: scenario });
+  return { ...parts, library: { ...parts.library, scenarios } };
+}
+
+/** Returns the number of examples that each kind of gradient reads. */
+export function pricesOf(parts: ProblemParts, countsRounds: boolean): Prices {
+  const objective = buildPart<Problem>(parts, 'objective')!;
+  const { examples = objective.components?.length ?? 1, shards, batch, instance } = parts;
+  return {
+    examples,
+    batch,
+    workers: shards?.map((shard) => shard.length),
+    samplesComponent: buildPart<Noise>(parts, 'noise', objective)?.sampling !== undefined,
+    countsRounds: countsRounds || shards !== undefined || instance.network !== undefined,
+  };
 }

@@ -1,26 +1,53 @@
 /** The problem on which `run` and `reproduce` compare methods: an objective function together with its noise. */
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
-import { formatValues } from '../../common/layout.js';
 import { checkFields, record } from '../../common/validateFields.js';
 import type { DataArrays } from '../../diagnostics/data/dataset.js';
 import type { ModelOptions } from '../../diagnostics/data/model.js';
 import type { Problem as BuiltProblem, Noise } from '../../problems/problem.js';
 import type { Scenario } from '../../problems/scenario.js';
-import { miniBatches } from '../../reproduce/miniBatches.js';
 import { chooseProblems, typicalProductFields } from '../../reproduce/problems.js';
+import { shortValue } from '../../reproduce/setting.js';
 import { nameOf } from '../../simulation/registry.js';
-import { loadData } from '../data.js';
+import type { Control } from '../control.js';
+import type { DataInput } from '../data.js';
 import { library, libraryWith } from '../handbook.js';
 import { validateOptions } from '../optionFields.js';
 import { constantsOf, type Oracles, oraclesOf } from '../problems.js';
 import { buildPart, completeInstance, type ProblemOptions, type ProblemParts, withOptions } from './parts.js';
+import { PENALTY_OPTIONS, type PenaltyOptions } from './penalty.js';
+import { ROW_OPTIONS, type RowOptions } from './rows.js';
+import { dataParts, type UserDataOptions } from './userData.js';
 import { type FunctionOptions, functionParts, type Loss } from './userFunction.js';
 
 const PART_OPTIONS = ['noise', 'network', 'compressor'];
+const USER_OPTIONS = [...PENALTY_OPTIONS, ...ROW_OPTIONS, ...PART_OPTIONS];
+const SWEPT_OPTIONS = ['l1', 'workers', 'trainingSize'];
+const OF_NOISE = ['batch', 'variance'];
+
+/** How a problem is built again with another value of one option. */
+export interface Recipe {
+  readonly options: readonly string[];
+  vary(option: string, value: number, control?: Control): Problem;
+}
+
+function recipeOf<Options extends ProblemOptions>(
+  options: Options,
+  names: readonly string[],
+  build: (options: Options, control?: Control) => Problem,
+  fixed: readonly string[] = [],
+): Recipe {
+  return {
+    options: [...names, ...OF_NOISE].filter((name) => !fixed.includes(name)),
+    vary(option, value, control) {
+      const change = { [option]: value };
+      return build({ ...options, ...(OF_NOISE.includes(option) ? { noise: change } : change) }, control);
+    },
+  };
+}
 
 /** The options of `Problem.fromData`. */
-export interface DataProblemOptions extends ModelOptions, ProblemOptions {
+export interface DataProblemOptions extends ModelOptions, PenaltyOptions, RowOptions, ProblemOptions {
   /** A weight for each example. */
   readonly weights?: DataArrays['weights'];
   /** The name of the data in figures. Default 'your data'. */
@@ -45,20 +72,24 @@ export class Problem implements Oracles {
   readonly minimizer?: readonly number[];
   /** The optimal value f*, or a lower bound on it if there is no `minimizer`. */
   readonly minimum?: number;
-  /** The constants by their usual symbols, such as `{ L: 2, sigma2: 0.1, Delta: 1 }`. */
+  /** If the optimum was computed: how far `minimum` may be from f*. With a penalty or your own loss, it is an estimate. */
+  readonly accuracy?: number;
+  /** The constants by their usual symbols, such as `{ L: 2, sigma2: 0.1, Delta: 1 }`. `Lmax` is the L of the components. */
   readonly constants: Readonly<Record<string, number>>;
   /** The stochastic gradient in words, or 'none'. */
   readonly noise: string;
   readonly #parts: ProblemParts;
   readonly #objective: BuiltProblem;
+  readonly #recipe?: Recipe;
   #oracles?: Oracles;
 
-  private constructor(parts: ProblemParts) {
+  private constructor(parts: ProblemParts, recipe?: Recipe) {
     const objective = buildPart<BuiltProblem>(parts, 'objective')!;
     const noise = buildPart<Noise>(parts, 'noise', objective);
     const { scenario, instance } = parts.instance.objective!;
     this.#parts = parts;
     this.#objective = objective;
+    this.#recipe = recipe;
     this.title = parts.library.scenarios[scenario].title;
     this.scenario = scenario;
     this.instance = instance;
@@ -66,8 +97,11 @@ export class Problem implements Oracles {
     this.start = [...objective.start];
     this.minimizer = objective.minimizer && [...objective.minimizer];
     this.minimum = objective.minimum;
+    this.accuracy = parts.accuracy?.value;
     const [sigma2] = noise?.facts['bounded-variance'] ?? [];
-    this.constants = { ...constantsOf(parts.library, objective, []), ...(sigma2 !== undefined && { sigma2 }) };
+    const [Lmax] = objective.facts['smooth@each'] ?? [];
+    const further = Object.entries({ sigma2, Lmax }).filter(([, value]) => value !== undefined);
+    this.constants = { ...constantsOf(parts.library, objective, []), ...Object.fromEntries(further) };
     this.noise = describePart(parts, 'noise') ?? 'none';
   }
 
@@ -92,7 +126,14 @@ export class Problem implements Oracles {
       ...typicalProductFields(extended, name),
       ...fields,
     });
-    return new Problem(withOptions({ library: extended, instance: { objective }, source: 'scenario' }, options));
+    const parts = withOptions({ library: extended, instance: { objective }, source: 'scenario' }, options);
+    const sizes = Object.entries(Object(objective.instance)).flatMap(([field, value]) =>
+      typeof value === 'number' ? field : [],
+    );
+    return new Problem(
+      parts,
+      recipeOf(options, sizes, (changed) => Problem.fromScenario(scenario, changed)),
+    );
   }
 
   /**
@@ -109,28 +150,48 @@ export class Problem implements Oracles {
   ): Problem {
     validateOptions({ ...options, assumes: assumptions }, ['assumes', 'd', ...PART_OPTIONS]);
     const theorem = { assumptions, claims: [] };
-    const instance = chooseProblems({ id: 'assumptions', theorem, library }).typical(options.d);
-    return new Problem(withOptions({ library, instance, source: 'scenario' }, options));
+    // An l1 penalty would set the flat coordinates to their optimal value in the first step.
+    const instance = chooseProblems({ id: 'assumptions', theorem, library }, { allowsL1: false }).typical(options.d);
+    const parts = withOptions({ library, instance, source: 'scenario' }, options);
+    return new Problem(
+      parts,
+      recipeOf(options, ['d'], (changed) => Problem.fromAssumptions(assumptions, changed)),
+    );
   }
 
   /**
-   * Builds f(x) = mean_i loss(<a_i, x>, y_i) + ridge/2 |x|^2, with certified constants and the initial point 0.
+   * Builds f(x) = mean_i loss(<a_i, x>, y_i) + ridge/2 |x|^2, with certified constants and the initial point 0. It also
+   * computes the optimum.
    *
    * @param features - An n × d matrix, as rows or in compressed sparse rows. A column of ones is appended by default.
    * @param labels - n values. The logistic loss takes any two distinct values.
-   * @throws {@link InstanceError} if the data is malformed or too large.
+   * @throws {@link InstanceError} if the data is malformed or too large, or the options do not fit it.
+   * @example
+   * Problem.fromData([[1, 0], [0, 2], [1, 1]], [1, 2, 4], { loss: 'squared', l1: 0.1 }).minimizer;
    */
   static fromData(
     features: DataArrays['features'],
     labels: DataArrays['labels'],
     options: DataProblemOptions,
+    control?: Control,
   ): Problem {
     const { weights, ...others } = { ...options };
-    validateOptions(others, ['loss', 'ridge', 'standardize', 'intercept', 'huberThreshold', 'title', ...PART_OPTIONS]);
-    const loaded = loadData({ name: others.title ?? 'your data', features, labels, weights }, others, library);
-    const { problem, sampling, instance } = loaded.data;
-    const base = { library: loaded.library, instance: { objective: instance.objective }, source: 'data' } as const;
-    return new Problem(withOptions(base, others, (size) => miniBatches(problem, sampling, size)));
+    validateOptions(others, ['loss', 'ridge', 'standardize', 'intercept', 'huberThreshold', 'title', ...USER_OPTIONS]);
+    return Problem.fromInput({ name: others.title ?? 'your data', features, labels, weights }, others, control);
+  }
+
+  /**
+   * Like {@link fromData}, also for the text of a file.
+   * @internal
+   */
+  static fromInput(input: DataInput, options: UserDataOptions, control?: Control): Problem {
+    const rebuild = (changed: UserDataOptions, progress?: Control) => Problem.fromInput(input, changed, progress);
+    return new Problem(dataParts(input, options, control), recipeOf(options, ['ridge', ...SWEPT_OPTIONS], rebuild));
+  }
+
+  /** @internal */
+  static fromParts(parts: ProblemParts): Problem {
+    return new Problem(parts);
   }
 
   /**
@@ -139,10 +200,21 @@ export class Problem implements Oracles {
    * @throws {@link DefinitionError} if a constant is missing or belongs to no assumption.
    * @throws {@link InstanceError} if the loss returns a wrong shape.
    */
-  static fromFunction(loss: Loss, options: FunctionOptions): Problem {
-    const names = ['start', 'assumes', 'constants', 'examples', 'lowerBound', 'minimizer', 'title'];
-    validateOptions(options, [...names, ...PART_OPTIONS]);
-    return new Problem(functionParts(loss, options));
+  static fromFunction(loss: Loss, options: FunctionOptions, control?: Control): Problem {
+    const names = ['start', 'assumes', 'constants', 'examples', 'lowerBound', 'minimizer', 'accuracy', 'title'];
+    validateOptions(options, [...names, ...USER_OPTIONS]);
+    // These options would change the optimum, or the meaning of the declared constants.
+    const fixed = [
+      ...(options.minimizer ? ['l1', 'trainingSize'] : []),
+      ...(options.constants ? ['batch', 'workers', 'trainingSize'] : []),
+    ];
+    const rebuild = (changed: FunctionOptions, progress?: Control) => Problem.fromFunction(loss, changed, progress);
+    return new Problem(functionParts(loss, options, control), recipeOf(options, SWEPT_OPTIONS, rebuild, fixed));
+  }
+
+  /** @internal */
+  static recipeOf(problem: Problem): Recipe | undefined {
+    return problem.#recipe;
   }
 
   /** @internal */
@@ -168,10 +240,13 @@ export class Problem implements Oracles {
 }
 
 /** Returns the title of a part with its numerical fields. */
-export function describePart({ library, instance }: ProblemParts, axis: keyof ProblemOptions): string | undefined {
+export function describePart(
+  { library, instance }: ProblemParts,
+  axis: keyof ProblemOptions | 'objective',
+): string | undefined {
   const part = instance[axis];
   if (!part) return undefined;
   const numbers = Object.entries(Object(part.instance)).filter(([, value]) => typeof value === 'number');
-  const values = formatValues(Object.fromEntries(numbers) as Record<string, number>);
+  const values = numbers.map(([field, value]) => `${field} = ${shortValue(value as number)}`).join(', ');
   return [library.scenarios[part.scenario].title, values].filter(Boolean).join(', ');
 }

@@ -2,23 +2,31 @@
 
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
 import { evaluate } from '../../language/ir/formula.js';
-import { plainKernels } from '../../numerics/kernels.js';
+import type { Stream } from '../../numerics/random.js';
 import { rangeOfConstant } from '../../problems/assumption.js';
-import type { Noise, Objective } from '../../problems/problem.js';
-import { drawBatch } from '../../reproduce/miniBatches.js';
-import { impliedProperties, requirementsOf } from '../../simulation/registry.js';
+import type { FloatFunction, Noise, Objective, Problem } from '../../problems/problem.js';
+import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
+import { drawFrom } from '../../reproduce/miniBatches.js';
+import { type Accuracy, estimateOptimum } from '../../reproduce/optimum.js';
+import { allFacts, impliedProperties, requirementsOf } from '../../simulation/registry.js';
+import { type Control, reporter } from '../control.js';
 import { library } from '../handbook.js';
-import { expectDimension } from '../problems.js';
-import { type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
+import { expectDimension, oraclesOf } from '../problems.js';
+import { heldOutMeasures, type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
+import { buildPenalty, type Penalty, type PenaltyOptions, withPenalty } from './penalty.js';
+import { arrangeRows, describeRows, ROW_OPTIONS, type RowOptions, type Rows, shardWeight } from './rows.js';
 
-/** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all `examples`. */
+/** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all training rows. */
 export type Loss = (w: Float64Array, rows: readonly number[]) => readonly [value: number, gradient: ArrayLike<number>];
 
 /** The options of `Problem.fromFunction`. */
-export interface FunctionOptions extends ProblemOptions {
+export interface FunctionOptions extends ProblemOptions, PenaltyOptions, RowOptions {
   /** The initial point. */
   readonly start: ArrayLike<number>;
-  /** For example `['smooth(L)', 'bounded-variance(sigma2)']`. Assumptions on noise are about one mini-batch. */
+  /**
+   * For example `['smooth(L)', 'bounded-variance(sigma2)']`. Assumptions on noise are about one mini-batch.
+   * `@each` is about the workers, or else about the single examples.
+   */
   readonly assumes?: readonly string[];
   /** A value for each symbol in `assumes`. */
   readonly constants?: Readonly<Record<string, number>>;
@@ -26,8 +34,10 @@ export interface FunctionOptions extends ProblemOptions {
   readonly examples?: number;
   /** A lower bound on the loss, such as 0. It takes the role of f* if no minimizer is known. */
   readonly lowerBound?: number;
-  /** Needed for theorems that assume a minimizer, which include those on convex functions. */
+  /** It is computed for a smooth loss that `assumes` calls convex, unless there is a `lowerBound`. */
   readonly minimizer?: ArrayLike<number>;
+  /** How far the objective at `minimizer` may be above the optimal value. Default: the minimizer is exact. */
+  readonly accuracy?: number;
   /** The name in figures. Default 'your function'. */
   readonly title?: string;
 }
@@ -36,48 +46,72 @@ function reject(problem: string, advice?: string): never {
   throw new DefinitionError({ where: 'problem', problem, advice });
 }
 
-export function functionParts(loss: Loss, options: FunctionOptions): ProblemParts {
-  const { examples = 0, noise = {}, lowerBound, title = 'your function' } = options;
+/** The longest search for an optimum. */
+const MAX_ITERATIONS = 5000;
+
+export function functionParts(loss: Loss, options: FunctionOptions, control?: Control): ProblemParts {
+  const { examples = 0, title = 'your function' } = options;
   if (typeof loss !== 'function') reject(`the loss must be a function, not ${formatValue(loss)}`);
-  if ('batch' in noise && examples === 0) reject('mini-batches need the number of examples', 'Give it as "examples".');
+  const ofRows = ROW_OPTIONS.find((name) => options[name as keyof RowOptions] !== undefined);
+  if (examples === 0 && (ofRows || hasBatches(options)))
+    reject(`${ofRows ? `"${ofRows}" needs` : 'mini-batches need'} the number of examples`, 'Give it as "examples".');
   const start = Array.from(options.start ?? reject('the initial point "start" is missing'));
   const dim = start.length;
-  const minimizer = options.minimizer && Array.from(expectDimension(options.minimizer, dim, 'minimizer'));
+  const rows: Rows = examples > 0 ? arrangeRows(examples, options) : { training: [], heldOut: [] };
   const { facts, noiseFacts } = declaredFacts(options);
-  const compute = validated(loss, dim, examples);
-  const objective = cachedObjective(compute, dim);
-  const { value } = objective.float64(plainKernels);
-  const initial = value(Float64Array.from(start));
-  if (!Number.isFinite(initial)) reject(`the loss is ${initial} at the initial point`);
-  const minimum = minimizer ? value(Float64Array.from(minimizer)) : lowerBound;
-  if (minimum !== undefined && initial < minimum)
-    reject(`the loss at the initial point is ${initial}, which is below f* = ${minimum}`);
+  const compute = validated(loss, dim);
+  const lossOn = (subset: readonly number[], factor = 1) => new MeanLoss(compute, dim, subset, factor);
+  const groups = rows.shards?.map((shard) => shard.map((position) => rows.training[position]));
+  const components =
+    groups?.map((group) => lossOn(group, shardWeight(group, rows))) ?? rows.training.map((row) => lossOn([row]));
+  const sum = examples > 0 && { components, facts: { ...facts, 'finite-sum': [components.length] } };
+  const smooth: Problem = { dim, start, facts, objective: cached(lossOn(rows.training)), ...sum };
+  const penalty = buildPenalty(options, dim);
+  const { problem, accuracy } = withOptimum(penalty ? withPenalty(smooth, penalty) : smooth, penalty, options, control);
+  if (examples > 0) expectMean((subset) => compute(Float64Array.from(start), subset));
 
-  const problem = { dim, start, minimizer, minimum, facts, objective };
   const batchesOf = (size: number): Noise => {
-    expectMean((rows) => compute(Float64Array.from(start), rows));
     const [norm] = noiseFacts['surely-bounded-gradient'] ?? [];
+    const sample = (from: readonly number[], factor: number, x: Float64Array, out: Float64Array, random: Stream) =>
+      new MeanLoss(compute, dim, drawFrom(from, size, random), factor).gradient(x, out);
+    const single = size === 1 && !groups ? UNIFORM_SAMPLING : undefined;
     return {
-      facts: { unbiased: [], ...noiseFacts },
+      ...single,
+      facts: { unbiased: [], ...single?.facts, ...noiseFacts },
       // The Euclidean norm bounds the maximum norm.
       constants: norm === undefined ? {} : { Ginf: norm },
-      float64: () => (x, out, random) => out.set(compute(x, drawBatch(examples, size, random))[1]),
+      float64: () => (x, out, random) => sample(rows.training, 1, x, out, random),
+      ofComponent:
+        groups && (() => (i, x, out, random) => sample(groups[i], shardWeight(groups[i], rows), x, out, random)),
     };
   };
-  const base = withPart({ library, instance: {}, source: 'function' }, 'objective', title, problem);
-  return withOptions(base, options, batchesOf);
+  const base: ProblemParts = {
+    library,
+    instance: {},
+    source: 'function',
+    accuracy,
+    examples: rows.training.length || undefined,
+    shards: rows.shards,
+    details: [...(examples > 0 ? describeRows(rows, options) : []), ...(penalty ? [penalty.title] : [])],
+    measures: heldOutMeasures(rows, lossOn),
+  };
+  return withOptions(withPart(base, 'objective', title, problem), options, batchesOf);
 }
 
-function declaredFacts({ assumes = [], constants = {}, minimizer, lowerBound, noise }: FunctionOptions) {
+const hasBatches = ({ noise }: FunctionOptions): boolean => noise !== undefined && 'batch' in noise;
+
+function declaredFacts(options: FunctionOptions) {
+  const { assumes = [], constants = {}, examples } = options;
   const facts: Record<string, number[]> = {};
   const noiseFacts: Record<string, number[]> = {};
   const unused = new Set(Object.keys(constants));
   for (const { requirement, assumption } of requirementsOf(library, { assumptions: assumes, claims: [] }, 'assumes')) {
     const { fact, symbols, target } = requirement;
     const isOfNoise = assumption.axis === 'noise';
-    if (isOfNoise && !(noise && 'batch' in noise))
+    if (isOfNoise && !hasBatches(options))
       reject(`${fact} is about mini-batches, but the problem has none`, 'Add noise: { batch: 32 }, or remove it.');
-    if (target || !(isOfNoise || assumption.axis === 'objective'))
+    if (target === 'each' && !examples) reject(`${fact} needs the number of examples`, 'Give it as "examples".');
+    if ((target && target !== 'each') || !(isOfNoise || assumption.axis === 'objective'))
       reject(`${fact} is not about the loss or its mini-batch gradient`);
     (isOfNoise ? noiseFacts : facts)[fact] = (assumption.constants ?? []).map(({ symbol: usual }, i) => {
       const symbol = symbols[i] ?? usual;
@@ -90,17 +124,63 @@ function declaredFacts({ assumes = [], constants = {}, minimizer, lowerBound, no
   }
   for (const symbol of unused)
     reject(`no assumption has the constant ${symbol}`, 'f*, Delta and D follow from the lower bound or the minimizer.');
-  if (minimizer && lowerBound !== undefined) reject('the minimizer determines f*', 'Remove the lower bound.');
-  if (minimizer) return { facts: { ...facts, minimizer: [] }, noiseFacts };
-  // These assumptions are about the true f*, and would be false for a lower bound.
-  const needsMinimizer = Object.keys(facts).find((fact) => {
-    const implied = impliedProperties(library, [fact]);
-    return ['minimizer', 'strongly-convex', 'pl'].some((name) => implied.has(name));
-  });
-  if (needsMinimizer) reject(`the assumption ${needsMinimizer} needs the coordinates of a minimizer`);
-  if (lowerBound !== undefined) facts['bounded-below'] = [];
-  else if (facts['bounded-below']) reject('the assumption bounded-below needs a lower bound, such as 0');
   return { facts, noiseFacts };
+}
+
+/** These assumptions are about the true f*, and would be false for a lower bound. */
+const ABOUT_OPTIMUM = ['minimizer', 'composite', 'strongly-convex', 'pl'];
+
+/** Adds the given minimizer or lower bound, or else computes the optimum of a convex loss. */
+function withOptimum(
+  problem: Problem,
+  penalty: Penalty | undefined,
+  { minimizer: given, lowerBound, accuracy: error }: FunctionOptions,
+  control?: Control,
+): { problem: Problem; accuracy?: Accuracy } {
+  if (given && lowerBound !== undefined) reject('the minimizer determines f*', 'Remove the lower bound.');
+  if (!given && error !== undefined) reject('"accuracy" is that of a minimizer', 'Give the minimizer, or remove it.');
+  const { value, penalty: h } = oraclesOf(problem);
+  const initial = value(problem.start) + h(problem.start);
+  if (!Number.isFinite(initial)) reject(`the loss is ${initial} at the initial point`);
+  const minimizer = given && Array.from(expectDimension(given, problem.dim, 'minimizer'));
+  const minimum = minimizer ? value(minimizer) + h(minimizer) : lowerBound;
+  if (minimum !== undefined && !(initial >= minimum))
+    reject(`the loss at the initial point is ${initial}, which is below f* = ${minimum}`);
+  const solved = { ...problem.facts, ...(penalty?.facts ?? { minimizer: [] }) };
+  const implied = allFacts(library, problem.facts);
+  const [mu = 0] = implied['strongly-convex'] ?? implied.pl ?? [];
+  if (minimizer) {
+    const distance = error !== undefined && mu > 0 ? { distance: Math.sqrt((2 * error) / mu) } : {};
+    const accuracy = error === undefined ? undefined : { value: error, ...distance, isCertified: false };
+    return { problem: { ...problem, minimizer, minimum, facts: solved }, accuracy };
+  }
+  const isSolvable = lowerBound === undefined && (implied.convex || mu > 0);
+  const optimum =
+    isSolvable && estimateOptimum(problem, { mu, maxIterations: MAX_ITERATIONS, report: reporter(control) });
+  if (optimum) {
+    const { accuracy, ...solution } = optimum;
+    return { problem: { ...problem, ...solution, facts: solved }, accuracy };
+  }
+  return { problem: withLowerBound(problem, lowerBound) };
+}
+
+function withLowerBound(problem: Problem, minimum: number | undefined): Problem {
+  const { facts, proximal } = problem;
+  const isAboutOptimum = (fact: string): boolean =>
+    ABOUT_OPTIMUM.some((name) => impliedProperties(library, [fact]).has(name));
+  const needsMinimizer = Object.keys(facts).find(isAboutOptimum);
+  if (needsMinimizer)
+    reject(
+      `the assumption ${needsMinimizer} needs the coordinates of a minimizer`,
+      minimum === undefined
+        ? 'None could be computed. Give it as "minimizer".'
+        : 'Give it in place of the lower bound.',
+    );
+  if (minimum === undefined && facts['bounded-below'])
+    reject('the assumption bounded-below needs a lower bound, such as 0');
+  if (minimum === undefined) return problem;
+  // With a penalty, the lower bound is one on f + h, and not on f.
+  return { ...problem, minimum, facts: proximal ? facts : { ...facts, 'bounded-below': [] } };
 }
 
 /** A sum over the rows would give the mini-batch gradient another scale than the full gradient. */
@@ -111,23 +191,57 @@ function expectMean(atStart: (rows: number[]) => ReturnType<Loss>): void {
     reject('the loss differs between the rows [0] and [0, 0]', 'Return the mean over the rows, not the sum.');
 }
 
-function validated(loss: Loss, dim: number, examples: number) {
-  const all = Array.from({ length: examples }, (_, i) => i);
-  return (x: Float64Array, rows = all): ReturnType<Loss> => {
+function validated(loss: Loss, dim: number): Loss {
+  return (x, rows) => {
     const result = loss(x.slice(), rows.slice());
     if (!Array.isArray(result) || typeof result[0] !== 'number' || typeof result[1]?.[0] !== 'number')
       throw new InstanceError({ where: 'loss', expected: '[value, gradient]', received: formatValue(result) });
-    // The loss may reuse its array.
-    return [result[0], Float64Array.from(expectDimension(result[1], dim, 'gradient'))];
+    return [result[0], expectDimension(result[1], dim, 'gradient')];
   };
 }
 
+/** A multiple of the mean loss over some rows. */
+class MeanLoss implements Objective, FloatFunction {
+  constructor(
+    private readonly loss: Loss,
+    readonly dim: number,
+    private readonly rows: readonly number[],
+    private readonly factor: number,
+  ) {}
+
+  float64(): FloatFunction {
+    return this;
+  }
+
+  value(x: Float64Array): number {
+    return this.factor * this.loss(x, this.rows)[0];
+  }
+
+  gradient(x: Float64Array, out: Float64Array): void {
+    this.evaluate(x, out);
+  }
+
+  /** Writes the gradient, and returns the value. */
+  evaluate(x: Float64Array, out: Float64Array): number {
+    const [value, gradient] = this.loss(x, this.rows);
+    for (let j = 0; j < out.length; j++) out[j] = this.factor * gradient[j];
+    return this.factor * value;
+  }
+}
+
 /** The method and the measure usually evaluate the same point. */
-function cachedObjective(loss: (x: Float64Array) => ReturnType<Loss>, dim: number): Objective {
-  let last: { readonly x: Float64Array; readonly result: ReturnType<Loss> } | undefined;
-  const at = (x: Float64Array): ReturnType<Loss> => {
-    if (!last?.x.every((entry, i) => entry === x[i])) last = { x: x.slice(), result: loss(x) };
-    return last.result;
+function cached(loss: MeanLoss): Objective {
+  const point = new Float64Array(loss.dim).fill(Number.NaN);
+  const gradient = new Float64Array(loss.dim);
+  let last = Number.NaN;
+  const value = (x: Float64Array): number => {
+    if (point.some((entry, j) => entry !== x[j])) last = loss.evaluate(x, gradient);
+    point.set(x);
+    return last;
   };
-  return { dim, float64: () => ({ value: (x) => at(x)[0], gradient: (x, out) => out.set(at(x)[1]) }) };
+  const write = (x: Float64Array, out: Float64Array): void => {
+    value(x);
+    out.set(gradient);
+  };
+  return { dim: loss.dim, float64: () => ({ value, gradient: write }) };
 }

@@ -3,13 +3,8 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
-import {
-  countRates,
-  type ReproduceOptions,
-  type Reproduction,
-  reproduce as reproduceOne,
-} from '../../api/reproduce.js';
-import { rateTable } from '../../api/resultTable.js';
+import { rateTable } from '../../api/rateTable.js';
+import { countRates, type DemoOptions, type Reproduction, reproduce as reproduceOne } from '../../api/reproduce.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
 import { explainReproduction, formatExponent } from '../../format/reproduction.js';
 import { columns, green, red } from '../../format/table.js';
@@ -25,7 +20,7 @@ import { fingerprintOf, ResultFolder } from '../results.js';
 import { stderr, stdout } from '../streams.js';
 import { EXIT, UsageError } from '../usage.js';
 
-interface Options extends ReproduceOptions, DataOptions, InlineOptions {
+interface Options extends DemoOptions, DataOptions, InlineOptions {
   readonly data?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
@@ -87,7 +82,7 @@ function statusOf(results: readonly Reproduction[]): number {
 }
 
 /** `--data` names a file if that exists or a loss is described, and otherwise a built-in data set. */
-function chooseData(flags: Options): ReproduceOptions['data'] {
+function chooseData(flags: Options): DemoOptions['data'] {
   const hasLoss = Object.values(dataOptions(flags)).some((value) => value !== undefined);
   return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
@@ -118,7 +113,7 @@ function plotter(file: string): (results: readonly Reproduction[]) => string {
  */
 export async function planReproduce(
   args: readonly string[],
-  { seed = 1, runs, data, demoIndex = data === undefined ? undefined : 0 }: ReproduceOptions,
+  { seed = 1, runs, data, demoIndex = data === undefined ? undefined : 0 }: DemoOptions,
   inline?: InlineOptions['inline'],
 ): Promise<{ workspace: Workspace; plan: WorkPlan }> {
   const workspace = await loadWorkspace(args, inline);

@@ -1,15 +1,28 @@
 /** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
 
-import type { DataOptions } from '../../api/data.js';
-import { type RunOptions, type RunRow, type RunTable, run as runTestCase } from '../../api/run.js';
+import type { DataOptions, DataWithLoss } from '../../api/data.js';
+import type { LoadedTheorem } from '../../api/handbook.js';
+import { problemOfFile } from '../../api/problem/realData.js';
+import type { RecordColumn } from '../../api/records.js';
+import type { ResultTable } from '../../api/resultTable.js';
+import { runMethods } from '../../api/runMethods.js';
+import {
+  type SimulationOptions,
+  type SimulationRow,
+  type SimulationTable,
+  simulateTestCase,
+} from '../../api/simulateTestCase.js';
+import { theoremAt } from '../../api/theoremAt.js';
+import { formatRows } from '../../common/layout.js';
 import { columns, dim, shortNumber } from '../../format/table.js';
 import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, selectOne } from '../loadTheoremFiles.js';
 import { stderr, stdout } from '../streams.js';
+import { UsageError } from '../usage.js';
 
-interface Options extends Omit<RunOptions, 'data'>, DataOptions, InlineOptions {
+interface Options extends SimulationOptions, DataOptions, InlineOptions {
   readonly data?: string;
   readonly quiet?: boolean;
   readonly json?: boolean;
@@ -19,26 +32,100 @@ interface Options extends Omit<RunOptions, 'data'>, DataOptions, InlineOptions {
 }
 
 export async function run([argument, ...files]: string[], options: Options): Promise<number> {
-  const { json, plot, parquet, instance, scenario, set, steps, ignoreAssumptions, seed, runs, claimIndex } = options;
+  const { json, plot, parquet } = options;
   const plotting = plot === undefined ? undefined : await import('../plot.js');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
   const workspace = await loadWorkspace([argument, ...files], options.inline);
-  const { plots, records, ...table } = runTestCase(
-    loadedTheorem(workspace, selectOne(workspace, argument).id),
-    {
-      ...{ instance, scenario, set, steps, ignoreAssumptions, seed, runs },
-      tight: options.tight,
-      data: dataProblem(options),
-    },
+  const theorem = loadedTheorem(workspace, selectOne(workspace, argument).id);
+  const data = dataProblem(options);
+  const { plots, records, table, report } = data ? runOnData(theorem, data, options) : simulate(theorem, options);
+  if (plot && format && plots) await plotting?.writePlot(plot, format, plots);
+  if (parquet && records)
+    writeOutput(parquet, (await import('../parquet.js')).toParquet(records.columns, records.metadata));
+  stdout().write(json ? `${JSON.stringify(table, encodeNonFinite)}\n` : `${report}\n`);
+  for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);
+  return 0;
+}
+
+/** The result of the command, in each of its formats. */
+interface Output {
+  readonly table: object;
+  readonly report: string;
+  readonly plots?: readonly ResultTable[];
+  readonly records?: { readonly columns: readonly RecordColumn[]; readonly metadata: Record<string, unknown> };
+}
+
+function simulate(theorem: LoadedTheorem, options: Options): Output {
+  const { plot, parquet, instance, scenario, set, steps, ignoreAssumptions, seed, runs, tight, claimIndex } = options;
+  const { plots, records, ...table } = simulateTestCase(
+    theorem,
+    { instance, scenario, set, steps, ignoreAssumptions, seed, runs, tight },
     dataProgress(options),
     { claimIndex, plot: plot !== undefined, records: parquet !== undefined },
   );
-  if (plot && format && plots) await plotting?.writePlot(plot, format, plots);
-  if (parquet && records) writeOutput(parquet, (await import('../parquet.js')).toParquet(records, metadata(table)));
-  stdout().write(json ? `${JSON.stringify(table, encodeNonFinite)}\n` : `${text(table, options.data !== undefined)}\n`);
-  for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);
-  return 0;
+  return { table, report: text(table), plots, records: records && { columns: records, metadata: metadata(table) } };
+}
+
+/** The options that select a test case or a claim, which a data file replaces. */
+const OF_TEST_CASES = {
+  instance: '--instance',
+  scenario: '--scenario',
+  tight: '--tight',
+  ignoreAssumptions: '--ignore-assumptions',
+  claimIndex: '--claim-index',
+} as const;
+
+function runOnData(theorem: LoadedTheorem, data: DataWithLoss, options: Options): Output {
+  for (const [option, flag] of Object.entries(OF_TEST_CASES))
+    if (options[option as keyof typeof OF_TEST_CASES] !== undefined)
+      throw new UsageError({
+        where: '--data',
+        problem: `this option cannot be combined with ${flag}`,
+        advice: `Remove ${flag}.`,
+      });
+  const { set = {}, steps, seed, runs } = options;
+  const control = dataProgress(options);
+  const subject = theoremAt(theorem, set);
+  const table = runMethods(subject, { on: problemOfFile(data, control), steps, seed, runs }, control);
+  const numerical = Object.keys(table.rows[0]).filter((name) =>
+    table.rows.some((row) => typeof row[name] === 'number'),
+  );
+  const records = numerical.map((name) => ({
+    name,
+    isInteger: false,
+    values: table.rows.map((row) => row[name] as number | null),
+  }));
+  const { rows: _, ...summary } = table;
+  return { table, report: resultText(table), plots: [table], records: { columns: records, metadata: summary } };
+}
+
+function resultText({ title, yLabel, setting, curves: [curve], rows }: ResultTable): string {
+  const cell = (value: number | null): string => (value === null ? '' : shortNumber(value));
+  const printed = sampleRows(rows);
+  const header = ['k', 'passes', rows[0].measure, 'bound'];
+  const cells = printed.map(({ x, passes, value, bound }) => [String(x), ...[passes, value, bound].map(cell)]);
+  return [
+    `${curve.status.toUpperCase()}  ${curve.theorem}`,
+    ...formatRows(
+      [
+        ['Claim', ...(curve.claim ? [curve.claim] : [])],
+        ['Note', ...(curve.note ? [curve.note] : [])],
+        ['Measure', yLabel],
+        ['Setting', title, ...setting],
+      ],
+      2,
+    ),
+    '',
+    columns(
+      header,
+      cells,
+      header.map(() => 'right'),
+    ),
+    ...(printed.length < rows.length
+      ? [dim(`Showing ${printed.length} of ${rows.length} rows. Use --json for all rows.`)]
+      : []),
+  ].join('\n');
 }
 
 function metadata({
@@ -50,7 +137,7 @@ function metadata({
   constants,
   seed,
   claims,
-}: RunTable): Record<string, unknown> {
+}: SimulationTable): Record<string, unknown> {
   return { id, title, scenario, instance, params, constants, seed, claims };
 }
 
@@ -62,7 +149,7 @@ function encodeNonFinite(_key: string, value: unknown): unknown {
 const MAX_ROWS = 24;
 const MAX_COLUMNS = 9;
 
-function text(table: RunTable, isOnData: boolean): string {
+function text(table: SimulationTable): string {
   const { id, title, scenario, instance, constants, claims, runs, outside } = table;
   const numbers = (named: Readonly<Record<string, number>>): string =>
     Object.entries(named)
@@ -72,7 +159,7 @@ function text(table: RunTable, isOnData: boolean): string {
   return [
     `${id}: ${title}`,
     ...(outside ? [`The theorem's conditions are not met: ${outside}.`] : []),
-    isOnData ? `on the ${scenario}` : `on ${scenario}: ${instanceText(instance)}`,
+    `on ${scenario}: ${instanceText(instance)}`,
     `with ${numbers(constants)}${runs > 1 ? `; ${runs} runs, seed ${table.seed}` : ''}`,
     ...claims.map((claim, i) => `claim ${i}: ${claim.text}  (${claim.testMethod})`),
     '',
@@ -84,13 +171,13 @@ function text(table: RunTable, isOnData: boolean): string {
 }
 
 /** Selects evenly spaced rows, including the first and the last. */
-function sampleRows(rows: readonly RunRow[]): readonly RunRow[] {
+function sampleRows<Row>(rows: readonly Row[]): readonly Row[] {
   if (rows.length <= MAX_ROWS) return rows;
   const chosen = Array.from({ length: MAX_ROWS }, (_, i) => Math.round((i * (rows.length - 1)) / (MAX_ROWS - 1)));
   return [...new Set(chosen)].map((i) => rows[i]);
 }
 
-function formatRowTable(rows: readonly RunRow[], claims: number): string {
+function formatRowTable(rows: readonly SimulationRow[], claims: number): string {
   const indices = Object.keys(rows[0]?.at ?? {});
   const sides = Array.from({ length: claims }, (_, i) =>
     claims > 1 ? ['left', 'right', 'ratio'].map((s) => `${s} ${i}`) : ['left', 'right', 'ratio'],

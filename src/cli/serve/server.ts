@@ -114,5 +114,8 @@ function decode(value: unknown, callClient: (handle: unknown, args: readonly unk
   if ('$callback' in value) return (...args: unknown[]) => callClient(value.$callback, args);
   if (!('$vector' in value)) return value;
   const bytes = Buffer.from(String(value.$vector), 'base64');
-  return Array.from({ length: bytes.length / 8 }, (_, i) => bytes.readDoubleLE(8 * i));
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const entries: number[] = [];
+  for (let offset = 0; offset + 8 <= bytes.length; offset += 8) entries.push(view.getFloat64(offset, true));
+  return entries;
 }

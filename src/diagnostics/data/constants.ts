@@ -48,10 +48,10 @@ export interface CertifiedModel {
   readonly leastL?: number;
 }
 
-export function certifyModel(model: LinearModel, report: (message: string) => void): CertifiedModel {
+/** Certifies the constants that do not depend on the minimizer. */
+export function certifyCurvature(model: LinearModel) {
   const { matrix, loss, weights, ridge } = model;
   const { rows, columns } = matrix;
-  report('certifying L and mu');
   const fractions = weights.map((weight) => weight / rows);
   const gram = columns <= MAX_GRAM_ORDER ? columnGram(matrix, fractions) : undefined;
   const smallGram = gram ?? (rows <= MAX_GRAM_ORDER ? rowGram(matrix, fractions) : undefined);
@@ -71,35 +71,31 @@ export function certifyModel(model: LinearModel, report: (message: string) => vo
     : undefined;
   const variance = slopes && roundUp(plainKernels.dot(slopes, slopes) / rows, rows);
   const rowG = slopes && ridge === 0 ? roundUp(largest(slopes)) : undefined;
+  const Delta = roundUp(evaluateAt(model, new Float64Array(columns)).value, rows);
+  return { constants: { L, mu, rowL, variance, rowG, Delta }, leastL, rowNorms, gram };
+}
 
+/** For a problem with a penalty, whose minimizer is not that of the model. */
+export function withoutMinimizer(model: LinearModel, report: (message: string) => void): CertifiedModel {
+  report('certifying L and mu');
+  const { constants, leastL } = certifyCurvature(model);
+  return { model, constants, minimizer: { status: 'unknown' }, leastL };
+}
+
+export function certifyModel(model: LinearModel, report: (message: string) => void): CertifiedModel {
+  report('certifying L and mu');
+  const { constants, leastL, rowNorms, gram } = certifyCurvature(model);
+  const { mu, rowL, Delta: initial } = constants;
   const minimizer = certifyMinimizer(model, { mu, rowNorms, gram }, () => report('computing the minimizer'));
-  const initial = roundUp(evaluateAt(model, new Float64Array(columns)).value, rows);
-  const constants = { L, mu, rowL, variance, rowG, Delta: initial };
   if (minimizer.status !== 'certified') return { model, constants, minimizer, leastL };
   const { point, minimum, distanceError, valueError, gap, secondMoment } = minimizer;
   const atMinimizer = {
     // Expected smoothness: mean_i |∇f_i(z) - ∇f_i(x*)|^2 <= 2 rowL (f(z) - f*).
     varianceAtMinimizer: roundUp((Math.sqrt(secondMoment) + Math.sqrt(2 * rowL * gap)) ** 2),
-    D: roundUp(norm(point) + distanceError, columns),
+    D: roundUp(norm(point) + distanceError, point.length),
     Delta: Math.min(initial, roundUp(initial - minimum + valueError)),
   };
   return { model, constants: { ...constants, ...atMinimizer }, minimizer, leastL };
-}
-
-/** Adds the ridge term that reduces L/mu to `kappa`, which must exceed 1. A model that needs none is returned as it is. */
-export function withConditionNumber(
-  certified: CertifiedModel,
-  kappa: number,
-  report: (message: string) => void,
-): CertifiedModel {
-  const {
-    model,
-    constants: { L, mu },
-  } = certified;
-  if (L / mu <= kappa) return certified;
-  const added = (L - kappa * mu) / (kappa - 1);
-  const name = `${model.name} with the additional ridge ${Number(added.toPrecision(6))}`;
-  return certifyModel({ ...model, name, ridge: model.ridge + added }, report);
 }
 
 const largest = (values: Float64Array): number => values.reduce((a, b) => Math.max(a, b), 0);

@@ -34,6 +34,20 @@ export function forEachEntry(matrix: DataMatrix, visit: (value: number, i: numbe
     else for (let j = 0; j < columns; j++) visit(values[i * columns + j], i, j);
 }
 
+/** Copies some rows. */
+export function submatrix({ columns, values, sparse }: DataMatrix, rows: readonly number[]): DataMatrix {
+  const start = (i: number): number => (sparse ? sparse.starts[i] : i * columns);
+  const starts = new Int32Array(rows.length + 1);
+  for (const [at, i] of rows.entries()) starts[at + 1] = starts[at] + start(i + 1) - start(i);
+  const copied = new Float64Array(starts[rows.length]);
+  const indices = new Int32Array(sparse ? copied.length : 0);
+  for (const [at, i] of rows.entries()) {
+    copied.set(values.subarray(start(i), start(i + 1)), starts[at]);
+    if (sparse) indices.set(sparse.indices.subarray(start(i), start(i + 1)), starts[at]);
+  }
+  return { rows: rows.length, columns, values: copied, sparse: sparse && { starts, indices } };
+}
+
 /** Computes A' diag(weights) A v without forming the matrix. */
 export function gramProduct(matrix: DataMatrix, weights: Float64Array, v: Float64Array): Float64Array {
   const out = new Float64Array(matrix.columns);

@@ -3,7 +3,7 @@
 import { formatValue, InstanceError } from '../../common/errors.js';
 import { huberLink, type Link, logistic, square } from '../../problems/functions/links.js';
 import { type Dataset, expectWithinLimit, isUsable, notANumber } from './dataset.js';
-import { type DataMatrix, forEachEntry } from './matrix.js';
+import { type DataMatrix, forEachEntry, submatrix } from './matrix.js';
 
 export const LOSS_NAMES = ['logistic', 'squared', 'huber'] as const;
 export type LossName = (typeof LOSS_NAMES)[number];
@@ -41,7 +41,7 @@ export interface LinearModel {
   /** For the logistic loss, each row is multiplied by its label, 1 or -1. */
   readonly matrix: DataMatrix;
   readonly offsets: Float64Array;
-  /** Their mean is 1, up to rounding. */
+  /** Their mean is 1 up to rounding, except in the loss of a worker. */
   readonly weights: Float64Array;
   readonly ridge: number;
   /** Whether the last column was added as an intercept. */
@@ -97,6 +97,26 @@ export function buildModel(dataset: Dataset, options: ModelOptions): LinearModel
       ...dataset.notes,
       ...constantNotes(dataset, [...constants.keys()], standardize, intercept && !hasIntercept),
     ],
+  };
+}
+
+/**
+ * Returns the model on some of its rows.
+ *
+ * @param factor - Multiplies the loss of a worker, whose rows keep their weights. Without it, the weights get the mean 1.
+ */
+export function selectRows(model: LinearModel, rows: readonly number[], factor?: number): LinearModel {
+  const weights = Float64Array.from(rows, (row) => model.weights[row]);
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  if (total === 0 && factor === undefined)
+    throw new InstanceError({ where: model.name, problem: 'all weights of the selected rows are 0' });
+  const scale = factor ?? rows.length / total;
+  return {
+    ...model,
+    matrix: submatrix(model.matrix, rows),
+    offsets: Float64Array.from(rows, (row) => model.offsets[row]),
+    weights: weights.map((weight) => scale * weight),
+    ridge: (factor ?? 1) * model.ridge,
   };
 }
 

@@ -2,7 +2,7 @@
 
 import { plainKernels } from '../../numerics/kernels.js';
 import { factorize, type LinearMap } from './eigenvalues.js';
-import { type Gram, gramDiagonal, gramProduct, norm } from './matrix.js';
+import { columnGram, type Gram, gramDiagonal, gramProduct, norm } from './matrix.js';
 import type { LinearModel } from './model.js';
 import { modelObjective, residuals } from './objective.js';
 
@@ -13,10 +13,19 @@ const MAX_CG_STEPS = 200;
 /** The number of matrix entries that all Hessian products together may read. */
 const MAX_WORK = 6e9;
 
+function curvaturesAt(model: LinearModel, x: Float64Array, damping: number): Float64Array {
+  const { matrix, loss, weights } = model;
+  return residuals(model, x).map((t, i) => (weights[i] * (loss.curvature(t) + damping)) / matrix.rows);
+}
+
+/** Returns the product with the inverse of the Hessian at x, or undefined if it is singular. */
+export const inverseHessianAt = (model: LinearModel, x: Float64Array): LinearMap | undefined =>
+  factorize(columnGram(model.matrix, curvaturesAt(model, x, 0)), 1, (entry) => entry + model.ridge);
+
 /** Returns the product with the Hessian at x, after `damping` is added to the curvature of the loss. */
 export function hessianAt(model: LinearModel, x: Float64Array, damping = 0): LinearMap {
-  const { matrix, loss, weights, ridge } = model;
-  const curvatures = residuals(model, x).map((t, i) => (weights[i] * (loss.curvature(t) + damping)) / matrix.rows);
+  const { matrix, ridge } = model;
+  const curvatures = curvaturesAt(model, x, damping);
   return (v) => {
     const out = gramProduct(matrix, curvatures, v);
     addScaled(out, ridge, v);

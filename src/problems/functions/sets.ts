@@ -6,6 +6,14 @@ import type { Problem, Proximal } from '../problem.js';
 /** The feasibility tolerance in ulps. An average of feasible points can be infeasible by rounding. */
 const ULPS = 64;
 
+/** The term h = 0, with which an unconstrained problem is also a constrained and a composite one. */
+export const WHOLE_SPACE: Proximal = {
+  value: (A) => A.of(0),
+  prox(_A, x, _step, out) {
+    for (let i = 0; i < x.length; i++) out[i] = x[i];
+  },
+};
+
 /** Builds the indicator of the box `low_i <= x_i <= high_i`, with its projection. */
 export function boxSet(low: readonly number[], high: readonly number[]): Proximal {
   return {

@@ -22,6 +22,7 @@ from ._errors import (
     UnsupportedError,
 )
 from ._generated import VERSION
+from ._method import Method, method
 from ._optimizer import Optimizer, optimizer, torch_optimizer
 from ._problem import Problem
 from ._results import Answer, Figure, Proof, Replay, Results, Verdict, WorstCase, WorstCases
@@ -40,6 +41,8 @@ __all__ = [
     "search",
     "builtins",
     "Problem",
+    "method",
+    "Method",
     "run",
     "reproduce",
     "assert_holds",

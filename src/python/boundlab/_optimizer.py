@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, repr=False)
 class Optimizer:
-    """Python code as the `method` of a theorem. Create one with `optimizer` or `torch_optimizer`.
+    """Python code as a curve of `run`, or as the `method` of a theorem. Create one with `optimizer` or `torch_optimizer`.
 
     It can be checked and run. A worst case or a proof needs the update rule as a formula.
     """
@@ -66,13 +66,13 @@ def _name(make: Callable[..., Any]) -> str:
 def optimizer(
     make: Callable[..., Callable[[NDArray[float64], NDArray[float64]], ArrayLike]], /, **settings: str | float
 ) -> Optimizer:
-    """Use an optimizer that is written with NumPy as the method of a theorem.
+    """Use an optimizer that is written with NumPy in `run`, or as the method of a theorem.
 
     Parameters
     ----------
     make : callable
         Called with the values of `settings` at the start of each run. It returns a function ``step(x, gradient)`` that
-        returns the next iterate. The gradient is taken at x, and is stochastic if the theorem assumes noise.
+        returns the next iterate. The gradient is taken at x, and is stochastic if there is noise.
     **settings : str or float
         A formula for each hyperparameter, in the constants and parameters of the theorem.
 
@@ -103,7 +103,7 @@ def optimizer(
 
 
 def torch_optimizer(make: Callable[..., Any], /, **settings: str | float) -> Optimizer:
-    """Use a `torch.optim` optimizer as the method of a theorem. It runs in float64, on one parameter tensor.
+    """Use a `torch.optim` optimizer in `run`, or as the method of a theorem. It runs in float64, on one parameter tensor.
 
     Parameters
     ----------

@@ -271,7 +271,8 @@ class Results(Tabular):
     ----------
     rows : Table
         The columns are curve, theorem, role, variable, x, measure, value, low, high, bound, problem, noise, runs, seed,
-        and one for each parameter. `to_pandas()` and `to_csv(path)` return and save them.
+        the costs iterations, gradients, passes and rounds, and one for each parameter. `to_pandas()` and
+        `to_csv(path)` return and save them.
     curves : list
         For each curve: `name`, `status`, `note`, `last`, `slack`, and the slopes `fitted`, `interval`, `bound_slope`.
     setting : list of str

@@ -6,40 +6,58 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Literal, TypeAlias
 
 from ._engine import call
-from ._problem import Problem, reference
+from ._method import Method, method
+from ._optimizer import Optimizer
+from ._problem import OPTION_NAMES, Problem, recipe, reference
 from ._results import Results
-from ._theorem import Theorem, TheoremAt, as_theorem
+from ._theorem import Theorem, TheoremAt
 
-Subject: TypeAlias = Theorem | TheoremAt | str
-Theorems: TypeAlias = Subject | Sequence[Subject] | Mapping[str, Subject]
+Curve: TypeAlias = Theorem | TheoremAt | Method | Optimizer | str
+Curves: TypeAlias = Curve | Sequence[Curve] | Mapping[str, Curve]
 
 
 def run(
-    theorems: Theorems, on: Problem, steps: int = 1000, *, runs: int = 10, seed: int = 1, measure: str | None = None
+    curves: Curves,
+    on: Problem,
+    steps: int | None = None,
+    *,
+    gradients: int | None = None,
+    passes: float | None = None,
+    rounds: int | None = None,
+    axis: Literal["iterations", "gradients", "passes", "rounds"] | None = None,
+    runs: int = 10,
+    seed: int = 1,
+    measure: str | None = None,
 ) -> Results:
-    """Run the methods of one or more theorems with the same problem, noise and measure, each next to its bound.
+    """Run methods with the same problem, noise and measure. A theorem adds its bound to the curve of its method.
 
-    Parameters that `Theorem.at` does not set minimize the bound at the last iteration, with a penalty on untypical
-    values. Outside the hypotheses a curve has no bound, and its `note` says why.
+    The parameters of a theorem that `Theorem.at` does not set minimize the bound at the last iteration, with a penalty
+    on untypical values. Outside the hypotheses a curve has no bound, and its `note` says why.
 
     Parameters
     ----------
-    theorems : Theorem, str, list or dict
-        Theorems or handbook ids. The keys of a dict name the curves.
+    curves : str, Method, Optimizer, Theorem, list or dict
+        A string is the name of a built-in method, an update rule, or a handbook id. The keys of a dict name the curves.
     on : Problem
     steps : int, default 1000
         The number of iterations T. A run of more than 200 steps is recorded at up to 200 iterations.
+    gradients, passes, rounds : optional
+        The length in another unit: gradients of single examples, passes over the data, or rounds of communication.
+        A full gradient of n examples counts n gradients, which is one pass.
+    axis : str, optional
+        The cost on the horizontal axis. By default the unit of the length.
     runs : int, default 10
         The number of independent runs of a random method.
     seed : int, default 1
         Selects the sample paths, which are the same for all methods.
     measure : str, optional
-        A built-in measure such as "gap", or a formula such as "|grad f(x)|^2". By default that of the first theorem.
+        A measure such as "gap", "loss" or "testLoss", or a formula such as "|grad f(x)|^2". By default the one that most
+        theorems bound. Without a theorem it is the gap, or the loss if the optimum is unknown.
 
     Raises
     ------
     InstanceError
-        If a stochastic method gets a problem without noise, or a parameter cannot be chosen.
+        If the problem lacks an oracle or a constant that a curve needs, or a parameter cannot be chosen.
 
     Examples
     --------
@@ -48,16 +66,20 @@ def run(
     >>> [curve.status for curve in bl.run(sgd.at(eta=["1/L", "3/L"]), on=p, steps=100).curves]
     ['within bound', 'no bound']
     """
-    options = {"steps": steps, "runs": runs, "seed": seed, "measure": measure}
-    return Results(call("run", theorems=_to_json(theorems), on=reference(on), **options))
+    length = {"steps": steps, "gradients": gradients, "passes": passes, "rounds": rounds}
+    options = {"axis": axis, "runs": runs, "seed": seed, "measure": measure}
+    return Results(call("run", curves=_to_json(curves), on=reference(on), **length, **options))
 
 
 def reproduce(
-    theorems: Theorems,
+    curves: Curves,
     on: Problem | None = None,
     *,
     sweep: Mapping[str, Sequence[float]] | None = None,
     steps: int | None = None,
+    gradients: int | None = None,
+    passes: float | None = None,
+    rounds: int | None = None,
     runs: int | None = None,
     seed: int = 1,
     measure: str | None = None,
@@ -69,14 +91,15 @@ def reproduce(
 
     Parameters
     ----------
-    theorems : Theorem, str, list or dict
-        As in `run`. Several curves need `on`.
+    curves : str, Method, Optimizer, Theorem, list or dict
+        As in `run`. Without `on`, it is one theorem.
     on : Problem, optional
         By default the assumptions select the problem, the bound selects the sweep, and controls are run too.
     sweep : dict, default {"T": [10, 10000]}
-        With `on`: the horizon T or one parameter, with its first and last value.
-    steps : int, default 1000
-        In a sweep over a parameter: the number of iterations after which the value is measured.
+        With `on`: one variable with its first and last value. It is "T", "gradients", "passes" or "rounds", a parameter of
+        the methods, or an option of the problem such as "workers", "batch", "l1" or "training_size".
+    steps, gradients, passes, rounds : optional
+        Unless the length is swept: the cost after which the value is measured. By default 1000 steps.
     runs : int, optional
         The number of runs at each point, usually 4.
     seed, measure
@@ -97,17 +120,24 @@ def reproduce(
     >>> rate.status, round(rate.fitted, 1)
     ('same rate', -1.0)
     """
-    own = {"on": None if on is None else reference(on), "sweep": sweep, "steps": steps, "measure": measure}
+    if isinstance(sweep, Mapping):
+        sweep = {OPTION_NAMES.get(name, name): ends for name, ends in sweep.items()}
+    own = {"on": None if on is None else recipe(on), "sweep": sweep, "measure": measure}
+    length = {"steps": steps, "gradients": gradients, "passes": passes, "rounds": rounds}
     chosen = {"demoIndex": demo, "data": data, "model": model}
-    return Results(call("reproduce", theorems=_to_json(theorems), runs=runs, seed=seed, **own, **chosen))
+    return Results(call("reproduce", curves=_to_json(curves), runs=runs, seed=seed, **own, **length, **chosen))
 
 
-def _to_json(theorems: Theorems) -> Any:
-    def convert(subject: Any) -> dict[str, Any]:
-        if isinstance(subject, TheoremAt):
-            return {"theorem": subject.theorem._to_json(), "at": subject.values}
-        return {"theorem": as_theorem(subject)._to_json()}
+def _to_json(curves: Curves) -> Any:
+    def convert(curve: Any) -> Any:
+        if isinstance(curve, str):
+            return curve
+        if isinstance(curve, TheoremAt):
+            return {"theorem": curve.theorem._to_json(), "at": curve.values}
+        if isinstance(curve, Theorem):
+            return {"theorem": curve._to_json()}
+        return (curve if isinstance(curve, Method) else method(curve))._to_json()
 
-    if isinstance(theorems, Mapping):
-        return {name: convert(subject) for name, subject in theorems.items()}
-    return [convert(subject) for subject in (theorems if isinstance(theorems, (list, tuple)) else [theorems])]
+    if isinstance(curves, Mapping):
+        return {name: convert(curve) for name, curve in curves.items()}
+    return [convert(curve) for curve in (curves if isinstance(curves, (list, tuple)) else [curves])]

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { AnalysisResult } from '../../../src/api/analyze.js';
 import type { Reproduction } from '../../../src/api/reproduce.js';
-import type { RunTable } from '../../../src/api/run.js';
+import type { ResultTable } from '../../../src/api/resultTable.js';
 import { ROOT, read } from '../../docs/pages.js';
 import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText } from '../boundlab.js';
 
@@ -125,12 +125,8 @@ describe('boundlab analyze', () => {
     [`analyze ${CANCER} --target 1e-15`, 'Use a target of at least 1e-12'],
     ['run gd/pl-linear --ridge 1', 'Add --data FILE'],
     [
-      'run gd/pl-linear --data test/diagnostics/data/small.libsvm --loss logistic',
-      'assumes pl(mu), which is not certified',
-    ],
-    [
       'run sgd/nonconvex-fixed-step --data test/diagnostics/data/penguins.csv --loss squared',
-      'assumes bounded-variance',
+      'not known to satisfy bounded-variance',
     ],
   ])('rejects %s', async (line, message) => {
     const { status, stderr } = await inRepository(line);
@@ -141,18 +137,27 @@ describe('boundlab analyze', () => {
 
 describe('boundlab run --data', () => {
   it('runs a deterministic theorem with the certified constants', async () => {
-    const { constants, rows } = await json<RunTable>(`run gd/pl-linear --data ${CANCER} --steps 386`);
-    expect(constants).toMatchObject({ L: expect.closeTo(3.33, 3), mu: 0.01 });
-    expect(rows.findIndex(({ measured }) => measured.gap <= 1e-4)).toBe(386);
+    const { setting, rows } = await json<ResultTable>(`run gd/pl-linear --data ${CANCER} --steps 386`);
+    expect(setting[0]).toMatch(/certified L = 3.33, .*mu = 0.01/);
+    expect(rows.filter(({ value }) => value! <= 1e-4).map(({ x }) => x)).toEqual([386]);
+  });
+
+  it('draws no bound if an assumption is not certified', async () => {
+    const line = 'run gd/pl-linear --data test/diagnostics/data/small.libsvm --loss logistic --steps 5';
+    const { curves } = await json<ResultTable>(line);
+    expect(curves[0]).toMatchObject({ status: 'no bound', note: expect.stringContaining('not known to satisfy pl') });
   });
 
   it('takes the noise from sampled rows', async () => {
     const line = `run sgd/nonconvex-fixed-step --data ${CANCER} --set h=1 c=1 --steps 2000 --runs 3`;
-    const { scenario, constants, rows } = await json<RunTable>(line);
-    expect(scenario).toMatch(/ \+ one sampled row$/);
+    const { rows } = await json<ResultTable>(line);
     // The step size, the bound and the mean are those of the prototype.
-    expect(constants).toMatchObject({ sigma2: expect.closeTo(31, 6), eta: expect.closeTo(0.0024, 4) });
-    expect(rows[2000].claims[0]).toMatchObject({ left: expect.closeTo(0.114, 1), right: expect.closeTo(0.248, 3) });
+    expect(rows.at(-1)).toMatchObject({
+      noise: 'mini-batches of 1',
+      eta: expect.closeTo(0.0024, 4),
+      value: expect.closeTo(0.114, 1),
+      bound: expect.closeTo(0.248, 3),
+    });
   });
 });
 
@@ -183,8 +188,8 @@ describe('boundlab reproduce --data', () => {
 
   it('samples the rows of the file', async () => {
     const line = 'reproduce sgd/nonconvex-fixed-step --data test/diagnostics/data/small.libsvm --loss logistic';
-    const { problem, constants } = await json<Reproduction>(line);
-    expect(problem.at(-1)!.scenario).toBe('one sampled row');
+    const { noise, constants } = await json<Reproduction>(line);
+    expect(noise).toBe('mini-batches of 1');
     expect(constants.L).toBeCloseTo(1.15556, 5);
   });
 });

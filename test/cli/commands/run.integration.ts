@@ -1,15 +1,15 @@
 /** Tests the `run` command: its table, its choice of the problem, and diverging runs. */
 
 import { describe, expect, it } from 'vitest';
-import type { RunTable } from '../../../src/api/run.js';
+import type { SimulationTable } from '../../../src/api/simulateTestCase.js';
 import { boundlab, jsonLines } from '../boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 
-async function table(...args: string[]): Promise<RunTable> {
+async function table(...args: string[]): Promise<SimulationTable> {
   const ended = await boundlab(['run', ...args, '--json']);
   expect(ended.stderr).toBe('');
-  return jsonLines<RunTable>(ended)[0];
+  return jsonLines<SimulationTable>(ended)[0];
 }
 
 describe('boundlab run', () => {

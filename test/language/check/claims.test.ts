@@ -1,7 +1,7 @@
 /** Tests claims about the run of a method: their values, how they are read, and why some are rejected. */
 
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { aboutRun, expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.js';
 
 describe('after the iterates with the norms 8, 4, 2 and 1, the formula', () => {
@@ -30,7 +30,7 @@ describe('a claim', () => {
     ['sum_{j=1}^{2} |x_{k-j}|', [undefined, undefined, 12, 6]],
     ['sum_{j=k-1}^{k} |x_{j-2}|', [undefined, undefined, undefined, 12]],
   ])('about %s starts when the window no longer reaches back before the start', (sum, values) => {
-    const { rows } = run(aboutRun({ claim: `${sum} <= 1` }), { tight: true });
+    const { rows } = simulateTestCase(aboutRun({ claim: `${sum} <= 1` }), { tight: true });
     expect(rows.map(({ claims }) => claims[0]?.left)).toEqual(values.map((one) => one && expect.closeTo(one, 10)));
   });
 

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { theorem } from '../../../src/theorem/theorem.js';
 
 const tex = String.raw;
@@ -37,7 +37,7 @@ describe('the iterates on f(x) = x^2/2 from 1', () => {
     [{ method: tex`G_k = \nabla f(x_k)^2; x_{k+1} = x_k - \frac{1}{2\sqrt{G_k}} \nabla f(x_k)` }, [1, 0.5, 0]],
   ])('are those of %j', (spec, expected) => {
     const examples = on(quadratic({ spectrum: [1], start: [1] }), { T: 3 });
-    const { rows } = run(define({ claim: '|x_k - x*| <= 9', examples, ...spec }), { tight: true });
+    const { rows } = simulateTestCase(define({ claim: '|x_k - x*| <= 9', examples, ...spec }), { tight: true });
     expect(rows.slice(0, 3).map(({ claims }) => claims[0]!.left)).toEqual(
       expected.map((one) => expect.closeTo(one, 12)),
     );
@@ -286,7 +286,7 @@ describe('a method whose iterate x_k is computed from y_k', () => {
   const method = 'y_1 = x_0; x_k = y_k - ∇f(y_k)/2; y_{k+1} = x_k + (x_k - x_{k-1})/2';
   const examples = on(quadratic({ spectrum: [1], start: [1] }), { T: 3 });
   const leftSides = (claim: string) =>
-    run(define({ method, claim, examples }), { tight: true }).rows.map(({ claims }) => claims[0]?.left);
+    simulateTestCase(define({ method, claim, examples }), { tight: true }).rows.map(({ claims }) => claims[0]?.left);
 
   it('has the measures of x_k', () => {
     expect(leftSides('gap_k <= 1')[1]).toBe(1 / 8);
@@ -307,7 +307,8 @@ it('does not take the superscript of an iterate on the line for an exponent', ()
 it('reads two initial values of a recurrence in a theorem about data', () => {
   const where = ['s_0 = 1', 's_1 = 1', 's_{t+1} = s_t + s_{t-1}'];
   expect(
-    run(theorem({ where, parameters: { a: '[9, 10]' }, claim: 's_5 <= a' } as never)).rows[0].claims[0]!.left,
+    simulateTestCase(theorem({ where, parameters: { a: '[9, 10]' }, claim: 's_5 <= a' } as never)).rows[0].claims[0]!
+      .left,
   ).toBe(8);
 });
 

@@ -1,6 +1,6 @@
 /** Definitions that linearAlgebra.test.ts and linearAlgebra.slow.ts share. */
 
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import type { Theorem } from '../../../src/simulation/theorem.js';
 import { check as judge } from '../../../src/testing/check.js';
 import { theorem } from '../../../src/theorem/theorem.js';
@@ -25,5 +25,5 @@ export const check = (said: Theorem) => judge('test/matrices', said, library);
 /** The value of a formula on these data. */
 export function value(formula: string, where: Record<string, string> = {}, changed: object = {}): number {
   const said = theorem({ parameters, where, claim: `${formula} <= 1` });
-  return run(said, { instance: { own: { ...own, ...changed } } }).rows[0].claims[0]!.left as number;
+  return simulateTestCase(said, { instance: { own: { ...own, ...changed } } }).rows[0].claims[0]!.left as number;
 }

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
@@ -31,7 +31,7 @@ const gap = (k: number): number => total(iterate(k).map((entry, i) => (SPECTRUM[
 const define = (spec: Spec) => theorem(spec as never);
 
 function evaluate(spec: Spec, side: 'left' | 'right', k?: number): number | undefined {
-  const { rows } = run(define(spec), { tight: true });
+  const { rows } = simulateTestCase(define(spec), { tight: true });
   return rows.find(({ at }) => at.k === k)!.claims[0]?.[side];
 }
 
@@ -368,7 +368,7 @@ describe('names', () => {
       parameters: { stepSquared0: '3' },
       claim: 'stepSquared <= stepSquared0',
     };
-    expect(run(define(spec), { set: { T: 1 } }).rows[1].claims[0]!.right).toBe(3);
+    expect(simulateTestCase(define(spec), { set: { T: 1 } }).rows[1].claims[0]!.right).toBe(3);
   });
   refuses('"constructor" is not defined', onRun('gap <= constructor'));
   refuses('stores its step size', onRun('gap <= step'));
@@ -444,9 +444,12 @@ describe('other conventions for the iteration index', () => {
 
   it('tests a claim about x_T in the last iteration only', () => {
     const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: 'f(x_T) - f* <= L*D^2/T', examples }), {
-      tight: true,
-    });
+    const { rows } = simulateTestCase(
+      define({ assumes: CONVEX, method: GD, claim: 'f(x_T) - f* <= L*D^2/T', examples }),
+      {
+        tight: true,
+      },
+    );
     expect(rows.map(({ claims }) => claims[0]?.left)).toEqual([
       ...Array(4).fill(undefined),
       expect.closeTo(gap(4), 10),
@@ -481,7 +484,9 @@ describe('the first iterations of a claim', () => {
     ['sum_{j<k} gap_j', 0],
   ])('are skipped until %s has all its terms', (right, first) => {
     const examples = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-    const { rows } = run(define({ assumes: CONVEX, method: GD, claim: `gap <= ${right}`, examples }), { tight: true });
+    const { rows } = simulateTestCase(define({ assumes: CONVEX, method: GD, claim: `gap <= ${right}`, examples }), {
+      tight: true,
+    });
     expect(rows.findIndex(({ claims }) => claims[0])).toBe(first);
   });
   refuses(

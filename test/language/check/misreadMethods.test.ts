@@ -5,7 +5,7 @@ import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../../scenarios/convex/huber.js';
 import { check } from '../../../src/api/check.js';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
@@ -24,7 +24,7 @@ const build = (spec: Spec): Theorem => theorem({ assumes: STRONGLY_CONVEX, claim
 /** Both sides of the claim at step k. By default f = x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 3), so L = 2. */
 function sidesAt(k: number, spec: Spec): { left: number; right: number } {
   const tried = on(quadratic({ spectrum: SPECTRUM, start: START }), { T: 4 });
-  const { rows } = run(build({ examples: tried, ...spec }), { tight: true });
+  const { rows } = simulateTestCase(build({ examples: tried, ...spec }), { tight: true });
   return rows.find(({ at }) => at.k === k)!.claims[0] as never;
 }
 

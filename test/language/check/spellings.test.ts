@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { symbolic } from '../../../src/language/ir/formula.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { latexOf } from '../../../src/language/print/latex.js';
@@ -101,7 +101,9 @@ describe('a theorem about data', () => {
     ['sum_{k=1}^d sum_{j=1}^k x_j', 2],
     ['s', 4],
   ])('reads %s as %d', (left, value) => {
-    const { rows } = run(stated({ parameters, where, claim: `${left} <= 100` }).theorem, { instance: { own } });
+    const { rows } = simulateTestCase(stated({ parameters, where, claim: `${left} <= 100` }).theorem, {
+      instance: { own },
+    });
     expectClose(rows[0].claims[0]!.left, value, { scale: value });
   });
 
@@ -126,7 +128,7 @@ describe('a claim about a user-defined function', () => {
       claim: `${left} <= 100`,
     });
     const objective = { scenario: theorem.problem!.title, instance: { x0: [3, 4] } };
-    const { rows } = run(theorem, { instance: { objective }, set: { T: 2 } });
+    const { rows } = simulateTestCase(theorem, { instance: { objective }, set: { T: 2 } });
     expectClose(rows[2].claims[0]!.left, value, { scale: value });
   });
 
@@ -136,7 +138,7 @@ describe('a claim about a user-defined function', () => {
     ['sum_{j<k} y*x_j', 0.5 * 1.5],
   ])('keeps the current iteration apart from the index in %s', (left, value) => {
     const { theorem } = stated({ parameters: { x0: '1' }, method: ['y+ = x', 'x+ = x/2'], claim: `${left} <= 9` });
-    expectClose(run(theorem, { set: { T: 2 } }).rows[2].claims[0]!.left, value, { scale: value });
+    expectClose(simulateTestCase(theorem, { set: { T: 2 } }).rows[2].claims[0]!.left, value, { scale: value });
   });
 });
 

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { ask } from '../../../src/api/ask.js';
 import { check } from '../../../src/api/check.js';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { counterexampleLines } from '../../../src/format/counterexample.js';
 import { explainWorstCase } from '../../../src/format/worstCase.js';
@@ -20,7 +20,8 @@ describe('a parameter', () => {
       parameters: { [name]: '(0, 1]' },
       claim: `f(w_t) - f* <= L*|w_0 - w*|^2/(4*t*${name} + 2)`,
     });
-  const sides = (name: string) => run(named(name), { set: { [name]: 0.5, T: 3 } }).rows.map(({ claims }) => claims[0]);
+  const sides = (name: string) =>
+    simulateTestCase(named(name), { set: { [name]: 0.5, T: 3 } }).rows.map(({ claims }) => claims[0]);
 
   it.each(['D', 'Delta', 'gap', 'dist', 'gap0', 'x', 'k', 'pi'])('can be called %s', (name) => {
     expect(sides(name)).toEqual(sides('a'));
@@ -41,7 +42,7 @@ it('lets an assumption call its constant D', () => {
       method: `x+ = x - ∇f(x)/${name}`,
       claim: `gap <= ${name}*|x0 - x*|^2/(4*k + 2)`,
     });
-  const sides = (name: string) => run(named(name), { set: { T: 3 } }).rows.map(({ claims }) => claims[0]);
+  const sides = (name: string) => simulateTestCase(named(name), { set: { T: 3 } }).rows.map(({ claims }) => claims[0]);
   expect(sides('D')).toEqual(sides('L'));
   expect(worstCase(named('D'), { steps: 1, set: { D: 3 } }).value).toBeCloseTo(3 / 6, 6);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { library } from '../../../src/api/handbook.js';
-import { run } from '../../../src/api/run.js';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { on, theorem } from '../../../src/index.js';
 import { linearLosses } from '../../../src/scenarios.js';
 import type { ControlValues } from '../../../src/web/session/control.js';
@@ -89,7 +89,7 @@ describe('Session', () => {
     const { series } = answer('sgd/pl-constant-step', { controlValues: { 'noise.sigma2': 4 } });
     const { instance, params } = series;
     expect(instance).toMatchObject({ noise: { instance: { sigma2: 4 } } });
-    const { rows } = run('sgd/pl-constant-step', { instance, set: params, seed: 1, runs: 20 });
+    const { rows } = simulateTestCase('sgd/pl-constant-step', { instance, set: params, seed: 1, runs: 20 });
     expect(rows.map(({ claims }) => claims[0]!.left)).toEqual(series.measured.values);
     expect(rows.map(({ claims }) => claims[0]!.right)).toEqual(series.bound);
   });

@@ -8,25 +8,18 @@ import { definedParameters, determinedParameters } from '../simulation/bindParam
 import { rowScope } from '../simulation/compare.js';
 import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecords.js';
 import { claimStatement, claimText, inEngineSymbols, statedValues } from '../simulation/describe.js';
-import {
-  type ComposedInstance,
-  floatField,
-  type TestCase,
-  type TheoremUnderTest,
-  theoremUnderTest,
-} from '../simulation/experiment.js';
+import { floatField, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../simulation/givenValues.js';
 import { isMeasured } from '../simulation/measure.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
 import type { Claim, Measurements, Theorem } from '../simulation/theorem.js';
 import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
-import { type DataProblem, theoremOnData } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { apartFromSet } from './optionFields.js';
 import { type RecordColumn, recordsOf } from './records.js';
 import { type ResultTable, tabulate } from './resultTable.js';
-import { type ChosenRun, demoRun, tightRun, typicalRun, typicalRunOn } from './runDefaults.js';
+import { type ChosenRun, demoRun, tightRun, typicalRun } from './runDefaults.js';
 import { type Series, seriesIn } from './seriesData.js';
 import {
   type SamplingOptions,
@@ -36,16 +29,14 @@ import {
 } from './testCaseOptions.js';
 
 /** The options of {@link run}. */
-export interface RunOptions extends Omit<TestCaseOptions, 'set'>, SamplingOptions, UserDefinitions {
+export interface SimulationOptions extends Omit<TestCaseOptions, 'set'>, SamplingOptions, UserDefinitions {
   /** Values of parameters, such as `{ h: 0.5 }` or `{ eta: '1/L' }`. */
   readonly set?: GivenValues;
-  /** Runs on a linear model of the user's data instead of a scenario. Stochastic gradients come from sampled rows. */
-  readonly data?: DataProblem;
   /** Uses the longest test case that the theorem lists as tight or as an example. Default false. */
   readonly tight?: boolean;
 }
 
-export interface RunRow {
+export interface SimulationRow {
   readonly at: Readonly<Record<string, number>>;
   /** The values of the measures, averaged over the runs. */
   readonly measured: Readonly<Record<string, number>>;
@@ -54,7 +45,7 @@ export interface RunRow {
 }
 
 /** The result of {@link run}: the test case, and both sides of each claim at each iteration. */
-export interface RunTable {
+export interface SimulationTable {
   readonly schema: 'boundlab/run@2';
   readonly id: string;
   readonly title: string;
@@ -68,7 +59,7 @@ export interface RunTable {
   readonly constants: Readonly<Record<string, number>>;
   /** How each claim's left side was obtained. */
   readonly claims: readonly { readonly text: string; readonly quantifier: string; readonly testMethod: string }[];
-  readonly rows: readonly RunRow[];
+  readonly rows: readonly SimulationRow[];
 }
 
 /**
@@ -78,14 +69,14 @@ export interface RunTable {
  * problem is random and the parameters are typical. The same scenario and seed give the same problem for every theorem.
  * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
  * @example
- * run('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
+ * simulateTestCase('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
  */
-export function run(
+export function simulateTestCase(
   theorem: TheoremInput,
-  options: RunOptions = {},
+  options: SimulationOptions = {},
   control?: Control,
   { plot, claimIndex, records }: RunExports = {},
-): RunTable & { readonly plots?: ResultTable[]; readonly records?: RecordColumn[] } {
+): SimulationTable & { readonly plots?: ResultTable[]; readonly records?: RecordColumn[] } {
   const simulation = simulate(theorem, options, control);
   if (claimIndex !== undefined) claimNumber(simulation.underTest, claimIndex);
   return {
@@ -103,20 +94,12 @@ interface RunExports {
   readonly records?: boolean;
 }
 
-function simulate(theorem: TheoremInput, options: RunOptions, control?: Control): Simulation {
-  const resolved = resolveTheorem(theorem, apartFromSet(options), [...SIMULATION_OPTIONS, 'tight', 'data']);
-  if (options.data && (options.scenario ?? options.instance) !== undefined)
-    throw new InstanceError({
-      where: '--data',
-      problem: 'this option cannot be combined with --scenario or --instance',
-    });
-  const { loaded, instance } = options.data
-    ? theoremOnData(resolved, options.data, options, control)
-    : { loaded: resolved, instance: options.instance };
+function simulate(theorem: TheoremInput, options: SimulationOptions, control?: Control): Simulation {
+  const loaded = resolveTheorem(theorem, apartFromSet(options), [...SIMULATION_OPTIONS, 'tight']);
   reporter(control)('simulating');
   const { set = {} } = options;
   const early = independentOfProblem(loaded.theorem, set);
-  const given = toSimulationOptions({ ...options, set: early, instance });
+  const given = toSimulationOptions({ ...options, set: early });
   const chosen = chooseRun(theoremUnderTest(loaded.id, loaded.theorem, loaded.library), given, options);
   const isComplete = Object.keys(set).every((name) => name in early);
   const testCase = isComplete ? chosen.testCase : withGivenValues(chosen, set, given.outside);
@@ -144,12 +127,15 @@ function withGivenValues({ underTest, testCase }: ChosenRun, set: GivenValues, o
   return exactTestCase(underTest, { instance, params: { ...parameters, ...solved }, outside });
 }
 
-function chooseRun(underTest: TheoremUnderTest, given: UserTestCase, { tight, data, seed = 1 }: RunOptions): ChosenRun {
+function chooseRun(
+  underTest: TheoremUnderTest,
+  given: UserTestCase,
+  { tight, seed = 1 }: SimulationOptions,
+): ChosenRun {
   const hasProblem = given.instance !== undefined || given.scenario !== undefined;
   if (tight && hasProblem)
     throw new InstanceError({ where: 'tight', problem: 'this cannot be combined with an instance or a scenario' });
   if (tight) return tightRun(underTest, given);
-  if (data) return typicalRunOn(underTest, given.instance as ComposedInstance, given, seed);
   if (given.instance !== undefined) return { underTest, testCase: completeTestCase(underTest, given, seed) };
   return (hasProblem ? undefined : demoRun(underTest, given)) ?? typicalRun(underTest, given, seed);
 }
@@ -191,7 +177,7 @@ function plotTable({ underTest, testCase, runs }: Simulation, series: Series): R
   return tabulate({ title, xLabel: index, yLabel: measure, setting, variable: index, measure, seed }, [curve]);
 }
 
-function tableOf(simulation: Simulation): RunTable {
+function tableOf(simulation: Simulation): SimulationTable {
   const { underTest, testCase, seed, runs, scenario, outside, constants } = simulation;
   const { id, theorem } = underTest;
   const observed = Array.from({ length: runs }, (_, number) => simulation.observed(number));

@@ -1,0 +1,122 @@
+/** Describes the problem and the parameters of runs, in the setting of a result and in the caption of its figure. */
+
+import { formatNumber } from '../common/layout.js';
+import { methodSymbols } from '../reproduce/planRun.js';
+import { describeArbitraryValues, shortValue } from '../reproduce/setting.js';
+import { symbolText } from '../simulation/describe.js';
+import type { Curve } from './curves.js';
+import { describePart, Problem } from './problem/problem.js';
+import { captionOf, type MeasuredCurve } from './resultTable.js';
+import { IGNORES_PENALTY, NO_NOISE, type Outcome, OWN_SAMPLING } from './runCurves.js';
+
+const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared', 'pilot run': 'estimated' };
+const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];
+
+const mostRuns = (curves: readonly MeasuredCurve[]): number => Math.max(...curves.map(({ runs }) => runs));
+
+export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], seed: number): string[] {
+  const parts = Problem.partsOf(on);
+  const { accuracy, details = [] } = parts;
+  const constants = CONSTANTS.flatMap((name) =>
+    Number.isFinite(on.constants[name]) ? `${name} = ${formatNumber(on.constants[name], 3)}` : [],
+  );
+  const runs = mostRuns(curves);
+  const ignoring = curves.filter(({ noise }) => on.noise !== 'none' && noise !== on.noise).map(({ name }) => name);
+  const sampling = curves.filter(({ noise }) => noise === OWN_SAMPLING).map(({ name }) => name);
+  const lines = {
+    Problem: [
+      [`d = ${on.dimension}`, ...details].join(', '),
+      constants.length > 0 && `${ORIGINS[parts.source]} ${constants.join(', ')}`,
+      !on.minimizer && on.minimum !== undefined && `f* is the lower bound ${shortValue(on.minimum)}`,
+      accuracy && `f* is ${accuracy.isCertified ? 'certified' : 'estimated'} to ${formatNumber(accuracy.value, 2)}`,
+    ],
+    Scenario: [parts.source === 'scenario' && describePart(parts, 'objective')],
+    Network: [describePart(parts, 'network')],
+    Compressor: [describePart(parts, 'compressor')],
+    Noise: [
+      on.noise,
+      ignoring.length > 0 && `not used by ${ignoring.join(' and ')}`,
+      sampling.length > 0 && `separate sampling in ${sampling.join(' and ')}`,
+      runs > 1 && `mean of ${runs} runs with its 95% interval, seed ${seed}`,
+    ],
+  };
+  return Object.entries(lines).flatMap(([label, texts]) =>
+    texts.some(Boolean) ? `${label}: ${texts.filter(Boolean).join('; ')}` : [],
+  );
+}
+
+/** @param details - What to say about the problem. */
+export function captionOfRuns(on: Problem, curves: readonly MeasuredCurve[], details: readonly string[]): string {
+  const runs = mostRuns(curves);
+  const noise = on.noise !== 'none' && curves.some((curve) => curve.noise === on.noise) ? [on.noise] : [];
+  const exact = curves.some(({ note }) => note?.includes(NO_NOISE)) ? ['exact gradients'] : [];
+  const ignoring = curves.flatMap(({ name, note }) =>
+    note?.includes(IGNORES_PENALTY) ? `${name} ${IGNORES_PENALTY}` : [],
+  );
+  const parts = (['network', 'compressor'] as const).flatMap((axis) => describePart(Problem.partsOf(on), axis) ?? []);
+  return captionOf(curves, [
+    ...ignoring,
+    ...details,
+    ...parts,
+    ...noise,
+    ...exact,
+    ...(runs > 1 ? [`mean of ${runs} runs with 95% interval`] : []),
+  ]);
+}
+
+/** Joins the distinct values of a symbol in the first and in the last run. */
+function rangeText(outcomes: readonly Outcome[], read: (outcome: Outcome) => number): string {
+  return [...new Set([outcomes[0], outcomes.at(-1)!].map((outcome) => shortValue(read(outcome))))].join(' to ');
+}
+
+/** Lists the parameters of a curve from its first to its last run, and marks those that the user did not give. */
+export function describeParameters(curve: Curve, outcomes: readonly Outcome[], on: Problem): string[] {
+  const parts = (outcomes[0].alone ? ofMethod(curve, outcomes) : ofTheorem(curve, outcomes, on)).filter(Boolean);
+  const { underTest, testCase } = outcomes[0].plan;
+  const arbitrary = describeArbitraryValues(underTest, testCase);
+  return [
+    ...(parts.length > 0 ? [`${curve.name}: ${parts.join('; ')}`] : []),
+    ...(arbitrary ? [`Arbitrary values of ${curve.name}: ${arbitrary}`] : []),
+  ];
+}
+
+function ofMethod({ named, values: given }: Curve, outcomes: readonly Outcome[]): string[] {
+  const { values } = outcomes[0].alone!;
+  const text = (name: string): string => {
+    const number = name in outcomes[0].parameters ? [rangeText(outcomes, ({ parameters }) => parameters[name])] : [];
+    return [name, ...(typeof values[name] === 'string' ? [values[name]] : []), ...number].join(' = ');
+  };
+  const texts = (isGiven: boolean): string =>
+    Object.keys(values)
+      .filter((name) => !named.includes(name) && name in given === isGiven)
+      .map(text)
+      .join(', ');
+  return [texts(true), texts(false) && `by default ${texts(false)}`];
+}
+
+function ofTheorem({ named, loaded }: Curve, outcomes: readonly Outcome[], on: Problem): string[] {
+  const { theorem } = loaded!;
+  const given = Object.keys(outcomes[0].plan.underTest.theorem.fixedValues ?? {});
+  const symbols = [...new Set([...given, ...methodSymbols(theorem)])].filter(
+    (symbol) => !named.includes(symbol) && outcomes.every(({ parameters }) => symbol in parameters),
+  );
+  const texts = (isGiven: boolean): string =>
+    symbols
+      .filter((symbol) => given.includes(symbol) === isGiven)
+      .map(
+        (symbol) => `${symbolText(theorem, symbol)} = ${rangeText(outcomes, ({ parameters }) => parameters[symbol])}`,
+      )
+      .join(', ');
+  // A theorem on a finite sum calls the constant of the components L.
+  const { scope } = outcomes[0];
+  const own = CONSTANTS.filter(
+    (name) =>
+      name in scope && name in on.constants && !(name in theorem.parameters) && scope[name] !== on.constants[name],
+  );
+  const constants = own.map((name) => `${name} = ${rangeText(outcomes, (outcome) => outcome.scope[name])}`).join(', ');
+  return [
+    texts(true),
+    texts(false) && `from the theorem ${texts(false)}`,
+    constants && `its assumptions hold with ${constants}`,
+  ];
+}

@@ -1,0 +1,43 @@
+/** The problems of the option `--data`: a linear model on the user's file, or a classifier of the built-in images. */
+
+import { formatValue, InstanceError } from '../../common/errors.js';
+import { at } from '../../problems/scenario.js';
+import type { LabeledData } from '../../reproduce/classifiers.js';
+import { BATCH_SIZE, type DataParts, dataProblem, type ModelName } from '../../reproduce/dataProblem.js';
+import { composeInstance } from '../../simulation/experiment.js';
+import type { Control } from '../control.js';
+import { DATA_OPTIONS, type DataWithLoss } from '../data.js';
+import { libraryWith } from '../handbook.js';
+import { validateOptions } from '../optionFields.js';
+import { Problem } from './problem.js';
+
+/** A stochastic gradient is that of one sampled row. */
+export function problemOfFile(file: DataWithLoss, control?: Control): Problem {
+  if (typeof file !== 'object')
+    throw new InstanceError({ where: 'data', expected: '{ input, loss, ... }', received: formatValue(file) });
+  const { input, ...options } = file;
+  validateOptions(options, DATA_OPTIONS);
+  return Problem.fromInput(input, { ...options, noise: { batch: 1 } }, control);
+}
+
+/** @param needsMinimizer - Adds a ridge term to logistic regression, and computes its optimum. */
+export function problemOfImages(images: LabeledData, model: ModelName, needsMinimizer: boolean): Problem {
+  const { objective, noise } = dataProblem(images, model, needsMinimizer);
+  const scenarios = Object.fromEntries([objective, noise].map(({ scenario }) => [scenario.title, scenario]));
+  const library = libraryWith({ scenarios });
+  return Problem.fromParts({
+    library,
+    instance: composeInstance(library, { objective, noise }),
+    source: model === 'logistic' ? 'data' : 'pilot run',
+    examples: images.rows.length,
+    batch: BATCH_SIZE,
+    isLarge: true,
+  });
+}
+
+/** Returns the objective and the noise of a problem as scenarios, which a demonstration can use. */
+export function scenariosOf(problem: Problem, suffix: string): DataParts {
+  const { library, instance } = Problem.partsOf(problem);
+  const [objective, noise] = [instance.objective!, instance.noise!].map(({ scenario }) => library.scenarios[scenario]);
+  return { objective: at({ ...objective, title: `${objective.title}, ${suffix}` }, {}), noise: at(noise, {}) };
+}

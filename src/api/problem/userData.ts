@@ -1,0 +1,122 @@
+/** Builds a problem from a data set and a loss, with certified constants. */
+
+import { InstanceError } from '../../common/errors.js';
+import { formatNumber } from '../../common/layout.js';
+import { type CertifiedModel, certifyModel, withoutMinimizer } from '../../diagnostics/data/constants.js';
+import type { CsvOptions } from '../../diagnostics/data/csv.js';
+import { type LinearModel, type ModelOptions, selectRows } from '../../diagnostics/data/model.js';
+import { inverseHessianAt } from '../../diagnostics/data/newton.js';
+import { modelObjective } from '../../diagnostics/data/objective.js';
+import { dataScenarios } from '../../diagnostics/data/scenarios.js';
+import { certifyWorkers } from '../../diagnostics/data/workers.js';
+import type { Noise, Problem } from '../../problems/problem.js';
+import { miniBatches, workerBatches } from '../../reproduce/miniBatches.js';
+import { type Accuracy, estimateOptimum } from '../../reproduce/optimum.js';
+import { type Control, reporter } from '../control.js';
+import { type DataInput, readModel } from '../data.js';
+import { library } from '../handbook.js';
+import { heldOutMeasures, type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
+import { buildPenalty, type Penalty, type PenaltyOptions, withPenalty } from './penalty.js';
+import { arrangeRows, describeRows, type RowOptions, type Rows, shardWeight } from './rows.js';
+
+export interface UserDataOptions extends ModelOptions, CsvOptions, PenaltyOptions, RowOptions, ProblemOptions {}
+
+/** The number of matrix entries that the search for an optimum may read, and the limits on its iterations. */
+const OPTIMUM = { entries: 2e10, fewest: 500, most: 100_000 };
+
+export function dataParts(input: DataInput, options: UserDataOptions, control?: Control): ProblemParts {
+  const report = reporter(control);
+  const { model: full, labels } = readModel(input, options, report);
+  const rows = arrangeRows(labels.length, options, labels);
+  const model = rows.training.length < labels.length ? selectRows(full, rows.training) : full;
+  const penalty = buildPenalty(options, model.matrix.columns);
+  const certified = penalty ? withoutMinimizer(model, report) : certifyModel(model, report);
+  const { problem: byRow, sampling, instance } = dataScenarios(certified);
+  const { problem: solved, accuracy } = withOptimum({ ...byRow, ...newtonOf(model) }, certified, penalty, report);
+  const { problem, batchesOf } = rows.shards
+    ? withWorkers(solved, sampling, { model, rows, accuracy })
+    : { problem: solved, batchesOf: (size: number) => miniBatches(solved, sampling, size) };
+  const lossOn = (subset: readonly number[]) => modelObjective({ ...selectRows(full, subset), ridge: 0 });
+  const ridge = model.ridge > 0 ? [`ridge = ${formatNumber(model.ridge, 3)}`] : [];
+  const base: ProblemParts = {
+    library,
+    instance: {},
+    source: 'data',
+    accuracy,
+    examples: rows.training.length,
+    shards: rows.shards,
+    details: [...describeRows(rows, options), ...ridge, ...(penalty ? [penalty.title] : [])],
+    measures: heldOutMeasures(rows, lossOn),
+  };
+  return withOptions(withPart(base, 'objective', instance.objective.scenario, problem), options, batchesOf);
+}
+
+/** Above this dimension, no Hessian is formed. */
+const MAX_NEWTON_DIMENSION = 2000;
+
+function newtonOf(model: LinearModel): Pick<Problem, 'newton'> {
+  if (model.matrix.columns > MAX_NEWTON_DIMENSION) return {};
+  return {
+    newton(A, x, g, out) {
+      const inverse = inverseHessianAt(model, Float64Array.from(x, A.toNumber));
+      if (!inverse)
+        throw new InstanceError({ where: 'Newton step', problem: 'the Hessian is singular', advice: 'Add a ridge.' });
+      for (const [j, entry] of inverse(Float64Array.from(g, A.toNumber)).entries()) out[j] = A.of(entry);
+    },
+  };
+}
+
+/** Estimates the optimum unless it is certified, or is known not to be attained. */
+function withOptimum(
+  smooth: Problem,
+  { model, constants, minimizer }: CertifiedModel,
+  penalty: Penalty | undefined,
+  report: (message: string) => void,
+): { problem: Problem; accuracy?: Accuracy } {
+  if (minimizer.status === 'certified') {
+    const accuracy = { value: minimizer.valueError, distance: minimizer.distanceError, isCertified: true };
+    return { problem: smooth, accuracy };
+  }
+  const problem = penalty ? withPenalty(smooth, penalty) : smooth;
+  if (minimizer.status === 'none') return { problem };
+  const affordable = OPTIMUM.entries / (4 * model.matrix.values.length);
+  const maxIterations = Math.min(OPTIMUM.most, Math.max(OPTIMUM.fewest, affordable));
+  const optimum = estimateOptimum(problem, { mu: constants.mu, maxIterations, report });
+  if (!optimum) return { problem };
+  const { accuracy, ...solution } = optimum;
+  const facts = { ...problem.facts, ...(penalty?.facts ?? { minimizer: [] }) };
+  return { problem: { ...problem, ...solution, facts }, accuracy };
+}
+
+/** Makes the workers the components, in place of the rows. */
+function withWorkers(
+  byRow: Problem,
+  sampling: Noise,
+  { model, rows, accuracy }: { model: LinearModel; rows: Rows; accuracy?: Accuracy },
+): { problem: Problem; batchesOf: (size: number) => Noise } {
+  const shards = rows.shards!;
+  const weights = shards.map((shard) => shardWeight(shard, rows));
+  const models = shards.map((shard, i) => selectRows(model, shard, weights[i]));
+  const { minimizer, minimum, proximal } = byRow;
+  const solution =
+    accuracy && !proximal
+      ? { minimizer: minimizer!, minimum: minimum! + accuracy.value, gap: accuracy.value }
+      : undefined;
+  const workers = certifyWorkers(models, solution);
+  const ofMean = Object.entries(byRow.facts).filter(([fact]) => !fact.endsWith('@each'));
+  const [variance = 0] = sampling.facts['bounded-variance'] ?? [];
+  const [norm = 0] = sampling.facts['surely-bounded-gradient'] ?? [];
+  const G = workers.rowG === undefined ? undefined : Math.max(norm, workers.rowG);
+  const batchesOf = (size: number): Noise => ({
+    ...workerBatches(byRow, shards, weights, size),
+    facts: {
+      unbiased: [],
+      ...(workers.variance !== undefined && { 'bounded-variance': [Math.max(variance, workers.variance) / size] }),
+      ...(G !== undefined && { 'surely-bounded-gradient': [G] }),
+    },
+    // The Euclidean norm bounds the maximum norm.
+    constants: G === undefined ? {} : { Ginf: G },
+  });
+  const facts = { ...Object.fromEntries(ofMean), ...workers.facts };
+  return { problem: { ...byRow, components: workers.components, facts }, batchesOf };
+}

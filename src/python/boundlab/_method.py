@@ -1,0 +1,57 @@
+"""Methods that `run` and `reproduce` take without a theorem."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from ._errors import DefinitionError
+from ._optimizer import Optimizer
+
+
+@dataclass(frozen=True, repr=False)
+class Method:
+    """A method with values for some of its parameters. Create one with `method`."""
+
+    text: str | Sequence[str] | Optimizer
+    values: dict[str, Any] = field(default_factory=dict)
+
+    def at(self, **values: float | str | Iterable[float | str]) -> Method:
+        """Set parameters by their names in the method.
+
+        A formula may use the counter, the horizon T, the other values, and the constants L, Lmax, mu, G, sigma2, n, d,
+        D and Delta of the problem. A list gives one curve for each entry.
+        """
+        return Method(self.text, {**self.values, **values})
+
+    def _to_json(self) -> dict[str, Any]:
+        return {"method": self.text._to_json() if isinstance(self.text, Optimizer) else self.text, "at": self.values}
+
+    def __repr__(self) -> str:
+        return f"<Method {self.text!r}{''.join(f', {name} = {value}' for name, value in self.values.items())}>"
+
+
+def method(text: str | Sequence[str] | Optimizer, /) -> Method:
+    """Select a method for `run` and `reproduce`, which need no theorem.
+
+    Parameters
+    ----------
+    text : str, list of str or Optimizer
+        A name from ``builtins("methods")``, an update rule or its lines, or your own code. Common built-in methods have
+        usual values for their parameters.
+
+    Raises
+    ------
+    DefinitionError
+        If Python code is not wrapped with `optimizer` or `torch_optimizer`.
+
+    Examples
+    --------
+    >>> descent = bl.method("x+ = x - eta*grad f(x)").at(eta=["1/L", "3/L"])
+    >>> [curve.status for curve in bl.run(descent, on=bl.Problem.from_scenario("large/spectral-quadratic")).curves]
+    ['measured', 'diverged']
+    """
+    if callable(text):
+        raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
+    return Method(text)
