@@ -118,6 +118,13 @@ def test_an_optimizer_in_python_is_a_curve_with_a_cost(python):
     assert code["value"].tolist() == pytest.approx(rule["value"].tolist(), rel=1e-12)
 
 
+def test_sweeps_the_learning_rate_of_an_optimizer():
+    step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="eta")
+    on = bl.Problem.from_function(lambda w: (w @ w / 2, w), [1], lower_bound=0)
+    rows = bl.reproduce(step, on, sweep={"eta": [0.01, 0.5]}, steps=2).rows
+    assert [row["value"] for row in rows] == pytest.approx([(1 - row["x"]) ** 4 / 2 for row in rows])
+
+
 def test_sweeps_an_option_by_its_python_name(python):
     on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", ridge=0.1, held_out=100)
     rows = bl.reproduce("nesterov", on, sweep={"training_size": [10, 400]}, steps=5, measure="testGap").rows

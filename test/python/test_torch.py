@@ -236,3 +236,11 @@ def test_run_on_a_model_has_the_losses_of_a_plain_training_loop():
         adam.step()
         plain.append(value.item())
     assert [row["value"] for row in results.rows] == pytest.approx(plain, rel=1e-10)
+
+
+def test_a_model_is_split_by_its_targets():
+    torch.manual_seed(0)
+    data = (torch.nn.Linear(3, 2), torch.nn.CrossEntropyLoss(), torch.randn(24, 3), torch.tensor([1, 0, 0, 1] * 6))
+    problems = [bl.Problem.from_model(*data, workers=2, split=split) for split in ("label", data[3].tolist(), "random")]
+    by_label, listed, at_random = (bl.run(bl.method("fedAvg").at(eta=0.5), p, rounds=2).curves[0].last for p in problems)
+    assert by_label == listed != at_random

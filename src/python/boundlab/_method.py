@@ -54,4 +54,6 @@ def method(text: str | Sequence[str] | Optimizer, /) -> Method:
     """
     if callable(text):
         raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
+    if not isinstance(text, (str, list, tuple, Optimizer)):
+        raise DefinitionError(f"method: expected a name, an update rule or an Optimizer, got {text!r}.")
     return Method(text)
