@@ -25,6 +25,7 @@ const CENTRAL = [
   'operators/halpern',
   'second-order/newton-local-quadratic',
   'sgd/pl-constant-step',
+  'sharpness/sam-pl-linear',
   'stability/sgd-convex-uniform',
 ];
 const stored = storedRates.filter((rate) => !isMovedToData(rate, library));

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
 import { library } from '../../src/api/handbook.js';
-import { countRates, type ReproduceOptions, reproduce } from '../../src/api/reproduce.js';
+import { countRates, type DemoOptions, reproduce } from '../../src/api/reproduce.js';
 import { reproductionSvg } from '../../src/plots/reproduction.js';
 import { isMovedToData, type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
@@ -26,7 +26,7 @@ const all = Object.keys(library.theorems);
 const isStored = (id: string): boolean => storedRates.some((rate) => rate.id === id);
 const ids = positionals.length > 0 ? positionals.flatMap((pattern) => matchingIds(pattern, all)) : all.filter(isStored);
 
-function optionsFor(id: string): ReproduceOptions[] {
+function optionsFor(id: string): DemoOptions[] {
   if (!values.data) return Array.from({ length: countRates(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex }));
   return ON_DATA.includes(id) ? (['logistic', 'mlp'] as const).map((model) => ({ data: 'fashion-mnist', model })) : [];
 }
