@@ -19,7 +19,9 @@ import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, temp
 const runs = (regular: number) => ({ numRuns: byRun({ regular, nightly: 10 * regular }) });
 
 /** Returns the IR of the method and the claim as text, with each name replaced by its role. */
-function irOf({ method, checked, notation, claims: [claim] }: Theorem, names: Names): string[] {
+function irOf({ method, system, reading, checked, notation, claims: [claim] }: Theorem, names: Names): string[] {
+  // An initial value in another iteration turns an update rule into a system of indexed equations.
+  if (system) return [...reading()];
   const roles = new Map(Object.entries(names).map(([role, name]) => [name, role]));
   const label = ({ name, role, isPosition }: Variable): string =>
     role === 'counter' ? role : `${role} ${roles.get(name) ?? name}${isPosition ? ' position' : ''}`;

@@ -57,7 +57,9 @@ def run(
     Raises
     ------
     InstanceError
-        If the problem lacks an oracle or a constant that a curve needs, or a parameter cannot be chosen.
+        If the problem lacks a part or a constant that a curve needs, or a parameter cannot be chosen.
+    UnsupportedError
+        If the problem lacks an oracle, such as the proximal map of a component.
 
     Examples
     --------
