@@ -21,7 +21,9 @@ export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], s
     Number.isFinite(on.constants[name]) ? `${name} = ${formatNumber(on.constants[name], 3)}` : [],
   );
   const runs = mostRuns(curves);
-  const ignoring = curves.filter(({ noise }) => on.noise !== 'none' && noise !== on.noise).map(({ name }) => name);
+  const ignoring = curves
+    .filter(({ noise }) => on.noise !== 'none' && ['none', OWN_SAMPLING].includes(noise))
+    .map(({ name }) => name);
   const sampling = curves.filter(({ noise }) => noise === OWN_SAMPLING).map(({ name }) => name);
   const lines = {
     Problem: [
@@ -45,23 +47,26 @@ export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], s
   );
 }
 
-/** @param details - What to say about the problem. */
-export function captionOfRuns(on: Problem, curves: readonly MeasuredCurve[], details: readonly string[]): string {
+/**
+ * @param on - Undefined in a sweep over the problem, whose noise and graph may differ between the points.
+ * @param details - What else to say about the problem.
+ */
+export function captionOfRuns(
+  on: Problem | undefined,
+  curves: readonly MeasuredCurve[],
+  details: readonly string[],
+): string {
   const runs = mostRuns(curves);
-  const noise = on.noise !== 'none' && curves.some((curve) => curve.noise === on.noise) ? [on.noise] : [];
+  const noise = on && on.noise !== 'none' && curves.some((curve) => curve.noise === on.noise) ? [on.noise] : [];
   const exact = curves.some(({ note }) => note?.includes(NO_NOISE)) ? ['exact gradients'] : [];
   const ignoring = curves.flatMap(({ name, note }) =>
     note?.includes(IGNORES_PENALTY) ? `${name} ${IGNORES_PENALTY}` : [],
   );
-  const parts = (['network', 'compressor'] as const).flatMap((axis) => describePart(Problem.partsOf(on), axis) ?? []);
-  return captionOf(curves, [
-    ...ignoring,
-    ...details,
-    ...parts,
-    ...noise,
-    ...exact,
-    ...(runs > 1 ? [`mean of ${runs} runs with 95% interval`] : []),
-  ]);
+  const parts = (['network', 'compressor'] as const).flatMap(
+    (axis) => (on && describePart(Problem.partsOf(on), axis)) ?? [],
+  );
+  const mean = runs > 1 ? [`mean of ${runs} runs with 95% interval`] : [];
+  return captionOf(curves, [...ignoring, ...details, ...parts, ...noise, ...exact, ...mean]);
 }
 
 /** Joins the distinct values of a symbol in the first and in the last run. */

@@ -124,7 +124,9 @@ export function bindToProblem(
   ofProblem: Readonly<Record<string, number>>,
 ): MethodAlone {
   const title = titleOf({ method: selected } as MethodAt);
-  const available: Record<string, number | undefined> = { Lmax: ofProblem.L, ...ofProblem };
+  // The L of a sum does not bound that of its components.
+  const Lmax = 'n' in ofProblem ? undefined : ofProblem.L;
+  const available: Record<string, number | undefined> = { Lmax, ...ofProblem };
   const name = Object.keys(USUAL_VALUES).find((key) => BUILTIN_METHODS[key] === selected);
   const usual = Object.entries(name ? USUAL_VALUES[name] : {}).filter(([key]) => !(key in given));
   const values = { ...given, ...Object.fromEntries(usual) };

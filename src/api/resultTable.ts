@@ -96,6 +96,8 @@ export interface MeasuredCurve extends Partial<CurveSummary>, Pick<ResultRow, 'p
   readonly points: readonly (Partial<CurvePoint> & {
     readonly x: number;
     readonly cost?: Cost;
+    /** A sweep may change the noise of the curve. */
+    readonly noise?: string;
     readonly parameters?: Readonly<Record<string, number>>;
   })[];
 }
@@ -106,8 +108,8 @@ const finite = (value: number | null | undefined): number | null => (Number.isFi
 
 export function tabulate({ variable, measure, seed, ...heading }: Heading, all: readonly MeasuredCurve[]): ResultTable {
   const names = new Set(all.flatMap(({ points }) => points.flatMap(({ parameters = {} }) => Object.keys(parameters))));
-  const rows = all.flatMap(({ name, theorem, role = 'method', problem, noise, runs, points }) =>
-    points.map(({ x, value, low, high, bound, cost, parameters }): ResultRow => {
+  const rows = all.flatMap(({ name, theorem, role = 'method', problem, noise: ofCurve, runs, points }) =>
+    points.map(({ x, value, low, high, bound, cost, parameters, noise = ofCurve }): ResultRow => {
       const numbers = { value: finite(value), low: finite(low), high: finite(high), bound: finite(bound) };
       const costs = Object.fromEntries(COSTS.map((unit) => [unit, finite(cost?.[unit])]));
       const row = {

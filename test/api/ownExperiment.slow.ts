@@ -246,6 +246,11 @@ describe('a method without a theorem', () => {
     expect(Problem.fromFunction(logisticLoss, options).minimum).toBeCloseTo(logisticMinimum, 11);
   });
 
+  it('does not take the L of a sum for that of its rows', () => {
+    const options = { start: zero, examples: n, assumes: ['smooth(L)'], constants: { L: 1 } };
+    expect(() => run('saga', { on: Problem.fromFunction(logisticLoss, options) })).toThrow('no constant Lmax');
+  });
+
   it('stays inside a constraint', () => {
     const ball = Problem.fromData(X, targets, { loss: 'squared', constraint: { radius: 0.5 } });
     expect(Math.hypot(...ball.minimizer!)).toBeCloseTo(0.5, 9);
@@ -268,6 +273,20 @@ describe('a sweep over the problem', () => {
     const small = Problem.fromData(X, classes, { ...options, trainingSize: 5 });
     expect(swept.rows[0].value).toBe(run('gradientDescent', { on: small, ...measured }).curves[0].last);
     expect(statuses(swept)).toEqual(['measured']);
+  });
+
+  it('gives each point its own noise, and never replaces another kind of noise', () => {
+    const swept = (noise: { batch: number } | { variance: number }): Results =>
+      reproduce('stochasticGradientDescent', {
+        on: Problem.fromData(X, classes, { ...classification, noise }),
+        sweep: { batch: [1, 2] },
+        steps: 3,
+      });
+    const { rows, caption, setting } = swept({ batch: 1 });
+    expect(rows.map(({ noise }) => noise)).toEqual(['mini-batches of 1', 'mini-batches of 2']);
+    expect(caption).not.toContain('mini-batches');
+    expect(setting.join()).not.toContain('not used');
+    expect(() => swept({ variance: 1 })).toThrow('"batch"');
   });
 
   it('finds that the noise floor of SGD falls like 1/batch', () => {

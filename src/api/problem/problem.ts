@@ -38,7 +38,9 @@ function recipeOf<Options extends ProblemOptions>(
   fixed: readonly string[] = [],
 ): Recipe {
   return {
-    options: [...names, ...OF_NOISE].filter((name) => !fixed.includes(name)),
+    options: [...names, ...OF_NOISE.filter((name) => !options.noise || name in options.noise)].filter(
+      (name) => !fixed.includes(name),
+    ),
     vary(option, value, control) {
       const change = { [option]: value };
       return build({ ...options, ...(OF_NOISE.includes(option) ? { noise: change } : change) }, control);
