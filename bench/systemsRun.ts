@@ -77,7 +77,9 @@ const measured = METHODS.map(({ name, id, parameters, rule, claim }): Measured =
     for (const [i, underTest] of [system, ofRule].entries()) {
       const started = process.cpuUsage();
       run(underTest, TIMED.steps);
-      microseconds[i] = Math.min(microseconds[i], process.cpuUsage(started).user / TIMED.steps);
+      // The kernel only estimates each of the two times, but their sum is exact.
+      const { user, system: kernel } = process.cpuUsage(started);
+      microseconds[i] = Math.min(microseconds[i], (user + kernel) / TIMED.steps);
     }
   const megabytes = HORIZONS.map((T) => {
     const before = usedMegabytes();
