@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hash, seededStreams, stream } from '../../src/numerics/random.js';
+import { hash, memberStream, seededStreams, stream, streamsByRun } from '../../src/numerics/random.js';
 
 /** xoroshiro128+ in 64 bits (Blackman & Vigna 2018, constants 24, 16, 37), the low half of each output. */
 function* reference(path: readonly (string | number)[]): Generator<number> {
@@ -23,6 +23,18 @@ describe('streams', () => {
         const [rng, words] = [stream('test', name), reference(['test', name])];
         for (let i = 0; i < 20; i++)
           expect(rng.index(n)).toBe(Number((BigInt(words.next().value as number) * BigInt(n)) >> 32n));
+      }),
+    );
+  });
+
+  it('of a member are those with its name and indices as text', () => {
+    const index = fc.oneof(fc.nat(120), fc.integer(), fc.double());
+    fc.assert(
+      fc.property(fc.nat(), fc.string(), fc.array(index), (run, name, indices) => {
+        const streams = streamsByRun('test')(run);
+        const expected = stream('test', run, `${name} ${indices.join(',')}`, 0).uniform();
+        expect(memberStream(streams, name, indices).uniform()).toBe(expected);
+        expect(memberStream({ of: streams.of }, name, indices).uniform()).toBe(expected);
       }),
     );
   });

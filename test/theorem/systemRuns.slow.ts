@@ -90,6 +90,20 @@ describe('a long run', () => {
   });
 });
 
+it.each([
+  ['x_k - (∇f(x_k) - ∇f(x_0) + ∇f(x_k))*(0.1/L)', 'x_k - (a_k - a_0 + a_k)*(0.1/L)'],
+  ['x_k - 0.1/L*(∇f(x_k) + ∇f(x_k - ∇f(x_k)*(0.3/L)))', 'x_k - 0.1/L*(a_k + ∇f(x_k - a_k*(0.3/L)))'],
+  ['0.3/L*∇f(x_0) - (0.7/L*∇f(x_k) - x_k)', '0.3/L*a_0 - (0.7/L*a_k - x_k)'],
+  ['x_k + 0.1/L*sum_{l=0}^{k} (0.5^(l+1)*∇f(x_0) - ∇f(x_k))', 'x_k + 0.1/L*sum_{l=0}^{k} (0.5^(l+1)*a_0 - a_k)'],
+])('gives the step %s the same bits as with stored gradients', (...steps) => {
+  const [direct, stored] = steps.map((step) => {
+    const method = `a_k = ∇f(x_k); y_{k,0} = x_k; y_{k,j+1} = ${step}; x_{k+1} = y_{k,1}`;
+    return leftSides(stated({ title: 'test', assumes: CONVEX, method, claim: '|x_k|^2 <= 1' }), 12).values;
+  });
+  expect(new Set(stored).size).toBe(13);
+  expect(direct).toEqual(stored);
+});
+
 it('counts one gradient for each node, and none for the claim', () => {
   const claim = 'E[sum_{i=1}^{m} |∇f(x_{i,k})|^2] <= 1';
   const meter = new CostMeter({ examples: 1, samplesComponent: false, countsRounds: false }, true);

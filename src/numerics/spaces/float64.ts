@@ -45,7 +45,7 @@ const vector = (x: Vector): FloatVector => x as unknown as FloatVector;
  * is the vector's own storage. A sampled gradient can instead refer to a row of the data, which saves a copy.
  */
 export class FloatVector {
-  private readonly kernels: AddressKernels;
+  readonly kernels: AddressKernels;
   private readonly storage: number;
   /** The address of the unscaled coordinates. After a call of `address()` it is the vector's own storage. */
   source: number;
@@ -54,7 +54,7 @@ export class FloatVector {
 
   constructor(
     private readonly arena: Arena,
-    private readonly dim: number,
+    readonly dim: number,
   ) {
     this.kernels = arena.at;
     this.storage = arena.allocate(dim);

@@ -12,6 +12,9 @@ type Level = (Level | Stored)[];
 
 export class Members {
   private readonly slices = new Map<number, Level | Stored>();
+  /** The slice that was used last, since an inner loop stays in one. */
+  private latestIndex = 0;
+  private latest: Level | Stored;
   /** The position of the index by which members are dropped. */
   private readonly leading: number;
   readonly isTimed: boolean;
@@ -23,7 +26,7 @@ export class Members {
   }
 
   get(indices: readonly number[]): Stored {
-    let level = this.slices.get(this.sliceOf(indices));
+    let level = this.slice(this.sliceOf(indices));
     for (let axis = 0; axis < indices.length && level !== undefined; axis++)
       if (axis !== this.leading) level = (level as Level)[indices[axis]];
     return level as Stored;
@@ -32,11 +35,11 @@ export class Members {
   set(indices: readonly number[], value: Stored): void {
     const slice = this.sliceOf(indices);
     if (indices.length <= 1) {
-      this.slices.set(slice, value);
+      this.setSlice(slice, value);
       return;
     }
-    let level = this.slices.get(slice) as Level | undefined;
-    if (!level) this.slices.set(slice, (level = []));
+    let level = this.slice(slice) as Level | undefined;
+    if (!level) this.setSlice(slice, (level = []));
     const last = indices.length - (this.leading === indices.length - 1 ? 2 : 1);
     for (let axis = 0; axis < last; axis++) if (axis !== this.leading) level = (level[indices[axis]] ??= []) as Level;
     level[indices[last]] = value;
@@ -45,10 +48,23 @@ export class Members {
   /** Drops the members whose leading index passes a test. */
   drop(isDropped: (index: number) => boolean): void {
     for (const index of this.slices.keys()) if (isDropped(index)) this.slices.delete(index);
+    this.latest = this.slices.get(this.latestIndex);
   }
 
   /** Returns the leading index. */
   sliceOf(indices: readonly number[]): number {
     return indices.length === 0 ? 0 : indices[this.leading];
+  }
+
+  private slice(index: number): Level | Stored {
+    if (index === this.latestIndex) return this.latest;
+    this.latestIndex = index;
+    return (this.latest = this.slices.get(index));
+  }
+
+  private setSlice(index: number, slice: Level | Stored): void {
+    this.slices.set(index, slice);
+    this.latestIndex = index;
+    this.latest = slice;
   }
 }

@@ -24,64 +24,65 @@ const INSIDE = 1e-3;
 const DECADES = 2;
 
 /**
- * Draws a number, a vector or a matrix.
- *
  * @param args - The values of the parameters.
  * @param sizes - The sizes of the result.
  * @throws {@link FormulaError} if a parameter is outside its range, or a set is empty.
  */
-export function sample(
-  A: Field,
-  expr: ExprOf<'draw'>,
-  args: readonly DenseValue[],
-  sizes: readonly number[],
-  random: Stream,
-): DenseValue {
+type Sampler = (args: readonly DenseValue[], sizes: readonly number[], random: Stream) => DenseValue;
+
+/** Returns a function that draws a number, a vector or a matrix. */
+export function sampler(A: Field, expr: ExprOf<'draw'>): Sampler {
   const { distribution, span } = expr;
-  const [a, b] = args as readonly Scalar[];
-  const array = (entry: () => Scalar): DenseValue =>
-    sizes.length === 0
-      ? entry()
-      : sizes.reduceRight<() => DenseValue>((inner, size) => () => listOf(size, inner), entry)();
-  const standard = (name = distribution): DenseValue => array(() => A.of(STANDARD_SAMPLERS[name]!(random)));
-  const scaled = (value: DenseValue, factor: Scalar): DenseValue => zipEntries(value, factor, A.mul);
+  const standard = (name: Distribution): Sampler => {
+    const draw = STANDARD_SAMPLERS[name]!;
+    return entrywise((_, random) => A.of(draw(random)));
+  };
+  const transformed = (name: Distribution, change: (value: DenseValue, args: readonly Scalar[]) => DenseValue) => {
+    const draw = standard(name);
+    return ((args, sizes, random) => change(draw(args, sizes, random), args as readonly Scalar[])) satisfies Sampler;
+  };
+  const affine = (shift: Scalar, factor: Scalar, value: DenseValue): DenseValue =>
+    zipEntries(shift, zipEntries(value, factor, A.mul), A.add);
+  if (expr.args.length === 0 && STANDARD_SAMPLERS[distribution]) return standard(distribution);
   switch (distribution) {
     case 'signs':
-      return standard();
+      return standard(distribution);
     case 'normal':
-      return args.length === 0 ? standard() : zipEntries(a, scaled(standard(), A.sqrt(b)), A.add);
+      return transformed(distribution, (value, [mean, variance]) => affine(mean, A.sqrt(variance), value));
     case 'uniform':
-      return args.length === 0 ? standard() : zipEntries(a, scaled(standard(), A.sub(b, a)), A.add);
+      return transformed(distribution, (value, [low, high]) => affine(low, A.sub(high, low), value));
     case 'exponential':
-      return args.length === 0 ? standard() : zipEntries(standard(), a, A.div);
-    case 'sphere': {
-      const direction = standard('normal');
-      return zipEntries(direction, A.sqrt(squaredNorm(A, direction)), A.div);
-    }
+      return transformed(distribution, (value, [rate]) => zipEntries(value, rate, A.div));
+    case 'sphere':
+      return transformed('normal', (direction) => zipEntries(direction, A.sqrt(squaredNorm(A, direction)), A.div));
     case 'bernoulli':
-      return array(() => A.of(weightedIndex(A, [A.sub(A.of(1), a), a], random, span)));
+      return entrywise(([p], random) => A.of(weightedIndex(A, [A.sub(A.of(1), p), p], random, span)));
     case 'categorical':
-      return array(() => A.of(1 + weightedIndex(A, args[0] as readonly Scalar[], random, span)));
+      return entrywise(([weights], random) => A.of(1 + weightedIndex(A, weights as never, random, span)));
     case 'values':
-      return array(() => args[random.index(args.length)] as Scalar);
+      return entrywise((values, random) => values[random.index(values.length)]);
     case 'integers':
-      return array(() => A.of(integerBetween(A.toNumber(a), A.toNumber(b), random, expr)));
+      return entrywise((ends, random) => A.of(integerBetween(A.toNumber(ends[0]), A.toNumber(ends[1]), random, expr)));
     case 'permutation':
-      return shuffled(sizes[0], random).map(A.of);
+      return (_, [n], random) => shuffled(n, random).map(A.of);
     case 'subset':
-      return subset(A.toNumber(a), sizes[0], random, span).map(A.of);
+      return ([count], [n], random) => subset(A.toNumber(count as Scalar), n, random, span).map(A.of);
     case 'interval':
-      return array(() => numberBetween(A, a, b, random.uniform(), expr));
+      return entrywise(([low, high], random) => numberBetween(A, low, high, random.uniform(), expr));
     case 'space':
     case 'feasible':
-      return array(() => A.of(random.normal()));
+      return standard('normal');
     case 'ball':
-      return inBall(
-        A,
-        array(() => A.of(random.normal())),
-        a,
-      );
+      return transformed('normal', (value, [radius]) => inBall(A, value, radius));
   }
+}
+
+/** Draws independent entries, row by row. */
+function entrywise(entry: (args: readonly Scalar[], random: Stream) => Scalar): Sampler {
+  const array: Sampler = (args, [size, ...inner], random) => listOf(size, () => draw(args, inner, random));
+  const draw: Sampler = (args, sizes, random) =>
+    sizes.length === 0 ? entry(args as readonly Scalar[], random) : array(args, sizes, random);
+  return draw;
 }
 
 /** Returns an index from 0, drawn with the given probabilities. */
