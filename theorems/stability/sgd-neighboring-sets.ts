@@ -1,4 +1,5 @@
-import { theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Two runs of SGD on neighboring training sets, any step sizes',
@@ -19,5 +20,10 @@ export default theorem({
   claim: 'sup_z E[|f(w_T; z) - f(v_T; z)|] <= 2*L^2/n*sum_{t=0}^{T-1} alpha_t',
   standing: 'hardt2016, Theorem 3.8',
   symbols: { n: 'number of examples', zBase: '$z$ any test example' },
-  mutants: { 'L^2/(2*n)*sum_{t=0}^{T-1} alpha_t': 'a quarter of the bound' },
+  mutants: {
+    'L^2/(2*n)*sum_{t=0}^{T-1} alpha_t': {
+      counterexample: on(linearLosses({ examples: [[-1], [1]], L: 1, start: [0] }), { n: 1, zBase: 1, T: 1 }),
+      reason: 'a quarter of the bound',
+    },
+  },
 });
