@@ -70,7 +70,8 @@ class Samples {
     // The x of ∇_x f(x) names the argument.
     if (!subscript || bareName(subscript) === namesIn(allNodes(args[0]))[0]?.name) return whole ?? node;
     // In the equation of coordinate i, ∇_i f is a number. Elsewhere it is a multiple of a unit vector.
-    const own = place.entry ? targetOf(place.entry)!.subscripts : [];
+    const target = place.entry && targetOf(place.entry);
+    const own = target && !isSameFamily(args[0], target) ? target.subscripts : [];
     if (!own.some((script) => structureOf(script) === structureOf(subscript))) return node;
     return callNode(COORDINATE, [whole ?? { ...node, subscript: undefined }, subscript], span);
   }
@@ -168,3 +169,7 @@ function shapeOf(node: Node): string {
     ),
   );
 }
+
+/** If y_{k,i-1} is the point of a gradient, y_{k,i} is a point too, and i is not one of its coordinates. */
+const isSameFamily = (point: Node, { name, subscripts }: NameNode): boolean =>
+  point.kind === 'name' && point.name === name && point.subscripts.length === subscripts.length;
