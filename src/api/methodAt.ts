@@ -14,6 +14,7 @@ import {
 } from '../simulation/method.js';
 import type { Theorem } from '../simulation/theorem.js';
 import { BUILTIN_METHODS } from '../theorem/json.js';
+import { namedSystemOf } from '../theorem/system/namedSystem.js';
 import { theorem as defineTheorem } from '../theorem/theorem.js';
 import type { AssumptionText } from '../theorem/theoremSpec.js';
 import { evaluateText, freeSymbols } from './formulas.js';
@@ -45,7 +46,8 @@ export interface MethodAt {
  */
 export function method(text: string | readonly string[] | ConfiguredMethod): MethodAt;
 /**
- * Defines a method by its update rule. Every symbol that the rule does not define is a parameter.
+ * Defines a method by its update rule, or by a system of indexed equations. Every symbol that the steps do not define is
+ * a parameter.
  *
  * @returns The method. Call it to set parameters to numbers or formulas.
  * @throws {@link BoundlabError} if a field is unknown or the rule cannot be read.
@@ -119,16 +121,20 @@ export interface MethodAlone {
  * @throws {@link BoundlabError} if a parameter has no value, or a value has no parameter.
  */
 export function bindToProblem(
-  selected: MethodAt['method'],
+  original: MethodAt['method'],
   given: GivenValues,
   ofProblem: Readonly<Record<string, number>>,
 ): MethodAlone {
-  const title = titleOf({ method: selected } as MethodAt);
+  const title = titleOf({ method: original } as MethodAt);
+  const system = namedSystemOf(original);
+  const selected = system?.lines ?? original;
   // The L of a sum does not bound that of its components.
   const Lmax = 'n' in ofProblem ? undefined : ofProblem.L;
   const available: Record<string, number | undefined> = { Lmax, ...ofProblem };
-  const name = Object.keys(USUAL_VALUES).find((key) => BUILTIN_METHODS[key] === selected);
-  const usual = Object.entries(name ? USUAL_VALUES[name] : {}).filter(([key]) => !(key in given));
+  const name = Object.keys(USUAL_VALUES).find((key) => BUILTIN_METHODS[key] === original);
+  const usual = Object.entries({ ...system?.formulas, ...(name && USUAL_VALUES[name]) }).filter(
+    ([key]) => !(key in given),
+  );
   const values = { ...given, ...Object.fromEntries(usual) };
   const defaults = isCode(selected)
     ? Object.entries(selected.parameters).flatMap(([key, [, formula]]) => (key in values ? [] : formula))

@@ -50,8 +50,10 @@ export interface Method<P extends MethodParameters = MethodParameters> {
   readonly isFlow?: boolean;
   /** For a method in code: the views that claims may refer to, such as { x_i: 'family', 'd-': 'vector' }. */
   readonly variables?: Readonly<Record<string, VariableKind>>;
-  /** The source text of the update rule. */
+  /** The source text of the update rule or the system. */
   readonly rule?: string;
+  /** The default formulas that were given with that text. */
+  readonly defaults?: Readonly<Record<string, string>>;
   /** Set for an external optimizer that `boundlab/external` starts. */
   readonly outside?: OutsideMethod;
   readonly title: string;
@@ -95,7 +97,7 @@ const isParameter: Check = (value) =>
     ? undefined
     : '';
 
-/** A method that is defined by its update rule. */
+/** A method that is defined by its update rule, or by a system of indexed equations. */
 export interface UpdateRuleMethod {
   readonly title: string;
   /** For example `['x+ = y - eta*∇f(y)', 'y+ = x+ + beta*(x+ - x)']`. */
@@ -112,6 +114,7 @@ const FIELDS: Readonly<Record<keyof Method, Check>> = {
     "'scalar', 'vector' or 'family'",
   ),
   rule: () => undefined,
+  defaults: () => undefined,
   outside: () => undefined,
   title: text,
   latex: anyString,
@@ -126,7 +129,8 @@ const RULE_FIELDS: Readonly<Record<keyof UpdateRuleMethod, Check>> = {
 };
 
 /**
- * Defines a method by its update rule. Every symbol that the rule does not define is a parameter.
+ * Defines a method by its update rule, or by a system of indexed equations. Every symbol that the steps do not define is
+ * a parameter.
  *
  * @returns The method. Call it to set parameters to numbers or formulas.
  * @throws {@link BoundlabError} if a field is unknown or the rule cannot be read.
@@ -189,7 +193,7 @@ function fromUpdateRule(definition: UpdateRuleMethod, setting?: RuleSetting, par
   });
   const init = compileMethod(() => lazy.checked);
   return Object.defineProperties(
-    { title, rule: [steps].flat().join('; '), init },
+    { title, rule: [steps].flat().join('; '), defaults, init },
     Object.getOwnPropertyDescriptors(lazy),
   ) as unknown as Method;
 }

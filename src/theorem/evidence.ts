@@ -35,6 +35,7 @@ import {
 } from './hypotheses.js';
 import { declareNames } from './names.js';
 import { otherMethod } from './runs/method.js';
+import { namedSystemOf } from './system/namedSystem.js';
 import {
   type AblationSpec,
   type ClaimSpec,
@@ -273,7 +274,7 @@ function withEquations(
   where: string,
 ): BoundMethod {
   const at = (field: string): string => (field === 'method' ? `${where}.method` : context.at(field));
-  if (typeof method !== 'string' && !Array.isArray(method))
+  if (typeof method !== 'string' && !Array.isArray(method) && !namedSystemOf(method))
     throw new DefinitionError({
       where: at('method'),
       problem: 'only other equations can replace indexed equations',

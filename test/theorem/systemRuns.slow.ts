@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
 import { check } from '../../src/api/check.js';
 import { evidenceRows } from '../../src/format/evidence.js';
-import { on, Problem, run } from '../../src/index.js';
+import { method as defineMethod, on, Problem, run } from '../../src/index.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { CostMeter } from '../../src/reproduce/cost.js';
@@ -242,6 +242,49 @@ describe('check', () => {
     expect(verdictOf({ ...text, where: ['sum_{k=0}^{T-1} tau_k <= 0'] }).verdict).toBe('holds');
     expect(verdictOf({ ...text, where: ['sum_{k=0}^{T-1} tau_k <= T^2/4'] }).verdict).toBe('violated');
   });
+});
+
+describe('a system in method({ steps })', () => {
+  const steps = ['y_{k,0} = x_k', 'y_{k,j+1} = y_{k,j} - eta*∇f(y_{k,j})', 'x_{k+1} = y_{k,H}'];
+  const inner = defineMethod({ title: 'Inner steps', steps, where: { H: '2' } });
+  const text = { assumes: CONVEX, method: inner({ eta: '1/L' }), claim: 'gap <= L*D^2/(8*k + 2)' };
+
+  it('is read as its lines, with the formulas as definitions', () => {
+    expect(readingOf(text)).toBe(readingOf({ ...text, method: steps, where: ['H = 2', 'eta = 1/L'] }));
+    expect(readingOf({ ...text, method: inner({ eta: '1/L', H: 3 }), where: { c: '1' } })).toContain('H = 3');
+    expect(stated(text).theorem.method!.title).toBe('Inner steps');
+  });
+
+  it('can be an ablation of a system, but not of an update rule', () => {
+    const counterexample = on(quadratic({ spectrum: [1, 0.2], start: [0, 1] }), { T: 2 });
+    const without = { 'a long step': { reason: 'test', method: inner({ eta: '0.1/L', H: 1 }), counterexample } };
+    expect(verdictOf({ ...text, without })).toMatchObject({ verdict: 'holds', ablations: [{ verdict: 'violated' }] });
+    expect(() => stated({ ...text, method: 'x+ = x - ∇f(x)/L', without })).toThrow('only another system');
+  });
+
+  it('runs without a theorem', () => {
+    const options = { on: Problem.fromAssumptions(CONVEX, { d: 5 }), steps: 3 };
+    const methods = [inner({ eta: '0.5/L' }), defineMethod(steps).at({ eta: '0.5/L', H: 2 })];
+    const [named, written] = methods.map((method) => run(method, options).rows);
+    expect(named.map(({ value }) => value)).toEqual(written.map(({ value }) => value));
+    expect(named[3]).toMatchObject({ curve: 'Inner steps', gradients: 6 });
+  });
+
+  it.each<[Partial<TestText>, string]>([
+    [{ method: inner({ etta: '1/L' }) }, 'Did you mean "eta"?'],
+    [{ method: inner({ y: 1 }) }, 'no parameter "y"'],
+    [{ method: inner({ eta: 'eta/2' }), where: ['eta > 0'] }, '"eta" has one meaning'],
+    [{ where: { H: '3' } }, '"H" has one meaning'],
+    [{ where: ['H = 3'] }, 'H is defined twice'],
+  ])('rejects a parameter that is unknown or has two meanings: %#', (changes, message) => {
+    expect(() => stated({ ...text, ...changes })).toThrow(message);
+  });
+});
+
+it('reads ∇_i f as a step along coordinate i in an inner loop over i', () => {
+  const method = 'y_{k,0} = x_k; y_{k,i} = y_{k,i-1} - ∇_i f(y_{k,i-1})/L; x_{k+1} = y_{k,d}';
+  expect(verdictOf({ assumes: CONVEX, method, claim: 'gap <= Delta' }).verdict).toBe('holds');
+  expect(verdictOf({ assumes: CONVEX, method, claim: '|y_{k,1} - x_k| <= |∇_1 f(x_k)|/L' }).verdict).toBe('holds');
 });
 
 describe('the reading', () => {

@@ -1,6 +1,7 @@
 /** Gives L, mu, G and beta their usual meaning in a theorem that is given on a command line or in a form. */
 
 import type { Default } from '../defaults.js';
+import { namedSystemOf } from '../system/namedSystem.js';
 import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
 import { undefinedSymbols } from './openSymbols.js';
@@ -12,6 +13,9 @@ const CONSTANTS: Readonly<Record<string, string>> = { L: 'smooth(L)', mu: 'stron
 /** The usual names of momentum parameters. */
 const MOMENTUM = ['beta', 'beta1', 'beta2', 'theta'];
 
+const isSystem = (spec: TheoremSpec<Rules>): boolean =>
+  (namedSystemOf(spec.method) ?? systemFeatureOf(spec, (field) => field)) !== undefined;
+
 /**
  * Declares the standard symbols that a theorem uses, if it asks for that.
  *
@@ -21,7 +25,7 @@ export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Ru
   declared: TheoremSpec<Rules>;
   defaults: Default[];
 } {
-  if (!standardSymbols || systemFeatureOf(spec, (field) => field)) return { declared: spec, defaults: [] };
+  if (!standardSymbols || isSystem(spec)) return { declared: spec, defaults: [] };
   const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(sortHypotheses(spec, (field) => field));
   const used =
     spec.method === undefined && !spec.assumes?.length
@@ -48,7 +52,7 @@ export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Ru
 
 /** Returns the symbols that neither a theorem nor a default declares. */
 export function undeclaredSymbols(spec: TheoremSpec<Rules>): string[] {
-  if (systemFeatureOf(spec, (field) => field)) return [];
+  if (isSystem(spec)) return [];
   const { symbols, steps } = undefinedSymbols(sortHypotheses(withStandardSymbols(spec).declared, (field) => field));
   return symbols.filter((name) => !steps.includes(name) && !Object.hasOwn(CONSTANTS, name));
 }

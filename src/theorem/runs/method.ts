@@ -1,5 +1,6 @@
 /** Checks a theorem's method, and the formulas of its parameters. */
 
+import { DefinitionError } from '../../common/errors.js';
 import type { Scope } from '../../language/check/scope.js';
 import type { RuleSetting } from '../../language/check/updateRule.js';
 import { NOW, POINT, reference, variable } from '../../language/ir/build.js';
@@ -23,6 +24,7 @@ import {
 } from '../../simulation/method.js';
 import { sourcesOf } from '../complete/trees.js';
 import { checkScalar, familyNames, parsedDefinitions, type TheoremSubject } from '../subject.js';
+import { namedSystemOf } from '../system/namedSystem.js';
 import type { Run, RunSpec } from './run.js';
 
 /** Only the theorem's own function can have a number as its point, or name single coordinates. */
@@ -80,6 +82,12 @@ export function otherMethod(
   text: MethodText,
   extraParameters: readonly string[],
 ): BoundMethod {
+  if (namedSystemOf(text))
+    throw new DefinitionError({
+      where: run.spec.at('method'),
+      problem: 'a system of indexed equations can replace only another system',
+      advice: 'Write the changed method as an update rule.',
+    });
   const lines = sourcesOf([text].flat(), run.spec.at('method'));
   const method = readMethod(run.spec, lines.length > 0 ? parseRule(lines) : (text as Method | ConfiguredMethod));
   return bindParameters(run, formulas, method, extraParameters);

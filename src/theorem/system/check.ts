@@ -18,6 +18,8 @@ export const NODES_SYMBOL = '#nodes';
 export interface SystemSpec {
   /** What an update rule cannot have, with the text that has it. Completes the sentence "The method has ...". */
   readonly feature: string;
+  /** The name of the method, if it has one. */
+  readonly title?: string;
   /** The counter has the author's values, so `first` is 0. */
   readonly notation: Notation & { readonly count: string };
   /** The first value of the counter, and the index of the initial point. */

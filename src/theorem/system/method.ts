@@ -9,18 +9,23 @@ import { hasValue, type Quantity, type SystemProgram, systemRun } from '../../si
 import type { Measure } from '../../simulation/measure.js';
 import type { Method } from '../../simulation/method.js';
 import type { DefiningLine } from '../../simulation/theorem.js';
+import type { SystemSpec } from './check.js';
 import { firstIterationOf, reachedBy } from './dependencies.js';
 import { libraryMeasureOf } from './iterate.js';
 
 /** The method has no parameters of its own, because the equations read those of the theorem. */
-export function systemMethod(program: SystemProgram, lines: readonly DefiningLine[], notation: Notation): Method {
+export function systemMethod(
+  program: SystemProgram,
+  lines: readonly DefiningLine[],
+  { notation, title }: SystemSpec,
+): Method {
   const print = (text: (expr: Expr) => string, drawn: string, chosen: string): string[] =>
     lines.map(({ target, value }) => {
       const relation = value.op !== 'draw' ? '=' : value.arbitrary ? chosen : drawn;
       return `${text(target)} ${relation} ${text(value)}`;
     });
   return {
-    title: print((expr) => formulaText(expr, notation), '~', '∈').join('; '),
+    title: title ?? print((expr) => formulaText(expr, notation), '~', '∈').join('; '),
     latex: print((expr) => latexOf(expr, { notation }), '\\sim', '\\in').join(';\\; '),
     parameters: {},
     init: (context) => systemRun(program, context).startMethod(context),
