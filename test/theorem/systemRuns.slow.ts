@@ -270,6 +270,14 @@ describe('a system in method({ steps })', () => {
     expect(named[3]).toMatchObject({ curve: 'Inner steps', gradients: 6 });
   });
 
+  it('takes the number of workers from a formula', () => {
+    const workers = defineMethod({ title: 'Workers', steps: 'w_{i,k+1} = w_{i,k} - eta*∇f(w_{i,k})/i, i = 1..p' });
+    const { rows } = run(workers({ eta: '1/L', p: 4 }), { on: Problem.fromAssumptions(CONVEX, { d: 5 }), steps: 3 });
+    expect(rows[3].gradients! - rows[2].gradients!).toBe(4);
+    expect(verdictOf({ ...text, method: workers({ eta: '1/L', p: 4 }), claim: 'dist <= D' }).verdict).toBe('holds');
+    expect(() => stated({ ...text, method: workers({ eta: '1/L', p: 1.5 }) })).toThrow('not a size');
+  });
+
   it.each<[Partial<TestText>, string]>([
     [{ method: inner({ etta: '1/L' }) }, 'Did you mean "eta"?'],
     [{ method: inner({ y: 1 }) }, 'no parameter "y"'],

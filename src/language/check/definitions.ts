@@ -191,7 +191,7 @@ export class Definitions {
     if (typeof pattern === 'number') return undefined;
     if (pattern.size) {
       const size = this.scope.check(pattern.size);
-      return isSize(size)
+      return isSize(size) || isNamedSize(size)
         ? size
         : fail(size.span, 'this is not a size', "A size is a positive integer, or a parameter such as n: '1..4'.");
     }
@@ -359,4 +359,10 @@ function axesOf(entries: readonly Entry[]): Axis[] {
     if (starts.length > 0) return { first: Math.min(...starts) };
     return offset > 0 || size ? { first: Math.max(offset, 1) } : {};
   });
+}
+
+/** Tests for the p of a definition such as `p = 4`. */
+function isNamedSize(expr: Expr): boolean {
+  const equations = expr.op === 'variable' && expr.args.length === 0 ? expr.variable.equations : undefined;
+  return equations?.length === 1 && isSize(equations[0].value);
 }
