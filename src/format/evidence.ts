@@ -9,6 +9,7 @@ import { isAttained, worstOverBound } from '../api/tightness.js';
 import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from '../common/layout.js';
 import { inUserSymbols, iterationText } from '../language/print/notation.js';
 import type { ClaimVerdict, ExactRecord, MutantResult, Outcome, SampledInterval, Verdict } from '../testing/verdict.js';
+import { BY_HISTORY } from '../testing/verdict.js';
 
 /** The claims of a theorem without its known false claims. */
 export const assertedClaims = ({ claims }: Verdict): ClaimVerdict[] =>
@@ -86,6 +87,7 @@ function testLines(verdict: Verdict): string[] {
     ...(uses('exact expectation')
       ? [`expectations computed exactly${intervals.length > 0 ? ' where possible' : ''}`]
       : []),
+    ...(uses(BY_HISTORY) ? ['conditional expectations computed exactly, for every history of short runs'] : []),
     ...(uses('exact probability') ? ['probabilities computed exactly on small instances'] : []),
     ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
   ];
@@ -138,7 +140,11 @@ function worstCaseLines(verdict: Verdict): string[] {
     const records = worstCases.filter(({ claim }) => claim === index);
     return records.length > 0 ? [`${claimPrefix(verdict, index)}${worstCaseText(records, verdict)}`] : [];
   });
-  if (lines.length > 0) lines.push('computed numerically by performance estimation (PEP)');
+  const isOfMeans = assertedClaims(verdict).some(({ testMethod }) => testMethod.includes(BY_HISTORY));
+  if (lines.length > 0)
+    lines.push(
+      `computed numerically by performance estimation (PEP)${isOfMeans ? ', for the means of both sides' : ''}`,
+    );
   if (stages.worstCase === 'not-applicable' && stageReasons.worstCase) lines.push(stageReasons.worstCase);
   return lines;
 }

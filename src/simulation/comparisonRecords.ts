@@ -16,7 +16,7 @@ import { pathWeight } from './enumerate.js';
 import { failureEvents } from './exactProbability.js';
 import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
-import { averagedIn, type Claim, type Measurements } from './theorem.js';
+import { averagedIn, type Claim, isConditional, type Measurements } from './theorem.js';
 
 /** One comparison of a claim's two sides, usually at one iteration of one run, with all that is needed to repeat it. */
 export interface ComparisonRecord {
@@ -87,7 +87,8 @@ export function comparisonRecords(
     const exact = runner.exact(entry.testCase, averagedIn(claim), precision, selectedSteps);
     if (exact instanceof UnsupportedError) throw exact;
     const paths = adjust ? exact.paths.map((path) => ({ ...path, observed: adjust(path.observed) })) : exact.paths;
-    compareMeans(claim, comparerIn(paths[0].observed.A), paths, step, collect);
+    const compare = isConditional(claim) && paths[0].histories ? compareHistories : compareMeans;
+    compare(claim, comparerIn(paths[0].observed.A), paths, step, collect);
   } else if (mode === 'probability') {
     for (const event of failureEvents(runner, claim, entry.testCase, precision)) {
       const at = rowIndices(event.row, event.A);
@@ -156,6 +157,39 @@ function compareRows(
   });
 }
 
+/** Outcomes in the order in which they matter for a verdict. */
+const SEVERITY: readonly Comparison['outcome'][] = ['skipped', 'holds', 'close', 'undefined', 'violated'];
+
+const isWorse = (a: Comparison, b: Comparison): boolean =>
+  (SEVERITY.indexOf(a.outcome) - SEVERITY.indexOf(b.outcome) || a.ratio - b.ratio) > 0;
+
+/** Compares the conditional expectations for each history before the last step. Each row gets its worst comparison. */
+function compareHistories(
+  claim: Claim,
+  test: Comparer,
+  paths: readonly RunPath[],
+  step: number | undefined,
+  collect: Collect,
+): void {
+  const { A, rows } = paths[0].observed;
+  rows.forEach((measurements, index) => {
+    const at = rowIndices(measurements, A);
+    if (step !== undefined && at.k !== step) return;
+    const groups = new Map<string | undefined, RunPath[]>();
+    for (const { probability, observed, histories } of paths) {
+      const row = { ...observed, rows: [observed.rows[index]], roundingErrors: [observed.roundingErrors[index]] };
+      const history = histories![at.k - 1];
+      groups.set(history, [...(groups.get(history) ?? []), { probability, observed: row }]);
+    }
+    let worst: Comparison | undefined;
+    const keepWorst = (comparison: Comparison): void => {
+      if (!worst || isWorse(comparison, worst)) worst = comparison;
+    };
+    for (const group of groups.values()) compareMeans(claim, test, group, undefined, keepWorst);
+    if (worst) collect(worst, index, at);
+  });
+}
+
 /**
  * Compares the expectation of the left side over all sample paths, row by row.
  *
@@ -172,7 +206,10 @@ function compareMeans(
   // Paths with the same initial scope reuse one object.
   const same = rowScopes(scope, A);
   const scopes = paths.map(({ observed }) => (observed.scope === scope ? same : rowScopes(observed.scope, A)));
-  const weights = paths.map(({ probability }) => pathWeight(A, probability));
+  const absolute = paths.map(({ probability }) => pathWeight(A, probability));
+  // The paths of a conditional expectation are those with one history.
+  const total = isConditional(claim) ? absolute.reduce((sum, weight) => A.add(sum, weight)) : undefined;
+  const weights = total ? absolute.map((weight) => A.div(weight, total)) : absolute;
   const probabilities = weights.map(A.toNumber);
   const least = leastOf(claim);
   const termMeans = (least ? rows : []).map((_, index) =>

@@ -1,6 +1,6 @@
 /** Enumerates all sample paths of a run with finitely many random choices, for exact expectations. */
 
-import { UnsupportedError, withoutStackTrace } from '../common/errors.js';
+import { MissingOracleError, UnsupportedError, withoutStackTrace } from '../common/errors.js';
 import type { Stream, Streams } from '../numerics/random.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 
@@ -10,6 +10,15 @@ export interface PathProbability {
   /** In the arithmetic of the run. */
   readonly factors: readonly Scalar[];
 }
+
+/** The streams of one sample path. */
+export interface PathStreams extends Streams {
+  /** Returns a text that two paths share if they have made the same choices so far. */
+  history(): string;
+}
+
+/** A run has more sample paths than a limit allows. */
+export class TooManyPaths extends UnsupportedError {}
 
 /** The probability of a path without choices. */
 export const CERTAIN: PathProbability = { outcomes: 1, factors: [] };
@@ -31,11 +40,12 @@ const FACTOR = 4;
  *
  * @param random - If given, it is used to estimate the number of paths as soon as two differ in length. `run` must then
  * have no side effects other than what `visit` reads.
- * @throws UnsupportedError if the run samples a continuous variable, or has more than `limit` paths.
+ * @throws {@link MissingOracleError} if the run samples a continuous variable.
+ * @throws {@link TooManyPaths} if it has more than `limit` paths.
  */
 export function enumeratePaths(
   limit: number,
-  run: (streams: Streams) => void,
+  run: (streams: PathStreams) => void,
   visit: (probability: PathProbability) => void,
   random?: Stream,
 ): void {
@@ -69,8 +79,8 @@ function product(wheels: readonly Wheel[]): number {
   return wheels.reduce((all, { arity }) => all * arity, 1);
 }
 
-function tooMany(limit: number): UnsupportedError {
-  return withoutStackTrace(() => new UnsupportedError(`there are more than ${limit} sample paths`));
+function tooMany(limit: number): TooManyPaths {
+  return withoutStackTrace(() => new TooManyPaths(`there are more than ${limit} sample paths`));
 }
 
 /**
@@ -79,7 +89,7 @@ function tooMany(limit: number): UnsupportedError {
  *
  * Source: Knuth, Estimating the efficiency of backtrack programs, 1975.
  */
-function expectFewer(limit: number, run: (streams: Streams) => void, random: Stream): void {
+function expectFewer(limit: number, run: (streams: PathStreams) => void, random: Stream): void {
   let left = PROBES * FACTOR * limit;
   for (let i = 0; i < PROBES; i++) {
     const wheels: Wheel[] = [];
@@ -89,7 +99,7 @@ function expectFewer(limit: number, run: (streams: Streams) => void, random: Str
 }
 
 /** Random streams that replay given choices, and then make new ones. Opening a stream again repeats its numbers. */
-class Odometer implements Streams {
+class Odometer implements PathStreams {
   used = 0;
   outcomes = 1;
   readonly factors: Scalar[] = [];
@@ -115,7 +125,7 @@ class Odometer implements Streams {
       return this.wheels[positions[at]].choice;
     };
     const unsupported = (what: string) => (): never => {
-      throw withoutStackTrace(() => new UnsupportedError(`sample paths can't be enumerated: ${what} is drawn`));
+      throw withoutStackTrace(() => new MissingOracleError(`sample paths can't be enumerated: ${what} is drawn`));
     };
     return {
       index: (arity) => choose(arity),
@@ -124,6 +134,13 @@ class Odometer implements Streams {
       uniform: unsupported('a uniform number'),
       normal: unsupported('a normal number'),
     };
+  }
+
+  history(): string {
+    return this.wheels
+      .slice(0, this.used)
+      .map(({ choice }) => choice)
+      .join();
   }
 
   private next(arity: number, probabilities?: readonly Scalar[]): number {

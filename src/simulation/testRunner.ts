@@ -12,7 +12,7 @@ import { type Streams, streamsByRun, watchedStreams } from '../numerics/random.j
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { Ensemble } from './ensemble.js';
-import { CERTAIN, enumeratePaths, type PathProbability } from './enumerate.js';
+import { CERTAIN, enumeratePaths, type PathProbability, type PathStreams } from './enumerate.js';
 import {
   type Observed,
   type Precision,
@@ -21,6 +21,7 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from './experiment.js';
+import { isConditional } from './theorem.js';
 
 /** A test case with the names of its scenarios and its origin. */
 export interface Entry {
@@ -34,6 +35,8 @@ export interface Entry {
 export interface RunPath {
   readonly probability: PathProbability;
   readonly observed: Observed;
+  /** For each iteration k, a text that the paths share which agree up to k. Only a conditional claim needs it. */
+  readonly histories?: readonly string[];
 }
 
 /** An expectation that was computed without sampling. */
@@ -113,6 +116,10 @@ export class TestRunner {
   ): ExactExpectation | UnsupportedError {
     const affine = lefts.every((left) => isAffine(left, this.measured()));
     return getOrCompute(this.expectations, this.cacheKey(testCase, precision, affine, at), () => {
+      // Moments give only the mean of a conditional claim over all histories.
+      const byHistory = this.hasConditionalClaim ? this.byEnumeration(testCase, precision, at) : undefined;
+      if (byHistory && (!(byHistory instanceof UnsupportedError) || this.underTest.theorem.claims.every(isConditional)))
+        return byHistory;
       const moments = affine
         ? this.byMoments(testCase, precision, at)
         : new UnsupportedError('the claim is not affine in the measured quantities');
@@ -163,6 +170,11 @@ export class TestRunner {
     return identity;
   }
 
+  private get hasConditionalClaim(): boolean {
+    const { claims, mutants } = this.underTest.theorem;
+    return [...claims, ...mutants].some(({ quantifier }) => quantifier && isConditional({ quantifier }));
+  }
+
   private measured(): ReadonlySet<string> {
     return new Set(this.underTest.theorem.measures.map(({ symbol }) => symbol));
   }
@@ -190,13 +202,15 @@ export class TestRunner {
       catchUnsupported((): ExactExpectation => {
         const prepared = this.prepare(testCase, precision);
         const paths: RunPath[] = [];
-        let observed: Observed;
+        let path: Omit<RunPath, 'probability'>;
         enumeratePaths(
           this.effort.paths,
           (streams) => {
-            observed = prepared.run(streams, at);
+            path = this.hasConditionalClaim
+              ? runWithHistories(prepared, streams, at)
+              : { observed: prepared.run(streams, at) };
           },
-          (probability) => paths.push({ probability, observed }),
+          (probability) => paths.push({ probability, ...path }),
           this.streams(testCase, 0).of('enumeration'),
         );
         return { technique: 'enumeration', paths };
@@ -209,6 +223,26 @@ export class TestRunner {
       prepare(this.underTest, testCase, mode, this.transform),
     );
   }
+}
+
+/** Runs one sample path, and records its choices up to each iteration that is measured and up to the one before. */
+function runWithHistories(
+  prepared: Prepared,
+  streams: PathStreams,
+  at?: readonly number[],
+): Omit<RunPath, 'probability'> {
+  const histories: string[] = [];
+  const steps = at && [...new Set(at.flatMap((k) => (k > 0 ? [k - 1, k] : k)))];
+  const observed = prepared.run(streams, steps, false, ({ k }) => {
+    histories[k as number] = streams.history();
+    return false;
+  });
+  const isMeasured = (_: unknown, row: number): boolean => at?.includes(observed.rows[row].k as number) ?? true;
+  const { rows, roundingErrors } = observed;
+  return {
+    observed: { ...observed, rows: rows.filter(isMeasured), roundingErrors: roundingErrors.filter(isMeasured) },
+    histories,
+  };
 }
 
 function getOrCompute<T>(map: Map<string, T>, name: string, make: () => T): T {

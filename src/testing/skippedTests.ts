@@ -1,5 +1,6 @@
 /** Lists the tests of an update rule that a system of indexed equations does not get. */
 
+import { MAX_OUTCOMES } from '../simulation/dense/conditionalMean.js';
 import type { Theorem } from '../simulation/theorem.js';
 
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
@@ -8,5 +9,9 @@ export function listSkippedTests({ system }: Theorem): string[] {
   const tests = [`units: the method has ${system.feature}`];
   if (!system.hasObjective) tests.push('search at large sizes: the method has no objective');
   if (!system.hasIterate) tests.push('test for vacuity: no variable is a point of the problem in each iteration');
+  if (system.hasConditionalMeans)
+    tests.push(
+      `continuous noise, and conditional expectations with more than ${MAX_OUTCOMES} outcomes: they are enumerated`,
+    );
   return tests;
 }

@@ -11,7 +11,7 @@ import {
 import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim, isQualitativeLimit } from '../simulation/theorem.js';
+import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import {
   type ClaimResult,
@@ -28,6 +28,7 @@ import { VISIBLE } from './earliestViolation.js';
 import { describeLimitTrend } from './limitTrend.js';
 import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
+import { BY_HISTORY } from './verdict.js';
 
 export const EXACT_PROBABILITY = 'exact probability by enumeration';
 
@@ -49,6 +50,8 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
       );
       const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
+      if (isConditional(claim))
+        return direct?.testMethods.includes(BY_HISTORY) ? direct : { ...UNTESTED, ...direct, ...NO_HISTORY };
       const sampled = sampleMeans(runner, claim, samplingOrder(others));
       if (!sampled) return direct ?? UNTESTED;
       return direct && !direct.unmet ? combineResults(direct, sampled) : sampled;
@@ -59,6 +62,12 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
       return testBySampling(runner, claim, samplingOrder(entries), runner.effort.sampled) ?? UNTESTED;
   }
 }
+
+/** The means of both sides can refute a conditional claim, but cannot support it. */
+const NO_HISTORY = {
+  verdict: 'inconclusive',
+  reason: 'no test case has so few sample paths that the conditional expectation can be computed for each history',
+} as const;
 
 /** Finds the test cases that need no sampling. Half of the work is kept for comparing and sampling. */
 function splitByExactness(entries: readonly Entry[], isExact: (entry: Entry) => boolean) {
@@ -333,5 +342,8 @@ function describeTestMethod(runner: TestRunner, claim: Claim, { testCase }: Entr
   if (mode === 'every-run') return 'every run';
   if (mode === 'probability') return EXACT_PROBABILITY;
   const exact = runner.exact(testCase, averagedIn(claim));
-  return exact instanceof UnsupportedError ? 'sampled' : `exact expectation by ${exact.technique}`;
+  if (exact instanceof UnsupportedError) return 'sampled';
+  return isConditional(claim) && exact.technique === 'enumeration'
+    ? BY_HISTORY
+    : `exact expectation by ${exact.technique}`;
 }

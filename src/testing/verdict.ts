@@ -82,6 +82,9 @@ export interface Counterexample {
   readonly replay: string;
 }
 
+/** The `testMethod` of a conditional claim about an update rule. */
+export const BY_HISTORY = 'exact conditional expectation for each history';
+
 export interface ClaimVerdict {
   readonly index: number;
   /** The claim in terms of measures, without its condition: 'E[gap] <= L*D^2/(2*k)'. */

@@ -142,7 +142,7 @@ export class ClaimReader {
     return { term: this.subject.formula(term), first, lag: -offset };
   }
 
-  private quantifier({ sense, left }: CheckedClaim, formulas: ClaimFormulas, right: Expr): Quantifier {
+  private quantifier({ sense, left, right: bound }: CheckedClaim, formulas: ClaimFormulas, right: Expr): Quantifier {
     switch (sense.kind) {
       case 'always':
       case 'worstCase':
@@ -151,13 +151,20 @@ export class ClaimReader {
         return { kind: 'limit' };
       case 'expectation': {
         if (sense.isLeast) return { kind: 'in-expectation', least: this.leastMean(formulas.moved(left)) };
-        // E[V+] <= c*V bounds the mean of the next value of V given the past. It implies E[V+] <= c*E[V].
-        const isConditional = previousKeys(right).length > 0;
-        const given = sense.given ?? (isConditional && !sense.isOfBothSides ? 'other' : undefined);
+        // E[V+] <= c*V bounds the mean of the next value of V given the past.
+        const hasPrevious = previousKeys(right).length > 0;
+        const isConditional = sense.given !== undefined || (hasPrevious && !sense.isOfBothSides);
+        const last = availableAfter(formulas.moved(apply('subtract', [left, bound]))).offset;
+        if (isConditional && !(typeof sense.given === 'object' && last === 0))
+          fail(
+            left.span,
+            'this expectation is not over the last step, given the whole past',
+            'Write E_k[...] around the terms of iteration k + 1, and write the method as equations.',
+          );
         return {
           kind: 'in-expectation',
-          ...((sense.isOfBothSides || isConditional) && { isOfBothSides: true }),
-          ...(given && { given }),
+          ...((sense.isOfBothSides || hasPrevious) && { isOfBothSides: true }),
+          ...(isConditional && { given: 'previous-state' }),
         };
       }
       case 'probability': {

@@ -77,10 +77,18 @@ export const readRule = (subject: TheoremSubject, range: string | number, where:
 
 export const parameterNames = ({ rules }: Setting): string[] => [...Object.keys(rules), 'T'];
 
-export function testedHorizons(setting: Setting): [number, number] {
+/**
+ * The horizon of claims about one step, which fail early if at all. All histories of a coin flip in each iteration can be
+ * enumerated.
+ */
+const HORIZON_OF_STEPS = 6;
+
+/** @param isOfSteps - Whether the claims have conditional expectations. */
+export function testedHorizons(setting: Setting, isOfSteps = false): [number, number] {
   const [low, high] = parseHorizons(
     setting.spec.parameters?.T ?? setting.hypotheses.T ?? '1..inf',
     setting.at('parameters.T'),
   );
-  return [low, Number.isFinite(high) ? high : Math.max(DEFAULT_HORIZON, 2 * low)];
+  const usual = isOfSteps ? HORIZON_OF_STEPS : DEFAULT_HORIZON;
+  return [low, Number.isFinite(high) ? high : Math.max(usual, 2 * low)];
 }

@@ -8,6 +8,7 @@ import { parseClaim } from '../language/syntax/parser.js';
 import { tokenize } from '../language/syntax/tokenStream.js';
 import { tableOf } from '../simulation/parameterRules.js';
 import { defined } from './claims.js';
+import { pointsOf } from './complete/lemma.js';
 import { splitQualifiers } from './complete/qualifiers.js';
 import { claimNodes } from './complete/trees.js';
 import type { AssumptionText, Rules, TheoremSpec } from './theoremSpec.js';
@@ -38,7 +39,6 @@ export function parseReading(text: string): ReadingFields {
   const take = (phrase: string): string =>
     lines.length > 1 && lines[0].startsWith(phrase) ? lines.shift()!.slice(phrase.length) : '';
   const { method, ...counting } = takeMethod(lines);
-  // The claims of a lemma determine its points.
   const points = take(PHRASES.lemma);
   if (points && (method || !POINTS.test(points))) reject(PHRASES.lemma + points, 'only the points of a lemma');
   const hypotheses = splitItems(take(PHRASES.hypotheses));
@@ -48,6 +48,7 @@ export function parseReading(text: string): ReadingFields {
   const roles = splitItems(take(PHRASES.notation)).map((item) => item.split(' '));
   for (const role of roles) if (role.length !== 2) reject(role.join(' '), 'a role and its symbol');
   const notation: ReadingFields['notation'] = { ...counting, ...recordOfEntries(roles as [string, string][]) };
+  if (lines.length > 1 && lines.at(-1)!.startsWith(`${PHRASES.conditioning}E_`)) lines.pop();
   const claims = lines.map((line) => {
     const [claim, ...lists] = line.split(PHRASES.ofClaim);
     const assumes = lists.join(', ');
@@ -60,12 +61,21 @@ export function parseReading(text: string): ReadingFields {
     notation,
     when: provided.map((item) => item.slice(PHRASES.condition.length)),
     ...hypothesisFields(
-      hypotheses.filter((item) => !provided.includes(item)),
+      [...hypotheses.filter((item) => !provided.includes(item)), ...vectorsOf(points, claims)],
       definitions,
       notation.horizon ?? 'T',
     ),
     ...(isSingle ? claims[0] : { claims: Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, claim])) }),
   });
+}
+
+/** Declares the points of a lemma, unless its claims determine them. */
+function vectorsOf(points: string, claims: readonly { readonly claim: string }[]): string[] {
+  if (!points) return [];
+  const nodes = claims.flatMap(({ claim }) => claimNodes(parseClaim({ text: claim, where: 'claim' })));
+  const implied = pointsOf(nodes, () => false);
+  const names = points.split(', ');
+  return names.every((name) => implied.includes(name)) ? [] : names.map((name) => `${name} ∈ ℝ^d`);
 }
 
 function reject(text: string, expected: string): never {
@@ -208,7 +218,8 @@ function asFormula(item: string): string {
   // In a list, a leading quantifier would be an entry of its own.
   if (item.startsWith('for all ')) return `(${item})`;
   const [, symbol, first, last] = /^(\S+) in (\d+)\.\.(\w+)$/.exec(item) ?? [];
-  return symbol ? `${symbol} in {${first}, ..., ${last}}` : item;
+  if (!symbol) return item;
+  return `${symbol} in {${first}, ${last === 'inf' ? `${Number(first) + 1}, ...` : `..., ${last}`}}`;
 }
 
 /** Splits `a_i = 1/i`, `u ~ normal` or `S: S0 = 0, S+ = S + 1` into an entry of `where`. */

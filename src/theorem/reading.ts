@@ -23,6 +23,7 @@ import { PHRASES } from '../language/print/phrases.js';
 import { TextPrinter } from '../language/print/text.js';
 import type { RuleNode } from '../language/syntax/ast.js';
 import { tokenize } from '../language/syntax/tokenStream.js';
+import { INNER_STEP } from '../simulation/dense/stepper.js';
 import { splitList } from '../simulation/parameterRules.js';
 import type { DefiningLine } from '../simulation/theorem.js';
 import type { CheckedTheorem } from './checkClaims.js';
@@ -78,9 +79,12 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
   const printer = new TextPrinter(notation, changes, spec.points !== undefined, run && ((of) => nameIn(run, of)));
   const hidden = [...(spec.ofConstants ?? []), ...(run?.spec.freeSequences ?? [])];
   const withNamesKept = (expr: Expr): Expr => (run ? withNames(run, expr) : system!.withMeans(expr));
-  const claims = context.claims.map(({ tree, checked }) =>
-    run || system ? { ...checkClaim(tree, context.subject.scope, withNamesKept), when: checked.when } : checked,
-  );
+  const claims = context.claims.map(({ tree, checked }): CheckedClaim => {
+    if (!run && !system) return checked;
+    const named = { ...checkClaim(tree, context.subject.scope, withNamesKept), when: checked.when };
+    // The names of definitions hide the iteration of a condition.
+    return isConditional(checked) ? { ...named, sense: checked.sense } : named;
+  });
   const equations = system && systemTexts(system, printer, hidden);
   const method = run ? methodText(run, claimsOf(context), printer) : equations?.method;
   const listed = (start: string, items: readonly string[], separator: string): string[] =>
@@ -107,6 +111,24 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
     ...context.claims.map(({ name, spec: { assumes = [] } }, i) =>
       [printer.claim(claims[i]), ...listed(PHRASES.ofClaim, name === undefined ? [] : assumes, ', ')].join(''),
     ),
+    ...listed(PHRASES.conditioning, conditionTexts(context, printer), '; '),
+  ];
+}
+
+const isConditional = ({ sense }: CheckedClaim): boolean => sense.kind === 'expectation' && sense.given !== undefined;
+
+/** Says what the conditional expectations are conditional on. */
+function conditionTexts({ run, system, claims, notation }: CheckedTheorem, printer: TextPrinter): string[] {
+  const { counter, iterate } = notation;
+  const meaning = (subscript: string, states: readonly string[]): string =>
+    `E_${subscript} is conditional on the draws up to ${states.join(', ') || `iteration ${counter}`}`;
+  if (run && claims.some(({ checked }) => isConditional(checked))) return [meaning(counter, [`${iterate}_${counter}`])];
+  const { outer, inner } = system?.history?.named ?? {};
+  if (!outer || !inner) return [];
+  const print = (states: readonly Expr[]): string[] => states.map((state) => printer.expression(state));
+  return [
+    meaning(counter, print(outer)),
+    ...(inner.length > 0 ? [meaning(`{${counter}, ${INNER_STEP.name}}`, print(inner))] : []),
   ];
 }
 

@@ -17,9 +17,9 @@ it.each([
   ['2*E[|x - x0|^2] <= E[|x - x0|^2] + |x - x0|^2', 'outside the expectation'],
   ['E[|x+ - x0|^2] <= E[|x - x0|^2]/2 + |x - x0|^2/2 + sigma2/L^2', 'outside the expectation'],
   ['E[f(x)*E[f(x)]] >= E[f(x)^2]', 'inside another one'],
-  ['E_k[|x_{k+1} - x_k|^2] <= |x_{k+1} - x_k|^2', 'outside the expectation'],
   ['E[|x_{k+1} - x_k|^2] <= |x_{k+1} - x_k|^2', 'outside the expectation'],
   ['E_k[|x_k - x_{k-1}|^2] <= sigma2/L^2', 'already known'],
+  ['E[|x_k - x_{k-1}|^2 | x_k] <= sigma2/L^2', 'already known'],
   ['sum_{j<k} 1e-400*|∇f(x_j)|^2 <= sum_{j<k} 0*|∇f(x_j)|^2', 'range of floating-point numbers'],
 ])('rejects the claim %s', (claim, message) => {
   expect(() => proved({ ...RANDOM_WALK, claim })).toThrow(message);
@@ -30,16 +30,25 @@ it.each(['E_k', 'E'])('proves a claim about one step that is written with %s', (
   expect(proved({ ...RANDOM_WALK, claim }).status).toBe('proved');
 });
 
+it.each(['x_k', 'F_k'])('proves a claim about one step that is conditional on %s', (given) => {
+  const claim = `E[|x_{k+1} - x_0|^2 | ${given}] <= |x_k - x_0|^2 + sigma2/L^2`;
+  expect(proved({ ...RANDOM_WALK, claim }).status).toBe('proved');
+});
+
 it.each([
-  ['E[|x_{k+1} - x_0|^2 | x_k] <= |x_k - x_0|^2 + sigma2/L^2', 'proved'],
-  ['E[|x_{k+1} - x_{k-1}|^2 | x_k] <= |x_k - x_{k-1}|^2 + sigma2/L^2', 'not found'],
-  ['E[|x_{k+1} - x_0|^2 | x_{k-1}] <= |x_k - x_0|^2 + sigma2/L^2', 'not found'],
-  ['E[|x_{k+1} - x_0|^2 | x_{k+1}] <= |x_k - x_0|^2 + sigma2/L^2', 'not found'],
-  ['E[|x_{k+1} - x_0|^2 | x_k, x_{k+1}] <= |x_k - x_0|^2 + sigma2/L^2', 'not found'],
-  ['E[|x_{k+1} - x_0|^2 | f_k] <= |x_k - x_0|^2 + sigma2/L^2', 'not found'],
-  ['E[|x_{k+1} - x_0|^2 | F_{<k}] <= |x_k - x_0|^2 + sigma2/L^2', 'not found'],
-])('examines the condition of %s: %s', (claim, status) => {
-  expect(proved({ ...RANDOM_WALK, claim }).status).toBe(status);
+  ['E[|x_{k+1} - x_{k-1}|^2 | x_k]', 'conditional on x_k alone'],
+  ['E[|x_{k+1} - x_0|^2 | x_{k-1}]', 'conditional on x_{k-1} alone'],
+  ['E[|x_{k+1} - x_0|^2 | x_{k+1}]', 'already known'],
+  ['E[|x_{k+1} - x_0|^2 | x_k, x_{k+1}]', 'not the run up to some step'],
+  ['E[|x_{k+1} - x_0|^2 | f_k]', 'conditional on f_k alone'],
+  ['E[|x_{k+1} - x_0|^2 | F_{<k}]', 'not the run up to some step'],
+  ['E_{k-1}[|x_{k+1} - x_0|^2]', 'averages over a step on which the terms outside it depend'],
+])('refuses the condition of %s', (mean, message) => {
+  expect(() => proved({ ...RANDOM_WALK, claim: `${mean} <= |x_k - x_0|^2 + sigma2/L^2` })).toThrow(message);
+});
+
+it('does not prove a claim with a term of the last step outside its conditional expectation', () => {
+  expect(proved({ ...RANDOM_WALK, claim: 'E_k[|x_{k+1} - x_k|^2] <= |x_{k+1} - x_k|^2' }).status).toBe('not found');
 });
 
 it('proves a claim for choices that are exact', () => {

@@ -127,18 +127,6 @@ const FALSE_THEOREMS = {
     claim: 'E[|x - x0|^2] <= sigma2/L^2 when k = 1 and |x - x0|^2 >= sigma2/L^2',
     proof: {},
   },
-  'an expectation that is conditional on its own operand': {
-    assumes: NOISY,
-    method: RANDOM_WALK,
-    claim: 'E[|x_k - x_{k-1}|^2 | x_k] <= sigma2/L^2',
-    proof: { from: 1, history: 1 },
-  },
-  'an expectation that is conditional on less than the right side': {
-    assumes: NOISY,
-    method: RANDOM_WALK,
-    claim: 'E_{k-1}[|x_{k+1} - x_0|^2] <= |x_k - x_0|^2 + sigma2/L^2',
-    proof: { from: 1, history: 1 },
-  },
   'the first value of a random local variable': {
     assumes: NOISY,
     method: 'v = g(x); x+ = x - v/L',

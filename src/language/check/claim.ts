@@ -1,7 +1,7 @@
 /** Checks a claim, and splits it into its two sides, its condition, and the sense in which it holds. */
 
-import { apply, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
-import type { Expr, ExprOf } from '../ir/nodes.js';
+import { apply, COUNTER, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
+import type { Expr, ExprOf, Reference } from '../ir/nodes.js';
 import { isRandom, isRandomNode } from '../ir/randomness.js';
 import { firstAllowedBy, fromIteration, windowConditions } from '../ir/schedule.js';
 import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
@@ -12,20 +12,14 @@ import {
   isLiteral,
   isSame,
   isScalar,
+  isVariable,
   mentions,
+  offsetFrom,
   references,
   rewrite,
   timeOf,
 } from '../ir/traverse.js';
-import {
-  allNodes,
-  bareName,
-  type ClaimNode,
-  type NameNode,
-  type Node,
-  type NodeOf,
-  soleArgument,
-} from '../syntax/ast.js';
+import { allNodes, bareName, type ClaimNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { fail, spanText } from '../syntax/source.js';
 import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
 import { addOrSubtract, expectScalar } from './operators.js';
@@ -35,11 +29,15 @@ import { offsetOf } from './targets.js';
 
 export type ClaimRelation = '<=' | '>=' | '=' | '<=>';
 
+/** The names of the σ-algebra of the past. */
+export const FILTRATIONS: readonly string[] = ['F', 'Fcal'];
+
 /**
- * The condition of a conditional expectation. With 'previous-state', it is the whole run before the last iteration that
- * the claim mentions, or a part of it that suffices, and all terms outside the expectations are known by then.
+ * The condition of a conditional expectation in an update rule: the whole run up to iteration k + `offset`. The claim ends
+ * one iteration later, and all terms outside the expectations are known before. `isOnRight` is set if the right side has
+ * an expectation.
  */
-type Given = 'previous-state' | 'other';
+export type Given = { readonly offset: number; readonly isOnRight: boolean } | 'other';
 
 /** The sense in which a claim holds. In a claim about expectations, the sides are what is averaged. */
 export type Sense =
@@ -244,7 +242,6 @@ class ClaimChecker {
     const [a, b] = [left, right].map((side) => withIndicators(this.side(side)));
     if ([a, b].flatMap(expectationsIn).some(isConditional))
       return {
-        // The claim implies the same for the means of both sides, and that is what is tested.
         sense: { kind: 'expectation', isOfBothSides: needsExpectation(b), given: this.given(node, [a, b]) },
         left: averaged(expectScalar(a)),
         relation: operator,
@@ -268,36 +265,39 @@ class ClaimChecker {
     return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
   }
 
-  /**
-   * Tests whether all expectations are conditional on one variable of the previous state, and nothing else outside them
-   * is random. By the tower property, the claim then follows from the same claim given the whole past.
-   */
+  /** Tests whether all expectations are conditional on the only state of the method, and depend on no earlier value. */
   private isGivenState(claim: Node, sides: readonly Expr[], last: number): boolean {
-    const isState = ({ name }: NameNode): boolean => {
+    const states = this.scope.valueNames().flatMap((name) => {
       const binding = this.scope.value(name);
-      const variables = binding && 'variables' in binding ? binding.variables : [];
-      return variables.length === 1 && variables[0].role === 'state' && variables[0].axes.length === 1;
-    };
-    const states = allNodes(claim).flatMap((node) =>
-      node.kind === 'conditionalMean' && node.given && isState(node.given)
-        ? this.prepare(this.scope.check(node.given))
-        : [],
-    );
+      return binding && 'variables' in binding ? binding.variables.filter(({ role }) => role === 'state') : [];
+    });
     const [state] = states;
-    if (states.length !== sides.flatMap(expectationsIn).length || !states.every((one) => isSame(one, state)))
-      return false;
-    if (state.op !== 'variable' || availableAfter(state).offset !== last - 1) return false;
-    return !sides.some((side) => findOutsideExpectation(side, (part) => isRandomNode(part) && !isSame(part, state)));
+    if (new Set(states).size !== 1 || state.axes.length !== 1) return false;
+    const isPrevious = (use: Expr): boolean => isVariable(use, state) && availableAfter(use).offset === last - 1;
+    const conditions = allNodes(claim).flatMap((node) =>
+      node.kind === 'conditionalMean' && node.given && this.scope.value(node.given.name) ? node.given : [],
+    );
+    const expectations = sides.flatMap(expectationsIn);
+    const isOfLastStep = (use: Reference): boolean =>
+      (offsetFrom(timeOf(use)!, COUNTER) ?? -Infinity) >= last - 1 || !isRandomNode(use);
+    return (
+      conditions.length === expectations.length &&
+      conditions.every((name) => isPrevious(this.prepare(this.scope.check(name)))) &&
+      expectations.flatMap(references).filter(isOfRun).every(isOfLastStep)
+    );
   }
 
-  /** `E_k[...]` is conditional on the whole past. After a bar there may be less, or a later sample. */
+  /** `E_k[...]` and `E[... | F_k]` are conditional on the whole past. Another condition may be less, or a later sample. */
   private given(claim: Node, sides: readonly Expr[]): Given {
     const expectations = sides.flatMap(expectationsIn);
     const last = lastIterationOf(expectations);
     if (last === -Infinity) return 'other';
+    const { counter } = this.scope.context.time!;
     const offsets = allNodes(claim).flatMap((node) => {
-      const time = node.kind === 'conditionalMean' && node.time ? offsetOf(node.time) : undefined;
-      if (!time || time.symbol !== this.scope.context.time?.counter) return [];
+      if (node.kind !== 'conditionalMean') return [];
+      const scripts = node.given && FILTRATIONS.includes(node.given.name) ? node.given.subscripts : node.times;
+      const time = scripts.length === 1 ? offsetOf(scripts[0]) : undefined;
+      if (time?.symbol !== counter) return [];
       if (time.offset >= last)
         fail(
           node.span,
@@ -309,7 +309,7 @@ class ClaimChecker {
     const isOfLastStep = offsets.length === expectations.length && offsets.every((offset) => offset === last - 1);
     if (!(isOfLastStep || this.isGivenState(claim, sides, last)) || !expectations.every(isConditional)) return 'other';
     for (const side of sides) expectKnownBefore(side, last);
-    return 'previous-state';
+    return { offset: last - 1, isOnRight: hasExpectation(sides[1]) };
   }
 
   private scalar(node: Node): Expr {
@@ -448,7 +448,9 @@ function impliedCondition(left: Expr, right: Expr): Given | undefined {
   const last = lastIterationOf(expectations);
   if (hasExpectation(right) || availableAfter(right).earliest >= last) return undefined;
   expectKnownBefore(right, last);
-  return expectations.every((one) => availableAfter(one).offset === last) ? 'previous-state' : 'other';
+  return expectations.every((one) => availableAfter(one).offset === last)
+    ? { offset: last - 1, isOnRight: false }
+    : 'other';
 }
 
 /** Returns the minimum of `min_j a_j` or `min_j a_j - f*`, if it is over iterations. */

@@ -156,14 +156,19 @@ function rejectMarkBeforeMinus(left: Node, right: Node, operator: string, scope:
   );
 }
 
-/** `E_i[...]` over an index that nothing else defines is a mean. Otherwise `claim.ts` decides what the condition changes. */
-function checkConditionalMean({ operand, over, span }: NodeOf<'conditionalMean'>, scope: Scope): Expr {
+/** `E_i[...]` over an index that nothing else defines is a mean. For an update rule, `claim.ts` reads the condition. */
+function checkConditionalMean({ operand, over, times, span }: NodeOf<'conditionalMean'>, scope: Scope): Expr {
   const isIndex = over && !scope.value(over.name) && allNodes(operand).some((node) => bareName(node) === over.name);
   if (isIndex)
     return scope.check({ kind: 'reduce', operator: 'mean', binder: { variable: over }, body: operand, span });
   if (!scope.context.time && !scope.context.isIndexed)
     fail(span, 'a conditional expectation is supported only for the runs of a method', 'Write E[...].');
   const of = scope.check(operand);
+  if (scope.context.isIndexed) {
+    if (times.length === 0) fail(span, 'this condition is not the run up to some step', 'Write E_k[...].');
+    const args = [of, ...times.map((time) => expectScalar(scope.check(time)))];
+    return { op: 'statistic', statistic: 'conditionalMean', args, type: of.type, span };
+  }
   return { op: 'statistic', statistic: 'expectation', isConditional: true, args: [of], type: of.type, span };
 }
 

@@ -377,7 +377,7 @@ class Samples {
 }
 
 /** Adds the line `g_t = g(x_t)` if the rule uses g_t without defining it. */
-function withGradientDefined(
+export function withGradientDefined(
   statements: readonly StatementNode[],
   { counter, numbers }: ShorthandSetting,
 ): readonly StatementNode[] {

@@ -184,10 +184,14 @@ export type Term = {
   | { readonly op: 'minimize'; readonly variable: Variable; readonly gives: 'point' | 'value' }
   /** The parameters of the distribution. The type gives the number of entries. */
   | { readonly op: 'draw'; readonly distribution: Distribution; readonly arbitrary?: Arbitrary }
-  /** `variance` is the variance of a variable of the method in the long run. */
+  /**
+   * `variance` is the variance of a variable of the method in the long run. A `conditionalMean` is a value in a run of a
+   * system. After its operand it has the iteration of its condition, and the inner step if there is one.
+   */
   | {
       readonly op: 'statistic';
-      readonly statistic: 'expectation' | 'probability' | 'variance';
+      readonly statistic: 'expectation' | 'conditionalMean' | 'probability' | 'variance';
+      /** Set for the `E_k[...]` of an update rule, which a claim takes apart like any other expectation. */
       readonly isConditional?: boolean;
     }
   /** `?`, which `ask` replaces. */

@@ -166,7 +166,11 @@ export class LatexPrinter {
               'Var',
               a.op === 'variable' ? atom(nameLatex(a.variable.name, indicesOf(a).map(this.small))) : this.print(a),
             )
-          : layout.statistic(expr.statistic === 'expectation' ? 'E' : 'P', this.print(a));
+          : layout.statistic(
+              expr.statistic === 'probability' ? 'P' : 'E',
+              this.print(a),
+              expr.args.slice(1).map(this.small),
+            );
       case 'placeholder':
         return atom(expr.isSchedule ? `?${layout.subscript(nameLatex(this.notation.counter))}` : '?');
     }

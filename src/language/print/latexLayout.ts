@@ -282,8 +282,11 @@ export function builtInCall(name: string, args: readonly Fragment[]): Fragment {
   }
 }
 
-export const statistic = (name: 'E' | 'P' | 'Var', { text }: Fragment): Fragment =>
-  atom(name === 'Var' ? `\\operatorname{Var}${bracketed(text)}` : `\\mathbb{${name}}${fenced('[', text, ']')}`);
+/** @param condition - The subscripts of a conditional expectation. */
+export function statistic(name: 'E' | 'P' | 'Var', { text }: Fragment, condition: readonly string[] = []): Fragment {
+  if (name === 'Var') return atom(`\\operatorname{Var}${bracketed(text)}`);
+  return atom(`\\mathbb{${name}}${subscript(condition.join(','))}${fenced('[', text, ']')}`);
+}
 
 export const nabla = (order: 1 | 2, label: string | undefined, value: Fragment): Fragment =>
   atom(`\\nabla${order === 2 ? '^2' : ''}${label ? `_{${label}}` : ''} ${value.text}`);

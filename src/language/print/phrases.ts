@@ -10,5 +10,7 @@ export const PHRASES = {
   notation: 'with the ',
   estimated: ' (estimated)',
   ofClaim: ', also assuming ',
+  /** Starts the last line, which only explains the conditional expectations. */
+  conditioning: 'here ',
   defaults: ' [by default: ',
 } as const;

@@ -1,6 +1,6 @@
 /** Prints the IR in the user's symbols, with every iteration, limit and initial value written out. */
 
-import type { CheckedClaim, Sense } from '../check/claim.js';
+import type { CheckedClaim, Given, Sense } from '../check/claim.js';
 import { COUNT, COUNTER, HORIZON, NOW, oracleIndices, POINT, reference, sampledComponent } from '../ir/build.js';
 import type {
   Expr,
@@ -86,6 +86,8 @@ const subscript = (parts: readonly string[]): string =>
  * @example
  * new TextPrinter(rule.notation).rule(rule); // ['m_{t + 1} = m_t/2 + ∇F(w_t)', 'w_{t + 1} = w_t - eta*m_{t + 1}']
  */
+const STATISTICS = { expectation: 'E', conditionalMean: 'E', probability: 'P', variance: 'Var' };
+
 export class TextPrinter {
   /** The indices that the rule in print draws. They get no iteration, because `∇f_{i_k}` is any stochastic gradient. */
   private sampledIndices: readonly Variable[] = [];
@@ -130,6 +132,7 @@ export class TextPrinter {
           return `${a} -> ${b}`;
         case 'expectation':
           if (sense.isLeast) return `${this.expression(withMeanInside(left))} ${relation} ${b}`;
+          if (typeof sense.given === 'object') return this.conditional(sense.given, [a, relation, b]);
           return `E[${a}] ${relation} ${sense.isOfBothSides ? `E[${b}]` : b}`;
         case 'probability':
           return this.probability(sense, left, relation, right);
@@ -138,6 +141,14 @@ export class TextPrinter {
       }
     };
     return when ? `${statement()} when ${this.expression(when)}` : statement();
+  }
+
+  private conditional(
+    { offset, isOnRight }: Exclude<Given, string>,
+    [left, relation, right]: readonly string[],
+  ): string {
+    const mean = `E${subscript([this.text(plus(NOW, offset))])}`;
+    return `${mean}[${left}] ${relation} ${isOnRight ? `${mean}[${right}]` : right}`;
   }
 
   private probability(
@@ -261,10 +272,10 @@ export class TextPrinter {
         ];
       case 'draw':
         return atom(this.distribution(expr));
-      case 'statistic':
-        return atom(
-          `${{ expectation: 'E', probability: 'P', variance: 'Var' }[expr.statistic]}[${this.averaged(expr)}]`,
-        );
+      case 'statistic': {
+        const condition = subscript(expr.args.slice(1).map(this.text));
+        return atom(`${STATISTICS[expr.statistic]}${condition}[${this.averaged(expr)}]`);
+      }
       case 'placeholder':
         return atom(expr.isSchedule ? `?_${this.notation.counter}` : '?');
     }

@@ -17,12 +17,12 @@ export type Syntax =
   | { readonly kind: 'call'; readonly callee: NameNode; readonly args: readonly Node[]; readonly isTight: boolean }
   /** `E[z]`, `P[z > 0]`, `Var[x]` or `x[1]`. */
   | { readonly kind: 'bracket'; readonly callee: NameNode; readonly args: readonly Node[] }
-  /** `E[z | x_t]` with its condition if that is one name, or `E_t[z]` with its subscript. */
+  /** `E[z | x_t]` with its condition if that is one name, or `E_t[z]` and `E_{t,k}[z]` with their subscripts. */
   | {
       readonly kind: 'conditionalMean';
       readonly operand: Node;
       readonly over?: NameNode;
-      readonly time?: Node;
+      readonly times: readonly Node[];
       readonly given?: NameNode;
     }
   /** `∇f(x)` or `∇²f(x)`. The subscript of `∇_i f(x)` is a coordinate or the name of an argument. */

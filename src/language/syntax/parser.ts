@@ -473,7 +473,7 @@ export class ExpressionParser {
         kind: 'conditionalMean',
         operand: args[0],
         over: indexOf(callee),
-        time: isGiven ? undefined : soleSubscript(callee),
+        times: isGiven ? [] : callee.subscripts,
         ...(given && { given }),
       });
     if (close === ']') return this.node(callee.span.from, { kind: 'bracket', callee, args });
@@ -690,7 +690,7 @@ export class ExpressionParser {
         kind: 'conditionalMean',
         operand: this.power(),
         over: indexOf(callee),
-        time: soleSubscript(callee),
+        times: callee.subscripts,
       });
     const order = this.primesOfDerivative(text);
     if (order) return this.node(from, { kind: 'derivative', order, callee, args: this.list(')') });
@@ -968,9 +968,6 @@ function wholePartOf(index: Node): Node | undefined {
   if (text.join('') !== '1/2') return undefined;
   return index.operator === '+' ? index.left : { ...index, right: ungrouped(parts[0].operand) };
 }
-
-const soleSubscript = ({ subscripts }: NameNode): Node | undefined =>
-  subscripts.length === 1 ? subscripts[0] : undefined;
 
 const indexOf = ({ subscripts: [index] }: NameNode): NameNode | undefined =>
   index?.kind === 'name' && bareName(index) ? index : undefined;

@@ -5,9 +5,9 @@
 
 import { memoizeByText } from '../../common/lazy.js';
 import { type CheckedCondition, COMPONENT, mapCondition } from '../../language/check/condition.js';
-import { apply, DIMENSION, magnitude, reference } from '../../language/ir/build.js';
+import { apply, DIMENSION, literal, magnitude, reference } from '../../language/ir/build.js';
 import { evaluate, freeSymbols } from '../../language/ir/formula.js';
-import type { Expr, Norm, Variable } from '../../language/ir/nodes.js';
+import type { Expr, ExprOf, Norm, Variable } from '../../language/ir/nodes.js';
 import { freeVariables, isApply, isQuery } from '../../language/ir/traverse.js';
 import { conditionAssumption, conditionsOf, type Requirement, requirement } from '../assumption.js';
 import type { Facts } from '../facts.js';
@@ -185,7 +185,7 @@ const hasOwnSample = (expr: Expr): boolean =>
 
 /** Returns upper bounds on a size that need no assumption. */
 function generalBounds(size: Expr): Expr[] {
-  if (size.op === 'reduce') return [ofAnyComponent(size)];
+  if (size.op === 'reduce') return [ofAnyComponent(size), ...(size.by === 'max' ? boundsOnMaximum(size) : [])];
   if (size.op === 'statistic') return [size.args[0]];
   if (isApply(size, 'inner')) return [apply('multiply', size.args.map(magnitude))];
   if (size.op !== 'norm' || size.args[0].type.kind !== 'vector') return [];
@@ -207,6 +207,13 @@ function generalBounds(size: Expr): Expr[] {
       ]
     : [];
   return comparisons[size.norm] ? [...comparisons[size.norm]!, ...triangle] : [];
+}
+
+/** The largest of n nonnegative terms is at most their sum, and at most the root of the sum of their squares. */
+function boundsOnMaximum(size: ExprOf<'reduce'>): Expr[] {
+  const sum = (term: Expr): Expr => ({ ...size, by: 'sum', args: size.args.with(2, term) });
+  const term = size.args[2];
+  return [sum(term), apply('sqrt', [sum(apply('power', [term, literal(2)]))])];
 }
 
 function coefficientValue(formula: Expr, needs: readonly Requirement[], { facts, constants }: KnownValues): number {

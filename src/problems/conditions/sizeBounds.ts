@@ -1,7 +1,7 @@
 /**
  * Reads a condition as a bound on one size by a sum of others, such as `mean_i |∇f_i(x) - ∇f(x)|^2 <= a*|∇f(x)|^2 + b`.
  *
- * A size is a quantity that is not negative: a norm, the gap f(x) - f*, or a mean of such quantities. An inner product
+ * A size is a quantity that is not negative: a norm, the gap f(x) - f*, or a mean or maximum of such quantities. An inner product
  * counts as one only if it stands alone in its term.
  */
 
@@ -98,8 +98,9 @@ export function termsOf(expr: Expr): Term[] | undefined {
   if (expr.op === 'statistic')
     return expr.statistic === 'expectation' && isPlainSize(a) ? ofSize(`E ${bodyKey(a)}`) : undefined;
   if (expr.op === 'reduce') {
-    const isOverComponents = isLiteral(a, 1) && isVariable(b, COUNT) && (expr.by === 'mean' || expr.by === 'sum');
+    const isOverComponents = isLiteral(a, 1) && isVariable(b, COUNT) && ['mean', 'sum', 'max'].includes(expr.by);
     if (!isOverComponents || !isPlainSize(expr.args[2]) || freeVariables(expr).has(COMPONENT)) return undefined;
+    if (expr.by === 'max') return ofSize(`max ${bodyKey(ofAnyComponent(expr))}`);
     const mean = { ...expr, by: 'mean' as const };
     return ofSize(`mean ${bodyKey(ofAnyComponent(mean))}`, expr.by === 'sum' ? reference(COUNT) : literal(1), mean);
   }

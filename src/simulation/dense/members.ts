@@ -68,3 +68,14 @@ export class Members {
     this.latest = slice;
   }
 }
+
+/** Members that start as those of another evaluation, which they leave unchanged. */
+export class InheritedMembers extends Members {
+  constructor(private readonly parent: Members) {
+    super();
+  }
+
+  override get(indices: readonly number[]): Stored {
+    return super.get(indices) ?? this.parent.get(indices);
+  }
+}

@@ -4,6 +4,7 @@
  * Every symbol needs a rule that admits it, and no two symbols get the same name. Nothing is admitted by default.
  */
 
+import { FILTRATIONS } from '../../language/check/claim.js';
 import { isOptimalValue, splitIndexSuffix } from '../../language/check/references.js';
 import { GRADIENT_NAMES, sampleNode } from '../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
@@ -27,9 +28,6 @@ import { symbolOf } from './scalars.js';
 export const POINTS = ['x', 'y', 'z'];
 
 const NAMED_NORMS = ['inf', 'Infinity', 'F'];
-
-/** The names of the σ-algebra of the past. */
-const FILTRATIONS = ['F', 'Fcal'];
 
 /** The only stochastic gradient of an iteration, as the method writes it. */
 export interface OracleCall {
@@ -242,7 +240,8 @@ export class ClosedFormula {
 
   /** The standard E is over one sample, given everything before it. */
   private conditionalMean(node: NodeOf<'conditionalMean'>): Node {
-    const { operand, over, time, given, span } = node;
+    const { operand, over, times, given, span } = node;
+    const time = times.length === 1 ? times[0] : undefined;
     const { counter, call, oracle } = this.words;
     const queries = allNodes(operand).filter((part) => part.kind === 'derivative' || part.kind === 'call');
     const ofIndex = queries.filter(({ callee }) => over && isSameNode(over, callee.subscripts[0]));

@@ -3,9 +3,15 @@
  * sample. A sample with a name has exactly its written indices. A call such as g(x) or C(v) has those of its argument.
  */
 
+import { plural } from '../../common/layout.js';
 import { ownValue } from '../../common/suggestions.js';
-import { GRADIENT_NAMES, rejectFixedSample, SAMPLE_ORACLE } from '../../language/check/shorthands.js';
-import { offsetOf } from '../../language/check/targets.js';
+import {
+  GRADIENT_NAMES,
+  rejectFixedSample,
+  SAMPLE_ORACLE,
+  withGradientDefined,
+} from '../../language/check/shorthands.js';
+import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import {
   allNodes,
   bareName,
@@ -18,8 +24,9 @@ import {
   UNNAMED_SAMPLE,
 } from '../../language/syntax/ast.js';
 import { fail, spanText } from '../../language/syntax/source.js';
+import { type Relation, statementOf } from '../complete/relations.js';
 import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
-import { callNode, indexNode, mapChildren, namesIn, rewriteNodes } from './trees.js';
+import { callNode, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from './trees.js';
 
 /** The standard names of a compressor and of an inexact gradient. */
 export const RANDOM_ORACLES: Readonly<Record<string, string>> = { C: 'C', Ccal: 'C', d: 'd' };
@@ -42,6 +49,31 @@ interface Place {
 
 type Call = NodeOf<'call' | 'derivative'>;
 
+/**
+ * Adds `g_k = ∇f(x_k; ξ_k)` if the method leaves g_k undefined, as an update rule may. Without a conditional expectation,
+ * nothing says that g_k is random.
+ */
+export function defineGradient(text: SystemText, counter: string, assumed: readonly Relation[]): void {
+  if (!text.nodes.some(({ kind }) => kind === 'conditionalMean')) return;
+  const statements = text.lines.filter(({ isOfMethod }) => isOfMethod).map(statementOf);
+  const numbers = [...text.numbers, ...text.lines.map((line) => targetOf(line)!.name)];
+  const [added] = withGradientDefined(statements, { counter, numbers });
+  if (added === statements[0] || added.kind !== 'assign' || added.value.kind !== 'call') return;
+  const { target, value, span } = added;
+  const [objective = 'f'] = [...text.nodes, ...nodesIn(assumed)].flatMap((node) =>
+    node.kind === 'derivative' ? node.callee.name : [],
+  );
+  const sample = nameNode(UNNAMED_SAMPLE, span, scriptsOf(target)!.scripts);
+  const right: Node = {
+    kind: 'derivative',
+    order: 1,
+    callee: nameNode(objective, span),
+    args: [value.args[0], sample],
+    span,
+  };
+  text.entries = [{ kind: 'equation', left: target, right, isOfMethod: true, span }, ...text.entries];
+}
+
 export function identifySamples(text: SystemText, setting: SampleSetting): void {
   const samples = new Samples(setting);
   text.apply((node, entry) => (entry && !text.isLine(entry) ? node : samples.visit(node, { entry, bound: [] })));
@@ -51,6 +83,8 @@ class Samples {
   /** The names of the samples, and the arguments of the compressors without indices. */
   private readonly names: string[] = [];
   private readonly compressed: string[] = [];
+  /** The number of subscripts that the method gives each sample. */
+  private readonly indexCounts = new Map<string, number>();
 
   constructor(private readonly setting: SampleSetting) {}
 
@@ -120,10 +154,17 @@ class Samples {
   }
 
   /** Only a line for an initial value, such as `m_0 = ∇f(x_0; ξ_0)`, can have a sample without the counter. */
-  private indicesOfSample(sample: NameNode, { entry }: Place): readonly Node[] {
+  private indicesOfSample(sample: NameNode, { entry, bound }: Place): readonly Node[] {
     const { counter, namesCounter } = this.setting;
     const { subscripts, span } = sample;
+    const count = this.indexCounts.get(sample.name);
+    if (entry?.isOfMethod) this.indexCounts.set(sample.name, count ?? subscripts.length);
+    if (!entry && namesCounter && count !== undefined && count !== subscripts.length)
+      fail(span, `the method gives this sample ${plural(count, 'subscript')}`, 'Write the sample as the method does.');
     if (subscripts.some((script) => offsetOf(script)?.symbol === counter)) return subscripts;
+    // A claim can refer to the samples of any iteration.
+    if (!entry && subscripts.some((script) => isNumeral(script) || bound.includes(indexSymbol(script) ?? '')))
+      return subscripts;
     const target = entry?.left.kind === 'name' ? entry.left.subscripts : [];
     const isOfIteration = target.some((script) => indexSymbol(script) === counter);
     if (isOfIteration && !namesCounter) return [...subscripts, nameNode(counter, span)];

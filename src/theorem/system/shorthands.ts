@@ -47,12 +47,12 @@ export function expandQuantities(text: SystemText, names: IterateNames, assumed:
   if (!pointAt) return;
   const hasCopies = targetOf(sequence.rule)!.subscripts.length > 1;
   text.rewrite((node) => {
-    if (node.kind !== 'name' || node.mark || !Object.hasOwn(QUANTITIES, node.name) || ownNames.includes(node.name))
-      return undefined;
+    if (node.kind !== 'name' || !Object.hasOwn(QUANTITIES, node.name) || ownNames.includes(node.name)) return undefined;
     const { formula, isInitial } = QUANTITIES[node.name];
-    const { subscripts, span } = node;
-    if (subscripts.length > (isInitial ? 0 : 1)) return undefined;
-    const time = isInitial ? indexNode(undefined, start, span) : (subscripts[0] ?? nameNode(counter, span));
+    const { subscripts, mark, span } = node;
+    if (mark === '*' || subscripts.length + Number(mark !== undefined) > (isInitial ? 0 : 1)) return undefined;
+    const now = indexNode(counter, mark === '+' ? 1 : mark ? -1 : 0, span);
+    const time = isInitial ? indexNode(undefined, start, span) : (subscripts[0] ?? now);
     const at = hasCopies && point && fixedIndex(time) === start ? nameNode(point, span) : pointAt(time, span);
     const template = parseExpression({ text: formula(objective), where: span.source.where });
     return rewriteNodes(template, (part) => (bareName(part) === 'u' ? at : { ...part, span }));

@@ -20,7 +20,7 @@ import { Conditions } from '../complete/conditions.js';
 import { Equations, type RelationSetting } from '../complete/equations.js';
 import { withImplied } from '../complete/implied.js';
 import { constantsOf, type ParsedTheorem, splitAssumptions } from '../complete/parse.js';
-import { numeral, parseRelations, type Relation, sidesOf } from '../complete/relations.js';
+import { numeral, parseRelations, type Relation, sidesOf, statementOf } from '../complete/relations.js';
 import { excerpt, symbolsIn } from '../complete/scalars.js';
 import type { SortedTheorem } from '../complete/sort.js';
 import { claimNodes, isAsInPaper, sourcesOf } from '../complete/trees.js';
@@ -106,7 +106,8 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
   for (const name of countsIn([...nodesIn(lines), ...text.claimNodes], lines)) {
     if (conditions.symbols.has(name) || equations.isFree(name)) conditions.declare(name, { isInteger: true });
   }
-  expectNoIndex(relations, lines, conditions);
+  for (const name of form.freeIndices) conditions.declare(name, { isInteger: true });
+  expectNoIndex(relations, lines, conditions, form.freeIndices);
 
   const { notation, first, start, objectives, positions, starts } = form;
   const system: SystemSpec = {
@@ -140,7 +141,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
   const assumptions = withImplied(sampled, {
     ...extracted,
     rule,
-    explicit: { statements: [], ...parsed.samples },
+    explicit: { ...parsed.samples, statements: [] },
     formulas: [...parsed.claims, ...parsed.formulas],
     ofClaims,
     isDeclared: (name) => numbers.includes(name) || ofLines.includes(name),
@@ -217,7 +218,8 @@ function parsedTheorem(
 ): ParsedTheorem {
   const { notation, properties } = form;
   const texts = [spec.method].flat() as string[];
-  const nodes = nodesIn(text.lines.filter(({ isOfMethod }) => isOfMethod));
+  const ofMethod = text.lines.filter(({ isOfMethod }) => isOfMethod);
+  const nodes = nodesIn(ofMethod);
   const samples = text.nodes.flatMap((node) =>
     node.kind === 'call' && node.callee.name === SAMPLE_ORACLE ? node : [],
   );
@@ -229,6 +231,9 @@ function parsedTheorem(
     samples: {
       sampling: samples.length > 0 ? 'argument' : undefined,
       isOfComponents: samples.some(({ args }) => args.length > 1),
+      // With the counter as the only index, an assumption can name the one stochastic gradient of an iteration.
+      ...(ofMethod.every((line) => targetOf(line)!.subscripts.length <= 1) &&
+        samples.length > 0 && { statements: ofMethod.map(statementOf) }),
     },
     assumptions,
     named,
@@ -258,8 +263,15 @@ function parsedTheorem(
 }
 
 /** A condition such as `1 <= i <= n` would make the index a parameter, which its equations ignore. */
-function expectNoIndex(relations: readonly Relation[], lines: readonly Line[], { symbols }: Conditions): void {
-  const indices = lines.flatMap((line) => targetOf(line)!.subscripts.map(indexSymbol));
+function expectNoIndex(
+  relations: readonly Relation[],
+  lines: readonly Line[],
+  { symbols }: Conditions,
+  ofClaims: readonly string[],
+): void {
+  const indices = lines
+    .flatMap((line) => targetOf(line)!.subscripts.map(indexSymbol))
+    .filter((name) => !ofClaims.includes(name!));
   const defined = lines.map(({ left }) => bareName(left));
   const isIndex = (node: Node): boolean =>
     indices.includes(bareName(node) ?? '') && (symbols.has(bareName(node)!) || defined.includes(bareName(node)!));

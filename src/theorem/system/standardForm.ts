@@ -18,7 +18,9 @@ import { claimNodes } from '../complete/trees.js';
 import type { Default } from '../defaults.js';
 import { type Arbitrary, arbitraryLine, dropConstantSequences, takeArbitrary } from './arbitrary.js';
 import { DIMENSION_NAME, type SystemSpec } from './check.js';
+import { standardizeConditions } from './conditioning.js';
 import { drawCoins, useEntriesOfLists } from './draws.js';
+import { rangeFreeIndices } from './freeIndices.js';
 import {
   differentiatedNames,
   drawExamples,
@@ -41,7 +43,7 @@ import {
 } from './indices.js';
 import { VECTOR_DRAWS } from './needsSystem.js';
 import { attachRanges, coordinateSymbols } from './ranges.js';
-import { identifySamples } from './samples.js';
+import { defineGradient, identifySamples } from './samples.js';
 import { expandQuantities, limitDelays } from './shorthands.js';
 import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
@@ -59,6 +61,8 @@ export interface StandardForm
   extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions' | 'nodes'> {
   readonly isFirstGuessed: boolean;
   readonly starts: Starts;
+  /** The indices of workers and inner steps that the claims leave free. */
+  readonly freeIndices: readonly string[];
   /** The assumptions that definitions of the objective state or imply. */
   readonly properties: readonly Property[];
   readonly defaults: readonly Default[];
@@ -79,6 +83,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   );
   drawCoins(text, counter);
   addCounter(text, counter);
+  defineGradient(text, counter, setting.assumed);
   const { count, nodes, properties, objectives, regularizer } = readFunctions(text, counter, setting);
   const indices = indexSymbols(text).add(counter);
   const limited = text.entries
@@ -142,7 +147,9 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   // With a regularizer, it is not clear whether a gap includes it.
   if (objectives.length > 0 && !regularizer)
     expandQuantities(text, { iterate, counter, objective: objectives[0], start, point: starts.point }, setting.assumed);
+  standardizeConditions(text, counter);
   const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
+  const freeIndices = rangeFreeIndices(text, { counter, horizon, count, ranges: loop.ranges });
   return {
     notation: {
       iterate,
@@ -156,6 +163,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
     first,
     start,
     isFirstGuessed: isGuessed,
+    freeIndices,
     variables: [
       ...new Set([
         ...ofMethod,

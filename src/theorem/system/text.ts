@@ -18,6 +18,7 @@ import {
 } from '../complete/trees.js';
 import type { FieldName } from '../subject.js';
 import type { ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
+import { findClaimFeature } from './claimFeatures.js';
 import { findSystemFeature } from './needsSystem.js';
 import { mapRelation, namesIn, nodesIn, rewriteNodes } from './trees.js';
 
@@ -50,9 +51,22 @@ const isPlain = (item: Item): boolean => item.kind !== 'choose' && item.kind !==
 
 /** Returns what makes the method of a theorem a system of indexed equations. An update rule gives undefined. */
 export function systemFeatureOf(spec: TheoremSpec<Rules>, at: FieldName): string | undefined {
+  const method = methodRelations(spec, at);
+  return method && findSystemFeature(spec, method, whereRelations(spec, at));
+}
+
+/** Returns the part of the claims for which an update rule may have to be read as a system. */
+export function claimFeatureOf(spec: TheoremSpec<Rules>, at: FieldName): string | undefined {
+  const method = methodRelations(spec, at);
+  if (!method) return undefined;
+  const claims = formulaSources(spec, at).claims.map(parseClaim).flatMap(claimNodes);
+  return findClaimFeature(claims, method, whereRelations(spec, at));
+}
+
+/** Returns undefined unless the method consists of equations and draws. */
+function methodRelations(spec: TheoremSpec<Rules>, at: FieldName): Relation[] | undefined {
   const items = sourcesOf([spec.method].flat(), at('method')).map(parseQuantified);
-  if (items.length === 0 || !items.flat().every(isPlain)) return undefined;
-  return findSystemFeature(spec, items.flatMap(relationsIn), whereRelations(spec, at));
+  return items.length > 0 && items.flat().every(isPlain) ? items.flatMap(relationsIn) : undefined;
 }
 
 function whereRelations({ where = [] }: TheoremSpec<Rules>, at: FieldName, distinct = (source: Source) => source) {
