@@ -1,9 +1,11 @@
 /** The use case behind `check paper.tex`: reads the annotated statements of a paper as theorems. */
 
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
-import { type Block, type ReadFile, TexDocument } from '../language/tex/document.js';
+import { annotationsIn, type Block, type Proof, type ReadFile, TexDocument } from '../language/tex/document.js';
+import { readProof } from '../language/tex/proof.js';
 import { isAnnotated, readStatement } from '../language/tex/statement.js';
 import { type TheoremJson, theoremFromJson } from '../theorem/json.js';
+import { type PaperLink, paperError, readLinks } from './proofLinks.js';
 
 /** A theorem, lemma, proposition or corollary of a paper. */
 export type PaperStatement = {
@@ -12,6 +14,8 @@ export type PaperStatement = {
   /** The path from the folder of the main file. */
   readonly file: string;
   readonly line: number;
+  /** The links of the displayed chains in its proofs. */
+  readonly links: readonly PaperLink[];
 } & (
   | { readonly status: 'not-annotated' }
   | { readonly status: 'unread'; readonly error: ErrorFacts }
@@ -20,7 +24,7 @@ export type PaperStatement = {
 
 /**
  * Reads the statements of a paper. The formulas come from its text, and the hypotheses from `% boundlab:` comments.
- * A statement that cannot be read has the status 'unread', and does not stop the others.
+ * A statement that cannot be read has the status 'unread', and does not stop the others. Nor does a link of a proof.
  *
  * @param file - The name of the main file.
  * @param read - Returns the text of a file in the paper's folder.
@@ -30,12 +34,31 @@ export type PaperStatement = {
  */
 export function readPaper(file: string, read: ReadFile): PaperStatement[] {
   const document = new TexDocument(file, read);
-  return document.statements.map((block) => {
+  const statementOf = ({ of }: Proof): Block | undefined => {
+    const block = typeof of === 'string' ? document.labelled.get(of) : of;
+    return block && document.statements.includes(block) && isAnnotated(block, document) ? block : undefined;
+  };
+  const statements = document.statements.map((block): PaperStatement => {
     const number =
       document.statements.filter(({ environment }) => environment === block.environment).indexOf(block) + 1;
-    const position = { label: block.label ?? `${block.environment} ${number}`, file: block.file, line: block.line };
-    return { ...position, ...statusOf(block, document, position.label) };
+    const label = block.label ?? `${block.environment} ${number}`;
+    const links = document.proofs
+      .filter((proof) => statementOf(proof) === block)
+      .flatMap(({ block: proof }) => readLinks(readProof(proof, block, document), proof.file, `proof of ${label}`));
+    return { label, file: block.file, line: block.line, links, ...statusOf(block, document, label) };
   });
+  return [...statements, ...document.proofs.filter((proof) => !statementOf(proof)).flatMap(withoutStatement)];
+}
+
+/** The comments of a proof that has no hypotheses to start from would otherwise have no effect. */
+function withoutStatement({ block: { file, line, annotations, content } }: Proof): PaperStatement[] {
+  if ([...annotations, ...annotationsIn(content)].every(({ keyword }) => keyword === 'ignore')) return [];
+  const error = new BoundlabError({
+    where: `${file}:${line}`,
+    problem: 'this proof has annotations, but does not follow an annotated statement',
+    advice: 'Name the statement in its title, as in \\begin{proof}[Proof of Theorem~\\ref{LABEL}].',
+  });
+  return [{ label: 'proof', file, line, links: [], status: 'unread', error: paperError(error) }];
 }
 
 function statusOf(block: Block, document: TexDocument, title: string) {
@@ -50,7 +73,6 @@ function statusOf(block: Block, document: TexDocument, title: string) {
     return { status: 'read', json } as const;
   } catch (error) {
     if (!(error instanceof BoundlabError)) throw error;
-    const { where, problem, advice, source, span, reference = 'docs/how-to/check-a-paper.md' } = error;
-    return { status: 'unread', error: { where, problem, advice, source, span, reference } } as const;
+    return { status: 'unread', error: paperError(error) } as const;
   }
 }

@@ -23,7 +23,7 @@ import { checkAsymptoticClaims } from './asymptoticClaims.js';
 import { Budget } from './budget.js';
 import type { ClaimResult, Violation } from './claimResult.js';
 import { untestedConstantFunction } from './constantFunction.js';
-import { buildCounterexample } from './counterexample.js';
+import { buildCounterexample, counterexampleFields } from './counterexample.js';
 import { untestedGenerality } from './coverage.js';
 import { type DeterministicEngines, DeterministicStages } from './deterministicStages.js';
 import { refutedByClimbing } from './hillClimbing.js';
@@ -261,15 +261,14 @@ function checkStages(
   );
   const claims = [...ordinary, ...extreme.claims, ...asymptotic.claims];
   const refutations = ordinary.map((_, index) => refutationOf(evidence, index));
-  const violation = budget.run('shrinking', () => firstViolation(underTest, runner, refutations));
-  const isUnexpected = violation !== undefined && ordinary[violation.claim].expected === 'holds';
-  if (isUnexpected) auditTestCase(underTest, violation.record.entry.testCase);
-  const found = violation && buildCounterexample(underTest, violation, circumstances);
+  const violations = budget.run('shrinking', () => violationsToReport(runner, refutations, options.isNew));
+  const unexpected = violations.filter(({ claim }) => ordinary[claim].expected === 'holds');
+  for (const { record } of unexpected) auditTestCase(underTest, record.entry.testCase);
+  const found = violations.map((violation) => buildCounterexample(underTest, violation, circumstances));
   const estimated = estimatedHypothesis(theorem);
   const testedRanges = listTestedRanges(theorem, searched);
   const skippedTests = listSkippedTests(theorem);
   const drawnSymbols = theorem.proposals.families.map(({ name }) => name);
-  const counterexample = isUnexpected ? found : (asymptotic.counterexample ?? found);
   return {
     schema: VERDICT_SCHEMA,
     id,
@@ -306,7 +305,7 @@ function checkStages(
     ...(drawnSymbols.length > 0 && { auxiliaryParameters: drawnSymbols }),
     certificates: exact.certified.records,
     proofs: proved.records,
-    ...(counterexample && { counterexample }),
+    ...counterexampleFields(unexpected.length === 0 && asymptotic.counterexample ? [asymptotic.counterexample] : found),
   };
 }
 
@@ -365,18 +364,26 @@ function clearerCounterexample(met: Violation, worst: Violation): Violation {
   return fewer < steps / 2 || (fewer <= steps && clearer > 5 * excess) ? worst : met;
 }
 
-/** Selects the counterexample to report, and shrinks it. A violation of a claim that should hold is preferred. */
-function firstViolation(
-  underTest: TheoremUnderTest,
+/**
+ * Selects the counterexamples to report, and shrinks them. A violation of a claim that should hold is preferred.
+ *
+ * @param isForEach - Whether each such claim gets one, and not only the first.
+ */
+function violationsToReport(
   runner: TestRunner,
   refutations: readonly (Violation | undefined)[],
-): (Violation & { claim: number }) | undefined {
-  const { claims } = underTest.theorem;
+  isForEach = false,
+): (Violation & { claim: number })[] {
+  const { claims } = runner.underTest.theorem;
   const all = refutations.flatMap((violation, claim) => (violation ? [{ ...violation, claim }] : []));
-  const first = all.find(({ claim }) => claims[claim].expected === 'holds') ?? all[0];
-  // Shrinking an example of the theorem or a worst-case function would hide by how much the bound fails.
-  if (!first || ['tight', 'worst'].includes(first.record.entry.origin)) return first;
-  // Shrinking by sampling is slow, and a known false claim is refuted in every run of the handbook.
-  if (first.mode === 'sampled' && claims[first.claim].expected === 'violated') return first;
-  return { ...shrink(runner, claims[first.claim], first, runner.effort.shrink), claim: first.claim };
+  const unexpected = all.filter(({ claim }) => claims[claim].expected === 'holds');
+  const selected = isForEach && unexpected.length > 0 ? unexpected : [...unexpected, ...all].slice(0, 1);
+  return mapWithinBudget(selected, (violation) => {
+    const { record, mode, claim } = violation;
+    // Shrinking an example of the theorem or a worst-case function would hide by how much the bound fails.
+    if (['tight', 'worst'].includes(record.entry.origin)) return violation;
+    // Shrinking by sampling is slow, and a known false claim is refuted in every run of the handbook.
+    if (mode === 'sampled' && claims[claim].expected === 'violated') return violation;
+    return { ...shrink(runner, claims[claim], violation, runner.effort.shrink), claim };
+  });
 }

@@ -6,7 +6,7 @@ import { ruledOut } from '../simulation/userTestCase.js';
 import type { Violation } from './claimResult.js';
 import { describeCase } from './describeTestCase.js';
 import { recompute } from './reference/recompute.js';
-import type { Counterexample } from './verdict.js';
+import type { Counterexample, Verdict } from './verdict.js';
 
 /** The options of a check that a replay must repeat. */
 export interface ReplaySettings {
@@ -53,6 +53,15 @@ export function buildCounterexample(
     replay: runLine(displayName, { instance, params, run, seed, outside }),
   };
 }
+
+/** Returns the fields of a verdict that hold some counterexamples. */
+export const counterexampleFields = ([first, ...others]: readonly Counterexample[]): Pick<
+  Verdict,
+  'counterexample' | 'otherCounterexamples'
+> => ({
+  ...(first && { counterexample: first }),
+  ...(others.length > 0 && { otherCounterexamples: others }),
+});
 
 /** The command that simulates a theorem on one test case, up to and including the random run number `run`. */
 export function runLine(

@@ -4,63 +4,80 @@
  */
 
 import { BoundlabError } from '../common/errors.js';
+import { lazyRecord } from '../common/lazy.js';
 import { type ComposedInstance, theoremUnderTest } from '../simulation/experiment.js';
 import { doubtfulAssumption } from '../simulation/hypotheses.js';
 import type { Library } from '../simulation/registry.js';
 import type { OtherReading, Theorem } from '../simulation/theorem.js';
+import { counterexampleFields } from './counterexample.js';
 import { doubtfulAssumptionOn } from './hypothesisGate.js';
-import type { Verdict } from './verdict.js';
+import type { ClaimVerdict, Counterexample, Verdict } from './verdict.js';
 
 /** Checks a theorem. If its reading is a guess, a violation counts only if it also occurs under the other readings. */
 export function withoutGuesses(theorem: Theorem, library: Library, check: (reading: Theorem) => Verdict): Verdict {
   const verdict = check(theorem);
-  const isUnexpected = verdict.claims.some((claim) => claim.verdict === 'violated' && claim.expected === 'holds');
-  if (isUnexpected && theorem.estimatedConstants?.length)
-    return undecided(
-      verdict,
-      `the claim is violated with the estimate of ${theorem.estimatedConstants.join(' and ')}, which may be wrong. ` +
-        'If you know the value, write it in the assumption and in the formulas, as in smooth(8)',
-    );
-  const unmet = isUnexpected && doubtAboutCounterexample(theorem, library, verdict);
-  if (unmet) return undecided(verdict, `the claim fails on a test case, but ${unmet}`);
-  const isSpared = ({ theorem: reading }: OtherReading): boolean => {
-    try {
-      const other = check(reading());
-      return other.verdict !== 'violated' && other.scenarios.length > 0;
-    } catch (error) {
-      if (error instanceof BoundlabError) return false;
-      throw error;
-    }
+  const violated = verdict.claims.filter((claim) => claim.verdict === 'violated' && claim.expected === 'holds');
+  const others = (theorem.otherReadings ?? []).map((reading) => ({
+    reading,
+    result: lazyRecord({ verdict: () => verdictOn(reading, check) }),
+  }));
+  const whyUndecided = (index: number): string | undefined => {
+    if (theorem.estimatedConstants?.length)
+      return (
+        `the claim is violated with the estimate of ${theorem.estimatedConstants.join(' and ')}, which may be wrong. ` +
+        'If you know the value, write it in the assumption and in the formulas, as in smooth(8)'
+      );
+    const unmet = unconfirmedAssumption(theorem, library, verdict, index);
+    if (unmet) return `the claim fails on a test case, but ${unmet}`;
+    const isSpared = (other?: Verdict): boolean =>
+      other !== undefined && other.scenarios.length > 0 && other.claims[index]?.verdict !== 'violated';
+    const other = others.find(({ result }) => isSpared(result.verdict))?.reading;
+    return other && `the claim is violated ${other.difference}. Say which is meant: ${other.advice}`;
   };
-  const other = isUnexpected && theorem.otherReadings?.find(isSpared);
-  return other
-    ? undecided(verdict, `the claim is violated ${other.difference}. Say which is meant: ${other.advice}`)
-    : verdict;
+  const reasons = new Map(violated.map(({ index }) => [index, whyUndecided(index)]));
+  return [...reasons.values()].some(Boolean) ? withUndecided(verdict, reasons) : verdict;
 }
 
-function doubtAboutCounterexample(
+/** Returns undefined if the text has no meaning under the reading. */
+function verdictOn({ theorem }: OtherReading, check: (reading: Theorem) => Verdict): Verdict | undefined {
+  try {
+    return check(theorem());
+  } catch (error) {
+    if (error instanceof BoundlabError) return undefined;
+    throw error;
+  }
+}
+
+const counterexamplesOf = ({ counterexample, otherCounterexamples = [] }: Verdict): Counterexample[] =>
+  counterexample ? [counterexample, ...otherCounterexamples] : [];
+
+function unconfirmedAssumption(
   theorem: Theorem,
   library: Library,
-  { id, counterexample }: Verdict,
+  verdict: Verdict,
+  index: number,
 ): string | undefined {
-  const doubt = doubtfulAssumption(theorem);
-  if (!doubt || !counterexample) return doubt;
-  return doubtfulAssumptionOn(theoremUnderTest(id, theorem, library), counterexample.instance as ComposedInstance);
+  const assumption = doubtfulAssumption(theorem);
+  const counterexample = counterexamplesOf(verdict).find(({ claim }) => claim === index) ?? verdict.counterexample;
+  if (!assumption || !counterexample) return assumption;
+  return doubtfulAssumptionOn(
+    theoremUnderTest(verdict.id, theorem, library),
+    counterexample.instance as ComposedInstance,
+  );
 }
 
-function undecided(verdict: Verdict, reason: string): Verdict {
-  const weakened = <T extends string>(outcome: T) => (outcome === 'violated' ? 'inconclusive' : outcome);
-  const { counterexample: _, ...rest } = verdict;
-  return {
-    ...rest,
-    verdict: 'inconclusive',
-    stages: Object.fromEntries(
-      Object.entries(verdict.stages).map(([stage, outcome]) => [stage, weakened(outcome)]),
-    ) as Verdict['stages'],
-    claims: verdict.claims.map((claim) =>
-      claim.verdict === 'violated' && claim.expected === 'holds'
-        ? { ...claim, verdict: 'inconclusive', reason }
-        : claim,
-    ),
-  };
+/** @param reasons - For each violated claim, the reason why it counts as inconclusive, if there is one. */
+function withUndecided(verdict: Verdict, reasons: ReadonlyMap<number, string | undefined>): Verdict {
+  const { counterexample: _, otherCounterexamples: __, ...rest } = verdict;
+  const claims = verdict.claims.map((claim): ClaimVerdict => {
+    const reason = reasons.get(claim.index);
+    return reason ? { ...claim, verdict: 'inconclusive', reason } : claim;
+  });
+  const remaining = counterexamplesOf(verdict).filter(({ claim }) => !reasons.get(claim));
+  if (![...reasons.values()].every(Boolean)) return { ...rest, claims, ...counterexampleFields(remaining) };
+  const stages = Object.entries(verdict.stages).map(([stage, outcome]) => [
+    stage,
+    outcome === 'violated' ? 'inconclusive' : outcome,
+  ]);
+  return { ...rest, verdict: 'inconclusive', stages: Object.fromEntries(stages), claims };
 }

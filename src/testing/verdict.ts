@@ -332,4 +332,6 @@ export interface Verdict {
   readonly certificates: readonly CertifiedRecord[];
   readonly proofs: readonly ProofRecord[];
   readonly counterexample?: Counterexample;
+  /** For a user's theorem: the counterexamples to its further violated claims. */
+  readonly otherCounterexamples?: readonly Counterexample[];
 }

@@ -47,7 +47,7 @@ it.each([...new Set(sessions.map(({ command }) => command))])('shows the output 
   const { status, stdout } = await boundlab(splitWords(command), folder);
   for (const { output } of sessions.filter((session) => session.command === command)) {
     expect(stdout.split('\n').filter((line) => output.includes(line))).toEqual(output);
-    expect(status).toBe(output[0].startsWith('VIOLATED') ? 1 : 0);
+    expect(status).toBe(output.some((line) => /^VIOLATED|: violated$/.test(line)) ? 1 : 0);
   }
 });
 

@@ -14,8 +14,10 @@ import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import { formatArguments } from '../inlineTheorem.js';
 import { type JUnitCase, junitFile, type Report } from '../junit.js';
 import { buildWorkspace } from '../loadTheoremFiles.js';
+import { type CheckTheorems, type LinkResult, linkDetails, resultsOfLinks, theoremsOf } from '../proofLinks.js';
 import { errorText } from '../serializeError.js';
 import { stdout } from '../streams.js';
+import type { Interruption } from '../taskRunner.js';
 import { EXIT, FileError, systemReason } from '../usage.js';
 
 /** The result for one statement of a paper. */
@@ -31,6 +33,8 @@ export interface StatementResult {
   readonly reason?: string;
   /** The full result of the check. */
   readonly check?: Verdict;
+  /** The links of the displayed chains in its proof, if it has any. They do not affect `verdict`. */
+  readonly links?: readonly LinkResult[];
 }
 
 export interface PaperOptions extends CheckRunOptions {
@@ -57,24 +61,45 @@ export async function checkPapers(paths: readonly string[], options: PaperOption
       options.write,
       annotated.map(({ json }, i) => [ids[i], formatTheoremFile(json)]),
     );
-  const inline = annotated.map(({ json }, i) => ({ id: ids[i], json, displayName: formatArguments(json) }));
-  const workspace = await buildWorkspace({ files: [], inline });
-  const checked = await checkAll(ids, workspace, options, undefined);
-  const reports = saveCounterexamples(checked.reports, workspace, options.out);
-  const results = statements.flatMap((one) =>
-    resultOf(
-      one,
-      reports.find(({ id }) => id === ids[annotated.indexOf(one as never)]),
-    ),
-  );
+  const checker = new PaperChecker(options);
+  const links = statements.flatMap((statement) => statement.links);
+  const reportOn = await checker.check([...annotated.map(({ json }) => json), ...theoremsOf(links)]);
+  const ofLinks = await resultsOfLinks(links, reportOn, checker.check);
+  const results = statements.flatMap((statement) => {
+    const [result] = resultOf(statement, reportOn(statement.status === 'read' ? statement.json : undefined));
+    const own = statement.links.flatMap((link) => ofLinks.get(link) ?? []);
+    return result ? { ...result, ...(own.length > 0 && { links: own }) } : [];
+  });
   stdout().write(
     options.json
       ? results.map((one) => `${JSON.stringify(one)}\n`).join('')
       : `${formatResults(results, options.verbose)}\n`,
   );
-  if (options.junit) writeOutput(options.junit, junitFile(results.map(junitCase)));
-  if (checked.failure) throw checked.failure;
-  return checked.signal ? EXIT[checked.signal] : statusOf(results);
+  if (options.junit) writeOutput(options.junit, junitFile(results.flatMap(junitCases)));
+  const { failure, signal } = checker.interruption;
+  if (failure) throw failure;
+  return signal ? EXIT[signal] : statusOf(results);
+}
+
+/** Checks theorems in several rounds, and saves their counterexamples. After an interruption it checks no more. */
+class PaperChecker {
+  interruption: Interruption = {};
+  private readonly titles: string[] = [];
+
+  constructor(private readonly options: PaperOptions) {}
+
+  check: CheckTheorems = async (theorems) => {
+    const { signal, failure } = this.interruption;
+    if (theorems.length === 0 || signal || failure) return () => undefined;
+    this.titles.push(...theorems.map(({ title }) => title!));
+    const ids = distinctNames(this.titles).slice(-theorems.length);
+    const inline = theorems.map((json, i) => ({ id: ids[i], json, displayName: formatArguments(json) }));
+    const workspace = await buildWorkspace({ files: [], inline });
+    const { reports, ...interruption } = await checkAll(ids, workspace, this.options, undefined);
+    this.interruption = interruption;
+    const saved = saveCounterexamples(reports, workspace, this.options.out);
+    return (json) => saved.find(({ id }) => id === ids[theorems.indexOf(json!)]);
+  };
 }
 
 /** Extracts the statements of a paper. Included files must be inside the paper's folder. */
@@ -101,7 +126,11 @@ function statementsOf(path: string): PaperStatement[] {
       throw new FileError({ where: file, problem: `cannot read the file: ${systemReason(error)}` });
     }
   };
-  return readPaper(basename(path), readFile).map((one) => ({ ...one, file: join(folder, one.file) }));
+  const located = <T extends { readonly file: string }>(part: T): T => ({ ...part, file: join(folder, part.file) });
+  return readPaper(basename(path), readFile).map((statement) => ({
+    ...located(statement),
+    links: statement.links.map(located),
+  }));
 }
 
 /** Converts LaTeX labels to distinct file names. */
@@ -137,28 +166,48 @@ function resultOf(statement: PaperStatement, report: Report | undefined): Statem
   return [{ ...base, verdict: report.verdict.verdict, reading: report.verdict.reading, check: report.verdict }];
 }
 
-const countOf = (results: readonly StatementResult[], verdict: StatementResult['verdict']): number =>
+type Result = StatementResult | LinkResult;
+
+const countOf = (results: readonly Result[], verdict: Result['verdict']): number =>
   results.filter((one) => one.verdict === verdict).length;
 
+const linksIn = (results: readonly StatementResult[]): LinkResult[] => results.flatMap(({ links = [] }) => links);
+
+/** Every display of a proof is tried, so a link that cannot be read is no error of the user. */
 function statusOf(results: readonly StatementResult[]): number {
-  if (countOf(results, 'violated') > 0) return EXIT.failed;
+  const all = [...results, ...linksIn(results)];
+  if (countOf(all, 'violated') > 0) return EXIT.failed;
   if (countOf(results, 'unread') > 0) return EXIT.usage;
-  return countOf(results, 'inconclusive') > 0 || countOf(results, 'holds') === 0 ? EXIT.inconclusive : EXIT.passed;
+  return countOf(all, 'inconclusive') > 0 || countOf(results, 'holds') === 0 ? EXIT.inconclusive : EXIT.passed;
 }
+
+/** Returns a text such as '3 statements: 2 passed, 1 violated'. */
+function summaryOf(results: readonly Result[], noun: string): string {
+  const counts = (['holds', 'violated', 'inconclusive', 'unread', 'skipped', 'not-annotated'] as const)
+    .filter((verdict) => countOf(results, verdict) > 0)
+    .map((verdict) => `${countOf(results, verdict)} ${verdict === 'holds' ? 'passed' : verdict.replace('-', ' ')}`);
+  return `${plural(results.length, noun)}: ${counts.join(', ')}`;
+}
+
+const indented = (lines: readonly string[]): string[] => lines.map((text) => text && `    ${text}`);
+
+const linkName = (label: string, position: number): string => `proof of ${label}, link ${position + 1}`;
 
 const detailsOf = ({ label, reason, check }: StatementResult): string | undefined =>
   check ? explainVerdict(check, { name: label }) : reason;
 
 function formatResults(results: readonly StatementResult[], isVerbose = false): string {
   const lines = results.flatMap((result) => {
-    const { file, line, label, verdict, check, reading } = result;
+    const { file, line, label, verdict, check, reading, links = [] } = result;
     const word = check && headline(check).label === 'PROVED' ? 'holds (proved)' : verdict.replace('-', ' ');
     const details = verdict === 'holds' && !isVerbose ? reading : (detailsOf(result)?.split('\n') ?? []);
-    return [`${file}:${line}: ${label}: ${word}`, ...details.map((text) => text && `    ${text}`)];
+    const ofLinks = links.flatMap((link, i) => [
+      `${link.file}:${link.line}: ${linkName(label, i)}: ${link.verdict}`,
+      ...indented(linkDetails(link, isVerbose)),
+    ]);
+    return [`${file}:${line}: ${label}: ${word}`, ...indented(details), ...ofLinks];
   });
-  const counts = (['holds', 'violated', 'inconclusive', 'unread', 'not-annotated'] as const)
-    .filter((verdict) => countOf(results, verdict) > 0)
-    .map((verdict) => `${countOf(results, verdict)} ${verdict === 'holds' ? 'passed' : verdict.replace('-', ' ')}`);
+  const links = linksIn(results);
   const [first] = results;
   const hasNoAnnotations = first && countOf(results, 'not-annotated') === results.length;
   return joinSections([
@@ -170,18 +219,33 @@ function formatResults(results: readonly StatementResult[], isVerbose = false): 
         ]
       : [],
     [
-      first
-        ? `${plural(results.length, 'statement')}: ${counts.join(', ')}`
-        : 'The paper has no theorem, lemma, proposition or corollary.',
+      first ? summaryOf(results, 'statement') : 'The paper has no theorem, lemma, proposition or corollary.',
+      ...(links.length > 0
+        ? [summaryOf(links, 'link'), 'Links are only tested, and the argument between them is not read.']
+        : []),
     ],
   ]);
 }
 
-function junitCase(result: StatementResult): JUnitCase {
-  const { file, line, label, verdict, check } = result;
+function junitCases(result: StatementResult): JUnitCase[] {
+  const { file, line, label, verdict, check, links = [] } = result;
   const kind = ({ violated: 'failure', unread: 'error', inconclusive: 'skipped', 'not-annotated': 'skipped' } as const)[
     verdict as 'unread'
   ];
   const reason = kind && { kind, message: `${file}:${line}: ${verdict}`, text: detailsOf(result) };
-  return { family: file, name: label, seconds: check?.seconds ?? 0, reason };
+  const ofLinks = links.map((link, i): JUnitCase => {
+    const message = `${link.file}:${link.line}: ${link.verdict}`;
+    const failure = {
+      kind: link.verdict === 'violated' ? 'failure' : 'skipped',
+      message,
+      text: linkDetails(link).join('\n'),
+    } as const;
+    return {
+      family: link.file,
+      name: linkName(label, i),
+      seconds: 0,
+      reason: link.verdict === 'holds' ? undefined : failure,
+    };
+  });
+  return [{ family: file, name: label, seconds: check?.seconds ?? 0, reason }, ...ofLinks];
 }

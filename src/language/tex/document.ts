@@ -39,9 +39,18 @@ export interface Block {
   readonly label?: string;
 }
 
+/** A `proof` environment. Its annotations are only those above it. */
+export interface Proof {
+  readonly block: Block;
+  /** The label in its title, or else the statement that it follows directly. */
+  readonly of?: string | Block;
+}
+
 /** The titles of environments that claim something, and of those that only state or explain. */
 const CLAIMING = /theorem|lemma|proposition|corollary|claim|fact/i;
 const STATING = /assumption|hypothes|condition|definition/i;
+
+export const REFERENCE_COMMANDS = ['eqref', 'ref', 'cref', 'Cref', 'autoref'];
 
 /** Nested inclusions can grow exponentially, so a file counts toward these limits each time it is included. */
 const MAX_FILES = 1000;
@@ -52,6 +61,7 @@ export class TexDocument {
   /** The annotations of the preamble, which apply to every statement. */
   readonly shared: Annotation[] = [];
   readonly statements: Block[] = [];
+  readonly proofs: Proof[] = [];
   /** The blocks by their labels. A label in an alignment names its row. */
   readonly labelled = new Map<string, Block>();
   /** The titles of the environments that `\newtheorem` defines. */
@@ -98,22 +108,28 @@ export class TexDocument {
       throw new BoundlabError({ where, problem: `the paper has more than ${MAX_CHARACTERS} characters`, advice });
   }
 
-  private visit(nodes: TexNode[], file: string): void {
+  /** Tests for an environment that states or claims something. */
+  isStatementLike(environment: string): boolean {
+    return this.titles.has(environment) || CLAIMING.test(environment) || STATING.test(environment);
+  }
+
+  /** @param enclosing - The statement that has these nodes as its content. */
+  private visit(nodes: TexNode[], file: string, enclosing?: Block): void {
     let above: Annotation[] = [];
+    let previous: Block | undefined;
     for (let i = 0; i < nodes.length; i++) {
       const node = nodes[i];
       const annotation = annotationOf(node);
       if (annotation) (this.isInPreamble ? this.shared : above).push(annotation);
       if (node.type === 'comment' || node.type === 'whitespace' || node.type === 'parbreak') continue;
-      if (isMacro(node, 'iffalse'))
-        i = Math.max(
-          i,
-          nodes.findIndex((one, j) => j > i && isMacro(one, 'fi', 'else')),
-        );
+      let statement: Block | undefined;
+      if (isMacro(node, 'iffalse')) i = endOfHidden(nodes, i);
       else if (node.type === 'macro') this.macros.define(nodes, i) || this.command(nodes, i, file);
-      else if (environmentOf(node) !== undefined || isFormula(node)) this.block(node, file, above);
+      else if (environmentOf(node) === 'proof') this.proof(node, file, above, previous ?? enclosing);
+      else if (environmentOf(node) !== undefined || isFormula(node)) statement = this.block(node, file, above);
       else this.visit(childrenOf(node), file);
       above = [];
+      previous = statement;
     }
   }
 
@@ -137,20 +153,32 @@ export class TexDocument {
     }
   }
 
-  private block(node: TexNode, file: string, above: readonly Annotation[]): void {
+  private proof(node: TexNode, file: string, annotations: readonly Annotation[], previous?: Block): void {
+    const content = [...childrenOf(node)];
+    const [title] = takeArguments(content, 0, 'o');
+    const labels = title.flatMap((part, i) =>
+      isMacro(part, ...REFERENCE_COMMANDS) ? sourceOf(childrenOf(title[i + 1] ?? part)) : [],
+    );
+    const block = { environment: 'proof', file, line: node.position?.start.line ?? 1, content, annotations };
+    this.proofs.push({ block, of: labels.length === 0 ? previous : labels.length === 1 ? labels[0] : undefined });
+    this.visit([...content], file);
+  }
+
+  /** Returns the block if it is a statement. */
+  private block(node: TexNode, file: string, above: readonly Annotation[]): Block | undefined {
     const content = isFormula(node) ? splitDisplay(node).math : [...childrenOf(node)];
     const name = environmentOf(node) ?? 'equation';
-    if (name === 'comment' || name === 'verbatim') return;
+    if (name === 'comment' || name === 'verbatim') return undefined;
     if (name === 'document') this.isInPreamble = false;
     const environment = name === 'restatable' ? sourceOf(takeArguments(content, 0, 'o m m')[1]) : name;
     const title = this.titles.get(environment) ?? environment;
-    const isStatementLike = this.titles.has(environment) || CLAIMING.test(title) || STATING.test(title);
+    const isStatementLike = this.isStatementLike(environment);
     const annotations = [...above, ...(isStatementLike ? annotationsIn(content) : [])];
     const [label] = labelsIn(content);
     const block = { environment, file, line: node.position?.start.line ?? 1, content, annotations, label };
     if (isFormula(node)) {
       this.labelRows(block);
-      return;
+      return undefined;
     }
     if (label !== undefined && name !== 'document')
       this.labelled.set(
@@ -163,9 +191,11 @@ export class TexDocument {
             }
           : block,
       );
-    if (CLAIMING.test(title) || (isStatementLike && !STATING.test(title) && annotations.length > 0))
-      this.statements.push(block);
-    this.visit([...content], file);
+    const isStatement = CLAIMING.test(title) || (isStatementLike && !STATING.test(title) && annotations.length > 0);
+    const statement = isStatement ? block : undefined;
+    if (statement) this.statements.push(statement);
+    this.visit([...content], file, statement);
+    return statement;
   }
 
   private labelRows(block: Block): void {
@@ -190,14 +220,23 @@ function parsed(text: string, file: string): TexNode[] {
   }
 }
 
-function annotationOf(node: TexNode): Annotation | undefined {
+/** Returns the position of the command that ends an `\iffalse`. */
+export const endOfHidden = (nodes: readonly TexNode[], start: number): number =>
+  Math.max(
+    start,
+    nodes.findIndex((node, i) => i > start && isMacro(node, 'fi', 'else')),
+  );
+
+export function annotationOf(node: TexNode): Annotation | undefined {
   const [, keyword, text] =
     (node.type === 'comment' && /^[%\s]*boundlab:\s*(\w*)(.*)$/.exec(node.content.trimEnd())) || [];
   return keyword === undefined ? undefined : { keyword, text: text.trim() };
 }
 
-const annotationsIn = (nodes: readonly TexNode[]): Annotation[] =>
-  nodes.flatMap((node) => annotationOf(node) ?? annotationsIn(childrenOf(node)));
+export const annotationsIn = (nodes: readonly TexNode[]): Annotation[] =>
+  nodes.flatMap((node) =>
+    environmentOf(node) === 'proof' ? [] : (annotationOf(node) ?? annotationsIn(childrenOf(node))),
+  );
 
 /** Returns the labels of an environment, not those of the environments in it. That of an algorithm may be in its caption. */
 const labelsIn = (nodes: readonly TexNode[]): string[] =>

@@ -21,7 +21,7 @@ export interface Formula {
 }
 
 /** Commands that relate two things. A formula without one only mentions a symbol. */
-const RELATIONS =
+export const RELATIONS =
   `le leq leqslant leqq ge geq geqslant geqq ne neq lt gt in notin ni sim simeq approx asymp propto equiv doteq
   triangleq coloneqq coloneq eqqcolon gets leftarrow longleftarrow lesssim gtrsim ll gg prec succ preceq succeq preccurlyeq
   succcurlyeq iff implies Rightarrow perp to rightarrow longrightarrow xrightarrow downarrow uparrow searrow nearrow`.split(

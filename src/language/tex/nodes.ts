@@ -38,18 +38,24 @@ export const isFormula = (node: TexNode): boolean =>
 
 export const ROW_BREAK: TexNode = { type: 'macro', content: '\\' };
 
+/** Returns the content of a formula or a display, without arguments such as the number of its columns. */
+export function displayContent(node: TexNode): TexNode[] {
+  const content = [...childrenOf(node)];
+  const signature = displaySignature(node);
+  if (signature) takeArguments(content, 0, signature);
+  return content;
+}
+
 /** Splits a formula or a display into its mathematics and the prose between its rows. */
 export function splitDisplay(node: TexNode): { math: TexNode[]; prose: TexNode[] } {
-  const math = [...childrenOf(node)];
+  const math = displayContent(node);
   const prose: TexNode[] = [];
-  const signature = displaySignature(node);
-  if (signature) takeArguments(math, 0, signature);
   for (let i = 0; i < math.length; i++) {
     if (!isMacro(math[i], 'intertext', 'shortintertext')) continue;
     prose.push(...parseMinimal(sourceOf(takeArguments(math, i + 1, 'm')[0])).content);
     math[i] = ROW_BREAK;
   }
-  return { math: signature === undefined ? math : parseMathMinimal(sourceOf(math)), prose };
+  return { math: displaySignature(node) === undefined ? math : parseMathMinimal(sourceOf(math)), prose };
 }
 
 /**

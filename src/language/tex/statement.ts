@@ -9,22 +9,26 @@ import { allNodes, type Node, type StatementNode } from '../syntax/ast.js';
 import { isLatex } from '../syntax/lexer.js';
 import { spanText } from '../syntax/source.js';
 import { parseStatements } from '../syntax/statements.js';
-import type { Annotation, Block, TexDocument } from './document.js';
+import { type Annotation, type Block, REFERENCE_COMMANDS, type TexDocument } from './document.js';
 import { type Formula, formulasIn, mathText, readAlgorithm } from './formulas.js';
 import { splitAtCommas, splitHypotheses } from './lists.js';
+import type { Macros } from './macros.js';
 import { childrenOf, sourceOf } from './nodes.js';
 
-/** A statement as the fields of a theorem. */
-export interface StatementText {
+/** The hypotheses and the method of a statement, as the fields of a theorem. */
+export interface StatementSetting {
   readonly assumes: readonly string[];
   /** Lines of formulas, or the name of a library method. It is missing for a lemma about functions. */
   readonly method?: string;
   readonly where: readonly string[];
+}
+
+export interface StatementText extends StatementSetting {
   readonly claims: readonly string[];
 }
 
 const KEYWORDS = ['assume', 'method', 'where', 'claim', 'ignore'];
-const REFERENCE = /^\\(?:eqref|ref|[cC]ref|autoref)\s*\{([^{}]*)\}$/;
+const REFERENCE = new RegExp(String.raw`^\\(?:${REFERENCE_COMMANDS.join('|')})\s*\{([^{}]*)\}$`);
 
 /** Tests whether a statement is to be checked. */
 export const isAnnotated = ({ annotations }: Block, { shared }: TexDocument): boolean =>
@@ -34,6 +38,26 @@ export const isAnnotated = ({ annotations }: Block, { shared }: TexDocument): bo
 /** @throws {@link BoundlabError} if an annotation is invalid, or a formula cannot be classified. */
 export function readStatement(statement: Block, document: TexDocument): StatementText {
   return new StatementReader(statement, document).read();
+}
+
+/**
+ * Returns the setting of a statement with the further hypotheses of its proof.
+ *
+ * @throws {@link BoundlabError} as {@link readStatement} does.
+ */
+export function readSetting(statement: Block, document: TexDocument, added: readonly Annotation[]): StatementSetting {
+  const { claims: _, ...setting } = readStatement(
+    { ...statement, annotations: [...statement.annotations, ...added] },
+    document,
+  );
+  return setting;
+}
+
+/** Expands the macros in the formula of an annotation. One without a command or dollars is plain text. */
+export function annotationFormula(text: string, macros: Macros, where: string): string {
+  const [math] = parseMinimal(`$${text.replaceAll('$', '')}$`).content;
+  const expanded = mathText(macros.expand(childrenOf(math), where));
+  return text.includes('$') || isLatex(text) ? expanded : text;
 }
 
 class StatementReader {
@@ -169,11 +193,8 @@ class StatementReader {
     return this.formulasOf(block).map(({ text }) => text);
   }
 
-  /** Expands the macros in the formula of an annotation. One without a command or dollars is plain text. */
   private formula(text: string): string {
-    const [math] = parseMinimal(`$${text.replaceAll('$', '')}$`).content;
-    const expanded = mathText(this.document.macros.expand(childrenOf(math), this.at));
-    return text.includes('$') || isLatex(text) ? expanded : text;
+    return annotationFormula(text, this.document.macros, this.at);
   }
 
   /** Splits a formula into its statements, such as a bound and the definition that follows it. */

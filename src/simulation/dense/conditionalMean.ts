@@ -117,8 +117,8 @@ export class Conditioning<E extends Forkable<E>> {
   private pastAt(k: number): Past<E> {
     let [past] = this.pasts.filter((other) => other.k <= k).sort((a, b) => b.k - a.k);
     if (!past) {
-      const known = this.enclosing?.past;
-      past = this.extended(known && known.k <= k ? known : undefined);
+      const outer = this.enclosing?.past;
+      past = this.extended(outer && outer.k <= k ? outer : undefined);
       if (this.pasts.push(past) > MAX_PASTS) this.pasts.shift();
     }
     while (past.k < k) this.states.ofIteration(past.evaluation, ++past.k);

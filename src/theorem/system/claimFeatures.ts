@@ -14,10 +14,10 @@ export function findClaimFeature(
 ): string | undefined {
   const definitions = where.filter((relation) => isEquation(relation) && relation.left.kind === 'name');
   const nodes = [...claims.flatMap((claim) => allNodes(claim)), ...nodesIn(definitions)];
-  const drawn = method.flatMap(({ kind, left }) => (kind === 'draw' ? headOf(left) : []));
+  const randomNames = method.flatMap(({ kind, left }) => (kind === 'draw' ? headOf(left) : []));
   const isSample = (node: Node): boolean =>
     (node.kind === 'derivative' && node.args.length > 1) ||
-    (node.kind === 'name' && drawn.includes(scriptsOf(node)?.head.name));
+    (node.kind === 'name' && randomNames.includes(scriptsOf(node)?.head.name));
   const mean = nodes.find(({ kind }) => kind === 'conditionalMean');
   const part = mean ?? nodes.find(isSample);
   return part && `a claim about ${mean ? 'a conditional expectation' : 'a sample'}, in "${spanText(part.span).trim()}"`;

@@ -146,16 +146,16 @@ class Conditions {
     const times = this.timesOf(mean);
     const { symbol, offset = 0 } = (times && offsetOf(times.at(-1)!)) ?? {};
     if (!symbol) return [];
-    const known = offset + this.lastKnownDraw(times!.length > 1 ? this.inner[0] : this.counter);
+    const lastGiven = offset + this.lastGivenDraw(times!.length > 1 ? this.inner[0] : this.counter);
     const now = new Map([[symbol, 0]]);
     const inside = this.drawsIn(mean.operand, now);
-    if (known === LONG_AGO || inside.length === 0) return [];
+    if (lastGiven === LONG_AGO || inside.length === 0) return [];
     const outside = this.drawsIn(root, now, isMean);
-    return [{ mean, inside: Math.max(...inside) - known, outside: Math.max(...outside) - known }];
+    return [{ mean, inside: Math.max(...inside) - lastGiven, outside: Math.max(...outside) - lastGiven }];
   }
 
   /** Returns the time of the last draw before step 0 of a loop. It is -1 if x_{k+1} uses ξ_k. */
-  private lastKnownDraw(index: string): number {
+  private lastGivenDraw(index: string): number {
     const scriptOf = (line: Line): Node | undefined =>
       targetOf(line)!.subscripts.find((script) => indexSymbol(script) === index);
     const lines = this.methodLines.filter(scriptOf);
@@ -215,11 +215,11 @@ class Conditions {
       part.name === given.name &&
       part.subscripts.length === 1 &&
       (symbol ? timeOf(part.subscripts[0], times) === 0 : structureOf(part) === structureOf(given));
-    const known = this.lastKnownDraw(this.counter);
+    const lastGiven = this.lastGivenDraw(this.counter);
     const isState = sequencesOf(this.text, this.counter).some(({ name }) => name === given.name);
-    const isComplete = known === LONG_AGO || Math.max(...this.drawsIn(given, now)) === known;
+    const isComplete = lastGiven === LONG_AGO || Math.max(...this.drawsIn(given, now)) === lastGiven;
     const draws = this.drawsIn(operand, now, isGiven);
-    if (!isState || given.subscripts.length > 1 || !isComplete || draws.some((time) => time <= known))
+    if (!isState || given.subscripts.length > 1 || !isComplete || draws.some((time) => time <= lastGiven))
       fail(
         span,
         `this expectation is conditional on ${spanText(given.span)} alone, which is not all that the past determines`,
