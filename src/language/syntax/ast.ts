@@ -140,6 +140,8 @@ export type DistributionNode = {
 export interface Arbitrary {
   /** Whether the lower and the upper end of a range are excluded. */
   readonly isOpen?: readonly [boolean, boolean];
+  /** The end that a recursive inequality gives. The interval may then be empty. */
+  readonly recursiveEnd?: 'lower' | 'upper';
 }
 
 /** Returns the formulas in a distribution. */

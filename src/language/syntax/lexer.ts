@@ -26,33 +26,40 @@ export interface Token {
 /** Rejects the characters `from` to `to`, which are not one of the `expected` things. */
 type Reject = (expected: string, span: { readonly from: number; readonly to: number }) => never;
 
-/** The names of Unicode letters. */
-const LETTERS: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(
-    Object.entries(GREEK)
-      .filter(([name]) => !name.startsWith('var'))
-      .map(([name, letter]) => [letter, name]),
-  ),
-  ...{ ϵ: 'eps', ε: 'eps', ϕ: 'phi', ℓ: 'l', '∞': 'Infinity', '∑': 'sum', '∏': 'prod', 𝔼: 'E', ℙ: 'P' },
-  ...{
-    Õ: 'Otilde',
-    𝒪: 'O',
-    Π: 'Pi',
-    ℝ: 'Reals',
-    ℕ: 'Naturals',
-    ℤ: 'Integers',
-    ℒ: 'Lcal',
-    ŵ: 'what',
-    ĝ: 'ghat',
-    ȳ: 'ybar',
-  },
+const COMBINING_ACCENTS: Readonly<Record<string, string>> = {
+  '\u0303': 'tilde',
+  '\u0304': 'bar',
+  '\u0302': 'hat',
+  '\u030c': 'check',
 };
 
-const PLAIN_SIGNS = "<=> <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ∂ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ⊙ ≲ ∉ ? ! '";
+/** The characters such as ŷ, which Unicode can also compose with a combining accent. */
+const PRECOMPOSED = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'].flatMap((character) =>
+  Object.entries(COMBINING_ACCENTS)
+    .map(([accent, name]) => [(character + accent).normalize('NFC'), character + name])
+    .filter(([composed]) => composed.length === 1),
+);
+
+const CALLIGRAPHIC = [...'𝒜ℬ𝒞𝒟ℰℱ𝒢ℋℐ𝒥𝒦ℒℳ𝒩𝒪𝒫𝒬ℛ𝒮𝒯𝒰𝒱𝒲𝒳𝒴𝒵'].map((character) => [
+  character,
+  letterInFont(character.normalize('NFKC'), 'script'),
+]);
+
+/** The names of Unicode letters. The micro sign and the increment look like μ and Δ. */
+export const LETTERS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(Object.entries(GREEK).map(([name, character]) => [character, COMMANDS.get(name)!])),
+  ...Object.fromEntries([...PRECOMPOSED, ...CALLIGRAPHIC]),
+  ...{ ϵ: 'eps', ϕ: 'phi', ϑ: 'theta', ϱ: 'rho', ι: 'iota', υ: 'upsilon', Π: 'Pi', Ξ: 'Xi', ℓ: 'l' },
+  ...{ '\u00b5': 'mu', '\u2206': 'Delta', '∞': 'Infinity', '∑': 'sum', '∏': 'prod' },
+  ...{ 𝔼: 'E', ℙ: 'P', ℝ: 'Reals', ℕ: 'Naturals', ℤ: 'Integers' },
+};
+
+const PLAIN_SIGNS =
+  "<=> => <= >= != -> .. ‖ + - * / ^ _ ( ) [ ] { } , ; : = < > | ~ ∇ ∂ ⟨ ⟩ ⌊ ⌋ ⌈ ⌉ √ ∀ ⋆ ⊤ ⊙ ≲ ∉ ? ! '";
 /** Each pair is another spelling of a sign, and the sign. */
 const OTHER_SIGNS =
   "|| ‖, ∥ ‖, =< <=, ** ^, := =, == =, ← =, ≔ =, ≤ <=, ⩽ <=, ≥ >=, ⩾ >=, ≠ !=, ∈ in, → ->, ⇔ <=>, ⇒ =>, ⟹ =>, … .., ... .., · *, × *, ⋅ *, − -, – -, ★ ⋆, ∗ ⋆, ᵀ '";
-const SIGNS = new Map([
+export const SIGNS = new Map([
   ...PLAIN_SIGNS.split(' ').map((sign) => [sign, sign] as const),
   ...OTHER_SIGNS.split(', ').map((pair) => pair.split(' ') as [string, string]),
   ['\n', ';'],
@@ -76,7 +83,6 @@ const LATEX_SPACE = /[ \t\r&$]+/y;
 const MATH_SPACE = /[\s&$~]+/y;
 /** The full stop of a sentence that ends with a formula. */
 const FULL_STOP = /\.(?=(?:[\s$}&]|\\[\\,;! ]|\\(?:end|label|tag)\s*\{[^{}]*\}|\\no(?:number|tag)|\\qedhere)*$)/y;
-const COMBINING_ACCENTS: Readonly<Record<string, string>> = { '\u0303': 'tilde', '\u0304': 'bar', '\u0302': 'hat' };
 
 const [SCRIPT_MEANINGS, SUPERSCRIPTS, SUBSCRIPTS] = ['0123456789+-ktnij', '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻ᵏᵗⁿⁱʲ', '₀₁₂₃₄₅₆₇₈₉₊₋ₖₜₙᵢⱼ'];
 

@@ -114,7 +114,10 @@ function integerBetween(low: number, high: number, random: Stream, { arbitrary, 
 function numberBetween(A: Field, low: Scalar, high: Scalar, position: number, expr: ExprOf<'draw'>): Scalar {
   const [isOpenBelow, isOpenAbove] = expr.arbitrary?.isOpen ?? [];
   const [from, to] = [low, high].map(A.toNumber);
-  if (from > to || (from === to && (isOpenBelow || isOpenAbove)))
+  const isEmpty = from > to || (from === to && (isOpenBelow || isOpenAbove));
+  // The claims have a condition that excludes such a run.
+  if (isEmpty && expr.arbitrary?.recursiveEnd) return low;
+  if (isEmpty)
     fail(expr.span, `there is no number between ${from} and ${to}`, 'Restrict the parameters in these limits.');
   const u = Math.min(Math.max(position, isOpenBelow ? INSIDE : 0), isOpenAbove ? 1 - INSIDE : 1);
   const distance = (part: number): Scalar => A.of(part * 10 ** (DECADES * (2 * Math.abs(part) - 1)));

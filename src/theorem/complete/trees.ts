@@ -1,6 +1,6 @@
 /** Parses the formulas of a theorem, and gives each of their symbols one meaning. */
 
-import { flattened, operandNodes } from '../../language/check/targets.js';
+import { flattened, nodesOfStatement, operandNodes } from '../../language/check/targets.js';
 import {
   allNodes,
   type ClaimNode,
@@ -16,8 +16,17 @@ import type { Source } from '../../language/syntax/source.js';
 import { parseDefinition, parseQuantified, parseRule, parseStatements } from '../../language/syntax/statements.js';
 import type { FieldName } from '../subject.js';
 import type { ClaimSpec, DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
+import { averagesIn } from './averages.js';
 import { type Comparators, comparatorsOf, withComparators } from './comparators.js';
 import { distinguishSymbols, stochasticGradientName } from './distinctSymbols.js';
+import {
+  conditionsOfLine,
+  expectNoLimitedTerm,
+  type InitialParameter,
+  initialParametersOf,
+  limitsTerm,
+  withInitialParameters,
+} from './initialParameters.js';
 import { namePlaceholders } from './placeholders.js';
 import { isEquation, type Relation, relationsIn, sidesOf, statementOf } from './relations.js';
 import { excerpt } from './scalars.js';
@@ -36,6 +45,7 @@ export interface TheoremTrees {
   readonly definitions: DefinitionNodes;
   readonly claims: readonly ParsedClaim[];
   readonly comparators: readonly string[];
+  readonly initialParameters: readonly InitialParameter[];
   readonly isFlow: boolean;
   /** Whether the theorem is in its author's notation, so that a letter may have two meanings. */
   readonly isAsInPaper: boolean;
@@ -104,13 +114,14 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   const distinct =
     isAsInPaper(sources) || gradient ? distinguishSymbols(sources, gradient) : (source: Source) => source;
 
-  const rule = parseRule(sources.method.map(distinct));
-  const entries = sources.where.map((source) => parseQuantified(distinct(source)));
-  const claimTrees = sources.claims.map((source) => parseClaim(distinct(source)));
+  const { rule, listed, claimTrees, initialParameters } = separateHypotheses(
+    parseRule(sources.method.map(distinct)),
+    sources.where.map((source) => relationsIn(parseQuantified(distinct(source)))),
+    sources.claims.map((source) => parseClaim(distinct(source))),
+  );
   const definitions = parseDefinitions(Array.isArray(spec.where) ? {} : { ...(spec.where as object) }, at);
   const { statements, parameters } = namePlaceholders(rule.statements, spec.parameters);
   const isFlow = statements.some((line) => line.kind === 'assign' && line.target.kind === 'prime');
-  const listed = entries.map(relationsIn);
 
   const hasOwnProblem = parameters.x0 !== undefined || definitions['f(x)'] !== undefined;
   const statement = { method: statements, where: listed.flat(), definitions, claims: claimTrees, hasOwnProblem };
@@ -135,11 +146,43 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
       tree: resolveClaim(claimTrees[i]),
     })),
     comparators: names,
+    initialParameters,
     isFlow,
     isAsInPaper: isAsInPaper(sources),
-    parseClaim: (source) => resolveClaim(parseClaim(distinct(source))),
+    parseClaim: (source) => resolveClaim(withInitialParameters(parseClaim(distinct(source)), initialParameters)),
     parseHypothesis: (source) => relationsIn(parseQuantified(distinct(source))),
     parseConstant: (source) => parseExpression(distinct(source)),
+  };
+}
+
+/** Moves the averages and the limits of initial values out of a method, and gives each such initial value its parameter. */
+function separateHypotheses(method: RuleNode, where: readonly Relation[][], claims: readonly ClaimNode[]) {
+  const formulas = [...where.flat().flatMap(sidesOf), ...claims.flatMap(claimNodes)];
+  const nodes = [
+    ...flattened(method.statements).flatMap(nodesOfStatement),
+    ...formulas.flatMap((one) => allNodes(one)),
+  ];
+  const initialParameters = initialParametersOf(method.statements, where.flat(), nodes);
+  const isLimit = (line: StatementNode): boolean =>
+    conditionsOfLine(line).some((condition) => initialParameters.some((term) => limitsTerm(condition, term)));
+  const moved = [...averagesIn(method.statements), ...method.statements.filter(isLimit)];
+  const replaced = <T>(tree: T): T => withInitialParameters(tree, initialParameters);
+
+  const starts = initialParameters.flatMap(({ name, index, parameter }) =>
+    parseStatements({ text: `${name}_${index} = ${parameter}`, where: method.span.source.where }),
+  );
+  const statements = [...starts, ...replaced(method.statements.filter((line) => !moved.includes(line)))];
+  const listed = [...where, ...moved.map((line) => relationsIn([line]))].map(replaced);
+  expectNoLimitedTerm(
+    listed.flat(),
+    initialParameters.map(({ name }) => name),
+  );
+  const isChanged = starts.length + moved.length > 0;
+  return {
+    rule: isChanged ? { ...method, statements, texts: statements.map(({ span }) => excerpt(span)) } : method,
+    listed,
+    claimTrees: claims.map(replaced),
+    initialParameters,
   };
 }
 

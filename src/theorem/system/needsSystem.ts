@@ -8,10 +8,14 @@ import { isMatrixFunctionName } from '../../language/check/calls.js';
 import { GRADIENT_NAMES } from '../../language/check/shorthands.js';
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../language/syntax/ast.js';
+import { parseExpression } from '../../language/syntax/parser.js';
 import { type Span, spanText } from '../../language/syntax/source.js';
 import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import type { Property } from '../complete/assumptions.js';
+import { splitAssumptions } from '../complete/parse.js';
 import { headOf, isEquation, type Relation, sidesOf } from '../complete/relations.js';
+import { sourcesOf } from '../complete/trees.js';
+import type { FieldName } from '../subject.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
 
@@ -22,8 +26,11 @@ export const isOfNetwork = (assumption: Property | string): boolean =>
   typeof assumption !== 'string' && ownValue(library, assumption.name)?.axis === 'network';
 
 /** Tests whether a theorem assumes something about a network, whose mixing matrix is then W. */
-export const assumesNetwork = ({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>): boolean =>
-  assumes.some((text) => isOfNetwork({ name: text.split('(')[0].trim().replaceAll(' ', '-'), constants: [] }));
+function assumesNetwork({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>, at: FieldName): boolean {
+  const sources = sourcesOf(assumes, at('assumes'));
+  const { named } = splitAssumptions(sources, { isAsInPaper: true, parseConstant: parseExpression });
+  return named.some(({ assumption }) => isOfNetwork(assumption));
+}
 
 /**
  * Returns the first part of a method that an update rule cannot have, with its text. The result completes the sentence
@@ -33,6 +40,7 @@ export function findSystemFeature(
   spec: TheoremSpec<Rules>,
   method: readonly Relation[],
   where: readonly Relation[],
+  at: FieldName,
 ): string | undefined {
   const lines = method.filter(isEquation);
   const quoted = (feature: string, part: Located | undefined): string | undefined =>
@@ -52,7 +60,7 @@ export function findSystemFeature(
     quoted('arbitrary values with indices', findArbitraryFamily(method, where)) ??
     quoted('a computed iteration', findComputedIteration(lines)) ??
     quoted('only copies or coordinates of an iterate', findOnlyFamily(lines)) ??
-    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec)))
+    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec, at)))
   );
 }
 

@@ -29,10 +29,10 @@ import { definingLines, type FieldName } from '../subject.js';
 import { isPositive } from '../testRanges.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { checkSystem, type SystemSpec } from './check.js';
-import { assumesNetwork, isOfNetwork } from './needsSystem.js';
+import { isOfNetwork } from './needsSystem.js';
 import { RANDOM_ORACLES } from './samples.js';
 import { countsIn, type StandardForm, toStandardForm } from './standardForm.js';
-import { fixedIndex, indexSymbol, type Line, SystemText, targetOf } from './text.js';
+import { fixedIndex, indexSymbol, type Line, numberRecursionOf, SystemText, targetOf } from './text.js';
 import { callNode, nodesIn } from './trees.js';
 
 /**
@@ -47,15 +47,21 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
   });
   const { named, relations: entries } = withComponentConstants(written, text.entries);
   text.entries = entries.flatMap(withEigenvalues);
-  const assumed = writtenOut.flatMap((source) => parseRelations(text.distinct(source))).flatMap(withEigenvalues);
+  const ofAssumes = writtenOut.flatMap((source) => parseRelations(text.distinct(source))).flatMap(withEigenvalues);
+  // Without a function, an assumption is a hypothesis like those under `where`.
+  const isAboutNumbers = numberRecursionOf(spec, at) !== undefined;
+  const assumed = isAboutNumbers ? [] : ofAssumes;
+  if (isAboutNumbers) text.entries = [...ofAssumes, ...text.entries];
   const listed = named.map(({ assumption }) => assumption);
+  const hasNetwork = listed.some(isOfNetwork);
   const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
   for (const name of [...Object.keys(spec.parameters ?? {}), ...listed.flatMap(constantsOf)]) text.numbers.add(name);
   const form = toStandardForm(text, {
     notation: spec.notation,
     assumptions: listed,
     assumed,
-    hasNetwork: assumesNetwork(spec),
+    hasNetwork,
+    isAboutNumbers,
   });
 
   const parsed = parsedTheorem(spec, at, text, form, { named, assumed });
@@ -77,7 +83,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
   );
   // A compressor takes its dimension from the objective.
   const hasObjective = form.objectives.length > 0 || given.some((one) => !isOfNetwork(one));
-  const builtIn = [...(hasObjective ? ['d'] : []), ...(assumesNetwork(spec) ? ['W', form.nodes ?? []].flat() : [])];
+  const builtIn = [...(hasObjective ? ['d'] : []), ...(hasNetwork ? ['W', form.nodes ?? []].flat() : [])];
   const known = [
     ...parsed.declared,
     ...constants.names,
@@ -124,7 +130,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
     point: starts.point,
     startsAtPoint: starts.own && targetOf(starts.own)!.name,
     hasObjective,
-    hasNetwork: assumesNetwork(spec),
+    hasNetwork,
     nodes: form.nodes,
   };
   const ofLines = lines.map((line) => targetOf(line)!.name);
@@ -217,7 +223,7 @@ function parsedTheorem(
   { named, assumed }: { named: ParsedTheorem['named']; assumed: readonly Relation[] },
 ): ParsedTheorem {
   const { notation, properties } = form;
-  const texts = [spec.method].flat() as string[];
+  const texts = [spec.method ?? []].flat() as string[];
   const ofMethod = text.lines.filter(({ isOfMethod }) => isOfMethod);
   const nodes = nodesIn(ofMethod);
   const samples = text.nodes.flatMap((node) =>
@@ -254,6 +260,7 @@ function parsedTheorem(
     functions: [],
     variables: new Set(form.variables),
     comparators: [],
+    initialParameters: form.initialParameters,
     notation: { ...notation, count: undefined },
     roles: { ...DEFAULT_NOTATION, ...notation },
     isFirstGuessed: form.isFirstGuessed,

@@ -11,6 +11,7 @@ import { fail, spanText } from '../../language/syntax/source.js';
 import type { Property } from '../complete/assumptions.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
 import { type ObjectiveStructure, objectiveStructure } from '../complete/functions.js';
+import type { InitialParameter } from '../complete/initialParameters.js';
 import { constantsOf } from '../complete/parse.js';
 import { headOf, parseRelations, type Relation } from '../complete/relations.js';
 import { symbolOf, symbolsIn } from '../complete/scalars.js';
@@ -43,6 +44,7 @@ import {
 } from './indices.js';
 import { VECTOR_DRAWS } from './needsSystem.js';
 import { attachRanges, coordinateSymbols } from './ranges.js';
+import { addInitialParameters, chooseRecursiveTerms, dividesByCounter } from './recursiveInequalities.js';
 import { defineGradient, identifySamples } from './samples.js';
 import { expandQuantities, limitDelays } from './shorthands.js';
 import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
@@ -55,12 +57,15 @@ export interface FormSetting {
   readonly assumptions: readonly (Property | string)[];
   readonly assumed: readonly Relation[];
   readonly hasNetwork: boolean;
+  /** Whether the theorem is a lemma about sequences of numbers. */
+  readonly isAboutNumbers: boolean;
 }
 
 export interface StandardForm
   extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions' | 'nodes'> {
   readonly isFirstGuessed: boolean;
   readonly starts: Starts;
+  readonly initialParameters: readonly InitialParameter[];
   /** The indices of workers and inner steps that the claims leave free. */
   readonly freeIndices: readonly string[];
   /** The assumptions that definitions of the objective state or imply. */
@@ -73,6 +78,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
   const { notation: given = {} } = setting;
   joinPrimes(text);
   const roots = lowerSuperscripts(text);
+  const generalLimits = setting.isAboutNumbers ? chooseRecursiveTerms(text) : [];
   expectWholeFamilies(text);
   useEntriesOfLists(text);
   dropConstantSequences(text);
@@ -115,10 +121,10 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
       : undefined,
   );
 
-  const arbitrary = takeArbitrary(text, indices, counter, loop);
+  const arbitrary = takeArbitrary(text, indices, counter, loop, setting.isAboutNumbers);
   const step = Math.max(0, ...sequencesOf(text, counter).flatMap(({ isState, offset }) => (isState ? offset : [])));
   const written = given.first === undefined ? loop.first : given.first + 1 - step;
-  const { first, isGuessed } =
+  const inferred =
     written === undefined
       ? firstIteration(
           text,
@@ -126,11 +132,14 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
           arbitrary.map(({ target }) => target),
         )
       : { first: written, isGuessed: false };
+  const isUndefinedAtZero = setting.isAboutNumbers && text.lines.some((line) => dividesByCounter(line, counter));
+  const { first, isGuessed } = inferred.isGuessed && isUndefinedAtZero ? { first: 1, isGuessed: false } : inferred;
   loop.expectCovered(first);
   const iterates = [given.iterate ?? [], starredName(text) ?? [], DEFAULT_NOTATION.iterate].flat();
   const initial = objectives.length > 0 ? initialPointAmong(arbitrary, iterates, text, counter) : undefined;
   const chosen = arbitrary.filter((one) => one !== initial).map((one) => arbitraryLine(one, counter, first));
   text.entries = [...chosen.map(({ line }) => line), ...text.entries];
+  const initialParameters = addInitialParameters(text, counter, first, generalLimits);
   const starts = addStarts(text, counter, first, [
     ...(initial ? [initial.target.name] : []),
     ...iterates,
@@ -174,6 +183,7 @@ export function toStandardForm(text: SystemText, setting: FormSetting): Standard
     nodes,
     positions: [...new Set([...positions, iterate, DEFAULT_NOTATION.iterate])],
     starts,
+    initialParameters,
     properties,
     defaults: [
       ...starts.defaults.map(defaultOf),
@@ -422,7 +432,8 @@ function defineComposite(
 /** Returns the symbol without a value that the claims use as the last iteration. */
 function findHorizon(text: SystemText, counter: string, count: string): string {
   const sequences = sequencesOf(text, counter);
-  const nodes = [...text.claimNodes, ...nodesIn(text.entries.filter(({ isOfMethod }) => !isOfMethod))];
+  const isStep = (entry: Entry): boolean => entry.isOfMethod === true && !isOverRun(entry, counter);
+  const nodes = [...text.claimNodes, ...nodesIn(text.entries.filter((entry) => !isStep(entry)))];
   const times = namesIn(nodes).flatMap((use) =>
     sequences.flatMap(({ name, axis }) => (name === use.name ? (use.subscripts[axis] ?? []) : [])),
   );
@@ -449,7 +460,7 @@ function findHorizon(text: SystemText, counter: string, count: string): string {
     ...text.lines.flatMap((line) =>
       targetOf(line)!
         .subscripts.map(indexSymbol)
-        .filter((symbol) => line.isOfMethod || !isFreeInClaims(symbol ?? '')),
+        .filter((symbol) => isStep(line) || !isFreeInClaims(symbol ?? '')),
     ),
   ];
   const candidates = times
@@ -459,6 +470,17 @@ function findHorizon(text: SystemText, counter: string, count: string): string {
   return candidates.includes(DEFAULT_NOTATION.horizon)
     ? DEFAULT_NOTATION.horizon
     : (candidates[0] ?? DEFAULT_NOTATION.horizon);
+}
+
+/** Tests for `xbar_K = 1/K*sum_{k=1}^K x_k`, whose only index ends a sum over the counter. */
+function isOverRun(entry: Entry, counter: string): boolean {
+  const [index, another] = targetOf(entry)?.subscripts.map(indexSymbol) ?? [];
+  const endsAtIndex = (node: Node): boolean =>
+    node.kind === 'reduce' &&
+    node.binder.variable.name === counter &&
+    node.binder.upper !== undefined &&
+    offsetOf(node.binder.upper.value)?.symbol === index;
+  return index !== undefined && another === undefined && nodesIn([entry]).some(endsAtIndex);
 }
 
 /** Returns the k - τ of the index max(k - τ, 0). */

@@ -208,19 +208,14 @@ export function addStarts(text: SystemText, counter: string, first: number, pref
     .filter(({ isState }) => isState)
     .toSorted((a, b) => rank(a) - rank(b) || preference(a) - preference(b));
   for (const state of states) {
-    const { name, rule } = state;
+    const { name } = state;
     const given = numeralsIn(
       text.lines.map((line) => targetOf(line)!),
       state,
     );
     const isSelfStarting = !positions.has(name) && hasFirstCase(state, counter);
     for (const index of isSelfStarting ? [] : missingIndices(text, state, counter, first)) {
-      if (!positions.has(name))
-        fail(
-          rule.left.span,
-          `${name} needs an initial value`,
-          `Add a line for ${name} in iteration ${index}, such as ${name}_{${index}} = 0, or give its set, such as ℝ^d.`,
-        );
+      if (!positions.has(name)) rejectMissingStart(state, index);
       // An earlier value equals the next one, and the latest one is the initial point.
       const isLatest = !given.includes(index + 1);
       given.push(index);
@@ -239,6 +234,16 @@ export function addStarts(text: SystemText, counter: string, first: number, pref
   text.entries = [...text.entries, ...(own ? [own] : []), ...defaults];
   for (const line of text.lines) expectInnerStart(line, text.lines, counter);
   return { iterate: iterate ?? states.find(({ name }) => positions.has(name))?.name, point, own, defaults };
+}
+
+function rejectMissingStart({ name, rule }: Sequence, index: number): never {
+  const isAlone = targetOf(rule)!.subscripts.length === 1;
+  const ofNumber = isAlone ? ` A number can have limits instead, such as ${name}_{${index}} > 0.` : '';
+  return fail(
+    rule.left.span,
+    `${name} needs an initial value`,
+    `Add a line for ${name} in iteration ${index}, such as ${name}_{${index}} = 0, or give its set, such as ℝ^d.${ofNumber}`,
+  );
 }
 
 /** Tests for `m_k = g_k if k = 0 else ...`, where a case for some iterations needs no earlier term. */
@@ -288,12 +293,20 @@ function pointOfWorkers(text: SystemText, { name, axis, rule }: Sequence, index:
 }
 
 /** Returns the iterations before the first one that the method uses and that no line gives, the latest first. */
-function missingIndices({ lines, nodes }: SystemText, state: Sequence, counter: string, first: number): number[] {
+export function missingIndices(
+  { lines, nodes }: SystemText,
+  state: Sequence,
+  counter: string,
+  first: number,
+): number[] {
   const { name, axis, offset } = state;
   const needed = neededBy([name], lines);
-  const lags = lines
-    .filter((line) => line.isOfMethod || needed.has(targetOf(line)!.name))
+  const ofMethod = lines.filter((line) => line.isOfMethod || needed.has(targetOf(line)!.name));
+  // The rule itself gives all terms of `sum_{l=0}^{k} a_l`.
+  const computed = offset === 0 ? termsOfSumsFrom(first, nodesIn(ofMethod), axis) : [];
+  const lags = ofMethod
     .flatMap(usesIn)
+    .filter((use) => !computed.includes(use))
     .flatMap((use) => (use.name === name && use.subscripts[axis] ? use.subscripts[axis] : []))
     // A computed iteration may be any that exists.
     .flatMap((script) =>
@@ -323,6 +336,18 @@ function missingIndices({ lines, nodes }: SystemText, state: Sequence, counter: 
   for (let index = last; index >= earliest; index--)
     if (!given.includes(index) && !isComputed(index)) missing.push(index);
   return missing;
+}
+
+/** Returns the terms of sums whose index on an axis is never below `first`. */
+function termsOfSumsFrom(first: number, nodes: readonly Node[], axis: number): NameNode[] {
+  return nodes.flatMap((node) => {
+    const lower = node.kind === 'reduce' ? fixedIndex(node.binder.lower?.value) : undefined;
+    if (node.kind !== 'reduce' || lower === undefined) return [];
+    return namesIn(allNodes(node.body)).filter(({ subscripts }) => {
+      const index = subscripts[axis] && offsetOf(subscripts[axis]);
+      return index?.symbol === node.binder.variable.name && lower + index.offset >= first;
+    });
+  });
 }
 
 /** Requires an inner loop to have a line that starts it. */

@@ -4,10 +4,11 @@ import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { isScalarFunction } from '../../language/ir/functions.js';
 import { allNodes, bareName, type ClaimNode, type NameNode, type Node } from '../../language/syntax/ast.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
-import type { Source } from '../../language/syntax/source.js';
+import { type Source, spanText } from '../../language/syntax/source.js';
 import { type Item, parseDefinition, parseQuantified } from '../../language/syntax/statements.js';
 import { distinguishSymbols } from '../complete/distinctSymbols.js';
-import { type Equation, isEquation, type Relation, relationsIn } from '../complete/relations.js';
+import { formulasAmong } from '../complete/parse.js';
+import { type Equation, isEquation, parseRelations, type Relation, relationsIn } from '../complete/relations.js';
 import {
   claimNodes,
   claimSpecsOf,
@@ -20,6 +21,7 @@ import type { FieldName } from '../subject.js';
 import type { ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import { findClaimFeature } from './claimFeatures.js';
 import { findSystemFeature } from './needsSystem.js';
+import { findNumberRecursion, latestTerms, type SequenceTerm } from './numberSequences.js';
 import { mapRelation, namesIn, nodesIn, rewriteNodes } from './trees.js';
 
 /** A relation of the method or of `where`. */
@@ -52,7 +54,23 @@ const isPlain = (item: Item): boolean => item.kind !== 'choose' && item.kind !==
 /** Returns what makes the method of a theorem a system of indexed equations. An update rule gives undefined. */
 export function systemFeatureOf(spec: TheoremSpec<Rules>, at: FieldName): string | undefined {
   const method = methodRelations(spec, at);
-  return method && findSystemFeature(spec, method, whereRelations(spec, at));
+  const feature = method && findSystemFeature(spec, method, whereRelations(spec, at), at);
+  const recursion = feature ? undefined : numberRecursionOf(spec, at);
+  return recursion ? `a recursion of numbers, in "${spanText(recursion.span)}"` : feature;
+}
+
+/** Returns the recursion of a lemma about sequences of numbers. Without a method, it is one of the hypotheses. */
+export function numberRecursionOf(spec: TheoremSpec<Rules>, at: FieldName): Relation | undefined {
+  const assumed = sourcesOf(spec.assumes ?? [], at('assumes'));
+  const hasProblem =
+    spec.experiment || spec.parameters?.x0 !== undefined || formulasAmong(assumed).length < assumed.length;
+  const method = spec.method === undefined ? [] : methodRelations(spec, at);
+  if (hasProblem || !method) return undefined;
+  const where = spec.method !== undefined || Array.isArray(spec.where) ? whereRelations(spec, at) : [];
+  const claims = formulaSources(spec, at).claims.map(parseClaim).flatMap(claimNodes);
+  const recursion = findNumberRecursion(method, [...assumed.flatMap(parseRelations), ...where], claims);
+  const isData = (term: SequenceTerm): boolean => Object.hasOwn(spec.parameters ?? {}, term.node.name);
+  return recursion && !latestTerms(recursion).some(isData) ? recursion : undefined;
 }
 
 /** Returns the part of the claims for which an update rule may have to be read as a system. */

@@ -164,7 +164,7 @@ it.each<[Spec, string]>([
   [{ assumes: ['smooth(L)', tex`\nabla^2 f(x^*) \succeq \mu I`] }, 'uses a constant as a vector or a matrix'],
   [{ assumes: ['smooth(L)', 'strongly-convex(c*L)'], parameters: { c: '[-1, 1/2]' } }, 'must be positive'],
   [{ assumes: [tex`f \in C_L^{2,2}`] }, 'this class of functions is not supported'],
-  [{ assumes: ['convex and L-smooth'] }, 'one property of the objective at a time'],
+  [{ assumes: ['convex or L-smooth'] }, 'not an assumption that boundlab knows'],
   [{ assumes: ['nonexpansive'], method: tex`x_{k+1} = \frac12 x_k + \frac12 T x_k` }, 'the method applies none'],
   [{ where: ['f(x_{k+1}) - f* <= (f(x_k) - f*)/2'] }, 'x_{k+1} is neither an arbitrary point'],
   [{ where: ['|x_{k+1} - x_k| <= c'], method: 'x_{k+1} = proj(x_k - ∇f(x_k)/L)' }, 'c bounds all iterations'],
