@@ -53,6 +53,15 @@ const STEPS: Record<string, readonly [TestText, string, string]> = {
     'E_{t,k}[|y_{i,t,k+1} - E_{t,k}[y_{i,t,k+1}]|^2] <= eta^2*sigma^2',
     'E_t[|y_{i,t,k+1} - E_t[y_{i,t,k+1}]|^2] <= eta^2*sigma^2',
   ],
+  'a variance that attains its bound': [
+    {
+      assumes: ['smooth(L)', 'doubly-stochastic', ...NOISE],
+      method: 'x_{i,k+1} = sum_{j=1}^{m} W_{i,j}*x_{j,k} - eta*∇f(x_{i,k}; ξ_{i,k}), i = 1..m',
+      where: ['eta > 0', 'u_k = 1/m*sum_{j=1}^{m} x_{j,k}'],
+    },
+    'E_k[|u_{k+1} - E_k[u_{k+1}]|^2] <= eta^2*sigma^2/m',
+    'E_k[|x_{i,k+1} - E_k[x_{i,k+1}]|^2] <= eta^2*sigma^2/m',
+  ],
   'declared vectors': [
     { assumes: ['smooth(L)'], where: ['w, m ∈ ℝ^d', 'gamma > 0', 'y = w - gamma*m/|m|'] },
     'f(y) - f(w) <= -gamma*|∇f(w)| + 2*gamma*|m - ∇f(w)| + L*gamma^2/2 when |m| > 0',

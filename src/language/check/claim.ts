@@ -494,7 +494,9 @@ function averaged(expr: Expr): Expr {
     fail(
       expr.span,
       'this function of an expectation is not supported',
-      'A side can be a sum of multiples of expectations. The left side of <= can also be min_{j<k} E[...].',
+      isConditional(expectationsIn(expr)[0])
+        ? 'A conditional expectation is a value only if the method is written as equations.'
+        : 'A side can be a sum of multiples of expectations. The left side of <= can also be min_{j<k} E[...].',
     );
   return { ...expr, args: expr.args.map(averaged) } as ExprOf<'apply'>;
 }

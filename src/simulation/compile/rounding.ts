@@ -22,18 +22,18 @@ const sum = (a: Expr, b: Expr): Expr => (isLiteral(a, 0) ? b : isLiteral(b, 0) ?
 const product = (a: Expr, b: Expr): Expr => (isLiteral(a, 0) || isLiteral(b, 0) ? ZERO : apply('multiply', [a, b]));
 const ratio = (a: Expr, b: Expr): Expr => apply('divideOrZero', [a, b]);
 
+/** Returns the rounding error of a quantity of an update rule, given its iterate. */
+export function roundingError(expr: Expr, iterate: Variable): Expr {
+  const indices = iterate.axes.map(() => ZERO);
+  return roundingErrorFrom(expr, magnitude(reference(iterate, indices)));
+}
+
 /**
  * Each operation passes on the errors of its operands as its derivative says.
  *
- * @param iterate - A vector that a method has moved was rounded while it was as large as this variable's initial value.
+ * @param start - The norm of the initial point. A vector that a method has moved was rounded while it was that large.
  */
-export function roundingError(expr: Expr, iterate: Variable): Expr {
-  const start = magnitude(
-    reference(
-      iterate,
-      iterate.axes.map(() => ZERO),
-    ),
-  );
+export function roundingErrorFrom(expr: Expr, start: Expr): Expr {
   const error = (part: Expr): Expr => {
     const [a, b, c] = part.args;
     switch (part.op) {
@@ -50,7 +50,7 @@ export function roundingError(expr: Expr, iterate: Variable): Expr {
       case 'reduce':
         return reduced(part, error);
       case 'statistic':
-        return { ...part, args: [error(a)], type: SCALAR };
+        return { ...part, args: part.args.with(0, error(a)), type: SCALAR };
       case 'oracle':
         if (!isQuery(part, 'value') || part.of!.role !== 'objective') return size(part);
         return sum(

@@ -1,12 +1,13 @@
 /** Makes a method from the equations of a system, and measures from the quantities of its claims. */
 
-import { COUNTER, HORIZON, NOW } from '../../language/ir/build.js';
+import { COUNTER, HORIZON, literal, magnitude, NOW, reference } from '../../language/ir/build.js';
 import type { Expr, Notation } from '../../language/ir/nodes.js';
 import { mentions, offsetFrom, subexpressions, substitute } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
 import { latexOf } from '../../language/print/latex.js';
+import { roundingErrorFrom } from '../../simulation/compile/rounding.js';
 import { hasValue, type Quantity, type SystemProgram, systemRun } from '../../simulation/dense/stepper.js';
-import type { Measure } from '../../simulation/measure.js';
+import type { Measure, Observer, RunView } from '../../simulation/measure.js';
 import type { Method } from '../../simulation/method.js';
 import type { DefiningLine } from '../../simulation/theorem.js';
 import type { SystemSpec } from './check.js';
@@ -45,6 +46,16 @@ export const quantityName = ({ written, quantity }: Observed, notation: Notation
 export function systemMeasure(program: SystemProgram, observed: Observed, notation: Notation): Measure {
   const { symbol, written, quantity } = observed;
   const name = quantityName(observed, notation);
+  const start = (view: RunView): Observer => {
+    const run = systemRun(program, view);
+    const read = run.startMeasure(name, view);
+    return { each: run.visit, read: (_, k) => read(k) };
+  };
+  // The steps of a proof are often tight, and repeating their outcomes in high precision takes long.
+  const rounding = program.history && {
+    ...quantity,
+    expr: roundingErrorFrom(quantity.expr, program.iterate ? magnitude(reference(program.start)) : literal(0)),
+  };
   return {
     symbol,
     title: formulaText(written, notation),
@@ -52,11 +63,13 @@ export function systemMeasure(program: SystemProgram, observed: Observed, notati
     dimension: '1',
     sameAs: quantity.from === 'horizon' ? undefined : libraryMeasureOf(quantity.expr, program.iterate),
     hasValue: (k, horizon) => hasValue(quantity, k, horizon),
-    start(view) {
-      const run = systemRun(program, view);
-      const read = run.startMeasure(name, view);
-      return { each: run.visit, read: (_, k) => read(k) };
-    },
+    start,
+    ...(rounding && {
+      startWithRounding: (view) => ({
+        ...start(view),
+        rounding: systemRun(program, view).startRounding(rounding, view),
+      }),
+    }),
   };
 }
 

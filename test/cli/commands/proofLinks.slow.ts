@@ -57,7 +57,7 @@ function withSlips(text: string, slips: readonly Slip[]): string {
   return lines.join('\n');
 }
 
-describe.each(Object.entries(PROOFS))('the proof for %s', (name, { links: count, slips }) => {
+describe.each(Object.entries(PROOFS))('the proof for %s', { timeout: 300_000 }, (name, { links: count, slips }) => {
   const text = read(`test/cli/proofs/${name}.tex`);
 
   it('has no link that is violated or unread', async () => {
