@@ -1,6 +1,9 @@
 /** The use case `new`: the path and the text of a starter file. */
 
 import { InstanceError } from '../common/errors.js';
+import { suggestKnown } from '../common/suggestions.js';
+import { EXAMPLES } from '../theorem/examples.js';
+import { formatTheoremFile } from '../theorem/json.js';
 
 const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
 
@@ -11,6 +14,8 @@ export interface NewFileRequest {
   readonly name: string;
   /** Default: NAME.ts, inside the folder for this kind if that exists and the name has a family. */
   readonly path?: string;
+  /** For a theorem: the name of an example, such as 'federated', to write instead of the commented template. */
+  readonly example?: string;
 }
 
 /** Read access to the caller's files. */
@@ -19,14 +24,27 @@ export interface NewFileHost {
   readonly exists: (path: string) => boolean;
 }
 
+function exampleFile(kind: string, name: string): string {
+  const where = '--example';
+  if (kind !== 'theorem') throw new InstanceError({ where, problem: 'only a theorem has examples' });
+  const example = EXAMPLES.find((candidate) => candidate.name === name);
+  if (!example) {
+    const names = EXAMPLES.map((other) => other.name);
+    throw new InstanceError({ where, problem: `there is no example "${name}"`, advice: suggestKnown(name, names) });
+  }
+  const { name: _, ...fields } = example;
+  return formatTheoremFile({ ...fields, standardSymbols: false });
+}
+
 /**
  * Fills in a commented template that passes `check`. The caller writes the file.
  *
- * @throws {@link InstanceError} if the kind, the name or the path is invalid.
+ * @throws {@link InstanceError} if the kind, the name, the path or the example is invalid.
  * @example
  * newFile({ kind: 'theorem', name: 'my-bound' }, host).path; // './my-bound.ts'
  */
-export function newFile({ kind, name, path }: NewFileRequest, host: NewFileHost): { path: string; text: string } {
+export function newFile(request: NewFileRequest, host: NewFileHost): { path: string; text: string } {
+  const { kind, name, path, example } = request;
   if (!KINDS.includes(kind))
     throw new InstanceError({
       where: 'boundlab new',
@@ -44,8 +62,8 @@ export function newFile({ kind, name, path }: NewFileRequest, host: NewFileHost)
     throw new InstanceError({ where, problem: `the path "${path}" does not end in .ts` });
   const stem = name.split('/').at(-1)!;
   const identifier = stem.replace(/-([a-z0-9])/g, (_, initial: string) => initial.toUpperCase());
-  const text = host
-    .readTemplate(kind)
+  const template = example === undefined ? host.readTemplate(kind) : exampleFile(kind, example);
+  const text = template
     .replaceAll('my-bound', stem)
     .replaceAll('my-assumption', stem)
     .replaceAll(/\bmy(Scenario|Method|Assumption)\b/g, identifier);

@@ -34,8 +34,8 @@ interface Group {
 
 /** Returns the parts of an error that a report needs. */
 export function paperError(error: BoundlabError): ErrorFacts {
-  const { where, problem, advice, source, span, reference = 'docs/how-to/check-a-paper.md' } = error;
-  return { where, problem, advice, source, span, reference };
+  const { where, problem, advice, suggestions, source, span, reference = 'docs/how-to/check-a-paper.md' } = error;
+  return { where, problem, advice, suggestions, source, span, reference };
 }
 
 export function readLinks(texts: readonly LinkText[], file: string, title: string): PaperLink[] {

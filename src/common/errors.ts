@@ -1,5 +1,7 @@
 /** The errors that invalid input causes, and their text. */
 
+import { describeSuggestion, exampleFields, type StatementExample, type Suggestion } from './edits.js';
+
 /** An error is a structured value first, and a sentence second. */
 export type ErrorFacts = {
   /** The file and line, such as 'my-bound.ts:4', if they are known. */
@@ -10,8 +12,14 @@ export type ErrorFacts = {
   readonly source?: string;
   /** The characters of `source` that are wrong. */
   readonly span?: { readonly from: number; readonly to: number };
-  /** What to do about it. */
+  /** What is supported, or what to do in general. */
   readonly advice?: string;
+  /** Corrections that have not been tried, and are never shown. */
+  readonly candidates?: readonly Suggestion[];
+  /** The candidates with which the statement gets past this error. */
+  readonly suggestions?: readonly Suggestion[];
+  /** The nearest complete statement, if there is no suggestion. */
+  readonly example?: StatementExample;
   /** The section of the documentation that describes this input. */
   readonly reference?: string;
 } & (
@@ -28,6 +36,9 @@ export class BoundlabError extends Error {
   readonly source?: string;
   readonly span?: ErrorFacts['span'];
   readonly advice: string;
+  readonly candidates: readonly Suggestion[];
+  readonly suggestions: readonly Suggestion[];
+  readonly example?: StatementExample;
   readonly reference?: string;
 
   constructor(facts: ErrorFacts) {
@@ -37,9 +48,7 @@ export class BoundlabError extends Error {
         ? abridge(abridgeQuotes(facts.problem), MAX_PROBLEM)
         : `expected ${facts.expected}, got ${abridge(facts.received)}`,
     );
-    const context = [location ?? [], abridge(where)].flat().join(', ');
-    const help = [advice, reference && `See ${reference}.`].filter(Boolean).join(' ');
-    super(toSingleLine(`${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.${help && ` ${help}`}`));
+    super(errorMessage({ ...facts, problem }));
     this.name = new.target.name;
     this.location = location;
     this.where = where;
@@ -47,12 +56,62 @@ export class BoundlabError extends Error {
     this.source = source;
     this.span = facts.span;
     this.advice = advice;
+    this.candidates = facts.candidates ?? [];
+    this.suggestions = facts.suggestions ?? [];
+    this.example = facts.example;
     this.reference = reference;
   }
 }
 
-/** Formats an error for a terminal: `file:line: error: problem`, then the offending text with a marker, the hint and the reference. */
-export function formatError({ location, where, problem, source, span, advice, reference }: BoundlabError): string {
+type Help = Pick<ErrorFacts, 'suggestions' | 'example'>;
+
+/** Adds suggestions or an example to an error. They are computed on first use, because most errors are never shown. */
+export function addLazyHelp(error: BoundlabError, findHelp: () => Help): void {
+  let found: Help | undefined;
+  const help = (): Help => {
+    found ??= findHelp();
+    return found;
+  };
+  const define = (name: keyof BoundlabError, get: () => unknown): void => {
+    const set = (value: unknown) => Object.defineProperty(error, name, { value, writable: true });
+    Object.defineProperty(error, name, { get, set });
+  };
+  define('suggestions', () => help().suggestions ?? []);
+  define('example', () => help().example);
+  define('message', () => errorMessage(error));
+}
+
+const suggestionText = (suggestion: Suggestion): string => toSingleLine(abridgeQuotes(describeSuggestion(suggestion)));
+
+/** Returns the advice and the suggestions of an error as sentences. */
+export function hintText({ advice = '', suggestions = [] }: Pick<ErrorFacts, 'advice' | 'suggestions'>): string {
+  const sentences = suggestions.map((suggestion, i) => `${i === 0 ? 'Try' : 'Or'}: ${suggestionText(suggestion)}.`);
+  return [advice, ...sentences].filter(Boolean).join(' ');
+}
+
+function errorMessage(facts: ErrorFacts & { readonly problem: string }): string {
+  const { location, where, problem, source, reference, example } = facts;
+  const context = [location ?? [], abridge(where)].flat().join(', ');
+  const fields = example && exampleFields(example).map(([name, text]) => `${name}: ${text}`);
+  const sentences = [
+    `${context}: ${problem}${source ? ` in "${abridge(source)}"` : ''}.`,
+    hintText(facts),
+    fields && `Example: ${fields.join(' | ')}.`,
+    reference && `See ${reference}.`,
+  ];
+  return toSingleLine(sentences.filter(Boolean).join(' '));
+}
+
+function exampleLines(example: StatementExample): string[] {
+  return [
+    `  example: ${example.title} (boundlab new theorem NAME --example ${example.name})`,
+    ...exampleFields(example).map(([name, text]) => `    ${name.padEnd('assumes'.length)}  ${text}`),
+  ];
+}
+
+/** Formats an error for a terminal: `file:line: error: problem`, then the offending text with a marker, the help and the reference. */
+export function formatError(error: BoundlabError): string {
+  const { location, where, problem, source, span, advice, suggestions, example, reference } = error;
   const headline = location
     ? `${location}: error: ${abridge(where)}: ${problem}`
     : `${abridge(where)}: error: ${problem}`;
@@ -60,6 +119,8 @@ export function formatError({ location, where, problem, source, span, advice, re
     toSingleLine(headline),
     ...(source ? excerpt(source, span) : []).map((line) => `    ${line}`),
     advice && `  hint: ${toSingleLine(advice)}`,
+    ...suggestions.map((suggestion, i) => `  ${i === 0 ? 'try' : ' or'}: ${suggestionText(suggestion)}`),
+    ...(example ? exampleLines(example) : []),
     reference && `  see: ${reference}`,
   ]
     .filter(Boolean)

@@ -45,7 +45,7 @@ const STEM = 5;
 /**
  * Returns up to three similar names: first those that contain the name, then those within a few edits, ignoring case.
  */
-function similarNames(name: string, names: readonly string[]): string[] {
+export function similarNames(name: string, names: readonly string[]): string[] {
   const plain = name.replaceAll('*', '');
   if (plain.length > MAX_NAME_LENGTH) return [];
   const scored = names.map((other) => {
@@ -80,9 +80,17 @@ export function listed(names: readonly string[]): string {
   return `${names.slice(0, MAX_LISTED).join(', ')}${more}`;
 }
 
+/** Returns the product h*k for 'hk', or else similar names. */
+export function correctionsOfName(name: string, names: readonly string[]): string[] {
+  const factors = factorsOf(name, names);
+  return factors ? [factors.join('*')] : similarNames(name, names);
+}
+
+const factorsOf = (name: string, names: readonly string[]) => (name.length < 8 ? splitProduct(name, names) : undefined);
+
 /** Returns 'Write h*k. ' for 'hk', or else suggests similar candidates. */
 export function suggestName(name: string, names: readonly string[], candidates = names): string {
-  const factors = name.length < 8 ? splitProduct(name, names) : undefined;
+  const factors = factorsOf(name, names);
   return factors ? `Write ${factors.join('*')}. ` : didYouMean(name, candidates);
 }
 

@@ -62,8 +62,9 @@ export function headline(verdict: Verdict): Headline {
   if (asserted.every(({ order }) => order)) return BOUNDED;
   const proved = asserted.filter((claim) => isClaimProved(verdict, claim)).length;
   if (proved === asserted.length) return { label: 'PROVED' };
-  if (proved === 0) return HOLDS;
-  return { ...HOLDS, remark: `no counterexample found; ${proved} of ${asserted.length} claims proved` };
+  const search = verdict.quick ? 'no counterexample found with --quick' : 'no counterexample found';
+  const proofs = proved === 0 ? 'not proved' : `${proved} of ${asserted.length} claims proved`;
+  return { ...HOLDS, remark: `${search}; ${proofs}` };
 }
 
 /** The options of {@link explainVerdict}. */

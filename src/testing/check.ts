@@ -161,6 +161,8 @@ interface Evidence {
   readonly searched: SearchStage;
 }
 
+const quickField = ({ quick }: CheckOptions): Pick<Verdict, 'quick'> => (quick ? { quick } : {});
+
 function checkStages(
   underTest: TheoremUnderTest,
   pool: readonly Entry[],
@@ -280,6 +282,7 @@ function checkStages(
     expected: theorem.claims.some((claim) => claim.expected === 'violated') ? 'violated' : 'holds',
     seed,
     level,
+    ...quickField(options),
     seconds: (now() - started) / 1000,
     stages: Object.fromEntries(STAGES.map((stage) => [stage, stages[stage]!])) as Record<Stage, StageOutcome>,
     stageReasons: why,

@@ -302,6 +302,8 @@ export interface Verdict {
   readonly expected: 'holds' | 'violated';
   readonly seed: number;
   readonly level: string;
+  /** Set if the check used a fifth of the budget, and skipped the long search for a counterexample. */
+  readonly quick?: true;
   readonly seconds: number;
   readonly stages: Readonly<Record<Stage, StageOutcome>>;
   /** Set if the units of a formula do not fit. This is a warning, and does not affect `verdict`. */

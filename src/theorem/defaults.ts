@@ -50,6 +50,11 @@ export function rejectDefaults(defaults: readonly Default[], where: string): voi
   throw new DefinitionError({
     where,
     problem: `the statement is strict, but does not say ${defaults.map(({ text }) => text).join(', ')}`,
+    candidates: [
+      {
+        edits: defaults.map((one) => ({ kind: 'add', field: isOfMethod(one) ? 'method' : 'assumes', text: one.text })),
+      },
+    ],
     advice: `State this, or allow the defaults. ${[...rules].join(' ')}`,
   });
 }

@@ -22,7 +22,7 @@ import {
 } from '../language/ir/traverse.js';
 import type { TextPrinter } from '../language/print/text.js';
 import { allNodes, type Node, type StatementNode } from '../language/syntax/ast.js';
-import { fail, spanText } from '../language/syntax/source.js';
+import { adding, fail, spanText } from '../language/syntax/source.js';
 import type { Default, InitialTerm } from './defaults.js';
 
 /**
@@ -74,7 +74,7 @@ function expectBeforeStart({ name, index, span }: EarlierValue, first: number): 
     fail(
       span,
       `the method computes ${name}_{${index + 1}}, so this line gives no initial value`,
-      `Write ${name}_{${first}} = ...`,
+      `The initial value has the index ${first}.`,
     );
 }
 
@@ -131,7 +131,9 @@ export function expectStartsStated(formulas: readonly Node[], defaults: readonly
       fail(
         mention.span,
         `the theorem mentions ${spanText(mention.span)}, but does not say what it is`,
-        `Add a line such as ${text} to the method. For an arbitrary start of a vector y, assume y_0 ∈ ℝ^d.`,
+        'A line of the method can give an initial value, and a vector that is assumed to be in ℝ^d starts anywhere.',
+        adding('method', text),
+        adding('where', `${spanText(mention.span)} ∈ ℝ^d`, 'if it is arbitrary'),
       );
   }
 }

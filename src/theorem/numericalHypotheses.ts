@@ -292,7 +292,7 @@ export class NumericalHypotheses {
       fail(
         holds.span,
         `${name} bounds all iterations or a later one, which is not supported`,
-        `Write |x_0 - x*| <= R, or |x - y| <= D for a feasible set, or define ${name} as a maximum over the run. A condition on one iteration follows the claim, after "when".`,
+        `A hypothesis can bound |x_0 - x*|, or |x - y| on a feasible set, and a constant can be defined as a maximum over the run. A condition on one iteration follows the claim, after "when".`,
       );
     if (!this.families.has(restricts) && directLimit(holds, restricts)?.side === 'lower')
       fail(

@@ -129,7 +129,7 @@ describe('an invalid theorem', () => {
     [
       'a mistyped parameter',
       [BOUND, 'L*D^2 / (4*k*hh + 2)'],
-      /"hh" is not defined\n.*\n.*\n {2}hint: Did you mean "h"/,
+      /"hh" is not defined\n.*\n.*\n {2}hint: .*\n {2}try: replace "hh" with "h"/,
     ],
     ['a bound that is NaN', [BOUND, 'L*D^2*sqrt(h - 0.5)'], /the right side is NaN/],
     ['a bound of minus infinity', [BOUND, 'L*D^2*log(k)'], /the right side is -Infinity/],

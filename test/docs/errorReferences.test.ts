@@ -26,6 +26,7 @@ it.each<[TheoremJson, string]>([
 });
 
 it.each(['R', 'kappa', 'sigma'])('does not guess the meaning of the undefined symbol %s', (name) => {
-  const hint = (symbol: string) => /hint: .*/.exec(errorText({ claim: `gap <= ${symbol}` }))![0].replaceAll(symbol, '');
+  const hint = (symbol: string) =>
+    /hint: .*\n.*/.exec(errorText({ claim: `gap <= ${symbol}` }))![0].replaceAll(symbol, '');
   expect(hint(name)).toBe(hint('Z'));
 });

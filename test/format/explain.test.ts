@@ -32,7 +32,7 @@ describe('the headline', () => {
   it('is HOLDS for a true claim without mutants', () => {
     const verdict = check(theorem({ ...DESCENT, claim: TIGHT }), { quick: true });
     expect([verdict.verdict, verdictStatus(verdict)]).toEqual(['holds', 'as expected']);
-    expect(explainVerdict(verdict)).toMatch(/^HOLDS {2}mine {2}\(no counterexample found; not proved\)\n/);
+    expect(explainVerdict(verdict)).toMatch(/^HOLDS {2}mine {2}\(no counterexample found with --quick; not proved\)\n/);
   });
 
   it('is not PROVED if one claim has no proof', () => {

@@ -24,7 +24,7 @@ describe.each([
     ['y_0 = x_0', TWO_RUNS, { where: ['|x_0 - y_0| <= c'], claim: '|x_k - y_k| <= c' }],
     ['x_{-1} = x_0', HEAVY_BALL, { claim: 'f(x_k) <= f(x_{-1})' }],
   ])('needs the line %s in %s for %j', (start, method, spec) => {
-    expect(() => read({ ...spec, method: method + line })).toThrow(`Add a line such as ${start} to the method`);
+    expect(() => read({ ...spec, method: method + line })).toThrow(`Try: add "${start}" to method`);
     expect(read({ ...spec, method: `${start}; ${method}${line}` })).not.toContain('by default');
   });
 

@@ -15,9 +15,14 @@ export interface NewOutput {
   readonly path: string;
 }
 
+interface NewOptions {
+  readonly json?: boolean;
+  readonly example?: string;
+}
+
 /** Writes a starter file. It never overwrites a file. */
-export async function create([kind, name, path]: string[], { json }: { readonly json?: boolean }): Promise<number> {
-  const file = newFile({ kind, name, path }, { readTemplate, exists: existsSync });
+export async function create([kind, name, path]: string[], { json, example }: NewOptions): Promise<number> {
+  const file = newFile({ kind, name, path, example }, { readTemplate, exists: existsSync });
   writeNew(file.path, file.text);
   const output: NewOutput = { path: file.path };
   stdout().write(`${json ? JSON.stringify(output) : `Wrote ${file.path}. Next: boundlab check ${file.path}`}\n`);

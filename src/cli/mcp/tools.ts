@@ -1,22 +1,15 @@
 /** Describes the MCP tools and the theorem language to an AI assistant. */
 
 import { z } from 'zod';
+import { EXAMPLES } from '../../api/examples.js';
 import { SCHEDULE_NAMES } from '../../api/schedule.js';
-import type { TheoremJson } from '../../api/theoremJson.js';
 import type { Tool } from './protocol.js';
 
-/** The example in the description of `check`. A test verifies that it holds. */
-export const EXAMPLE: TheoremJson = {
-  assumes: ['convex', 'smooth(L)', 'minimizer'],
-  method: 'x+ = x - eta*∇f(x)',
-  parameters: { eta: '(0, 1/L]' },
-  claim: 'gap <= D^2 / (2*eta*k) when k >= 1',
-  mutants: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
-};
+const exampleLines = EXAMPLES.map(({ name: _, ...json }) => JSON.stringify(json));
 
-const LANGUAGE = `Write a theorem as a JSON object, like this:
+const LANGUAGE = `Write a theorem as a JSON object. Start from the nearest of these examples:
 
-${JSON.stringify(EXAMPLE)}
+${exampleLines.join('\n')}
 
 - claim: LEFT <= RIGHT (or >=, =), for every iteration k. LEFT is a formula such as f(x) - f*, or one of: gap = f(x_k)-f*, dist = |x_k-x*|, distSquared, gradNorm, gradSquared, \
 bestGap, leastGradSquared (minimum so far), avgGap (gap of the average iterate), meanGradSquared. With noise, write 'E[gap] <= ...' or 'P[gap <= ...] >= 1 - delta'. 'gap0' is the initial value and 'gap_{k-1}' the previous one.
@@ -28,8 +21,8 @@ and prox(eta*h, x) a proximal step. Or name a built-in method: stochasticGradien
 - parameters: a range '(0, 1/L]', a set '{0.1, 0.5}' or a formula '1/L' for a free symbol of the update rule.
 - A statement from a paper can keep its LaTeX and its symbols (double each backslash): copy the update rule and the claim, list its definitions and conditions \
 as in where: ['eta <= 1/beta', 'R = |w_0 - w*|'], and write assumes: ['convex', 'beta-smooth']. A lemma about functions has no method. Compare the reading in the answer with the source.
-- mutants (optional): deliberately false variants of the bound. They must be refuted, which shows that the test is able to fail.
-An unknown name gets an error with a suggestion.`;
+- mutants (optional): deliberately false variants of the bound, as in {"L*D^2/(k + 1)^2": "an accelerated rate"}. They must be refuted, which shows that the test is able to fail.
+An error has either corrections that get past it, or the nearest example.`;
 
 const MAX_THEOREM_LENGTH = 50_000;
 

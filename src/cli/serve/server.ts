@@ -1,6 +1,6 @@
 /** JSON-RPC 2.0 with one message per line. docs/reference/serve.md describes the protocol. */
 import type { Progress } from '../../api/control.js';
-import { BoundlabError, InstanceError, ScenarioError, UnsupportedError } from '../../common/errors.js';
+import { BoundlabError, hintText, InstanceError, ScenarioError, UnsupportedError } from '../../common/errors.js';
 import { METHODS, type Params } from './methods.js';
 
 export interface LineChannel {
@@ -95,8 +95,9 @@ function describeError(error: unknown): object {
   if (error instanceof CallbackError) return failure(CODES.callback, message);
   const [kind] = Object.entries(KINDS).find(([, type]) => error instanceof type) ?? [];
   if (kind === undefined) return failure(CODES.internal, message, { stack });
-  const { where, problem, source, advice } = error as Partial<BoundlabError>;
-  return failure(CODES.params, message, { kind, where, problem, source, advice });
+  const { where, problem, source, advice, suggestions, example } = error as Partial<BoundlabError>;
+  const hint = hintText({ advice, suggestions }) || advice;
+  return failure(CODES.params, message, { kind, where, problem, source, advice: hint, suggestions, example });
 }
 
 /** JSON has no NaN and no infinities, and long vectors are faster to transfer as bytes. */

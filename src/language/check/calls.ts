@@ -1,6 +1,6 @@
 /** Checks calls of built-in functions, of the user's functions, and of the problem's oracles. */
 
-import { didYouMean, ownValue } from '../../common/suggestions.js';
+import { ownValue, similarNames } from '../../common/suggestions.js';
 import { apply, conditional, DIMENSION, literal, magnitude, oracle, reference, SCALAR, variable } from '../ir/build.js';
 import { functions, isScalarFunction, scalarFunction } from '../ir/functions.js';
 import type { Expr, OracleFunction, Query, Type } from '../ir/nodes.js';
@@ -22,13 +22,14 @@ import {
   bareName,
   COORDINATE,
   type Factor,
+  isCondition,
   type NameNode,
   type Node,
   type NodeOf,
   nameNode,
   ungrouped,
 } from '../syntax/ast.js';
-import { fail, type Span, spanText } from '../syntax/source.js';
+import { fail, replacing, type Span, spanText } from '../syntax/source.js';
 import { ifDetermined } from './inference.js';
 import { isIntegerValued } from './integers.js';
 import {
@@ -164,8 +165,14 @@ function asProduct(node: NodeOf<'call'>, args: (Expr | undefined)[], isValue: bo
   const { name } = callee;
   if (args.length > 1 || (!isValue && (node.isTight || !scope.context.implicitValue))) {
     const names = [...Object.keys(functions), ...Object.keys(matrixFunctions), ...scope.functionNames()];
-    const hint = `${didYouMean(name, names)}Functions are defined under \`where\`, and a product needs a *.`;
-    fail(callee.span, `the function "${name}" is not defined`, hint);
+    const event = node.args.find(isCondition);
+    fail(
+      callee.span,
+      `the function "${name}" is not defined`,
+      'Functions are defined under `where`, and a product needs a *. A projection is proj(x).',
+      ...similarNames(name, names).map((other) => replacing(callee.span, other)),
+      event && replacing(span, `P[${spanText(event.span)}]`, 'for a probability'),
+    );
   }
   const [factor, [operand]] = [checkName(callee, scope), checkedAgain(args, node, scope)];
   const changes = factor.op === 'variable' && hasTime(factor.variable) && factor.variable.role !== 'schedule';
@@ -173,7 +180,8 @@ function asProduct(node: NodeOf<'call'>, args: (Expr | undefined)[], isValue: bo
     fail(
       span,
       `it is not clear whether this is a product or the value of ${name} in an iteration`,
-      `Write ${name}*(${spanText(operand.span)}) or ${name}_{${spanText(operand.span)}}.`,
+      replacing(span, `${spanText(callee.span)}*(${spanText(node.args[0].span)})`, 'for the product'),
+      replacing(span, `${spanText(callee.span)}_{${spanText(node.args[0].span)}}`, 'for the value in an iteration'),
     );
   return [factor, { ...operand, span: { ...span, from: callee.span.to } }];
 }
@@ -390,7 +398,8 @@ function oracleCall(
     fail(
       span,
       `it is not clear whether this is the oracle ${callee.name} or a product with the number ${callee.name}`,
-      `Write ${callee.name}*(...) for the product, or rename the number.`,
+      'A product needs a *, and a number cannot have the name of an oracle that is called.',
+      replacing(callee.span, `${spanText(callee.span)}*`, 'for the product'),
     );
   expectArguments(callee.name, node, 1, `Write ${callee.name}(x).`);
   const point = asPoint(args[0], scope);
@@ -517,7 +526,12 @@ export function checkDerivative(node: NodeOf<'derivative'>, scope: Scope): Expr 
   if (bareName(subscript) === scriptsOf(node.args[0])?.head.name)
     return checkDerivative({ ...node, subscript: undefined }, scope);
   const coordinate = scope.check(subscript);
-  if (!isScalar(coordinate)) fail(subscript.span, 'the subscript of ∇ must be a coordinate', 'Write ∇f(x).');
+  if (!isScalar(coordinate))
+    fail(
+      subscript.span,
+      'the subscript of ∇ must be a coordinate',
+      replacing(span, `∇${spanText(callee.span)}(${spanText(node.args[0].span)})`, 'for the whole gradient'),
+    );
   return asResult(oracle('partial', [point, coordinate], { of, type: point.type, span }), scope);
 }
 

@@ -20,7 +20,7 @@ import {
   timeOf,
 } from '../ir/traverse.js';
 import { allNodes, bareName, type ClaimNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
-import { fail, spanText } from '../syntax/source.js';
+import { between, fail, replacing, spanText } from '../syntax/source.js';
 import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
 import { addOrSubtract, expectScalar } from './operators.js';
 import { dependsOnIteration } from './references.js';
@@ -82,7 +82,12 @@ export function checkClaim(tree: ClaimNode, scope: Scope, prepare: Prepare): Che
   const { statement, after, when, appended = [] } = tree;
   for (const node of appended) expectNoClaim(node, scope, prepare);
   if (statement?.kind === 'binary' && (statement.operator === '<' || statement.operator === '>'))
-    fail(statement.span, 'a strict inequality cannot be tested numerically', `Write ${statement.operator}= instead.`);
+    fail(
+      statement.span,
+      'a strict inequality cannot be tested numerically',
+      'A claim can have <=, >= or =.',
+      replacing(between(statement.left.span, statement.right.span), ` ${statement.operator}= `),
+    );
   if (!statement || !isCompleteClaim(statement))
     return fail(statement?.span ?? tree.span, 'this is not a claim', FORMS);
   const parts = checkAsymptotic(statement, after, scope, prepare);

@@ -5,7 +5,7 @@ import type { Expr, ExprOf, Primitive, Type } from '../ir/nodes.js';
 import { foldOffsets, hasTime, isLiteral, isScalar, sizesOf } from '../ir/traverse.js';
 import { allNodes, bareName, childNodes, type Node, type NodeOf } from '../syntax/ast.js';
 import { isFreeIn } from '../syntax/extent.js';
-import { fail, spanning, spanText, wholeSpan } from '../syntax/source.js';
+import { fail, replacing, spanning, spanText, wholeSpan } from '../syntax/source.js';
 import { checkDerivative } from './calls.js';
 import { abandon, ifDetermined } from './inference.js';
 import { isIntegerValued } from './integers.js';
@@ -136,7 +136,9 @@ function rejectUnbracedIndex(left: Node, right: Node, operator: string, scope: S
     fail(
       spanning(last.span, right.span),
       `it is not clear whether ${operator}${right.digits} is part of the subscript`,
-      `Write {${counter}${operator}${right.digits}} in braces, or put spaces around the ${operator}.`,
+      'A subscript with an operator needs braces, and any other operator next to it needs spaces.',
+      replacing(spanning(index.span, right.span), `{${counter}${operator}${right.digits}}`, 'if it is'),
+      replacing(spanning(index.span, right.span), `${counter} ${operator} ${right.digits}`, 'if it is not'),
     );
 }
 
@@ -189,7 +191,12 @@ function checkMembership({ element, set, span }: NodeOf<'member'>, scope: Scope)
 
 function checkBars({ operand, subscript, span }: NodeOf<'bars'>, scope: Scope): Expr {
   if (operand.kind === 'number' && operand.digits === '1' && operand.subscripts.length === 0)
-    fail(span, 'it is not clear whether this is the number 1 or a vector of ones', 'Write 1 or |1_d|.');
+    fail(
+      span,
+      'it is not clear whether this is the number 1 or a vector of ones',
+      replacing(span, '1', 'for the number'),
+      replacing(span, '|1_d|', 'for the vector'),
+    );
   const label = !subscript
     ? ''
     : subscript.kind === 'number'

@@ -3,7 +3,7 @@
 import { isScalarFunction } from '../ir/functions.js';
 import type { Notation } from '../ir/nodes.js';
 import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
+import { adding, fail } from '../syntax/source.js';
 import { isOracleName, proximalFactors } from './calls.js';
 import { isBuiltInFunction } from './oracleFunctions.js';
 import { DEFAULT_NOTATION } from './prelude.js';
@@ -284,7 +284,9 @@ class Roles {
       fail(
         atOne.node.span,
         'it is not clear whether this is the initial value or the result of the first iteration',
-        `Add the line ${counter} >= 0 or ${counter} >= 1 to the method, or notation: { first: 1 } to the theorem.`,
+        'The field notation: { first: 1 } sets the index of the initial value.',
+        adding('method', `${counter} >= 1`, 'if it is the initial value'),
+        adding('method', `${counter} >= 0`, 'if it is the result'),
       );
     // The m_0 of `m_t = beta*m_{t-1} + ...` may also be the value that the iteration t = 0 uses.
     if (atOne) return { first: 1, isGuessed: numbered.every(({ isLagged }) => isLagged) };

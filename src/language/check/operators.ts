@@ -15,7 +15,7 @@ import {
   isScalar,
   sizesOf,
 } from '../ir/traverse.js';
-import { fail, type Span, spanning, spanText } from '../syntax/source.js';
+import { fail, replacing, type Span, spanning, spanText } from '../syntax/source.js';
 
 /** Describes a type for an error message: 'a vector of size d'. */
 export function describeType(type: Type): string {
@@ -185,7 +185,13 @@ export function norm(of: Expr, label: string | undefined, exponent: () => Expr, 
     const kind = of.type.kind === 'matrix' && named(MATRIX_NORMS);
     return kind
       ? build(kind)
-      : fail(span, 'it is not clear which norm of a matrix this is', 'Write |A|_F, |A|_2 or |A|_*.');
+      : fail(
+          span,
+          'it is not clear which norm of a matrix this is',
+          'Write |A|_F, |A|_2 or |A|_*.',
+          replacing(span, `${spanText(span)}_F`, 'for the Frobenius norm'),
+          replacing(span, `${spanText(span)}_2`, 'for the spectral norm'),
+        );
   }
   const kind = named(VECTOR_NORMS);
   const p = kind ? [] : [exponent()];

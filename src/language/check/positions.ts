@@ -6,7 +6,7 @@
 
 import type { Expr, Query, Statement, UpdateRule, Variable } from '../ir/nodes.js';
 import { allStatements, expressionsOf, isInitial, isScalar, keyOf, targetsOf } from '../ir/traverse.js';
-import { fail, type Span } from '../syntax/source.js';
+import { adding, fail, type Span } from '../syntax/source.js';
 
 /** All subsets of the states are compared, so their number is limited. */
 const MAX_STATES = 12;
@@ -59,7 +59,9 @@ export function inferPositions(
     fail(
       target.span,
       `it is not clear whether ${unclear.name} starts at 0 or at the initial point`,
-      `Add a line such as ${initial} = 0 or ${initial} = ${iterate.name}0.`,
+      'A line of the method can give an initial value.',
+      adding('method', `${initial} = 0`),
+      adding('method', `${initial} = ${iterate.name}0`),
     );
   }
   const weights = new Weights([...fixed, ...candidates[0]], steps);

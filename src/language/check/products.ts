@@ -6,7 +6,7 @@ import { constantIndex, contains, hasTime, isApply, isLiteral, isScalar } from '
 import { allNodes, bareName, type Factor, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { isFreeIn } from '../syntax/extent.js';
 import { isLatex } from '../syntax/lexer.js';
-import { fail, type Span, spanning, spanText } from '../syntax/source.js';
+import { fail, replacing, type Span, spanning, spanText } from '../syntax/source.js';
 import { tokenize } from '../syntax/tokenStream.js';
 import { checkCall, isFunctionName, isProjection } from './calls.js';
 import { isIntegerValued } from './integers.js';
@@ -112,11 +112,14 @@ function expectClearDivisor(quotient: Expr, divisor: Operand, next: Expr): void 
   if (divisor.operator !== '/' || (!isScalar(next) && !isOneDimensional(next.type))) return;
   const isFraction = quotient.args.every(({ op }) => op === 'literal') && divisor.value.span.to < next.span.from;
   const text = spanText(next.span);
+  const both = spanning(divisor.value.span, next.span);
   if (!isFraction)
     fail(
       next.span,
       `it is not clear whether "${text}" is part of the divisor`,
       'Write a/(b*c) if it is, or a/b*c if it is not.',
+      replacing(both, `(${spanText(both)})`, 'if it is'),
+      replacing(both, `${spanText(divisor.value.span)}*${text}`, 'if it is not'),
     );
 }
 
@@ -157,6 +160,8 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
           span,
           'it is not clear which product of two vectors this is',
           'Write <u, v> for the inner product, or u ⊙ v for the entrywise product.',
+          replacing(span, `<${spanText(left.span)}, ${spanText(value.span)}>`, 'for the inner product'),
+          replacing(span, `${spanText(left.span)} ⊙ ${spanText(value.span)}`, 'for the entrywise product'),
         );
       return multiply(left, value);
     case '*':
@@ -297,7 +302,7 @@ function withSuperscript({ base, exponent, span }: NodeOf<'power'>, scope: Scope
     return undefined;
   }
   const index = scope.check(exponent);
-  if (!of && isIteration(index)) rejectSuperscript(base.name, time.counter, span);
+  if (!of && isIteration(index)) rejectSuperscript(base, exponent, span);
   if (!of) return undefined;
   // The numeral of x^{(2)} is an iteration. So is the superscript of x^{2k}, if the method writes iterations there.
   const isWritten =
@@ -322,14 +327,16 @@ function isIterationAbove(
   const isNumberOfMethod = (of.role === 'state' || of.role === 'local') && of.type.kind !== 'vector';
   if (isNumberOfMethod || hasSubscript || !isIteration(index)) return false;
   const isParenthesized = exponent.kind === 'group' && isLatex(span.source.text);
-  return isParenthesized || rejectSuperscript(base.name, scope.context.time!.counter, span);
+  return isParenthesized || rejectSuperscript(base, exponent, span);
 }
 
-const rejectSuperscript = (name: string, counter: string, span: Span): never =>
+const rejectSuperscript = (base: NodeOf<'name'>, exponent: Node, span: Span): never =>
   fail(
     span,
-    `it is not clear whether the superscript of ${name} is an iteration or an exponent`,
-    `Write ${name}_${counter} for its value in an iteration, or (${name})^${counter} for a power.`,
+    `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`,
+    'An iteration is a subscript, and the base of such a power needs parentheses.',
+    replacing(span, `${spanText(base.span)}_{${spanText(exponent.span)}}`, 'for the value in an iteration'),
+    replacing(span, `(${spanText(base.span)})^{${spanText(exponent.span)}}`, 'for a power'),
   );
 
 /** Rejects `x^2` if it may also mean the value of x in iteration 2. */

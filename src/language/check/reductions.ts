@@ -29,7 +29,7 @@ import {
   type Reduction,
   replaceNodes,
 } from '../syntax/ast.js';
-import { fail, spanText } from '../syntax/source.js';
+import { fail, replacing, spanText } from '../syntax/source.js';
 import { checkMinimization } from './minimization.js';
 import { describeType, expectScalar } from './operators.js';
 import { dependsOnIteration } from './references.js';
@@ -129,7 +129,8 @@ function expectCounterRange({ operator, binder }: NodeOf<'reduce'>, upper: Expr 
     fail(
       binder.upper!.value.span,
       'an infinite range is not supported',
-      `Write ${operator}_{${name}=${time.first}}^{${time.horizon ?? 'T'}}, which is tested for every horizon.`,
+      'A range that ends at the horizon is tested for every horizon.',
+      replacing(binder.upper!.value.span, ` ${time.horizon ?? 'T'}`, 'which is tested for every horizon'),
     );
   if (
     time &&
@@ -143,7 +144,7 @@ function expectCounterRange({ operator, binder }: NodeOf<'reduce'>, upper: Expr 
     fail(
       binder.variable.span,
       upper ? `${name} counts the iterations, and cannot be the index here` : `the last value of ${name} is not given`,
-      `Write ${operator}_{${name}=${time.first}}^{${time.horizon ?? 'T'}${time.first === 0 ? '-1' : ''}} for the whole run, or ${operator}_{j<${name}} for the iterations so far.`,
+      `In a claim or under \`where\`, the counter can run up to the horizon, as in ${operator}_{${name}=${time.first}}^{${time.horizon ?? 'T'}${time.first === 0 ? '-1' : ''}}. The iterations so far need another index, as in ${operator}_{j<${name}}.`,
     );
 }
 
@@ -219,6 +220,9 @@ function expectLinearInPartials(body: Expr, index: Variable): void {
       nonlinear.span,
       'it is not clear whether this partial derivative is a number or a multiple of a unit vector',
       `For the number, write |∇_${index.name} f(x)| or ∇f(x)[${index.name}].`,
+      ...nonlinear.args
+        .filter(isPartial)
+        .map(({ span }) => replacing(span, `|${spanText(span)}|`, 'for its absolute value')),
     );
 }
 

@@ -1,7 +1,7 @@
 /** Resolves a name, and assigns each of its subscripts to an iteration, a component or a coordinate. */
 
 import { GREEK } from '../../common/greek.js';
-import { ownValue, suggestName } from '../../common/suggestions.js';
+import { correctionsOfName, ownValue } from '../../common/suggestions.js';
 import { COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
 import { isOfRun } from '../ir/time.js';
@@ -19,7 +19,7 @@ import {
   splitOffset,
 } from '../ir/traverse.js';
 import { allNodes, bareName, type Mark, type NameNode, type Node, type NodeOf, nameNode } from '../syntax/ast.js';
-import { fail, type Span, spanText } from '../syntax/source.js';
+import { adding, fail, replacing, type Span, spanText } from '../syntax/source.js';
 import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.js';
 import type { Binding, Scope, Time } from './scope.js';
 
@@ -153,13 +153,20 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
     );
   const [{ name }] = spellings(node);
   const declaredNames = scope.valueNames().filter((one) => !one.endsWith('*'));
+  const isExplained = of || Object.hasOwn(scope.context.suggestions ?? {}, name);
   const hint =
     ownValue(scope.context.suggestions ?? {}, name) ??
-    (of ? `Write ${name}(x) for its value.` : suggestName(name, declaredNames).trim());
+    (of ? 'The value of a function needs an argument.' : 'Define it under `where`, or state its range there.');
+  const nameSpan = { ...node.span, to: node.span.from + name.length };
+  const corrections = spanText(nameSpan) === name ? correctionsOfName(name, declaredNames) : [];
   return fail(
     node.span,
     `the symbol "${name}" is not defined`,
-    hint || `Define it under \`where\`, or state its range there, as in ${name} > 0.`,
+    hint,
+    ...(of
+      ? [replacing(node.span, `${text}(x)`, 'for its value')]
+      : corrections.map((other) => replacing(nameSpan, other))),
+    isExplained || corrections.length > 0 ? undefined : adding('where', `${text} > 0`, 'if it is any positive number'),
   );
 }
 
@@ -326,7 +333,7 @@ function timedReference(
   const explicitTime = given ?? subscripts[position];
   const indices = subscripts.filter((_, i) => i !== position);
   const of = (indices.length > 0 && family) || single;
-  if (!of) return fail(span, `${family!.name} has one value for each component`, `Write ${family!.name}_i.`);
+  if (!of) return fail(span, `${family!.name} has one value for each component`, replacing(span, `${family!.name}_i`));
   const coordinates = indices.slice(of.axes.length - 1);
   if (coordinates.some(isIteration))
     fail(

@@ -4,7 +4,7 @@ import { COUNTER, HORIZON } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
 import { constantIndex, isVariable, offsetFrom, references, timeOf } from '../ir/traverse.js';
 import type { RuleNode, StatementNode } from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
+import { fail, replacing } from '../syntax/source.js';
 import { expectScalar } from './operators.js';
 import type { Scope } from './scope.js';
 
@@ -50,7 +50,7 @@ export function checkSequence(
     fail(
       other.span,
       `a sequence can only use the ${isForward ? 'previous' : 'next'} values`,
-      `Write ${other.variable.name}${isForward ? '' : '+'}.`,
+      replacing(other.span, `${other.variable.name}${isForward ? '' : '+'}`),
     );
   return { isForward, boundary: boundary.value, rule: rule.value };
 }

@@ -16,7 +16,7 @@ import {
   UNNAMED_SAMPLE,
   ungrouped,
 } from '../syntax/ast.js';
-import { fail, type Span, spanText } from '../syntax/source.js';
+import { adding, fail, replacing, type Span, spanText } from '../syntax/source.js';
 import { flattened, offsetOf, offsetsUsed, operandNodes, scriptsOf, targetNodes } from './targets.js';
 
 export interface ShorthandSetting {
@@ -209,11 +209,18 @@ function mayHaveSample(node: Node): node is NodeOf<'call' | 'derivative'> {
     : hasOneMore || (args.length === 2 && callee.subscripts.length === 1);
 }
 
-export const rejectFixedSample = ({ name }: NameNode, counter: string, span: Span): never =>
+/** Returns the text of a name with one more subscript. */
+function withIndex({ span, subscripts }: NameNode, index: string): string {
+  const [head] = spanText(span).split('_');
+  return `${head}_{${[...subscripts.map((subscript) => spanText(subscript.span)), index].join(',')}}`;
+}
+
+export const rejectFixedSample = (sample: NameNode, counter: string, span: Span): never =>
   fail(
     span,
     'a sample that stays the same in all iterations, or belongs to an earlier one, is not supported',
-    `Give it the counter as an index, as in ${name}_${counter} or ${name}_{i,${counter}}.`,
+    'A sample that is drawn in every iteration has the counter among its indices.',
+    replacing(sample.span, withIndex(sample, counter), 'if it is drawn again in every iteration'),
   );
 
 /** Rewrites the stochastic gradients of a rule. */
@@ -408,7 +415,9 @@ export function withGradientDefined(
     fail(
       use.span,
       `it is not clear at which point the gradient ${spanText(use.span)} is taken`,
-      `Add a line such as ${name}_${counter} = ∇f(x_${counter}), or ${name}_${counter} = ∇f(x_${counter}, ξ_${counter}) if it is stochastic.`,
+      'A line of the method can define it.',
+      adding('method', `${name}_${counter} = ∇f(x_${counter})`),
+      adding('method', `${name}_${counter} = ∇f(x_${counter}, ξ_${counter})`, 'if it is stochastic'),
     );
   const newest = Math.max(...offsetsUsed(name, counter, operands));
   const isAhead = targets.some(({ scripts }) => scripts.some((one) => isCurrent(one) && offsetOf(one)!.offset > 0));

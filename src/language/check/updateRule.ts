@@ -18,7 +18,7 @@ import {
   substitute,
 } from '../ir/traverse.js';
 import { allNodes, bareName, type Node, type RuleNode, type StatementNode } from '../syntax/ast.js';
-import { fail, type Span, spanText } from '../syntax/source.js';
+import { fail, replacing, type Span, spanText } from '../syntax/source.js';
 import { checkDistribution } from './distributions.js';
 import { ifDetermined, TypeInference } from './inference.js';
 import { markIntegers } from './integers.js';
@@ -307,7 +307,11 @@ class RuleChecker {
     )
       return 'in place';
     if (hasInitialValue)
-      fail(target.node.span, `${name} has an initial value, so it is kept between iterations`, `Write ${name}+ = ...`);
+      fail(
+        target.node.span,
+        `${name} has an initial value, so it is kept between iterations`,
+        replacing(target.node.span, `${name}+`),
+      );
     return 'local';
   }
 
@@ -417,9 +421,10 @@ class RuleChecker {
       case 'range': {
         const name =
           bareName(node.target) ?? fail(node.target.span, 'an index must be a single symbol', 'Write i = 1..n.');
-        if (!node.last) return fail(node.span, 'the range of an index needs an end', `Write ${name} = 1..n.`);
+        if (!node.last)
+          return fail(node.span, 'the range of an index needs an end', replacing(node.span, `${name} = 1..n`));
         if (!isLiteral(scope.check(node.first), 1))
-          fail(node.first.span, 'the range of an index starts at 1', `Write ${name} = 1..n.`);
+          fail(node.first.span, 'the range of an index starts at 1', replacing(node.span, `${name} = 1..n`));
         return {
           kind: 'range',
           index: variable(name, 'index', { isInteger: true }),
@@ -506,7 +511,7 @@ class RuleChecker {
       fail(
         node.span,
         `the initial value of ${assigned.name} has the index ${expected}`,
-        `Write ${assigned.name}_{${expected}} = ...`,
+        replacing(node.span, `${assigned.name}_{${expected}}`),
       );
     return literal(0);
   }

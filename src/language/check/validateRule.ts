@@ -21,7 +21,7 @@ import {
   targetsOf,
   timeOf,
 } from '../ir/traverse.js';
-import { fail, spanText } from '../syntax/source.js';
+import { adding, fail, spanText } from '../syntax/source.js';
 import { GenericValues } from './positions.js';
 
 /** @throws {@link FormulaError} at the first such use. */
@@ -196,7 +196,9 @@ function rejectZeroState(steps: readonly Statement[], initial: readonly Statemen
       fail(
         target.span,
         `${variable.name} would start at 0 and stay there`,
-        `Add a line such as ${initialValue} = 1 or ${initialValue} = x0.`,
+        'A line of the method can give an initial value.',
+        adding('method', `${initialValue} = 1`),
+        adding('method', `${initialValue} = x0`),
       );
   }
 }
@@ -220,7 +222,9 @@ function rejectMissingGradient(
     fail(
       old.span,
       `"${spanText(old.span)}" has no value in the first iteration`,
-      `Add the line ${start} = ∇${objective}(${iterate.name}_${first}) or ${start} = 0.`,
+      'A line of the method can give an initial value.',
+      adding('method', `${start} = ∇${objective}(${iterate.name}_${first})`),
+      adding('method', `${start} = 0`),
     );
   }
 }
@@ -254,6 +258,7 @@ function rejectZeroDivisor(steps: readonly Statement[], { iterate, notation }: U
     fail(
       zero.span,
       `the divisor "${spanText(zero.span)}" is 0 in the first iteration`,
-      `Iterations are counted from 0. If your source counts from 1, add notation: { first: 1 } or write ${notation.counter} + 1.`,
+      'Iterations are counted from 0, unless the theorem has notation: { first: 1 }.',
+      adding('method', `${notation.counter} >= 1`, 'if your source counts from 1'),
     );
 }

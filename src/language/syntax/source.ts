@@ -1,5 +1,6 @@
 /** Source text, positions in it, and the error that points at a position. */
 
+import type { ListField, Suggestion } from '../../common/edits.js';
 import { type ErrorFacts, FormulaError } from '../../common/errors.js';
 
 /** The text of one formula. */
@@ -27,19 +28,39 @@ export const spanning = (first: Span, last: Span): Span =>
     ? { source: first.source, from: Math.min(first.from, last.from), to: Math.max(first.to, last.to) }
     : first;
 
+/** Returns the characters between two spans of one source. */
+export const between = (first: Span, last: Span): Span => ({ source: first.source, from: first.to, to: last.from });
+
 /** Returns the span of a whole source. */
 export const wholeSpan = (source: Source): Span => ({ source, from: 0, to: source.text.length });
+
+export type Help = readonly (string | Suggestion | undefined)[];
 
 /**
  * Rejects a part of a formula.
  *
  * @param problem - What is wrong, as a sentence without a full stop.
- * @param hint - What to write instead.
+ * @param help - A general sentence on what is supported, and corrections of this statement. `theorem` tries each
+ *   correction before it is shown, so a text for this statement does not belong in the sentence.
  * @throws {@link FormulaError} always.
  */
-export function fail(span: Span, problem: string, hint?: string): never {
-  throw new FormulaError(factsAt(span, problem, hint));
+export function fail(span: Span, problem: string, ...help: Help): never {
+  const advice = help.find((item) => typeof item === 'string');
+  const candidates = help.filter((item) => typeof item === 'object');
+  throw new FormulaError({ ...factsAt(span, problem, advice), candidates });
 }
+
+/** Proposes to replace a span. The empty text removes it. */
+export const replacing = ({ source, from, to }: Span, text: string, condition?: string): Suggestion => ({
+  edits: [{ kind: 'replace', source: source.text, from, to, text }],
+  condition,
+});
+
+/** Proposes to add entries to a field of the statement. */
+export const adding = (field: ListField, texts: string | readonly string[], condition?: string): Suggestion => ({
+  edits: [texts].flat().map((text) => ({ kind: 'add', field, text })),
+  condition,
+});
 
 /** The section of the reference that describes each field of a theorem. */
 const SECTIONS = new Map([

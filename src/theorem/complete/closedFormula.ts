@@ -21,7 +21,7 @@ import {
   ungrouped,
 } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { fail, type Help, spanText } from '../../language/syntax/source.js';
 import { headOf, isExpectation } from './relations.js';
 import { symbolOf } from './scalars.js';
 
@@ -78,11 +78,11 @@ export class ClosedFormula {
   private readonly indices: string[] = [];
   private readonly parts: readonly Node[];
 
-  /** @throws {@link FormulaError} with the hint, at the first symbol that no rule admits. */
+  /** @throws {@link FormulaError} with the help, at the first symbol that no rule admits. */
   constructor(
     written: NodeOf<'binary'>,
     private readonly words: Vocabulary,
-    private readonly hint: string,
+    private readonly help: Help,
   ) {
     this.parts = allNodes(written);
     this.node = this.resolved(written);
@@ -91,7 +91,7 @@ export class ClosedFormula {
   private resolved = <T>(tree: T): T => replaceNodes(tree, (node) => this.ofCall(node) ?? this.rule(node));
 
   private refuse(node: Node, problem = 'is neither an arbitrary point, nor a constant, nor the objective'): never {
-    return fail(node.span, `in this assumption, ${spanText(node.span)} ${problem}`, this.hint);
+    return fail(node.span, `in this assumption, ${spanText(node.span)} ${problem}`, ...this.help);
   }
 
   /** Gives a meaning to the first of some standard symbols that has no other one. */

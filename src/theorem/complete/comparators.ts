@@ -20,7 +20,7 @@ import {
   replaceNodes,
   type StatementNode,
 } from '../../language/syntax/ast.js';
-import { fail } from '../../language/syntax/source.js';
+import { adding, fail, replacing, spanText } from '../../language/syntax/source.js';
 import { tokenize } from '../../language/syntax/tokenStream.js';
 import type { DefinitionNodes } from '../theoremSpec.js';
 import { pointsOf } from './lemma.js';
@@ -78,7 +78,10 @@ export function comparatorsOf(statement: Statement, declaredCounter?: string): C
       fail(
         node.span,
         AMBIGUOUS,
-        `Write ${name}_${counter} for the iterate, or ${name}* for the minimizer. For any point, add the hypothesis ${name} ∈ ℝ^d or ${name} ∈ X.`,
+        'An iterate has the counter as its index, the minimizer has a star, and any other point needs its set.',
+        replacing(node.span, `${spanText(node.span)}_${counter}`, 'for the iterate'),
+        replacing(node.span, `${spanText(node.span)}^*`, 'for the minimizer'),
+        adding('where', `${name} ∈ X`, 'for any feasible point'),
       );
     if (!isComparator) continue;
     expectSupported(node, nodes, hasOwnProblem);
@@ -99,7 +102,8 @@ export function comparatorsOf(statement: Statement, declaredCounter?: string): C
     fail(
       unclear[0].span,
       AMBIGUOUS,
-      `Write ${bareName(unclear[0])}_${counter} for the iterate. For any point, use another letter, and write it in the claim.`,
+      'For any point, use another letter, and write it in the claim.',
+      replacing(unclear[0].span, `${spanText(unclear[0].span)}_${counter}`, 'for the iterate'),
     );
   return names;
 }

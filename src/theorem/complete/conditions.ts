@@ -17,7 +17,7 @@ import {
   type SetNode,
   ungrouped,
 } from '../../language/syntax/ast.js';
-import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import { adding, fail, replacing, type Span, spanText } from '../../language/syntax/source.js';
 import type { FreeSymbol, WrittenCondition } from '../theoremSpec.js';
 import type { Equations, RelationSetting } from './equations.js';
 import { Quantifiers } from './quantifiers.js';
@@ -236,10 +236,16 @@ export class Conditions {
       fail(
         span,
         'it is not clear whether d is the dimension or a parameter',
-        'Add x ∈ ℝ^d for the dimension, or rename the parameter.',
+        'A parameter needs another name.',
+        adding('where', 'x ∈ ℝ^d', 'if it is the dimension'),
       );
     if (relation.kind === 'equation' && name?.length === 2 && [...name].every((factor) => this.symbols.has(factor)))
-      fail(left.span, 'it is not clear whether this is a product or a new symbol', 'Write a * between two factors.');
+      fail(
+        left.span,
+        'it is not clear whether this is a product or a new symbol',
+        'A product needs a *.',
+        replacing(left.span, [...name].join('*'), 'for the product'),
+      );
     if (relation.kind !== 'member' || relation.set.kind !== 'named' || !this.setting.notation) return;
     const { set } = relation;
     if (set.isDomain || (NUMBER_SETS.includes(set.name) && set.sizes.length === 0)) return;

@@ -19,7 +19,7 @@ import {
   type StatementNode,
   ungrouped,
 } from '../../language/syntax/ast.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { fail, replacing, spanText } from '../../language/syntax/source.js';
 import {
   type Equation,
   headOf,
@@ -299,7 +299,9 @@ export class Equations {
       fail(
         span,
         `it is not clear whether ${head.name} changes between iterations`,
-        `Write ${head.name} = ... for a constant, and ${head.name}_${notation.counter} = ... for a sequence.`,
+        'A constant has no index, and a sequence has the counter as its index.',
+        replacing(left.span, head.name, 'for a constant'),
+        replacing(left.span, `${head.name}_${notation.counter}`, 'for a sequence'),
       );
   }
 

@@ -12,7 +12,7 @@ import type { Expr, ExprOf, Notation, UpdateRule } from '../../language/ir/nodes
 import { allStatements, expressionsOf, isQuery, subexpressions } from '../../language/ir/traverse.js';
 import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { fail, type Span, spanText } from '../../language/syntax/source.js';
+import { adding, fail, type Span, spanText } from '../../language/syntax/source.js';
 import { OF_OPERATORS } from '../../library/interpolation.js';
 import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.js';
 import type { DefaultId } from '../defaults.js';
@@ -118,7 +118,7 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     fail(
       usage.boundsSet,
       'a bound on the iterates is supported only as the size of a feasible set',
-      'Project the step, or bound the initial distance alone, as in |x_0 - x*| <= R.',
+      'Without a projection, a hypothesis can bound the initial distance, as in |x_0 - x*| <= R.',
     );
   const all = withOperatorNamed(given, calls, usage);
   let facts = consequencesOf(all);
@@ -140,7 +140,8 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
       fail(
         usage.span,
         'the method uses stochastic gradients, but nothing is assumed about them',
-        'Assume unbiased and bounded-variance(sigma^2), for example.',
+        'Assumptions on the noise include unbiased and bounded-variance(sigma^2).',
+        adding('assumes', ['unbiased', 'bounded-variance(sigma^2)'], 'for example'),
       );
     add('finite-sum', 'sampling');
     add('uniform-sampling', 'sampling');
@@ -152,7 +153,8 @@ function impliedBy(given: readonly Property[], usage: Usage): Property[] {
     fail(
       usage.boundsVariance,
       'the variance of a biased gradient is not supported',
-      'Assume unbiased, or bound E[|g(x) - ∇f(x)|^2] instead.',
+      'An assumption can bound the mean squared error E[|g(x) - ∇f(x)|^2].',
+      adding('assumes', 'unbiased', 'if the gradient has no bias'),
     );
   if (nodes.some((node) => node.kind === 'call' && node.callee.name === 'dist' && node.args.length === 2))
     add('nearest-minimizer', 'solution');
@@ -208,7 +210,12 @@ function solutionOf(
   // invariant under translation.
   const isStated = properties.some(({ name }) => name === kind);
   if (!isStated && (another || !isTranslationInvariant(rule!) || (solutionKind(properties) ?? kind) !== kind))
-    fail(span, 'it is not clear whether x* is a zero or a fixed point', 'Assume zero or fixed-point.');
+    fail(
+      span,
+      'it is not clear whether x* is a zero or a fixed point',
+      adding('assumes', 'zero'),
+      adding('assumes', 'fixed-point'),
+    );
   return kind;
 }
 
@@ -234,7 +241,7 @@ function expectConvexRegularizer(given: readonly (Property | string)[], { rule, 
     fail(
       span,
       `only a convex term ${name} is supported, but the assumption ${other} does not make it convex`,
-      `If ${name} is convex, assume convex@${name} as well.`,
+      adding('assumes', `convex@${name}`, `if ${name} is convex`),
     );
 }
 
@@ -357,7 +364,7 @@ function ofLosses(given: readonly Property[], { rule, span }: Usage): Property[]
     fail(
       span,
       'online learning without a feasible set is not supported',
-      'ℓ and f_t denote the loss of a round, and need a projected step. A fixed objective has another name, such as f.',
+      'ℓ and f_t denote the loss of a round. A fixed objective has another name, such as f.',
     );
   const convex = all.find(({ name }) => name === 'online-losses');
   const isImplied = all.some(({ name }) => name === 'strongly-convex-losses');

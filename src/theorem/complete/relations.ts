@@ -115,7 +115,7 @@ function rejectSharedChain(before: StatementNode | undefined, statement: Stateme
     fail(
       spanning(a.span, b.span),
       'it is not clear whether both limits apply to both symbols',
-      'Write a, b ∈ (0, 1) if they do, and otherwise give the conditions one by one.',
+      'Give each symbol its own limits, or an interval as in a, b ∈ (0, 1).',
     );
 }
 

@@ -11,7 +11,7 @@ import { allStatements, expressionsOf, references, rewrite } from '../../languag
 import { latexOf } from '../../language/print/latex.js';
 import { nameLatex } from '../../language/print/latexLayout.js';
 import type { RuleNode } from '../../language/syntax/ast.js';
-import { fail } from '../../language/syntax/source.js';
+import { adding, fail } from '../../language/syntax/source.js';
 import { parseRule } from '../../language/syntax/statements.js';
 import {
   type BoundMethod,
@@ -131,7 +131,8 @@ export function checkParameter(
     fail(
       undeclared.span,
       `the symbol "${name}" is not defined`,
-      `State its range or value under \`where\`, as in '${name} > 0' or '${name} = 1/2'.`,
+      'State its range or its value under `where`.',
+      adding('where', `${name} > 0`, 'if it is any positive number'),
     );
   // The default formula of a parameter of a library method counts the iterations by k from 0.
   if (overrides[name] === undefined && userName(name) !== 'k') scope.declare('k', { value: NOW });

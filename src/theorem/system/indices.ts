@@ -8,7 +8,7 @@ import { labelledName, splitIndexSuffix } from '../../language/check/references.
 import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { allNodes, bareName, type NameNode, type Node, structureOf, ungrouped } from '../../language/syntax/ast.js';
 import { isFreeIn } from '../../language/syntax/extent.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { fail, replacing, spanText } from '../../language/syntax/source.js';
 import { baseOf } from '../complete/distinctSymbols.js';
 import { isEquation, type Relation, sidesOf } from '../complete/relations.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
@@ -55,7 +55,8 @@ export function lowerSuperscripts(text: SystemText): string[] {
       fail(
         span,
         `it is not clear whether the superscript of ${base.name} is an index or an exponent`,
-        `Write an index as a subscript, and a power as (${spanText(base.span)})^${spanText(exponent.span)}.`,
+        'An index is a subscript, and the base of such a power needs parentheses.',
+        replacing(span, `(${spanText(base.span)})^{${spanText(exponent.span)}}`, 'for a power'),
       );
     return isIndex ? { ...base, subscripts: [...base.subscripts, ungrouped(exponent)], span } : undefined;
   };

@@ -7,7 +7,7 @@ import { reference, variable } from '../../language/ir/build.js';
 import type { Notation } from '../../language/ir/nodes.js';
 import { allNodes, bareName, type Node, nameNode } from '../../language/syntax/ast.js';
 import { isFreeIn } from '../../language/syntax/extent.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { adding, fail, spanText } from '../../language/syntax/source.js';
 import type { Property } from '../complete/assumptions.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
 import { type ObjectiveStructure, objectiveStructure } from '../complete/functions.js';
@@ -358,12 +358,7 @@ function readFunctions(
     return 'callee' in node && objectives.includes(node.callee.name) ? node.callee.subscripts : [];
   });
   const round = components.find((index) => offsetOf(index)?.symbol === counter);
-  if (round)
-    fail(
-      round.span,
-      'a function for each iteration is not supported in a method with several indices',
-      'Draw a component, as in i_k ~ 1..n.',
-    );
+  if (round) fail(round.span, 'a function for each iteration is not supported in a method with several indices');
   const ofNodes = hasNetwork ? nodeCounts(text) : [];
   const stated = countOf([...assumptions, ...properties]) ?? (hasPopulation ? population : undefined);
   const [inferred, another] = new Set([...limitsOfIndices(text, components), ...ofNodes]);
@@ -371,7 +366,8 @@ function readFunctions(
     fail(
       text.entries[0].span,
       `it is not clear whether there are ${inferred} or ${another} components`,
-      'Assume finite-sum(n).',
+      'The assumption finite-sum gives their number.',
+      ...[inferred, another].map((count) => adding('assumes', `finite-sum(${count})`)),
     );
   const count = stated ?? inferred ?? (counter === 'n' || text.uses('n') ? unusedName(['m', 'N'], text.nodes) : 'n');
   const hasValue = (name: string): boolean =>

@@ -48,7 +48,8 @@ export interface QueryStatement {
   readonly file: string;
 }
 
-export interface FormError extends Pick<ErrorFacts, 'source' | 'span' | 'advice' | 'reference'> {
+export interface FormError
+  extends Pick<ErrorFacts, 'source' | 'span' | 'advice' | 'suggestions' | 'example' | 'reference'> {
   /** It is missing if the error is about the whole theorem. */
   readonly field?: Field;
   readonly problem: string;

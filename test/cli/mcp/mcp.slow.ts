@@ -9,7 +9,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sandboxFlags } from '../../../src/cli/mcp/callInSandbox.js';
-import { EXAMPLE, TOOLS } from '../../../src/cli/mcp/tools.js';
+import { TOOLS } from '../../../src/cli/mcp/tools.js';
 import { emptyFolder, MAIN, writeText } from '../boundlab.js';
 
 /** Long enough for a busy machine. */
@@ -30,6 +30,13 @@ async function call(client: Client, name: string, given: object, options = {}): 
 const textOf = ({ content: [first] }: CallToolResult): string => (first.type === 'text' ? first.text : '');
 
 /** Returns the example theorem of the tool description with another claim. */
+const EXAMPLE = {
+  assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: 'x+ = x - eta*∇f(x)',
+  parameters: { eta: '(0, 1/L]' },
+  claim: 'gap <= D^2 / (2*eta*k) when k >= 1',
+  mutants: { 'L*D^2 / (k + 1)^2': 'an accelerated rate' },
+};
 const claiming = (claim: string): object => ({ ...EXAMPLE, claim, mutants: undefined });
 
 /** A PEP whose semidefinite program has 40,000 constraints. */

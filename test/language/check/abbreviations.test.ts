@@ -87,9 +87,9 @@ describe('a claim as a paper writes it', () => {
     ['f(x) <= x', '"x" is a vector of size d, but a number is needed here'],
     ['∇f(x)*(x - x*) >= 0', 'an inner product is <u, v>'],
     ['x - x* <= D', 'Its norm is |x - x*|'],
-    ['gap <= L*D^2/(4kL + 2)', 'Write k*L'],
+    ['gap <= L*D^2/(4kL + 2)', 'Try: replace "kL" with "k*L"'],
     ['gap <= L D^2/2 k', 'whether "k" is part of the divisor'],
-    ['gap < D', 'Write <= instead'],
+    ['gap < D', 'Try: replace "<" with "<="'],
   ])('%s is rejected with a hint', (written, complaint) => {
     expect(() => claimOf(written)).toThrow(complaint);
   });

@@ -187,7 +187,7 @@ describe('a function of data', () => {
     ['|∇F(A, X)|_F', /∇_U F/],
     ['|∇L(0)|', /the shapes do not match/],
     ['L(w, w)', /L takes 1 argument/],
-    ['L', /Write L\(x\) for its value/],
+    ['L', /The value of a function needs an argument/],
     ['L(0)', /the shapes do not match/],
     ['∇^3 q(2)', /the Hessian ∇²/],
     ['∇²_{a,b} p(2, 1)', /takes one subscript/],

@@ -198,7 +198,7 @@ describe('an update rule', () => {
     ['y_i = x; y_i = sum_j W_ij*y_j; x+ = mean_i y_i', 'Assign the result to a new name'],
     ['x+ = x - clip(∇f(x))', '"clip" is not defined'],
     ['x+ = x - E[∇f(x)]', 'an update rule cannot use'],
-    ['x^{k+1} = x^k - \\mu^k \\nabla f(x^k)', '(mu)^k for a power'],
+    ['x^{k+1} = x^k - \\mu^k \\nabla f(x^k)', 'mu)^{k}", for a power'],
     ['y0 = z0; z0 = 2*x0; y+ = y; z+ = z; x+ = y', 'z is used before it is set'],
     ['x+ = x - ∇_7 f(x)/L', 'the subscript is 7'],
   ])('rejects %s', (method, message) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EXAMPLES } from '../../../src/web/app/ask/examples.js';
+import { QUESTIONS, STATEMENTS } from '../../../src/web/app/ask/examples.js';
 import { QuerySession } from '../../../src/web/session/ask.js';
 import type { AskAnswer, TheoremForm } from '../../../src/web/session/askProtocol.js';
 import { typesetLine } from '../../../src/web/session/typesetReading.js';
@@ -11,7 +11,7 @@ const descent = (claim: string): TheoremForm => ({ assumes: 'convex', method: 'x
 const withoutTags = (html = ''): string => html.replaceAll(/<[^>]*>/g, '');
 
 describe('the reading of a form', () => {
-  it.each(Object.entries(EXAMPLES))('typesets the claim of the example "%s"', (_, form) => {
+  it.each(Object.entries({ ...QUESTIONS, ...STATEMENTS }))('typesets the claim of the example "%s"', (_, form) => {
     expect(read(form).statement!.reading.at(-1)!.html).toMatch(/^<math/);
   });
 
@@ -46,7 +46,7 @@ describe('the answer to a query', () => {
     const { found } = answer(descent('f(x) - f* <= ?'));
     expect(found).toMatchObject({ summary: 'bound', claim: 'f(x) - f* <= L*D^2/(4*k + 2)' });
     expect(found!.latex).toContain('\\le \\frac{L D^{2}}{4 k + 2}');
-    expect(answer(EXAMPLES['With momentum?']).found!.claim).toBe('f(x) - f* <= 2*L*D^2/(k^2 + 5*k + 6)');
+    expect(answer(QUESTIONS['With momentum?']).found!.claim).toBe('f(x) - f* <= 2*L*D^2/(k^2 + 5*k + 6)');
   });
 
   it('distinguishes a loose bound from a false one, and gives the tight bound for both', () => {

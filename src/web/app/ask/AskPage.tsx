@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { FIELDS, type TheoremForm } from '../../session/askProtocol.js';
 import { useReading } from '../engine.js';
 import { type Query, remember } from '../route.js';
-import { DESCENT, EXAMPLES } from './examples.js';
+import { DESCENT, QUESTIONS, STATEMENTS } from './examples.js';
 import { ErrorMessage, Form } from './Form.js';
 import { Run } from './Run.js';
 
@@ -25,19 +25,21 @@ export function AskPage({ query }: { readonly query: Query }) {
           Write what you know, and <em>?</em> where you don’t
         </h1>
       </div>
-      <fieldset class="tries">
-        <legend class="sr">Examples</legend>
-        {Object.entries(EXAMPLES).map(([name, example]) => (
-          <button
-            key={name}
-            type="button"
-            aria-pressed={FIELDS.every((field) => form[field] === example[field])}
-            onClick={() => update(example)}
-          >
-            {name}
-          </button>
-        ))}
-      </fieldset>
+      {Object.entries({ Questions: QUESTIONS, Examples: STATEMENTS }).map(([legend, forms]) => (
+        <fieldset key={legend} class="tries">
+          <legend class="sr">{legend}</legend>
+          {Object.entries(forms).map(([name, example]) => (
+            <button
+              key={name}
+              type="button"
+              aria-pressed={FIELDS.every((field) => form[field] === example[field])}
+              onClick={() => update(example)}
+            >
+              {name}
+            </button>
+          ))}
+        </fieldset>
+      ))}
       <div class="sheet">
         <Form form={form} error={error} update={update} />
         <div class="read" aria-live="polite">

@@ -1,5 +1,6 @@
 /** The examples of the Ask page. */
 
+import { EXAMPLES } from '../../../api/examples.js';
 import type { TheoremForm } from '../../session/askProtocol.js';
 
 export const DESCENT: TheoremForm = {
@@ -9,7 +10,8 @@ export const DESCENT: TheoremForm = {
   claim: 'f(x) - f* <= ?',
 };
 
-export const EXAMPLES: Readonly<Record<string, TheoremForm>> = {
+/** The questions that the page can answer about one method. */
+export const QUESTIONS: Readonly<Record<string, TheoremForm>> = {
   'How fast?': DESCENT,
   'With momentum?': { ...DESCENT, method: 'y = x + (k - 1)/(k + 2)*(x - x-)\nx+ = y - ∇f(y)/L' },
   'Which step is best?': {
@@ -20,12 +22,12 @@ export const EXAMPLES: Readonly<Record<string, TheoremForm>> = {
   },
   'Is this true?': { ...DESCENT, claim: 'f(x) - f* <= L*D^2/(k + 1)^2' },
   'Up to a constant': { ...DESCENT, claim: 'f(x) - f* = O(L*D^2/k)' },
-  'SGD in LaTeX': {
-    assumes: ['\\mu-strongly convex', 'L-smooth', 'unbiased', 'E\\|g_t - \\nabla f(x_t)\\|^2 \\le \\sigma^2'].join(
-      '\n',
-    ),
-    method: 'x_{t+1} = x_t - \\eta g_t',
-    where: '\\eta \\le 1/L',
-    claim: 'E\\|x_t - x^*\\|^2 \\le (1 - \\eta\\mu)^t \\|x_0 - x^*\\|^2 + \\frac{\\eta\\sigma^2}{\\mu}',
-  },
 };
+
+/** One complete statement of each kind, as `boundlab new theorem` offers them. */
+export const STATEMENTS: Readonly<Record<string, TheoremForm>> = Object.fromEntries(
+  EXAMPLES.map(({ name, assumes, method, where, claim }) => [
+    name,
+    { assumes: assumes.join('\n'), method: method.join('\n'), where: where.join('\n'), claim },
+  ]),
+);

@@ -1,0 +1,81 @@
+/** One complete statement of each kind. Errors, `boundlab new`, the page, the MCP server and the guide all show these. */
+
+import type { StatementExample } from '../common/edits.js';
+
+const STATEMENTS = {
+  deterministic: {
+    title: 'Gradient descent on a smooth convex function',
+    assumes: ['convex', 'L-smooth'],
+    method: ['x_{k+1} = x_k - eta*∇f(x_k)'],
+    where: ['0 < eta <= 1/L'],
+    claim: 'f(x_k) - f* <= |x_0 - x*|^2/(2*eta*k) when k >= 1',
+  },
+  stochastic: {
+    title: 'SGD on a smooth, strongly convex function',
+    assumes: ['mu-strongly convex', 'L-smooth', 'unbiased', 'bounded-variance(sigma^2)'],
+    method: ['x_{k+1} = x_k - eta*∇f(x_k; ξ_k)'],
+    where: ['0 < eta <= 1/L'],
+    claim: 'E[|x_k - x*|^2] <= (1 - eta*mu)^k*|x_0 - x*|^2 + eta*sigma^2/mu',
+  },
+  proximal: {
+    title: 'The proximal gradient method',
+    assumes: ['convex', 'L-smooth'],
+    method: ['x_{k+1} = prox(eta*h, x_k - eta*∇f(x_k))'],
+    where: ['F = f + h', '0 < eta <= 1/L'],
+    claim: 'F(x_k) - F(x*) <= |x_0 - x*|^2/(2*eta*k) when k >= 1',
+  },
+  adaptive: {
+    title: 'AdaGrad-Norm on a bounded set',
+    assumes: ['convex', 'G-Lipschitz', '|x - y| <= R'],
+    method: ['v_0 = eps', 'v_{k+1} = v_k + |∇f(x_k)|^2', 'x_{k+1} = proj(x_k - R*∇f(x_k)/sqrt(v_{k+1}))'],
+    where: ['eps > 0'],
+    claim: 'sum_{k=0}^{T-1} (f(x_k) - f*) <= 3/2*R*sqrt(eps + T*G^2)',
+  },
+  federated: {
+    title: 'Local gradient descent with H steps in each round',
+    assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'],
+    method: [
+      'y_{i,r,0} = x_r',
+      'y_{i,r,j+1} = y_{i,r,j} - eta*∇f_i(y_{i,r,j})',
+      'x_{r+1} = 1/n*sum_{i=1}^{n} y_{i,r,H}',
+    ],
+    where: ['0 < eta <= 1/L', 'H ∈ ℕ', 'Z = 1/n*sum_{i=1}^{n} |∇f_i(x*)|'],
+    claim: '|x_r - x*| <= (1 - eta*mu)^(r*H)*|x_0 - x*| + Z/mu',
+  },
+  decentralized: {
+    title: 'The consensus error of decentralized gradient descent',
+    assumes: ['finite-sum(n)', 'lipschitz(G)@each', 'doubly-stochastic'],
+    method: ['x_{i,k+1} = sum_{j=1}^{n} W_{i,j}*x_{j,k} - eta*∇f_i(x_{i,k}), i = 1..n'],
+    where: ['eta > 0', 'rho = max(|lambda_2(W)|, |lambda_n(W)|)', 'rho < 1', 'u_k = 1/n*sum_{i=1}^{n} x_{i,k}'],
+    claim: '1/n*sum_{i=1}^{n} |x_{i,k} - u_k|^2 <= (eta*G/(1 - rho))^2',
+  },
+  delayed: {
+    title: 'The subgradient method with delays of at most tau',
+    assumes: ['convex', 'G-Lipschitz'],
+    method: ['s_k ∈ {max(k - tau, 0), ..., k}', 'x_{k+1} = x_k - eta*∇f(x_{s_k})'],
+    where: ['eta > 0', 'tau ∈ ℕ'],
+    claim: '1/T*sum_{k=0}^{T-1} (f(x_k) - f*) <= |x_0 - x*|^2/(2*eta*T) + eta*G^2*(1/2 + 2*tau)',
+  },
+  stability: {
+    title: 'SGD on two training sets that differ in one example',
+    assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+    method: ['i_t ~ 1..n', 'w_{t+1} = w_t - eta*∇f(w_t; z_{i_t})', 'v_0 = w_0', 'v_{t+1} = v_t - eta*∇f(v_t; y_{i_t})'],
+    where: ['n ∈ ℕ', 'z_1, ..., z_n ∈ Z', 'y_1 ∈ Z', 'y_i = z_i, i = 2..n', '0 < eta <= 2/L'],
+    claim: 'E[|w_T - v_T|] <= 2*eta*G*T/n',
+  },
+  sequence: {
+    title: 'A lemma on a sequence of nonnegative numbers',
+    assumes: [],
+    method: [],
+    where: ['n ∈ ℕ', 'a ∈ ℝ_+^n', 'eps > 0', 'S_t = eps + sum_{j=1}^{t} a_j'],
+    claim: 'sum_{t=1}^{n} a_t/sqrt(S_t) <= 2*sqrt(S_n)',
+  },
+} satisfies Record<string, Omit<StatementExample, 'name'>>;
+
+export type ExampleName = keyof typeof STATEMENTS;
+
+/** Returns the example of one kind. */
+export const exampleNamed = (name: ExampleName): StatementExample => ({ name, ...STATEMENTS[name] });
+
+/** The examples, from the simplest method to the lemma. */
+export const EXAMPLES: readonly StatementExample[] = (Object.keys(STATEMENTS) as ExampleName[]).map(exampleNamed);
