@@ -61,14 +61,14 @@ const STATEMENTS = {
     assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
     method: ['i_t ~ 1..n', 'w_{t+1} = w_t - eta*∇f(w_t; z_{i_t})', 'v_0 = w_0', 'v_{t+1} = v_t - eta*∇f(v_t; y_{i_t})'],
     where: ['n ∈ ℕ', 'z_1, ..., z_n ∈ Z', 'y_1 ∈ Z', 'y_i = z_i, i = 2..n', '0 < eta <= 2/L'],
-    claim: 'E[|w_T - v_T|] <= 2*eta*G*T/n',
+    claim: '|w_T - v_T| <= 2*eta*G*sum_{t=0}^{T-1} (1 if i_t = 1 else 0)',
   },
   sequence: {
-    title: 'A lemma on a sequence of nonnegative numbers',
+    title: 'A lemma on a recursive inequality',
     assumes: [],
     method: [],
-    where: ['n ∈ ℕ', 'a ∈ ℝ_+^n', 'eps > 0', 'S_t = eps + sum_{j=1}^{t} a_j'],
-    claim: 'sum_{t=1}^{n} a_t/sqrt(S_t) <= 2*sqrt(S_n)',
+    where: ['a_{k+1} <= q*a_k + b', 'a_k >= 0', '0 < q < 1', 'b > 0'],
+    claim: 'a_k <= q^k*a_0 + b/(1 - q)',
   },
 } satisfies Record<string, Omit<StatementExample, 'name'>>;
 

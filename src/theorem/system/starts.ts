@@ -11,7 +11,7 @@ import {
   structureOf,
   ungrouped,
 } from '../../language/syntax/ast.js';
-import { fail } from '../../language/syntax/source.js';
+import { adding, fail } from '../../language/syntax/source.js';
 import { headOf, sidesOf } from '../complete/relations.js';
 import { subjectsOf } from './indices.js';
 import { coordinateSymbols } from './ranges.js';
@@ -238,11 +238,14 @@ export function addStarts(text: SystemText, counter: string, first: number, pref
 
 function rejectMissingStart({ name, rule }: Sequence, index: number): never {
   const isAlone = targetOf(rule)!.subscripts.length === 1;
-  const ofNumber = isAlone ? ` A number can have limits instead, such as ${name}_{${index}} > 0.` : '';
+  const start = `${name}_{${index}}`;
   return fail(
     rule.left.span,
     `${name} needs an initial value`,
-    `Add a line for ${name} in iteration ${index}, such as ${name}_{${index}} = 0, or give its set, such as ℝ^d.${ofNumber}`,
+    `The method needs its value in iteration ${index}, or its set, such as ℝ^d.`,
+    adding('method', `${start} = 0`),
+    adding('where', `${start} ∈ ℝ^d`, 'if it is any vector'),
+    isAlone ? adding('where', `${start} > 0`, 'if it is any positive number') : undefined,
   );
 }
 

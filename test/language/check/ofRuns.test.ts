@@ -91,7 +91,9 @@ describe('a sequence', () => {
 
   it('cannot be recursive in both directions', () => {
     expect(() => saying('S <= 1', { S: 'S0 = 0, S = S + 1' })).toThrow(/this is not a sequence/);
-    expect(() => saying('S <= 1', { S: 'S_T = 0, S = S + 1' })).toThrow(/can only use the next values.*replace "S" with "S\+"/);
+    expect(() => saying('S <= 1', { S: 'S_T = 0, S = S + 1' })).toThrow(
+      /can only use the next values.*replace "S" with "S\+"/,
+    );
   });
 });
 
