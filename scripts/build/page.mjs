@@ -33,5 +33,3 @@ recordPackages('page', metafile);
 copyFileSync(join(root, 'src', 'web', 'preview.png'), join(root, 'dist', 'report', 'preview.png'));
 /** The survey's report needs only the font of the formulas. */
 copyFileSync(join(root, 'src', 'web', 'fonts', 'pagella-math.woff2'), join(root, 'dist', 'report', 'math.woff2'));
-/** The informal explanation of each theorem. */
-copyFileSync(join(root, 'theorems', '_data', 'reasons.md'), join(root, 'dist', 'report', 'reasons.md'));

@@ -10,10 +10,9 @@ import { surveyHtml } from '../format/surveyHtml.js';
 import { PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
 import { overviewPanels, panelSvg, THEME_STYLE } from '../plots/overview.js';
-import { reasonsIn } from '../web/data/reasons.js';
 import { anchorOf, sectionHtml, warningHtml } from '../web/data/surveySection.js';
 import { HEAD } from '../web/html.js';
-import { readAsset, readTextAsset } from './pageAssets.js';
+import { readAsset } from './pageAssets.js';
 
 const STYLE = `
 :root { --line: var(--grid); }
@@ -84,11 +83,10 @@ function overviewHtml(experiments: readonly ExperimentEntry[]): string {
 
 /** Returns the page for a table and the finished results. */
 export function surveyPage(table: SurveyTable, results: readonly SurveyLine[]): string {
-  const handbook = { library, reasons: reasonsIn(readTextAsset('reasons.md')) };
   const experiments = results.filter((line) => 'experiment' in line);
   const sections = [...table.methods, ...table.topics.flatMap(({ rows }) => rows)].map((row) => {
     const inRow = experiments.filter((entry) => rowOf(entry) === row.key);
-    return sectionHtml(row, inRow, handbook);
+    return sectionHtml(row, inRow, library);
   });
   const index = surveyHtml(
     table,

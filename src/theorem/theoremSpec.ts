@@ -166,6 +166,13 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
   readonly summary?: string;
   /** Notes for readers who want more. */
   readonly notes?: string;
+  /** A sentence that opens the statement on the page, if no assumptions and method can. It may contain LaTeX. */
+  readonly setting?: string;
+  /**
+   * Why the first claim holds, in at most four sentences. It may contain LaTeX. The page prints it if the claim has neither
+   * a `proofSketch` nor a short proof.
+   */
+  readonly proofIdea?: string;
   readonly source?: Source | readonly Source[];
   /** Marks a theorem of the handbook's core. The others form its supplement. */
   readonly tier?: 'core';
@@ -315,6 +322,8 @@ export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> =
       : recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"))(value),
   symbols: recordOf(text, 'a description'),
   notes: text,
+  setting: text,
+  proofIdea: text,
   measures: listOf(record, 'a list of measures'),
   claims: record,
   falseClaims: recordOf(either(text, record, ''), 'who published it'),

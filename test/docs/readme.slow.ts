@@ -50,11 +50,3 @@ it.each([...new Set(sessions.map(({ command }) => command))])('shows the output 
     expect(status).toBe(output.some((line) => /^VIOLATED|: violated$/.test(line)) ? 1 : 0);
   }
 });
-
-it('quotes the counts of the handbook', async () => {
-  const { stdout } = await boundlab(['list', '--counts']);
-  const counts = [...stdout.matchAll(/(\d+) \|$/gm)].map(([, count]) => count);
-  const handbook = read('docs/reference/handbook.md');
-  for (const page of [readme, handbook]) expect(page).toContain(`handbook of ${counts[0]} theorems`);
-  expect(handbook).toContain(`${counts[1]} also have a PEP, and ${counts.at(-1)} are fully proved`);
-});

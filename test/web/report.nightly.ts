@@ -4,14 +4,12 @@ import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { compress } from '../../src/cli/compress.js';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
-import { reasonsIn } from '../../src/web/data/reasons.js';
 import { onePage } from '../../src/web/onePage.js';
 import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
 import { library } from '../support/library.js';
 
 const ids = Object.keys(library.theorems);
-const reasons = reasonsIn(readFileSync(new URL('../../theorems/_data/reasons.md', import.meta.url), 'utf8'));
-const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), reasons, ids };
+const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), ids };
 const entries = theoremEntries(input);
 
 it('compresses the entries of all theorems to at most 1.4 MB', () => {

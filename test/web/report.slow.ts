@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/catalog/areas.js';
 import { seriesOf } from '../../src/api/seriesData.js';
@@ -11,7 +10,6 @@ import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
 import { firstClaim } from '../../src/web/data/data.js';
 import { downsample } from '../../src/web/data/downsample.js';
 import { prose } from '../../src/web/data/prose.js';
-import { reasonsIn } from '../../src/web/data/reasons.js';
 import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { library } from '../support/library.js';
@@ -26,8 +24,7 @@ const judged = [
 ];
 const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, library.theorems[id], library)]));
 const ids = Object.keys(library.theorems);
-const reasons = reasonsIn(readFileSync(new URL('../../theorems/_data/reasons.md', import.meta.url), 'utf8'));
-const input = { version: '0', seed: 1, level: 'default', library, verdicts, reasons };
+const input = { version: '0', seed: 1, level: 'default', library, verdicts };
 const whole = reportData({ ...input, ids });
 // Simulating the figures takes most of the time, so only the text of the claims is always built for every theorem.
 const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...everyNth(5, ids)])] });
@@ -86,14 +83,10 @@ describe('theoremEntries', () => {
   it('gives every theorem a statement and an argument of at most four lines', () => {
     for (const { id, claims } of texts) {
       const { sentence, why, idea } = claims[firstClaim(claims)];
-      const hint = `${id}: write it in theorems/_data/reasons.md`;
+      const hint = `${id}: give it a setting and a proofIdea`;
       expect(sentence[0]?.html ?? 'Given', hint).not.toMatch(/^Given/);
       expect([1, 2, 3, 4], hint).toContain((why?.lines ?? idea)?.length);
     }
-  });
-
-  it('has no text for a theorem that does not exist', () => {
-    expect([...reasons.keys()].filter((id) => !ids.includes(id))).toEqual([]);
   });
 
   it('names every axis in words', () => {

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'For any gradients, if $\\beta_1 \\le \\beta_2$ and $\\eta\\lambda \\le 1$, each weight of AdamW ends within ' +
     '$\\frac{1}{\\lambda}\\sqrt{1 + O(\\eta\\lambda)}$ of 0, up to a term that decays geometrically',
+  setting:
+    'Let AdamW, without epsilon and bias correction, see any gradients of one weight, with $\\beta_1 \\le \\beta_2$ ' +
+    'and $\\eta\\lambda \\le 1$.',
   notes:
     'The source bounds the average update by 1 in the limit, and concludes that a convergent run ends in the box ' +
     'of radius 1/lambda. The first claim is our finite form of that bound, without epsilon and bias correction. ' +
@@ -68,6 +71,10 @@ export default theorem({
       attainedAt: growing(),
     },
   },
+  proofIdea:
+    'The weight is a moving average of the updates $-m/(\\lambda\\sqrt{v})$. By Jensen’s inequality $m^2$ is at ' +
+    'most the average of the squared gradients with the memory $\\beta_1$. So a squared update exceeds 1 only by a ' +
+    'multiple of how much $\\log v$ has lately grown. Over the long average these growths telescope.',
 
   testRanges: {
     T: '1..40',

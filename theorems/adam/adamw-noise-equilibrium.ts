@@ -35,6 +35,10 @@ export default theorem({
       mutants: { 'eta*lambda': 'claims that the error does not depend on the momentum' },
     },
   },
+  proofIdea:
+    'With a long second-moment memory the denominator is constant, and the weight is a linear filter of the noise. ' +
+    'Momentum gives updates $j$ steps apart the correlation $\\beta_1^j$, and decay weighs old ones by powers of ' +
+    '$1 - \\eta\\lambda$. The variance is the double geometric sum.',
 
   testRanges: { eta: '[0.0001, 0.1]', lambda: '[0.01, 1]', beta1: '[0, 0.95]' },
   examples: on({ eta: 0.001, lambda: 0.1, beta1: 0.9 }),

@@ -43,6 +43,10 @@ export default theorem({
       mutants: { '1/(2*lambda)': 'half the radius of the box' },
     },
   },
+  proofIdea:
+    'A step moves a fraction $\\eta\\lambda$ of the way to the vertex of the box that minimizes the linearization: ' +
+    'it is a Frank-Wolfe step. Its linear part gains $\\eta$ times the left side. No weight moves by more than ' +
+    '$2\\eta$, so curvature costs at most $2\\eta^2 dL$. Add up over the steps.',
 
   testRanges: { T: '1..40', lambda: '[0.01*sqrt(L/Delta), 10*sqrt(L/Delta)]', eta: '[0.0001/lambda, 1/lambda]' },
 });

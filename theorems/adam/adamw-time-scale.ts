@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'The weights of AdamW are an exponential moving average of $-u_t/\\lambda$, where $u_t$ are the updates, with ' +
     'the time scale $\\frac{1}{\\eta\\lambda}$',
+  setting:
+    'Let one weight start at 0 and take the steps $x_t = (1 - \\eta\\lambda)x_{t-1} - \\eta u_t$ of AdamW, with any ' +
+    'updates $|u_t| \\le 1$.',
   notes:
     'The claims concern one weight and any updates of size at most 1. To keep the time scale at a fixed fraction ' +
     'of the run, the weight decay must be inversely proportional to the number of steps.',
@@ -38,4 +41,7 @@ export default theorem({
       mutants: { 'exp(-lambda*m)/lambda': 'a memory of 1/lambda steps' },
     },
   },
+  proofIdea:
+    'A step keeps the fraction $1 - \\eta\\lambda$ of the weight, and fills the rest with $-u_t/\\lambda$. That is ' +
+    'the recursion of an exponential moving average: unroll it.',
 });

@@ -38,6 +38,10 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= (Ginf + eps)*(start + noise + changes) when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'Follow the point to which momentum would still carry the run: it takes scaled steps of SGD. The scale depends ' +
+    'on the newest gradient, but it only ever shrinks, so all its changes together are bounded. The rest is the ' +
+    'descent lemma, with scales between $1/(G + \\epsilon)$ and $1/\\epsilon$.',
 
   testRanges: {
     T: '1..20',

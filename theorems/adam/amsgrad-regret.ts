@@ -62,6 +62,11 @@ export default theorem({
       attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
     },
   },
+  proofIdea:
+    'Write each gradient as a difference of two successive momenta: up to terms that telescope, the regret is that ' +
+    'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
+    'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
+    'under a square root, which gives the logarithm.',
 
   testRanges: {
     T: '1..60',

@@ -27,6 +27,10 @@ export default theorem({
   },
   claim: 'meanGradSquared <= (G + eps)*Delta/(eta*(1 - eta*L/(2*eps))*k) when k >= 1',
   standing: 'conjectured',
+  proofIdea:
+    'No coordinate has a step size above $\\eta/\\epsilon$, so each step gains $1 - \\eta L/(2\\epsilon)$ of its ' +
+    'first-order decrease. As the loss never rises, no gradient exceeds $G$, and no step size is below ' +
+    '$\\eta/(G + \\epsilon)$. Add up the gains.',
 
   tightness: { 0.98: on(parabola, { s: 100, h: 1, T: 1 }) },
   mutants: {

@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'If $\\beta_1 = \\beta_2$, the size of an update is $1/\\sqrt{1 + s^2/m^2}$, where $m$ and $s^2$ are the ' +
     'moving mean and variance of the gradients',
+  setting: 'Let Adam with $\\beta_1 = \\beta_2$ and no epsilon see any gradients of one weight.',
   source: 'orvieto2025',
 
   parameters: { k: '2..inf', g: '(-inf, inf)^k', beta: '(0, 1)', beta2: 'beta' },
@@ -46,5 +47,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'With equal betas both averages weigh the past alike. The mean square is then the squared mean plus the ' +
+    'variance.',
   examples: growing,
 });

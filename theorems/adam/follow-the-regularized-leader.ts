@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'If $\\beta_2 = \\beta_1^2$, each update of Adam minimizes the discounted sum of the past linear losses plus a ' +
     'quadratic regularizer',
+  setting:
+    'Let Adam with $\\beta_1 = \\beta$ and $\\beta_2 = \\beta^2$ see any gradients of one weight, without epsilon ' +
+    'and corrections.',
   notes:
     'The regularizer has the weight of AdaGrad. The claim concerns one coordinate, without epsilon and bias ' +
     'correction.',
@@ -33,6 +36,9 @@ export default theorem({
   },
   claim: 'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i beta^(k - i)*g_i*u + penalty*u^2/2',
   standing: 'conjectured: the constant',
+  proofIdea:
+    'The discounted losses are linear in the step and the penalty is a quadratic, so the best step is minus their ' +
+    'gradient over the weight of the penalty. With $\\beta_2 = \\beta_1^2$ that quotient is $-m/\\sqrt{v}$.',
 
   examples: growing,
   mutants: {

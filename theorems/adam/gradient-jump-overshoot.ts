@@ -38,4 +38,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean of the gradients takes in a jump at the pace $1 - \\beta_1$, the mean of their squares only at ' +
+    '$1 - \\beta_2$. After a large jump the step is for a while $(1 - \\beta_1^k)/\\sqrt{1 - \\beta_2^k}$ times the ' +
+    'rate, far above 1.',
 });

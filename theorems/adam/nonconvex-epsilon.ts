@@ -97,6 +97,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Each coordinate has a step size between $\\eta/(G + \\epsilon)$ and $\\eta/\\epsilon$. So the descent lemma ' +
+    'gains the squared gradient over $G + \\epsilon$ and a multiple of the squared step, and loses the squared ' +
+    'error of the momentum over $\\epsilon$. That error shrinks by $\\beta_1$ a step, and grows by noise and by ' +
+    'lag. For such steps the squared step pays for the lag.',
 
   testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
   examples: on(parabola(2), noNoise({ sigma2: 0 }), {

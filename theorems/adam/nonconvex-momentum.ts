@@ -93,6 +93,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Replace the scale of a step by one that does not depend on the newest gradients, so that the mean step goes ' +
+    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$. Such sums grow only like $\\log v$, ' +
+    'plus $-\\log \\beta_2$ for each step.',
 
   testRanges: {
     T: '1..20',

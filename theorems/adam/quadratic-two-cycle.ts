@@ -59,5 +59,11 @@ export default theorem({
       attainedAt: on(at(2), { T: 1 }),
     },
   },
+  proofIdea:
+    'Where $x$ only changes its sign, the mean of the squares is constant, and momentum is ' +
+    '$(1 - \\beta_1)/(1 + \\beta_1)$ of the gradient. So without epsilon the step length is that fraction of the ' +
+    'learning rate, whatever the curvature. Half of it from the minimum, they lead to the mirror image. Nearer to ' +
+    'the minimum the denominator is smaller, and each step overshoots by more than it had to go, which keeps ' +
+    'momentum at that fraction or above.',
   examples: at(1),
 });

@@ -43,6 +43,10 @@ export default theorem({
       mutants: { 'when m >= 2': 'omits the condition that the large gradient is rare' },
     },
   },
+  proofIdea:
+    'The rare large gradient enters its own denominator, so its step is at most $1/\\sqrt{1 - \\beta_2}$, however ' +
+    'large it is. The mean of $v$ is at most $4m - 3$. So by Jensen’s inequality the frequent small gradients make ' +
+    'mean steps of the order $1/\\sqrt{m}$, which outweighs $1/m$.',
 
   testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
   examples: on({ m: 16, beta2: 0.5, T: 2 }),

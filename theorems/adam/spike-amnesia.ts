@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'A gradient spike of size $R$ inflates the second-moment estimate, so later updates are at most $\\frac{(1 - ' +
     '\\beta_1)\\beta_1^k + 1/R}{\\sqrt{(1 - \\beta_2)\\beta_2^k}}$',
+  setting:
+    'Let Adam without epsilon see the gradient $R$ in one weight, and before and after it any gradients of size at ' +
+    'most 1. The left side is its step $k$ steps later, over the learning rate.',
   notes:
     'The other gradients are at most 1, and there is no bias correction. The second term stays below 1 for log((1 ' +
     '- beta2) R^2)/log(1/beta2) steps: for R = 1000, about 6900 steps with beta2 = 0.999, and 210 with 0.95.',
@@ -41,6 +44,9 @@ export default theorem({
     '|m|/sqrt(v) >= 1/2 when min_i g_i = 1 and k >= 100':
       'folklore: Adam does not see the scale of gradients, so clipping does nothing',
   },
+  proofIdea:
+    'The spike is in $m$ with the weight $(1 - \\beta_1)\\beta_1^k$, and all other gradients add 1 at most. Its ' +
+    'square alone keeps $v$ above $(1 - \\beta_2)\\beta_2^k R^2$.',
 
   tightness: { 0.999: [steady(1), steady(100)] },
   mutants: {

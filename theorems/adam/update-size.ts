@@ -10,6 +10,8 @@ export default theorem({
   summary:
     'If $\\beta_1^2 < \\beta_2$, every update of Adam is at most $\\frac{1 - \\beta_1}{\\sqrt{(1 - \\beta_2)(1 - ' +
     '\\beta_1^2/\\beta_2)}}$ times the learning rate, which is 7.3 for the default betas',
+  setting:
+    'Let Adam without epsilon see any gradients of one weight. The left side is its step over the learning rate.',
   notes: 'Gradients that grow by the factor beta2/beta1 a step attain the bound. For 0.9 and 0.999 it tends to 7.2703.',
   source: 'kingma2015, Section 2.1',
 
@@ -31,6 +33,9 @@ export default theorem({
   claim: '|m|/sqrt(v) <= (1 - beta1)/sqrt(1 - beta2)*sqrt((1 - q^k)/(1 - q))*sqrt(1 - beta2^k)/(1 - beta1^k)',
   standing:
     'derived: Write beta1^j g_(k-j) as (beta1/sqrt(beta2))^j times sqrt(beta2)^j g_(k-j), and apply the Cauchy-Schwarz inequality.',
+  proofIdea:
+    'Write each term of $m$ as a factor times the square root of the same term of $v$. By Cauchy-Schwarz $m^2/v$ is ' +
+    'at most the sum of the squared factors, a geometric series in $\\beta_1^2/\\beta_2$.',
   attainedAt: [growing(0.9, 0.999, 30), growing(0.9, 0.999, 5000), growing(0.5, 0.9, 10)],
   mutants: {
     '1': { counterexample: growing(0.5, 0.9, 10), reason: 'never more than the learning rate' },

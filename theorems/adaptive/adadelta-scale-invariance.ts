@@ -35,6 +35,9 @@ export default theorem({
   claim: '|x - y| = 0',
   standing: 'conjectured',
   scale: 'D',
+  proofIdea:
+    'The gradient is divided by the square root of its own mean square plus epsilon, so a factor of both cancels. ' +
+    'What multiplies it is made of earlier steps, which by induction are the same.',
   examples: on(quadratic({ spectrum: [1], start: [1] }), { c: 0.001, rho: 0.9, q: 0.01, T: 5 }),
   mutants: { '|y - x0| = c*|x - x0|': 'steps that grow with the loss' },
   without: {

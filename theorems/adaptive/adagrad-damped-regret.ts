@@ -34,6 +34,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The distances telescope to $D_\\infty^2/(2\\alpha)$ times the last denominator of each coordinate. This ' +
+    'denominator includes the damping $\\delta$. A bound without it cannot hold, because the method hardly moves if ' +
+    '$\\delta$ is large.',
 
   testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
   examples: slope(4),

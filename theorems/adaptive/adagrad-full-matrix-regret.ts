@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'If the iterates stay within $D$ of the comparator, the regret is at most $(\\frac{D^2}{2\\eta} + \\eta) ' +
     '\\operatorname{tr}(G_k^{1/2})$, where $G_k = \\sum_t g_t g_t^\\top$',
+  setting:
+    'Let full-matrix AdaGrad meet convex losses with the gradients $g_t$. Its regret against a fixed decision $u$ ' +
+    'is at most the left side.',
   notes:
     'For any eta, and without a projection. If D were known, eta = D/sqrt(2) would give the published sqrt(2) D times the trace.',
   source: 'duchi2011, Theorem 7',
@@ -23,6 +26,10 @@ export default theorem({
   },
   claim: 'sum_t <g_t, x_t - u> <= (D^2/(2*eta) + eta)*tr(G_k^(1/2))',
   standing: 'duchi2011, Theorem 7',
+  proofIdea:
+    'In the metric of the preconditioner the squared distances telescope, up to its growth, which adds up to its ' +
+    'trace. The squared steps add up to twice that trace at most, since the trace of a matrix square root is ' +
+    'concave.',
 
   tightness: { 0.7: on({ g: tabulate(12, (t) => [(-1) ** t]), u: [-0.5], eta: 1 }) },
   mutants: {

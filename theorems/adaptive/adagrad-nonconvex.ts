@@ -23,6 +23,10 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= (2*R*Delta/alpha + (4*d*R^2 + alpha*d*R*L)*log(1 + k*R^2/eps))/sqrt(k) when k >= 1',
   standing: 'defossez2022, Theorem 1',
+  proofIdea:
+    'Replace the scale of a step by one that does not depend on the newest gradient, so that the mean step goes ' +
+    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$, which grow only like $\\log v$. No ' +
+    'scale is smaller than $1/(R\\sqrt{k})$.',
 
   testRanges: { T: '1..20', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
   informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }), {

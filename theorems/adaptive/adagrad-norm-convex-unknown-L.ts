@@ -48,4 +48,9 @@ export default theorem({
       mutants: { 'meanGap = O(1/T^2)': 'an accelerated rate' },
     },
   },
+  proofIdea:
+    'A step can lead away from the minimizer only while the denominator is below $\\eta L/2$, and such steps add up ' +
+    'to a logarithm: the iterates stay within $R$. So the sum of the gaps is at most $w$ times the square root of ' +
+    '$b_0^2$ and the summed squared gradients. Smoothness gives $\\|\\nabla f\\|^2 \\le 2L(f - f^\\star)$, so that ' +
+    'sum is bounded by its own square root, and hence by a constant.',
 });

@@ -27,6 +27,10 @@ export default theorem({
   where: { b: 'max(b0, eta*L)', H: 'Delta + eta^2*L*log(b/b0)' },
   claim: 'meanGradSquared <= (4*H^2/eta^2 + 2*H*b/eta + b^2 - b0^2)/k when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'While the denominator is below $\\eta L$ steps may be too long, but all of them together raise the loss by a ' +
+    'logarithm only. From then on each step gains half its size times the squared gradient. The gains add up to $H$ ' +
+    'at most, which bounds the square root of the summed squared gradients by a constant.',
   tightness: { 0.95: on(parabola, { s: 1 }) },
   mutants: {
     '(2*H*b/eta + b^2 - b0^2)/k': 'the first term dropped',

@@ -17,6 +17,10 @@ export default theorem({
   symbols: { R: 'diameter of the set [X]' },
   claim: 'regret <= sqrt(2)*R*sqrt(s) when s > 0',
   standing: 'streeter2010',
+  proofIdea:
+    'As steps shrink, the squared distances telescope to the squared diameter over twice the last step. And ' +
+    '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$ for the squared gradients. The step makes ' +
+    'both parts equal.',
 
   tightness: { 0.7: corner, 0.73: short },
   mutants: {

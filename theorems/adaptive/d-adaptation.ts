@@ -57,4 +57,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The guess $r$ is a lower bound on $D$ that convexity draws from past gradients. Expanding the squared distance ' +
+    'to the minimizer bounds the gaps, weighted by the guesses, by $4Dr$ times the square root of the summed ' +
+    'squared gradients. As the guess only grows, from $d_0$ to $D$ at most, there is a time at which the earlier ' +
+    'guesses add up to $N/e$ times the current one.',
 });

@@ -44,4 +44,10 @@ export default theorem({
       mutants: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'half of the way, for long steps too' },
     },
   },
+  proofIdea:
+    'By convexity $\\langle g_j, x_j - x^\\star\\rangle \\ge 0$, so ' +
+    '$\\langle g_j, x_0 - x_j\\rangle \\le \\langle g_j, x_0 - x^\\star\\rangle$. Add these up with their weights, ' +
+    'and use Cauchy-Schwarz. From below: with equal weights, $2\\eta$ times the left side is $\\|x_k - x_0\\|^2$ ' +
+    'less the sum of the squared steps. By cocoercivity that sum is at most $h/(2 - h)$ times what the squared ' +
+    'distance has fallen by.',
 });

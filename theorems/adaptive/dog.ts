@@ -61,4 +61,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Expand the squared distance to the minimizer, and weigh each step by $r \\le R$. Summed by parts, the ' +
+    'distances leave a difference of two squares, at most $4Dr + r^2$. The squared steps obey ' +
+    '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$. As the weights at most double in a step, ' +
+    'at some time the earlier ones add up to $k/(1 + \\log_2(r/d_0))$ times the current one.',
 });

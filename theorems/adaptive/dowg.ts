@@ -61,4 +61,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Expand the squared distance to the minimizer, weigh each step by $r^2$, and sum by parts: that is the last ' +
+    'claim. As the weights at most quadruple in a step, at some time the earlier ones add up to ' +
+    '$k/(1 + 3\\log_2(r/d_0))$ times the current one. Then $D, r \\le R$.',
 });

@@ -32,6 +32,10 @@ export default theorem({
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + lag + noise when k >= 1',
   standing: 'conjectured: the bound',
+  proofIdea:
+    'A step of fixed length gains the dual norm of the gradient, less twice the error of the momentum. Gradients ' +
+    'change by at most $\\eta C$ a step, so that error is a geometric series. Of the noise, the two averages leave ' +
+    'the square root of the sum of their squared weights.',
 
   // As many steps as it takes to arrive.
   attainedAt: on(line(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),

@@ -22,6 +22,10 @@ export default theorem({
   symbols: { c: 'the floor over the first gap', eta: 'length of a step in its norm [X]' },
   claim: 'gap <= (1 - eta/R)^k*Delta + eta*C*R/2*(1 - (1 - eta/R)^k)',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'On the initial sublevel set, convexity makes the gap at most $R\\|\\nabla f\\|_*$. A step gains at least ' +
+    '$\\eta\\|\\nabla f\\|_* - C\\eta^2/2$. Together that is a linear recursion, which never leads above that ' +
+    'level.',
 
   tightness: { 0.99: line(0.003, 1) },
   examples: line(0.07, 60),

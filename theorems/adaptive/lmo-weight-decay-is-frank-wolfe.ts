@@ -46,4 +46,8 @@ export default theorem({
       attainedAt: line(0.3, 1, 3),
     },
   },
+  proofIdea:
+    'The step is $(1 - \\eta\\lambda)x + \\eta\\lambda s$, where $s$ is the point of the ball at which the tangent ' +
+    'plane is lowest. So the weights stay in the ball, and move by $2\\eta$ at most. A step then gains $\\eta W$, ' +
+    'less $2C\\eta^2$; add up over the steps.',
 });

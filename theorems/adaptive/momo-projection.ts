@@ -46,4 +46,9 @@ export default theorem({
       attainedAt: kink,
     },
   },
+  proofIdea:
+    'A mean of tangent planes lies below the same mean of the losses, so the half-space contains the minimizer, and ' +
+    'Pythagoras applies. After a projection the old average is 0 at the iterate, and the new one is $a$ times the ' +
+    'excess loss of the example. So a step lowers the squared distance by at least the square of that over $G^2$. ' +
+    'Add up, and use Jensen’s inequality.',
 });

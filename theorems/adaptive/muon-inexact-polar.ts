@@ -32,6 +32,10 @@ export default theorem({
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= (Delta/(eta*k) + (1 + e)^2*eta*C/2 + 2*(noise + lag))/(1 - e) when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The exact step gains $\\eta$ times the dual norm of the gradient, less twice the error of the momentum. The ' +
+    'error of the polar factor takes back at most the fraction $e$ of that norm, and makes the step at most $1 + e$ ' +
+    'times as long. The error of the momentum is lag, a geometric series in these steps, plus averaged noise.',
 
   tightness: { 0.98: on(line(3), { c: 0.014, a: 1, e: 0.1, w: 0, T: 112 }) },
   mutants: {

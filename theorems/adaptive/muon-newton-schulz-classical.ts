@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'For a matrix of full column rank and spectral norm at most 1, $\\|I - X_k^\\top X_k\\|_2 \\le \\|I - ' +
     'X_0^\\top X_0\\|_2^{2^k}$, and $X_k$ tends to the polar factor',
+  setting: 'Let Newton-Schulz steps begin at a matrix of full column rank and a spectral norm of at most 1.',
   notes:
     'A step acts on each singular value alone, and these start in (0, 1]. From a small one s it takes of the order log(1/s) steps to come near 1; then each doubles the digits, or triples them with the quintic step.',
   source: 'bjorck1971',
@@ -52,4 +53,7 @@ export default theorem({
       mutants: { "|I - Y_0'*Y_0|_2^(4^k)": 'the fourth order' },
     },
   },
+  proofIdea:
+    'With $e = 1 - x^2$ for a singular value $x$, a step gives $e^+ = e^2(3 + e)/4$. That is never negative, and at ' +
+    'most $e^2$.',
 });

@@ -35,5 +35,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The polynomial maps 1 to 0.70, and the fixed points near it repel. It only keeps values within an interval ' +
+    'around 1.',
   examples: [0.001, 0.01, 0.3, 1].map((x0) => on({ x0 })),
 });

@@ -10,6 +10,9 @@ function best(l: number) {
 export default theorem({
   title: 'Polar Express: the optimal cubic polynomial',
   summary: 'The odd cubic that best approximates 1 uniformly on $[l, 1]$ is a rescaled Newton-Schulz step',
+  setting:
+    'Let the singular values of a matrix lie between $l$ and 1, and apply the odd cubic that brings them nearest to ' +
+    '1.',
   notes: 'The error equioscillates at l, 1/alpha and 1. The next iteration works on the interval [2 - beta, beta].',
   source: ['amsel2025', 'chen2014'],
 
@@ -38,4 +41,7 @@ export default theorem({
       attainedAt: on({ ...best(0.1), s: 0.1 }),
     },
   },
+  proofIdea:
+    'The cubic acts on each singular value alone. Its error has the same size at three points, with alternating ' +
+    'signs. By Chebyshev’s theorem no other odd cubic is better at all three.',
 });

@@ -6,6 +6,10 @@ export default theorem({
   summary:
     'If the update of Muon is scaled to the RMS of AdamW, it changes the outputs of a square layer of width $n$ in ' +
     'proportion to $\\sqrt{n}$',
+  setting:
+    'Let $U$ be $\\sqrt{\\max(m, n)}$ times the polar factor of the gradient of a layer with $n$ inputs and $m$ ' +
+    'outputs. Let $x$ be an input of the batch, whose inputs are linearly independent, and so are the derivatives ' +
+    'of the loss in their outputs.',
   notes:
     'So the rate has to fall like 1/sqrt(width) to keep that change; with the factor sqrt(m/n) in the place of ' +
     'sqrt(max(m, n)) it can stay. The source, whose step is 0.2 U, asks only that entries move as under AdamW. For ' +
@@ -27,6 +31,10 @@ export default theorem({
   },
   claim: '|U*x|/sqrt(m) = sqrt(n*max(m, n)/m)*(|x|/sqrt(n))',
   standing: 'conjectured',
+  proofIdea:
+    'The gradient is the sum of the products of output derivatives and inputs, so its rows span the inputs of the ' +
+    'batch. On that span its polar factor keeps lengths. A length is $\\sqrt{n}$ times the root mean square of $n$ ' +
+    'inputs, and $\\sqrt{m}$ times that of $m$ outputs.',
 
   examples: on({ X: rows('1 0.5 -1 0.2; 0.3 1 0.4 -1'), S: rows('1 0 -0.5 1; 0.2 1 1 0') }),
   mutants: { '|x|/sqrt(n)': 'the same at every width', 'n*(|x|/sqrt(n))': 'growth with the width itself, as for Adam' },

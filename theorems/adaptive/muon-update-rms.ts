@@ -6,6 +6,7 @@ export default theorem({
   summary:
     'The update of Muon for an $A \\times B$ matrix of full rank has the RMS $1/\\sqrt{\\max(A, B)}$, and that of ' +
     'Adam on sign noise tends to $\\sqrt{(1 - \\beta_1)/(1 + \\beta_1)}$',
+  setting: 'Let Muon step along the polar factor of a gradient of full rank, with $A$ rows and $B$ columns.',
   notes:
     'For Adam it tends to 0.229 if beta_1 = 0.9. Muon times 0.2 sqrt(max(A, B)) moves as much as Adam does in ' +
     'practice.',
@@ -51,5 +52,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A polar factor has $\\min(A, B)$ singular values of 1, and so that squared norm. It is spread over $AB$ ' +
+    'entries.',
   examples: on({ G: rows('1 2; 2 1; 0 1'), k: 6, beta1: 0.9, beta2: 0.99 }),
 });

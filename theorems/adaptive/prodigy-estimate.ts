@@ -52,5 +52,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The guess $r$ is a lower bound on $D$ that convexity draws from past gradients. Expanding the squared distance ' +
+    'to the minimizer bounds the gaps, weighted by $r_j^2$, by $DGr$ times the square root of the sum of these ' +
+    'weights, up to a logarithm. As the guess only grows, from $d_0$ to $D$ at most, there is a time at which the ' +
+    'earlier weights add up to $N/e$ times the current one.',
   examples: [kink, on(kink, { q: 0.1 }), on(kink, { q: 0.5, T: 3000 })],
 });

@@ -28,6 +28,10 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*R*Delta/(alpha*k) + C*(log(1 + R^2/((1 - beta2)*eps))/k - log(beta2)) when k >= 1',
   standing: 'defossez2022, Theorem 2',
+  proofIdea:
+    'Replace the scale of a step by one that does not depend on the newest gradient, so that the mean step goes ' +
+    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$. They grow like $\\log v$, plus ' +
+    '$-\\log \\beta_2$ for each step: that is the floor.',
 
   testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
   informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), exact(), {

@@ -30,5 +30,9 @@ export default theorem({
     C: 'factor of the noise and the step size',
     tau: '$\\tau$ index of the random iterate',
   },
+  proofIdea:
+    'Replace the newest squared gradient in the divisor by its conditional expectation, so that the expected step ' +
+    'is a descent direction. The error of this replacement and the second-order term are sums of ' +
+    '$g^2/(\\varepsilon + v)$. Such a sum grows like a logarithm plus $-T\\log\\beta$.',
   mutants: { '2*R*(f(x_0) - f*)/(alpha*T)': 'omits the terms of the noise and the step size' },
 });

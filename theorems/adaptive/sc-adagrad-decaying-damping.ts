@@ -56,6 +56,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Each squared gradient is the increase of the denominator plus the decrease of the damping. The first part ' +
+    'gives a logarithm in each coordinate. The second part is divided by the smallest possible denominator, which ' +
+    'is $b$ if $ab \\le 1$.',
 
   examples: on(parabola(), { a: 0.35, b: 1, T: 1 }),
   mutants: {

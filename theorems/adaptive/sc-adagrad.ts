@@ -44,6 +44,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The denominator grows by $g^2$ in each round, and strong convexity offsets this growth if ' +
+    '$\\alpha \\ge G_\\infty^2/\\mu$. So only the initial distance remains. Each term $g^2/(v + \\delta)$ is at ' +
+    'most the increment of $\\log(v + \\delta)$.',
 
   testRanges: { alpha: '[Ginf^2/mu, 10*Ginf^2/mu]', delta: '[0.01*Ginf^2, 10*Ginf^2]' },
   without: {

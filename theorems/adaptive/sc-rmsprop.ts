@@ -60,6 +60,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Strong convexity offsets the growth of the denominator $t v_t + \\delta$, as for SC-Adagrad. Each squared ' +
+    'gradient raises the denominator by at least $c g_t^2$. So the terms $g_t^2/(t v_t + \\delta)$ sum to at most ' +
+    '$1/c$ times a logarithm.',
 });
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'The product $L \\otimes R/\\operatorname{tr}(L)$ approximates the matrix of full-matrix AdaGrad within a ' +
     'factor $\\sqrt{m n}$ of the error of the best Kronecker product',
+  setting:
+    'Let $H$ be the sum of $\\operatorname{vec}(G)\\operatorname{vec}(G)^T$ over gradient matrices $G$ with $m$ ' +
+    'rows and $n$ columns, and let $A \\otimes B$ be any Kronecker product.',
   notes:
     'No Kronecker product is nearer to H than L ⊗ R/tr(L) by more than the factor sqrt(m n). For their roots ' +
     'that is false. This suggests the powers -1/2 for AdaGrad’s H^(-1/2), where Shampoo was published with -1/4.',
@@ -39,6 +42,12 @@ export default theorem({
   claim: 'e(L/tr(L), R) <= sqrt(m*n)*e(A_s, B_s)',
   standing: 'conjectured: the bound',
   scale: 'tr(L)',
+  proofIdea:
+    'Rearranged, $H$ is the map $X \\mapsto \\sum GXG^T$, Kronecker products are the maps of rank 1, and the ' +
+    'nearest one has positive semidefinite factors. Shampoo’s $L \\otimes R/\\operatorname{tr} L$ is the one that ' +
+    'agrees with it on the identity, from both sides. So its error is that of the nearest one between two oblique ' +
+    'projections. These have norms of at most $\\sqrt{m}$ and $\\sqrt{n}$, as the trace of a positive semidefinite ' +
+    'matrix is at least its Frobenius norm.',
 
   attainedAt: apart(0.01),
   mutants: { 'e(A_s, B_s)': { counterexample: apart(0.5), reason: 'the nearest product itself' } },

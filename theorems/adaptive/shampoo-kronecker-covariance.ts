@@ -7,6 +7,9 @@ export default theorem({
   title: 'Shampoo for a Kronecker-factored second moment',
   summary:
     'If the second moment is $H = A \\otimes B$, Shampoo with the exponent $-1/2$ applies a multiple of $H^{-1/2}$',
+  setting:
+    'Let the second moments of a matrix of gradients be the Kronecker product of $A$ and $B$, and $L$ and $R$ the ' +
+    'two factors of Shampoo.',
   notes:
     'H^p takes a matrix X to A^p X B^p. So the first claim is (L ⊗ R/tr(L))^(-1/2) = H^(-1/2), the preconditioner of ' +
     'full-matrix AdaGrad. The published fourth roots give a multiple of H^(-1/4).',
@@ -61,5 +64,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    '$L$ and $R$ are the partial traces of $A \\otimes B$: $L = \\operatorname{tr}(B)A$ and ' +
+    '$R = \\operatorname{tr}(A)B$. Both have the trace $\\operatorname{tr}(A)\\operatorname{tr}(B)$, so ' +
+    '$L \\otimes R/\\operatorname{tr} L$ is $H$.',
   examples: uneven,
 });

@@ -25,6 +25,9 @@ export default theorem({
   summary:
     'On a smooth function with Cauchy noise, which has no mean, sign descent with $\\eta \\propto 1/\\sqrt{k}$ ' +
     'reduces a stationarity measure at the rate $O(1/\\sqrt{k})$',
+  setting:
+    'Let $x_{k+1} = x_k - \\eta\\operatorname{sign}(\\nabla f(x_k) + \\xi_k)$, where each entry of $\\xi_k$ is ' +
+    'independent Cauchy noise of scale $s$.',
   notes:
     'phi(g) is the sum of 2/pi g_i arctan(g_i/s): about 2 |g|^2/(pi s) for small gradients, and |g|_1 for large ones. With eta of ' +
     'order 1/sqrt(k) it falls like 1/sqrt(k). No batch would help SGD: the mean of many such gradients is as noisy as one.',
@@ -46,6 +49,10 @@ export default theorem({
   },
   claim: 'progress <= Delta/(eta*k) + L*eta*d/2',
   standing: 'conjectured: the bound for this noise',
+  proofIdea:
+    'Cauchy noise is $s$ times the tangent of a uniform angle. So a partial derivative $g$ has the mean sign ' +
+    '$2\\arctan(g/s)/\\pi$, and the mean step gains $\\eta\\phi$. Every step has the squared norm $\\eta^2d$, which ' +
+    'bounds what curvature takes back. Add up over the steps.',
 
   tightness: { 0.95: parabola(0.3, 150) },
   mutants: {

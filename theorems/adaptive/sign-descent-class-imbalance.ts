@@ -44,4 +44,8 @@ export default theorem({
       mutants: { 'log(1 + (d - 1)*exp(-2*eta*q*k))': 'a pace in proportion to the share' },
     },
   },
+  proofIdea:
+    'Let $z$ be the exponential of the margin, so that the loss of the class is $\\log(1 + (d - 1)/z)$. A step adds ' +
+    '$\\eta qd/(z + d - 1)$ to the margin. So it adds at most $\\eta qd$ to $z$, which gives the lower bound, and ' +
+    'at least that to $z + (d - 1)\\log z$.',
 });

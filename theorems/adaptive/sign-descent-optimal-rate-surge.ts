@@ -10,6 +10,9 @@ export default theorem({
   summary:
     'In a quadratic model with noisy signs, the best step size is proportional to $1/(\\sqrt{b/B} + \\sqrt{B/b})$, ' +
     'so it peaks at the batch size $B = b$',
+  setting:
+    'Let a step follow independent noisy signs of a gradient $g$, on a quadratic with the Hessian $H$. Let their ' +
+    'means $m_i$ grow like the square root of the batch size $B$.',
   notes:
     'One step -eta s on a quadratic, with independent signs s_i. As in the source, their means are taken to grow like sqrt(B): that is the first order under normal noise. The mean gain eta <g, m> - eta^2 tr(H C)/2 is largest at the left side. Beyond the peak, signs agree enough to push all weights at once.',
   source: 'li2024',
@@ -49,6 +52,10 @@ export default theorem({
   claim: '<g, m>/tr(H*C) = 2*peak/(sqrt(b/B) + sqrt(B/b))',
   standing: 'li2024',
   falseClaims: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
+  proofIdea:
+    'The best step is the mean slope over the mean curvature of the signs. The slope grows like $\\sqrt{B}$. The ' +
+    'diagonal of the Hessian counts fully at every batch size, the rest in proportion to $B$, and at the peak they ' +
+    'are equal.',
 
   examples: [alike(4), alike(100)],
   mutants: { '2*peak*sqrt(B/b)': { counterexample: alike(100), reason: 'the square-root rule for all batches' } },

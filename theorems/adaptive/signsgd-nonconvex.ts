@@ -28,6 +28,10 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(eta*k) + eta*d*L/2 + 2*sqrt(d*sigma2/b) when k >= 1',
   standing: 'conjectured',
+  proofIdea:
+    'A step gains $\\eta\\|\\nabla f\\|_1$, less the curvature, less twice the entries whose sign is wrong. By ' +
+    'Markov’s inequality an entry times the probability of a wrong sign is at most the noise in it. Add up over the ' +
+    'steps.',
 
   tightness: { 0.95: on(parabola(1), { c: 0.02, T: 60 }) },
   mutants: {

@@ -28,6 +28,9 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'mean_{j<k} |∇f(x_j)|_* <= Delta/(eta*k) + eta*C/2 when k >= 1',
   standing: 'conjectured',
+  proofIdea:
+    'The step is the one of length $\\eta$ with the steepest slope, which is the dual norm of the gradient. ' +
+    'Curvature takes back at most $C\\eta^2/2$. Add up over the steps.',
 
   // As many steps as it takes to arrive.
   attainedAt: towards(3, 1, Math.SQRT2 / 300, 300),

@@ -49,6 +49,11 @@ export default theorem({
       mutants: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
     },
   },
+  proofIdea:
+    'A proximal step obeys the inequality of a gradient step, with the gradient mapping for the gradient. So ' +
+    'Nesterov’s potential, a weight of the order $k^2$ times the gap plus the squared distance of an extrapolated ' +
+    'point, never grows: that gives $2LD^2/(k + 1)^2$. The sharper denominator is attained by a linear function ' +
+    'with a constraint. That nothing is worse is computed, by a semidefinite program for each $k$.',
   without: {
     smooth: { counterexample: steep, reason: 'the curvature is five times the assumed L' },
     momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },

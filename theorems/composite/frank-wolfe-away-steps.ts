@@ -10,6 +10,10 @@ export default theorem({
   summary:
     'On one family of smooth strongly convex functions over the simplex with $n$ vertices, the gap is at most $(1 ' +
     '- \\frac{\\mu}{2 n L})^{k/2}\\Delta$, a special case of the source’s theorem',
+  setting:
+    'Let Frank-Wolfe with away steps run on a loss with curvatures between $\\mu > 0$ and $L$, over the simplex of ' +
+    '$n$ vertices and from one of them. Let each step minimize the quadratic of curvature $L$, as far as the ' +
+    'simplex allows.',
   notes:
     'For smooth losses, with the step that minimizes the parabola of curvature L. On any polytope the paper has the ' +
     'factor 1 - mu w^2/(4 L M^2) in at least half of the steps, for the pyramidal width w and the diameter M. The ' +
@@ -65,6 +69,10 @@ export default theorem({
   },
   claim: 'f(x_k) <= (1 - mu/(2*n*L))^(k/2)*f(x_0)',
   standing: 'lacoste2015, Theorem 1',
+  proofIdea:
+    'The steps towards the best vertex and away from the worst together have a slope of at least the width of the ' +
+    'simplex times that towards the solution. So a full step gains a fixed fraction of the gap. Steps that are cut ' +
+    'short drop a vertex, and at most half can be such.',
 
   examples: round(3, 2, 100),
   mutants: {

@@ -40,6 +40,9 @@ export default theorem({
   symbols: { theta: '$\\theta_N$ weight of the last step, from the momentum weights t of FISTA' },
   claim: 'gap <= L*D^2/(2*(theta^2 - 1)) when k == T',
   standing: 'jang2023',
+  proofIdea:
+    'The steps were found by minimizing the exact worst case over all methods. The proof adds up inequalities of ' +
+    'convexity and smoothness with the weights of that solution.',
 
   attainedAt: ({ T }) => half(T),
   mutants: { 'L*D^2/(2*theta^2)': 'that of the optimized gradient method, without a penalty' },

@@ -49,6 +49,9 @@ export default theorem({
       mutants: { '(1 - mu/L)^(2*k)*D': 'uses the contraction factor of the squared distance' },
     },
   },
+  proofIdea:
+    'A step minimizes the quadratic upper bound of $f$ over the set. With convexity, the new gap is at most $L/2$ ' +
+    'times the decrease of the squared distance to $x^\\star$. These decreases telescope, and the gap never grows.',
 
   testRanges: { T: '1..20' },
   examples: on(linearOnHalfLine({ slope: 0.5, L: 1, start: 1 }), { T: 10 }),

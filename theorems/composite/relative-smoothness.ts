@@ -6,6 +6,9 @@ export default theorem({
   title: 'Mirror descent (Bregman gradient) under relative smoothness: O(1/k) rate',
   summary:
     'For $f(x) = \\mathrm{KL}(A x, b)$, which is $L$-smooth relative to the entropy, mirror descent with $\\eta \\le 1/L$ satisfies $f(x_k) - f(u) \\le \\mathrm{KL}(u, x_0)/(\\eta k)$ for every $u > 0$',
+  setting:
+    'Let mirror descent with the entropy and the step size $\\eta \\le 1/L$ minimize $f(x) = \\mathrm{KL}(A x, b)$ ' +
+    'from $z$, where $L$ is the largest column sum of the positive matrix $A$.',
   notes:
     'The sources prove this rate for every convex f and every mirror map r such that L r - f is convex. This is a ' +
     'special case, because no scenario provides general pairs of f and r. The gradient of f is not Lipschitz.',
@@ -65,4 +68,8 @@ export default theorem({
       attainedAt: scalar,
     },
   },
+  proofIdea:
+    'Relative smoothness bounds $f$ by its tangent plus $L$ times the Bregman divergence, and a step minimizes this ' +
+    'bound. By the three-point identity, $f(x_{k+1}) - f(u)$ is at most the decrease of the divergence from $u$, ' +
+    'divided by $\\eta$. These decreases telescope, and $f$ never grows.',
 });

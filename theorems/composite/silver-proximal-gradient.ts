@@ -34,6 +34,9 @@ export default theorem({
       attainedAt: [1, 3, 7, 15].map(half),
     },
   },
+  proofIdea:
+    'A pattern is two copies of the shorter one around one long step. The proof glues the two shorter proofs ' +
+    'together, and the sum of the steps grows by a factor near $1 + \\sqrt{2}$ where their number doubles.',
   without: {
     convex: {
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }),

@@ -37,6 +37,10 @@ export default theorem({
   },
   claim: 'E[distSquared + weight*shiftError] <= max(1 - eta*mu, 1 - alpha/2)^k*start',
   standing: 'gorbunov2020',
+  proofIdea:
+    'The compression error is proportional to the distance of the shifts from the gradients, so it vanishes at the ' +
+    'optimum. A step contracts the distance to $x^*$ and adds a multiple of the error of the shifts. That error ' +
+    'contracts too, and grows only with the gap. A weighted sum of the two contracts.',
 
   testRanges: { T: '1..20' },
   proof: {

@@ -21,6 +21,9 @@ export default theorem({
   symbols: { eta: 'step size [1]', G: 'bound on the gradients [X]', r: 'share that a message loses' },
   where: { r: 'sqrt(1 - delta)' },
   claim: 'E[memory^2] <= (eta*G*r*(1 - r^k)/(1 - r))^2 when k >= 1',
+  proofIdea:
+    'The new memory is what compression loses of the old one plus a step. In the root mean square that is at most ' +
+    '$r(\\|e\\| + \\eta G)$, a geometric series.',
   proof: [
     {
       when: 'delta < 1',

@@ -72,6 +72,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The point $x - e$ takes plain steps of SGD, and the memory $e$ is at most ' +
+    '$\\eta Gr/(1 - r) \\le 2\\eta G\\sqrt{1 - \\delta}/\\delta$ in the root mean square. The descent lemma there ' +
+    'loses $L\\|e\\|\\|\\nabla f(x)\\|$. Half of the squared gradient pays for that, up to $L^2\\|e\\|^2/2$.',
 
   testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
   without: {

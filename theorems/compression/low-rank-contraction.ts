@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'The best rank-$r$ approximation of an $m \\times n$ matrix has a squared error of at most $(1 - ' +
     '\\frac{r}{\\min(m, n)})\\|G\\|_F^2$',
+  setting:
+    'Let a gradient matrix $G$ of $m$ rows and $n$ columns be replaced by its best approximation of rank $r$, which ' +
+    'keeps the $r$ largest singular values.',
   notes:
     'The truncated singular value decomposition attains this error, and PowerSGD approximates it. It sends r ' +
     '(m + n) numbers instead of m n.',
@@ -61,4 +64,7 @@ export default theorem({
       mutants: { 'e + sigma_r(G)^2': 'one direction fewer' },
     },
   },
+  proofIdea:
+    'The squared norm is the sum of the squared singular values. The $r$ largest of them carry at least a ' +
+    'proportional fraction of the sum.',
 });

@@ -27,6 +27,9 @@ export default theorem({
   when: 'Delta > 0',
   claim: 'E[meanGradNorm1] <= Delta/(eta*k) + 2*d*sigma/sqrt(M) + d*eta*L/2 when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'A step gains $\\eta\\|\\nabla f\\|_1$, less the curvature, less twice the entries that the vote gets wrong. An ' +
+    'entry times the probability of a wrong vote is at most $\\sigma/\\sqrt{M}$. Add up over the steps.',
 
   tightness: { 0.99: on(parabola(0.05, 150), noNoise({ sigma2: 0 })) },
   mutants: {

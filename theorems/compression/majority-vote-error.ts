@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'With symmetric unimodal noise and signal-to-noise ratio $S$, the majority of $M$ independent signs is ' +
     'wrong with probability at most $\\frac{1}{\\sqrt{M}S}$',
+  setting:
+    'Let an odd number $M$ of workers vote on the sign of a gradient entry, each with independent noise that is ' +
+    'symmetric and has one peak.',
   notes:
     'Every symmetric unimodal distribution is a mixture of uniform ones, here on [-a_i, a_i]. Workers err independently. ' +
     'The bounds for one worker are Gauss’s inequality.',
@@ -53,4 +56,7 @@ export default theorem({
       mutants: { '1/(9*S^2) when S > 2/sqrt(3)': 'half of it', '1/2 - S/3 when S <= 2/sqrt(3)': 'a steeper line' },
     },
   },
+  proofIdea:
+    'Gauss’s inequality keeps the probability of one wrong sign below a half by a margin. Cantelli’s inequality for ' +
+    'the number of wrong signs does the rest.',
 });

@@ -3,6 +3,9 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Natural compression',
   summary: 'Unbiased random rounding to powers of two has variance at most $\\|x\\|^2/8$',
+  setting:
+    'Let each entry be rounded at random to one of the two powers of two around it, so that its mean stays. The ' +
+    'left side is the mean squared error.',
   notes: 'Only sign and exponent are sent: 9 bits of a 32-bit number.',
   source: 'horvath2019',
 
@@ -18,6 +21,9 @@ export default theorem({
   },
   claim: 'sum_i (p_i*(2*b_i - |x_i|)^2 + (1 - p_i)*(|x_i| - b_i)^2) <= |x|^2/8',
   standing: 'horvath2019',
+  proofIdea:
+    'An entry $b(1 + u)$ is rounded to $b$ or $2b$, with the variance $b^2 u(1 - u)$. Over its square that is ' +
+    'largest at $u = 1/3$, where it is $1/8$.',
 
   attainedAt: on({ x: [4 / 3, -8 / 3] }),
   mutants: { '|x|^2/9': 'the error of rounding to the nearest power' },

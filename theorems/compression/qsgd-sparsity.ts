@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'Stochastic quantization of $x \\in \\mathbb{R}^d$ to $s$ levels leaves at most $s\\sqrt{d}$ nonzero entries ' +
     'in expectation',
+  setting:
+    'Let each entry over the norm be rounded at random to a multiple of $1/s$, so that its mean stays. The left ' +
+    'side is the mean number of those that are not 0.',
   notes:
     'Each |x_i|/|x| is rounded to a multiple of 1/s, with the probabilities that keep its mean. The left side is the ' +
     'expected number of entries that do not become zero.',
@@ -19,6 +22,7 @@ export default theorem({
   symbols: { d: 'number of entries', x: 'any vector', s: 'levels' },
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',
   standing: 'derived: Use |x|_1 <= sqrt(d) |x|.',
+  proofIdea: 'An entry is sent with probability at most $s|x_i|/\\|x\\|$. And $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
   attainedAt: [ones(16, 2), ones(100, 1), ones(4, 5)],
   mutants: {
     's*sqrt(d - 1)': 'one entry too few',

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'Unbiased quantization of $x \\in \\mathbb{R}^d$ to $s$ levels has variance at most $\\min(d/s^2, ' +
     '\\sqrt{d}/s)\\|x\\|^2$',
+  setting:
+    'Let each entry over the norm be rounded at random to a multiple of $1/s$, so that its mean stays. The left ' +
+    'side is the mean squared error over the squared norm.',
   notes:
     'Each |x_i|/|x| is rounded at random to one of the two nearest multiples of 1/s, with the probabilities ' +
     'that preserve its mean.',
@@ -41,6 +44,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'An entry at the relative position $u$ between two levels has the variance $u(1 - u)/s^2$. That is at most ' +
+    '$1/(4s^2)$, and below $|x_i|/(s\\|x\\|)$. Add up, with $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
 
   testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
   examples: ones(9, 6),

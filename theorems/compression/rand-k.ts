@@ -3,6 +3,7 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Random-k sparsification',
   summary: 'Keeping $k$ of $d$ entries at random and scaling by $d/k$ is unbiased, with variance $(d/k - 1)\\|x\\|^2$',
+  setting: 'Let $y$ keep $k$ of the $d$ entries of $x$, drawn at random.',
   notes: 'The variance exceeds the squared norm as soon as fewer than half of the entries are sent.',
   source: ['stich2018', 'wangni2018'],
 
@@ -42,5 +43,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Each entry is $d/k$ times itself with probability $k/d$, and else 0. Its mean stays, and its mean square grows ' +
+    'by $d/k$.',
   examples: on({ x: [0, 0, 1, 1, 1], k: 2 }),
 });

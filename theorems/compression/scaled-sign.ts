@@ -4,6 +4,7 @@ export default theorem({
   title: 'Scaled sign compression',
   summary:
     'The compressor $\\frac{\\|x\\|_1}{d}\\,\\mathrm{sign}(x)$ has the squared error $\\|x\\|^2 - \\|x\\|_1^2/d$',
+  setting: 'Let a vector be sent as its signs, times the mean size of its entries.',
   notes: 'For a long Gaussian vector it keeps the fraction 2/pi, or 64%, of the squared norm.',
   source: ['karimireddy2019', 'rastegari2016, Section 3.1'],
 
@@ -38,4 +39,5 @@ export default theorem({
       mutants: { '0.9*|x - c*s|^2': 'something that does better' },
     },
   },
+  proofIdea: 'The message is the projection of $x$ on its vector of signs. The rest is Pythagoras.',
 });

@@ -34,4 +34,5 @@ export default theorem({
       mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'both coordinates fall' },
     },
   },
+  proofIdea: 'The steep term decides both signs, and they are opposite. So no step changes $x_1 + x_2$.',
 });

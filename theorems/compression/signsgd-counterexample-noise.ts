@@ -16,6 +16,9 @@ export default theorem({
   claim: 'E[f(x)] = gamma*k*(m - 2)/m^2',
   standing: 'derived: The expected sign is (2 - m)/m, so each step increases E[x] by gamma (m - 2)/m.',
   samplingBound: '-gamma*k/m <= f(x) <= gamma*k/m',
+  proofIdea:
+    'The sign forgets that the rare gradient is large. Of $m$ steps $m - 1$ go uphill and one down, on a slope of ' +
+    '$1/m$.',
 
   examples: on({ m: 4, gamma: 1, T: 3 }),
   mutants: { 'E[f(x)] <= 0': 'no climb in the mean', 'gamma*k/m': 'every step uphill' },

@@ -8,6 +8,9 @@ export default theorem({
   title: 'TernGrad: exact variance',
   summary:
     'Unbiased ternary quantization has the variance $\\|x\\|_\\infty\\|x\\|_1 - \\|x\\|^2 \\le \\frac{\\sqrt{d} - 1}{2}\\|x\\|^2$',
+  setting:
+    'Let each entry be rounded at random to 0 or to the largest size, so that its mean stays. The left side is the ' +
+    'mean squared error.',
   notes: 'Each entry is sent as M times its sign with the probability p_i, and else as 0: that keeps its mean.',
   source: 'wen2017',
 
@@ -37,4 +40,7 @@ export default theorem({
       mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half of it' },
     },
   },
+  proofIdea:
+    'An entry is $\\pm M$ with probability $|x_i|/M$, and else 0. Its mean square is $M|x_i|$, and its squared mean ' +
+    '$x_i^2$.',
 });

@@ -6,6 +6,7 @@ const ones = (d: number, k: number) => on({ x: tabulate(d, () => 1), k });
 export default theorem({
   title: 'Top-k sparsification',
   summary: 'Keeping the $k$ largest of $d$ entries leaves a squared error of at most $(1 - k/d)\\|x\\|^2$',
+  setting: 'Let $y$ keep the $k$ entries of $x$ that are largest in size, of $d$.',
   notes: 'So top-k is a contraction with delta = k/d, as error feedback needs it.',
   source: 'stich2018',
 
@@ -16,6 +17,8 @@ export default theorem({
   symbols: { x: 'any vector', k: 'entries that are kept', r: 'ranks of the entries by size', y: 'what is sent' },
   claim: '|x - y|^2 <= (1 - k/d)*|x|^2',
   standing: 'stich2018',
+  proofIdea:
+    'Keeping $k$ entries at random loses the fraction $1 - k/d$ on average. Keeping the largest loses no more.',
 
   attainedAt: [ones(10, 3), ones(4, 1)],
   mutants: {

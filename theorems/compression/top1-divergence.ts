@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On three strongly convex quadratics, distributed gradient descent with top-1 compression grows like $(1 ' +
     '+ 11\\gamma/6)^k$, for every step size $\\gamma$',
+  setting:
+    'Let each of three workers send only the largest entry of its gradient, and let steps of size $\\gamma$ follow ' +
+    'the mean of what they send.',
   notes:
     'Three workers have strongly convex losses, all least at 0. However small the step, each sends the one entry of its gradient that leads away from 0.',
   source: 'beznosikov2020',
@@ -29,6 +32,9 @@ export default theorem({
   },
   claim: 'x_k = (1 + 11*gamma/6)^k*x_0',
   standing: 'beznosikov2020',
+  proofIdea:
+    'On the diagonal, the largest entry of each worker’s gradient has the sign opposite to the other two. The mean ' +
+    'of the messages points along the diagonal again, the wrong way.',
 
   examples: on({ s: 1, gamma: 0.02, k: 5 }),
   mutants: { '(1 - 7*gamma/6)^k*x_0': 'what plain gradients do', '(1 + 2*gamma)^k*x_0': 'a little more' },

@@ -110,6 +110,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'With small weights of the leaders, mixing still contracts the disagreement of the nodes. It no longer keeps ' +
+    'their mean, but moves it by a fraction of that disagreement. This acts as a bias of the gradient.',
 
   testRanges: { T: '1..6' },
   examples: descending(),

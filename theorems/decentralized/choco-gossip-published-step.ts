@@ -55,6 +55,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'With whole messages a round multiplies the disagreement by $I - \\gamma(I - W)$, and so removes only ' +
+    '$\\gamma(1 - \\lambda_2)$ of its slowest part. The published step has the square of the spectral gap, so the ' +
+    'rate has its cube.',
 
   examples: line,
   mutants: { '1 - gamma': 'a network that agrees at once' },

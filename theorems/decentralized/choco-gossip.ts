@@ -40,6 +40,9 @@ export default theorem({
   },
   claim: 'E[V] <= (1 - s^2*delta/82)^k*V0',
   standing: 'koloskova2019',
+  proofIdea:
+    'Gossip on the copies shrinks the disagreement, and adds a little of the copies’ error. Compression shrinks ' +
+    'that error, and adds a little of the disagreement. For a short enough step their sum contracts.',
 
   tightness: { 0.5: on(six, { T: 1 }) },
   mutants: {

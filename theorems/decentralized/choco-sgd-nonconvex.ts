@@ -65,4 +65,8 @@ export default theorem({
       mutants: { '2*eta^2*(G^2 + sigma2)': { reason: 'no cost of agreeing slowly', counterexample: apart(30) } },
     },
   },
+  proofIdea:
+    'A round of compressed gossip shrinks disagreement and the error of the copies together by a fixed factor, and ' +
+    'a step adds a bounded amount: so they stay below $V$. The mean model takes steps of SGD with the noise of $n$ ' +
+    'samples. Its gradients are taken at the nodes, and so are wrong by $L^2V$ in the square.',
 });

@@ -131,6 +131,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean model takes steps along the mean of the nodes’ gradients, which is off its own gradient by at most ' +
+    '$L$ times their disagreement. Gossip shrinks that by $\\rho$ a round, and each step adds noise and the ' +
+    'difference of the data. Put its bound into the descent lemma.',
 
   testRanges: { T: '1..12' },
   without: {

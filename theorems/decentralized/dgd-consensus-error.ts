@@ -37,6 +37,9 @@ export default theorem({
   },
   where: { q: 'rho + eta*L' },
   claim: 'sqrt(mean_i |x_i - x|^2) <= eta*sqrt(zeta2)*(1 - q^k)/(1 - q)',
+  proofIdea:
+    'A round shrinks the disagreement by $\\rho$, and a step adds $\\eta$ times that of the gradients. These differ ' +
+    'by $\\zeta$ at the mean, and by $L$ times the disagreement more at the nodes. That is a geometric series.',
   proof: {
     assuming: ['rho > 0'],
     from: 1,

@@ -42,6 +42,11 @@ export default theorem({
   where: { b: 'eta*sqrt(kappa*sigma2)/(1 - rho)' },
   claim: 'sqrt(mean_i |x_i - x*|^2) <= (1 - eta*mu)^k*(D + b) + b',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'A step contracts by $1 - \\eta\\mu$, so the nodes tend to a fixed point. There the pull of the neighbors ' +
+    'cancels each node’s own gradient, which keeps them within $\\eta\\sigma_\\star/(1 - \\rho)$ of their mean. The ' +
+    'errors of their gradients have mean 0, so by cocoercivity their whole error is at most $\\sqrt{\\kappa}$ times ' +
+    'that.',
 
   attainedAt: two(0, 0.5, 10),
   tightness: { 0.9: two(1, 0.05, 200) },

@@ -40,6 +40,10 @@ export default theorem({
   },
   where: { q: 'rho*(1 + eta*L)' },
   claim: 'E[mean_i |x_i - x|^2] <= (eta*rho)^2*(sqrt(zeta2)/(1 - q) + sqrt(sigma2/(1 - q^2)))^2',
+  proofIdea:
+    'A step stretches the disagreement by $1 + \\eta L$ at most and adds $\\eta\\zeta$, and a round shrinks it by ' +
+    '$\\rho$. So different data add up in a geometric series. The noise is independent, and adds up only in the ' +
+    'square.',
   proof: {
     assuming: ['rho > 0'],
     state: ['x = mean_i x_i'],

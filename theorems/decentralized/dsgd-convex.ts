@@ -67,6 +67,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +
+    'and noise and heterogeneity increase it by $O(\\eta^2)$. A weighted sum of the squared distance and the ' +
+    'consensus error is a Lyapunov function.',
 
   testRanges: { T: '1..6' },
 });

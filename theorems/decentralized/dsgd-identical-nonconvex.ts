@@ -22,6 +22,10 @@ export default theorem({
     <= 2*(f(u_0) - f*)/(eta*T) + eta*L*sigma^2/m + 2*eta^2*L^2*sigma^2*zeta^2/(1 - zeta^2)`,
   standing: 'wang2021cooperative, Theorem 1',
   symbols: { zeta: '$\\zeta$ second largest absolute eigenvalue of the mixing matrix', u: 'mean of the nodes' },
+  proofIdea:
+    'The mean of the nodes takes a step of SGD with $m$ samples, at points that differ from it by the consensus ' +
+    'error. Mixing contracts that error by $\\zeta$ in each step, and the noise renews it. The descent lemma ' +
+    'charges $L^2$ times its square.',
   mutants: {
     '2*(f(u_0) - f*)/(eta*T) + 2*eta^2*L^2*sigma^2*zeta^2/(1 - zeta^2)': {
       counterexample: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), pair({ weight: 0.5 }), {

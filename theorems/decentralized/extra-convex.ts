@@ -89,6 +89,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The summed disagreement is a dual variable, and the method a primal-dual step. The squared distance of both to ' +
+    'the solution, in a norm of the network, starts at $V$. It decreases by the disagreement, and by the inner ' +
+    'product of the errors of gradients and models. The gap of the mean is at most that product plus $L$ times the ' +
+    'disagreement.',
 
   testRanges: { T: '1..40' },
   examples: on(identical(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),

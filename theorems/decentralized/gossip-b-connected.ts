@@ -15,6 +15,10 @@ export default theorem({
   summary:
     'If the union of $B$ consecutive graphs is connected and all nonzero weights are at least $a$, these ' +
     'rounds contract the consensus error by $1 - 4a(1 - a)(1 - \\cos(\\pi/n))$',
+  setting:
+    'Let $n$ nodes mix their values by doubly stochastic matrices, which may change from round to round. Let each ' +
+    'node keep a fraction of its own value, no positive weight be below $a \\le 1/2$, and the links of a window of ' +
+    '$B$ rounds together connect all nodes.',
   notes:
     'The doubly stochastic matrices W_t are written as mixtures of permutations, and the rank condition ' +
     'states connectivity. For large n and small a the contraction is about 1 - 2 pi^2 a/n^2, which is sharp ' +
@@ -49,6 +53,11 @@ export default theorem({
   claim: 'V(x_B) <= (1 - 4*a*(1 - a)*(1 - cos(pi/n)))*V(x_0)',
   standing: 'conjectured: the sharp constant',
   scale: '|z|^2',
+  proofIdea:
+    'A round $W$ lowers the sum of squares by $\\sum_{i<j} A_{ij}(x_i - x_j)^2$, for $A = W^TW$. Sort the values at ' +
+    'the start of a window: each gap between them stays open until a link first bridges it. Then a node on either ' +
+    'side mixes both sides, which gains at least $2a(1 - a)$ times the squared gap. The squared gaps add up to at ' +
+    'least $2(1 - \\cos(\\pi/n))$ times $V$, as on a path.',
 
   attainedAt: path(2, 0.2),
   tightness: { 0.99: path(4, 0.02) },

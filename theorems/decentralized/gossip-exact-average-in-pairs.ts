@@ -3,6 +3,10 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Finite-time consensus with one peer per round',
   summary: 'For any $n$, a sequence of $2\\lfloor\\log_2 n\\rfloor + 1$ weighted matchings computes the exact average',
+  setting:
+    'Let $n$ nodes talk to partners $1, 2, \\dots, 2^m, \\dots, 2, 1$ positions away, within blocks of twice that ' +
+    'size. In full blocks they take plain means. In a last block of $N < 2s$ nodes they rest while $s$ grows, and ' +
+    'from $s = 2^m$ on move the fraction $s/N$ of the way to each other.',
   notes:
     'Three nodes need three rounds, with the weights 1/2, 2/3 and 1/2. Unweighted pairwise averages cannot do ' +
     'it, because all denominators are then powers of two.',
@@ -32,6 +36,11 @@ export default theorem({
   claim: 'x_{2*m+1} = (mean_i z_i)*1_n',
   standing: 'conjectured',
   scale: '1',
+  proofIdea:
+    'The first $m$ rounds make groups agree whose sizes are the binary digits of $n$, along the edges of cubes. ' +
+    'Then, largest first, a group meets the nodes after it, with a weight that leaves it exactly its proportional ' +
+    'part of their common sum. So the later nodes have the right mean, too, and each of their groups still agrees. ' +
+    'The remaining rounds make the group agree again.',
 
   examples: on({ z: [0, 0, 1] }),
   mutants: { 'x_{2*m} = (mean_i z_i)*1_n': 'one round fewer' },

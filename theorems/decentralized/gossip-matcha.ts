@@ -7,6 +7,10 @@ export default theorem({
     'If matching $l$ is active with probability $p_l$, then $\\|\\mathbb{E}[W^2] - J\\| \\le \\|I - \\alpha \\bar L ' +
     '- J\\|^2 + 2\\alpha^2 \\|\\sum_l p_l(1 - p_l) L_l\\|$, which is below 1 for small $\\alpha$ if the expected ' +
     'graph is connected',
+  setting:
+    'Let the links of a network be split into matchings with the Laplacians $L_l$, which are up independently with ' +
+    'probabilitys $p_l$, and let links that are up have the weight $\\alpha$. For the matrix $W$ of a round let ' +
+    '$M = \\mathbb{E}[W^TW]$: a round leaves at most $\\|M - J\\|_2$ of the squared disagreement, in expectation.',
   notes:
     'One round mixes with W = I - alpha sum_l B_l L_l, where the B_l are independent Bernoulli variables and ' +
     'L_l is the Laplacian of a matching. All links of a matching can communicate in parallel. The left side ' +
@@ -84,6 +88,10 @@ export default theorem({
       mutants: { '|M - J|_2^(2*k)*tr(S_0)': 'twice the rate' },
     },
   },
+  proofIdea:
+    'A round is $W = I - \\alpha\\sum_l B_l L_l$, with independent coins $B_l$. Expand the mean of its square: a ' +
+    'matching has $L_l^2 = 2L_l$. That gives $(I - \\alpha A)^2 + 2\\alpha^2 V$, whose norm is at most the sum of ' +
+    'two.',
 
   testRanges: { k: '0..3', z: '[-1, 1]^n', n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
   examples: [ringOfFive(0.5), ringOfFive(0.2)],

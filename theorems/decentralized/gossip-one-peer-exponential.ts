@@ -6,6 +6,7 @@ const one = (n: number, m: number) => on({ m, z: tabulate(n, (i) => Number(i ===
 export default theorem({
   title: 'One-peer exponential graph: exact average',
   summary: 'With one message per node and round, $n = 2^m$ nodes compute their exact average in $m$ rounds',
+  setting: 'Let each of $2^m$ nodes on a ring average with one other a round, 1, 2, 4, … positions ahead in turn.',
   notes:
     'On a ring, each node averages with the node at distance 1, 2, 4, ..., n/2 in turn. Exact averaging in ' +
     'one round needs n - 1 messages per node.',
@@ -25,6 +26,9 @@ export default theorem({
   claim: 'x_m = (mean_i z_i)*1_n when n == 2^m',
   standing: 'ying2021',
   scale: '10',
+  proofIdea:
+    'Rounds commute, so let the shortest distance come first. After round $j$ each node holds the mean of $2^j$ ' +
+    'nodes in a row. The next round joins two such blocks.',
 
   examples: [one(2, 1), one(8, 3), one(16, 4)],
   mutants: {

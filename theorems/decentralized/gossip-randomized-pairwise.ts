@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'Averaging a random pair of nodes multiplies the expected squared consensus error by at most ' +
     '$\\lambda_2(\\mathbb{E}[W])$',
+  setting:
+    'Let a random link of a network come up, and its ends take their mean. The left side is the expected squared ' +
+    'distance from the mean after that.',
   notes:
     'So k exchanges contract by lambda_2^k; n/2 exchanges communicate as much as one synchronous matching. On ' +
     'a ring, lambda_2 = 1 - (1 - cos(2 pi/n))/n.',
@@ -54,6 +57,9 @@ export default theorem({
       mutants: { '1 - 1/n': 'a slower rate' },
     },
   },
+  proofIdea:
+    'An exchange is a projection, so the mean of its square is the mean exchange itself. Orthogonally to the ' +
+    'constant vector, its largest eigenvalue is $\\lambda_2$.',
   examples: [wave(4, false), wave(7, false), wave(3, true)],
   without: {
     'exact pairwise averaging': {

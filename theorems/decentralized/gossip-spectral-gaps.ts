@@ -22,6 +22,9 @@ export default theorem({
   summary:
     'With local-degree weights, the spectral gap is $\\Theta(1/a^2)$ on a torus of side $a$, $\\Theta(1/\\log ' +
     'n)$ on the hypercube, and $1/n$ on the star',
+  setting:
+    'Let each link of a network have the weight $1/(1 + d)$, for the larger number $d$ of neighbors at its ends. ' +
+    'The rate is the most that a round leaves of the distance from the mean.',
   notes:
     'A link has the weight 1/(1 + d), for the larger degree d of its ends; the rate is the second largest eigenvalue ' +
     'in size. A torus of dimension 1 is a ring, and a path of n > 2 nodes has the rate of a ring of 2 n. In a ' +
@@ -61,5 +64,8 @@ export default theorem({
       mutants: { '1/n': 'the gap called the rate' },
     },
   },
+  proofIdea:
+    'On a torus every link has the weight $1/(2D + 1)$, and the eigenvectors are waves. The longest one, along one ' +
+    'side, loses the least: in proportion to $1/a^2$.',
   examples: [networks({ a: 4, D: 2 }), networks({ a: 3, D: 3 }), networks({ a: 2, D: 4 })],
 });

@@ -18,6 +18,9 @@ export default theorem({
   summary:
     'The exponential graph on $n$ nodes has a spectral gap of at least $\\frac{2}{1 + \\lceil\\log_2 n\\rceil}$, ' +
     'with equality for even $n$',
+  setting:
+    'Let each of $n$ nodes on a ring take the plain mean of itself and of $m = \\lceil\\log_2 n\\rceil$ others, 1, ' +
+    '2, 4, … positions ahead.',
   notes:
     'Each node of a ring averages itself and the m = ceil(log2(n)) nodes at distances 1, 2, 4, ... with equal ' +
     'weights.',
@@ -52,4 +55,8 @@ export default theorem({
       mutants: { '1 - 2.5/(1 + m)': 'a larger gap' },
     },
   },
+  proofIdea:
+    'The matrix is circulant, so its eigenvectors are waves. On the one that alternates, only the link to the next ' +
+    'node has the opposite sign: that gives $(m - 1)/(m + 1)$. That no other wave is slower takes an estimate of ' +
+    'sums of roots of unity.',
 });

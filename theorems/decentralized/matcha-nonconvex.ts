@@ -86,6 +86,9 @@ export default theorem({
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
   },
+  proofIdea:
+    'The proof for decentralized SGD needs of the network only by how much a round shrinks disagreement in mean ' +
+    'square. A round that happens once in $m$ steps leaves $1 - (1 - \\rho^2)/m$ of it.',
 
   testRanges: { T: '1..8', m: '1..4' },
 });

@@ -89,6 +89,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Each round keeps the mean of the nodes, and removes the fraction $p$ of their squared disagreement in ' +
+    'expectation. So the nodes stay close, and their mean follows mini-batch SGD with a small bias.',
 
   testRanges: { T: '1..6', m: '1..3' },
   examples: descending(),

@@ -85,6 +85,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'It is a gradient step on the models together with a correction, a dual variable of their agreement. In the ' +
+    'right norm the step contracts the one, and gossip by $(I + W)/2$ the other. The sum shrinks by the worse of ' +
+    'the two factors.',
 
   testRanges: { T: '1..40' },
 });

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'If each node sends half of its value and weight to a uniformly random node, a round multiplies the ' +
     'expected squared error by $\\frac{1}{2} - \\frac{1}{4n}$',
+  setting:
+    'Let each of $n$ nodes keep half of its value $y_i$ and of its weight $w_i$, and send the other half to one of ' +
+    'all $n$, drawn evenly. Let $m = \\sum_i y_i/\\sum_i w_i$ and $\\Phi = \\sum_i (y_i - m w_i)^2$.',
   notes:
     'Each node holds a value y_i and a weight w_i, initially 1. Their sums are invariant, and the ratios ' +
     'y_i/w_i converge to the average m. So log2(1/eps) rounds reduce the expected squared error by eps, for ' +
@@ -34,6 +37,10 @@ export default theorem({
   standing:
     'derived: The error e = y - m w sums to 0 and becomes (e + R e)/2. Since E[R] e = 0 and E|R e|^2 = (1 - 1/n)|e|^2, its expected squared norm is (2 - 1/n)|e|^2/4.',
   scale: '1',
+  proofIdea:
+    'The errors $y_i - m w_i$ are split and sent as the values are, and their sum is 0. The halves have half of ' +
+    '$\\Phi$ as their squares. Where two of them meet their product is added twice, and as the sum is 0 these ' +
+    'products have the mean $-\\Phi/(4n)$.',
 
   examples: on({ y: [3, 0, 0], w: [1, 1, 1] }),
   mutants: { '|y - m*w|^2/2': 'the limit of many nodes', '(1/2 - 1/(2*n))*|y - m*w|^2': 'twice the correction' },

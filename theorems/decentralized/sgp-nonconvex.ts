@@ -42,6 +42,12 @@ export default theorem({
   summary:
     'On time-varying directed graphs with $M$ nodes and smooth Lipschitz losses, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta T} + \\frac{\\eta L\\sigma^2}{M} + O(\\eta^2)$, which gives the rate $O(1/\\sqrt{MT})$',
+  setting:
+    'Let $M$ nodes share the data equally and start at one point, with weights $w_i = 1$. Each steps along an ' +
+    'independent, unbiased sample of its own gradient at $z_i = x_i/w_i$, of variance at most $\\sigma^2$, and ' +
+    'sends $x_i$ and $w_i$ over one-way links that may change. Let no weight fall below $\\delta$, and any $B$ ' +
+    'rounds leave at most $\\rho^2 < 1$ of $\\sum_i w_i\\|z_i - \\bar x\\|^2$, for any values with the mean ' +
+    '$\\bar x$.',
   notes:
     'The data are split equally among the nodes, which update x+ = P (x - eta g(x/w)) and w+ = P w, with column-stochastic matrices P. With a step ' +
     'size of order sqrt(M/T), the network enters only a term O(1/T). On the exponential graph of the source ' +
@@ -66,6 +72,11 @@ export default theorem({
   standing:
     'derived: The average of x takes SGD steps with variance sigma^2/M, whose squared bias is at most L^2 times the consensus error. By decentralized/sgp-mean-dynamics and the Minkowski inequality, that error is at most (eta S/delta)^2 (G^2 + sigma^2) in expectation. Sum the descent lemma with eta <= 1/L.',
   samplingBound: '0 <= squared <= G^2',
+  proofIdea:
+    'Mixing preserves the sum, so the mean of the nodes takes steps of SGD with the variance $\\sigma^2/M$. Its ' +
+    'gradients are taken at the models $z_i$, and are wrong by $L$ times their distance from it. A step adds ' +
+    '$\\eta\\sqrt{G^2 + \\sigma^2}/\\delta$ to that distance, and the rounds leave no more than $S$ such parts. Put ' +
+    'that into the descent lemma.',
 
   testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
   tightness: { 0.4: identical(1.5, 0.2, 0, 10) },

@@ -27,6 +27,12 @@ export default theorem({
   },
   claim: 'rate >= 1 + sqrt(eta*rho)/16 - eta*(h + rho)',
   standing: 'conjectured',
+  proofIdea:
+    'With short steps each worker swings around the center like a weight on a spring, by an angle of the order ' +
+    '$\\sqrt{\\eta\\rho}$ a round. The center that it sees leans to those just before it, which drives a wave ' +
+    'around the circle. With $\\omega = e^{2\\pi i/p}$ that wave grows by $\\sqrt{\\eta\\rho}$ times the imaginary ' +
+    'part of $\\sqrt{1 - 1/(p\\omega - p + 1)}$: 0 for two workers, and between 0.0627 and 0.082 for more. Damping ' +
+    'is only of the order $\\eta$.',
 
   examples: [at(3, 0.00001), at(8, 0.001)],
   mutants: {

@@ -40,6 +40,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Expand the squared distance to the minimizer. Convexity at the delayed iterate gives the decrease of SGD, up ' +
+    'to an error that depends on the last $\\tau$ steps. In the sum over the iterations each step occurs at most ' +
+    '$\\tau$ times, so a step size of order $1/(L\\tau)$ absorbs these errors.',
 
   testRanges: { T: '1..8', tau: '0..3' },
   examples: delayed(),

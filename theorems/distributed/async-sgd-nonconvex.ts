@@ -50,6 +50,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A delayed gradient differs from the current gradient by at most $L$ times the length of the last $\\tau$ ' +
+    'steps. The noise of these steps adds the term in $\\eta^2\\tau$. The condition on the step size lets the ' +
+    'descent lemma absorb their means.',
 
   testRanges: { T: '1..6', tau: '0..3', M: '1..2' },
   examples: parabola(1, 0, { tau: 3, M: 2, T: 40 }),

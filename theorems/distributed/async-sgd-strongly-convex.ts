@@ -43,6 +43,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Strong convexity contracts the squared distance to the minimizer, up to the noise and an error that depends on ' +
+    'the last $\\tau$ steps. Sum with geometric weights, which vary only by a constant factor over $\\tau$ ' +
+    'iterations. A step size of order $1/(L\\tau)$ then absorbs the errors.',
 
   testRanges: { T: '1..8', tau: '0..3' },
   examples: delayed(),

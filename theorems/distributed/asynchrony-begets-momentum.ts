@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'With $M$ asynchronous workers that respond in uniformly random order, the expected iterates follow the ' +
     'heavy-ball method with momentum $1 - 1/M$',
+  setting:
+    'Let $M$ workers each apply the gradient of the model that they last fetched, and let the next to answer be ' +
+    'drawn uniformly and independently.',
   notes: 'The identity holds for any loss. More workers therefore call for less explicit momentum.',
   source: 'mitliagkas2016',
 
@@ -33,6 +36,10 @@ export default theorem({
   claim: 'E[x_{k+1} - x_k] = (1 - 1/M)*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]',
   standing: 'mitliagkas2016',
   scale: '1',
+  proofIdea:
+    'With probability $1/M$ the next answer comes from the worker that has just fetched the model, so the age of a ' +
+    'gradient has a geometric distribution. The mean step is then a geometric average of past gradients, and that ' +
+    'is momentum.',
 
   examples: on({ M: 3, k: 3, h: 1, b: 0.5, eta: 0.5, z: 2 }),
   mutants: {

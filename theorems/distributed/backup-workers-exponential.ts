@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'With exponential response times of mean $\\theta$, waiting for the first $N$ of $M$ workers takes ' +
     '$\\theta\\sum_{i=M-N+1}^{M} 1/i$ in expectation',
+  setting:
+    'Let a server wait for the first $N$ of $M$ workers, whose times are independent and exponential, with the mean ' +
+    '$\\theta$.',
   notes:
     'If the response times are independent of the data, the mean of the first N gradients is unbiased and has ' +
     'the variance of N samples.',
@@ -27,6 +30,8 @@ export default theorem({
   standing:
     'derived: The minimum of i independent exponential times with mean theta has mean theta/i. By memorylessness the remaining times are again exponential, so the waits for i = M, ..., M - N + 1 add up.',
   samplingBound: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
+  proofIdea:
+    'Exponential times have no memory. While $i$ workers are busy, the next answer takes $\\theta/i$ on average.',
 
   examples: ten,
   mutants: {

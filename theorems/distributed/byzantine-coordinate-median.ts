@@ -10,6 +10,8 @@ export default theorem({
   summary:
     'With $f < n/2$ Byzantine workers, the coordinate-wise median is within $\\sigma\\sqrt{n/(n - 2f)}$ of the ' +
     'honest mean, where $\\sigma^2$ is the honest variance',
+  setting:
+    'Let $f < n/2$ of $n$ workers send whatever they like, and let the server take the median of each coordinate.',
   notes: 'The bound does not depend on the dimension.',
   source: 'yin2018',
 
@@ -59,6 +61,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'At least $\\lceil n/2\\rceil - f$ honest values lie at the median or beyond it, on either side. By Cantelli’s ' +
+    'inequality such a large fraction of them cannot be far from their mean.',
   without: {
     'a minority of attackers': {
       where: { h: 'floor(n/2)' },

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'With $h$ honest and $f < h$ Byzantine workers, the geometric median is within $\\frac{2}{h - f}\\sum_i ' +
     '\\|g_i - z\\|$ of any point $z$',
+  setting:
+    'Let $h$ honest workers send $g_i$, and $f < h$ attackers any $b_j$. Let $m$ be their geometric median, or any ' +
+    'other point.',
   notes:
     'The geometric median minimizes the sum of the distances to all vectors, so it has eps = 0. The claim ' +
     'also covers approximate minimizers.',
@@ -46,6 +49,10 @@ export default theorem({
   claim: '|m - z| <= (2*sum_i |g_i - z| + eps)/(h - f)',
   standing:
     'derived: By the triangle inequality, |g_i - m| - |g_i - z| >= |m - z| - 2 |g_i - z| and |b_j - m| - |b_j - z| >= -|m - z|. Sum over all workers.',
+  proofIdea:
+    'Compare the sum of distances at $m$ with that at $z$. Each honest worker adds at least ' +
+    '$\\|m - z\\| - 2\\|g_i - z\\|$, each attacker takes away at most $\\|m - z\\|$. The total is at most ' +
+    '$\\epsilon$.',
 
   attainedAt: tie,
   mutants: {

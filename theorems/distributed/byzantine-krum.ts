@@ -10,6 +10,9 @@ export default theorem({
   summary:
     'With $n \\ge 2f + 2$ workers, the vector that Krum selects is within $D\\sqrt{\\frac{n - f - 2}{n - 2f - ' +
     '1}}$ of an honest vector, where $D$ is the diameter of the honest vectors',
+  setting:
+    'Let $f$ of $n \\ge 2f + 2$ workers send whatever they like, and let the server pick the vector with the least ' +
+    'sum of squared distances to its $n - f - 2$ nearest neighbors.',
   notes: 'Krum selects the vector with the smallest sum of squared distances to its n - f - 2 nearest neighbors.',
   source: 'blanchard2017',
 
@@ -37,6 +40,9 @@ export default theorem({
   claim: 'min_{i<=h} |x_p - x_i| <= D*sqrt((n - f - 2)/(n - 2*f - 1))',
   standing:
     'derived: An honest vector has a score of at most (n - f - 2) D^2. At least n - 2 f - 1 of the neighbors of a Byzantine vector are honest, so its score is at least that many times its squared distance to the nearest honest vector.',
+  proofIdea:
+    'An honest vector has enough honest neighbors, so its score is at most $(n - f - 2)D^2$. Among the neighbors of ' +
+    'an attacker at least $n - 2f - 1$ are honest. To win it must be near one of them.',
 
   attainedAt: beyond,
   mutants: { D: 'no farther than honest vectors are apart', '0': 'always an honest vector' },

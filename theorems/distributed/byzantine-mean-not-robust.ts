@@ -4,6 +4,9 @@ import { rows } from 'boundlab/math';
 export default theorem({
   title: 'Linear aggregation is not Byzantine-robust',
   summary: 'A single Byzantine worker can make any weighted mean of the gradients equal to any vector',
+  setting:
+    'Let a server add up gradients $g_i$ with the weights $w_i$, and let one more worker of weight $a > 0$, who ' +
+    'knows them, send $b = (t - \\sum_i w_i g_i)/a$.',
   notes: 'An exact value requires knowledge of the other gradients. Moving the mean arbitrarily far does not.',
   source: 'blanchard2017, Lemma 1',
 
@@ -29,6 +32,7 @@ export default theorem({
   claim: 'a*b + sum_i w_i*g_i = t',
   standing: 'blanchard2017, Lemma 1',
   scale: '1000',
+  proofIdea: 'The mean is linear in each message, so one equation gives the message that leads to $t$.',
   examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
   mutants: { '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'a lie that is outvoted' },
   without: { 'knowledge of the others': { where: { b: 't/a' }, reason: 'the honest gradients are still added' } },

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'Nearest-neighbor mixing reduces the mean squared error of the honest vectors to $\\frac{8f}{n - f}$ times ' +
     'their variance, which gives the median a squared error of order $f/n$',
+  setting:
+    'Let $f < n/2$ of $n$ workers send whatever they like. Replace each vector by the mean of the $n - f$ nearest ' +
+    'to it, itself among them.',
   notes:
     'Any rule whose squared error is at most kappa times the variance has 8 f (kappa + 1)/(n - f) after mixing. For ' +
     'the median of each coordinate kappa is n/(n - 2f). The paper’s constant 8 is generous. The order is f/n while ' +
@@ -57,4 +60,9 @@ export default theorem({
       mutants: { 'f/(n - f)*V/2': 'less than any rule can promise' },
     },
   },
+  proofIdea:
+    'The $n - f$ nearest neighbors of an honest worker differ from the honest ones in at most $f$ members, by ' +
+    'vectors that are no farther from it than those they replace. So by Cauchy-Schwarz its new vector is off the ' +
+    'honest mean, in the square, by at most $4f/(n - f)$ times its mean squared distance to the honest ones. On ' +
+    'average that distance is twice the variance.',
 });

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'With $f < n/2$ Byzantine workers, the squared error of the coordinate-wise trimmed mean is at most ' +
     '$\\frac{f}{n - 2f}$ times the honest variance',
+  setting:
+    'Let $f < n/2$ of $n$ workers send whatever they like. In each coordinate drop the $f$ largest and the $f$ ' +
+    'smallest values, and average the rest.',
   notes:
     'In each coordinate the f largest and the f smallest values are removed. The source shows that no rule ' +
     'has a smaller constant, and proves the upper bound 6 f/(n - 2f) (1 + f/(n - 2f)).',
@@ -31,6 +34,9 @@ export default theorem({
   },
   claim: '|m - mu|^2 <= f/(n - 2*f)*mean_{i<=h} |x_i - mu|^2',
   standing: 'conjectured: the exact constant',
+  proofIdea:
+    'In each coordinate the result lies between the means of the $n - 2f$ least and of the $n - 2f$ largest honest ' +
+    'values. The mean of $m$ of $N$ numbers is off theirs by at most $\\sqrt{(N - m)/m}$ standard deviations.',
 
   attainedAt: [worst(3, 1), worst(9, 3), worst(10, 2)],
   mutants: {

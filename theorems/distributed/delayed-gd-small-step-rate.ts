@@ -38,5 +38,8 @@ export default theorem({
       mutants: { 'D^2/100': { counterexample: one(1, 1, 30), reason: 'it never comes near' } },
     },
   },
+  proofIdea:
+    'Below this step the recursion has a positive root, and the error never changes its sign. So it decreases all ' +
+    'the time, and a late gradient is larger than a fresh one.',
   without: { c: { counterexample: one(1, 2.5, 60), reason: 'longer steps oscillate' } },
 });

@@ -56,5 +56,8 @@ export default theorem({
       mutants: { '1.02*tau/(tau + 1)': 'two percent more', 'exp(-1/(tau + 1))': 'the rate of a flow' },
     },
   },
+  proofIdea:
+    'The error follows $z^{\\tau + 1} - z^\\tau + \\eta h = 0$. As the step grows, the first root to reach the unit ' +
+    'circle does so at the angle $\\pi/(2\\tau + 1)$.',
   examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => stepOf(tau, c))),
 });

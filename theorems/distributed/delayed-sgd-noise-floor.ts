@@ -36,5 +36,10 @@ export default theorem({
       mutants: { 'eta*(1 + eta*h)/(h*(2 + eta*h))': 'no limit of stability' },
     },
   },
+  proofIdea:
+    'At rest the covariance over $j \\le \\tau$ steps obeys $R_{j+1} = R_j - \\eta hR_{\\tau - j}$, where the noise ' +
+    'is independent of the past. A wave $\\cos(2\\theta j + \\varphi)$ does that if ' +
+    '$2\\varphi = \\pi/2 - (2\\tau + 1)\\theta$. Its height follows from the square of a step, in which the noise ' +
+    'adds $\\eta^2$.',
   examples: [at(1, 0.5), at(4, 0.9)],
 });

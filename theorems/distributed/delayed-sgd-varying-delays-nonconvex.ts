@@ -26,6 +26,11 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*tau) when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The descent lemma loses the squared difference of the fresh and the late gradient, at most $L^2$ times the ' +
+    'squared way of the last $\\tau$ steps. Split that way into gradients and noise, at the price of a factor 2. ' +
+    'Each gradient appears in at most $\\tau$ such ways, and with $\\eta L(2\\tau + 1) \\le 1$ its own gain pays ' +
+    'for them. The noise adds $2\\tau\\eta^2\\sigma^2$.',
   attainedAt: parabola(1, 1, 0, 1),
   mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*tau)': 'half of the first term',

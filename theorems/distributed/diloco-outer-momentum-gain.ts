@@ -41,5 +41,9 @@ export default theorem({
       mutants: { 'sqrt(b)': 'roots that are always complex' },
     },
   },
+  proofIdea:
+    'The error follows a recursion of two steps, whose roots have the product $\\mu(1 - \\eta s)$. Where they are ' +
+    'complex, that is the squared size of each. Where they are real, both are below $1 - s$, as ' +
+    '$\\eta + \\mu \\ge 1$.',
   examples: [usual(0.001), usual(0.0773), usual(0.0775), usual(0.5)],
 });

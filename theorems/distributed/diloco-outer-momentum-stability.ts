@@ -29,6 +29,9 @@ export default theorem({
   where: { s: '(1 - (1 - eta*h)^H)' },
   claim: 'x -> x* <=> alpha*s < (2 + 2*beta)/(1 + 2*beta)',
   standing: 'conjectured: the threshold',
+  proofIdea:
+    'The inner steps remove the fraction $s$ of the error, so the outer method sees a quadratic of curvature $s$. ' +
+    'One root of its recursion passes $-1$ at the limit.',
 
   examples: [at(0.9, 0.1, 20, 1.5), at(0.9, 0.1, 20, 1.6)],
   mutants: {

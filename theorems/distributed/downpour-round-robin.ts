@@ -28,6 +28,11 @@ export default theorem({
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)',
   standing:
     'derived: Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
+  proofIdea:
+    'The descent lemma loses $L^2$ times the squared way of the last $M - 1$ steps. Their noise is independent of ' +
+    'their gradients, and adds $(M - 1)\\eta^2\\sigma^2$ to it. Weigh the steps by powers of $1 - \\eta\\mu$, which ' +
+    'change by less than a factor 2 in a round: then the gain of each late gradient pays for its part in these ' +
+    'ways. PL does the rest.',
 
   testRanges: { T: '1..6', M: '1..4' },
   attainedAt: noisy(1, 1),

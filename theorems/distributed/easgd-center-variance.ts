@@ -47,6 +47,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Put the mean of the workers out of the two recursions. The center then follows an autoregression of order two, ' +
+    'with noise of the variance $\\beta^2\\eta^2/p$. At rest, its variance and two covariances solve three linear ' +
+    'equations.',
 
   testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
   examples: on(bowl(), { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),

@@ -23,6 +23,10 @@ export default theorem({
   claim: 'E[meanGap] <= (1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2 when k >= 1',
   standing:
     'derived: A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
+  proofIdea:
+    'The elastic force does not increase a weighted sum of the squared distances of the workers and the center to ' +
+    'the minimizer. The gradient steps lower that sum as in SGD. The center is a moving average of the workers, so ' +
+    'convexity bounds its gap by theirs.',
 
   testRanges: { T: '1..10', p: '1..3' },
   proof: {

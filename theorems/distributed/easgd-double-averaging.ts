@@ -27,6 +27,10 @@ export default theorem({
   },
   claim: 'E[|∇f(mean_{j<k} x_j)|^2] <= (sqrt(sigma2/(p*k)) + C/k)^2 when k >= 1',
   standing: 'conjectured: the bound for every k',
+  proofIdea:
+    'Added up over time, the pulls between workers and center cancel. The remaining equation states that the ' +
+    'gradient at the mean of the centers is minus the mean of all noise, up to the ways of center and workers over ' +
+    '$k$. These stay within $R$.',
 
   testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
   tightness: { 0.7: long() },

@@ -51,6 +51,10 @@ export default theorem({
   },
   claim: 'dist <= q^k*start + bias',
   standing: 'conjectured: the bound',
+  proofIdea:
+    'Losses and springs together have a curvature between $\\mu\\rho/(\\mu + 2\\rho)$ and $L + 2\\rho$, so the ' +
+    'steps contract. At rest the springs cancel the gradients, whose mean is 0. Average the interpolation ' +
+    'inequalities between the workers and $x^\\star$, and maximize over these gradients: that leaves the bias.',
 
   tightness: { 0.94: apart(10, 800) },
   mutants: {

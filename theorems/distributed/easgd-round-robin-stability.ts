@@ -46,6 +46,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A turn is a symmetric map of one worker and the center, and leaves the others alone. Up to the limit its ' +
+    'eigenvalues lie in $[-1, 1]$, so no product of turns stretches anything.',
 
   testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
   examples: [at(3, 1, 0.999), at(3, 1, 1.003)],

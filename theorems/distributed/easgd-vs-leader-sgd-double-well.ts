@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'For $f(x) = (x^2 - 1)^2/4$ and a coupling $\\rho < 2/3$, the EASGD objective of two workers has a local ' +
     'minimum whose center is the local maximum of $f$',
+  setting:
+    'Let two workers $u$ and $v$ on $(x^2 - 1)^2/4$ be tied to a center $c$ by springs. The left side is the sum of ' +
+    'their losses and of the springs’ energy.',
   notes:
     'The example and the threshold 2/3 are from the thesis of Zhang. Teng et al. propose Leader SGD against such ' +
     'minima; here its second worker can be trapped only for rho <= 1/4. ' +
@@ -50,6 +53,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Write $m$ for the mean of the workers and $w$ for half their distance. Then $F - \\rho + \\rho^2/2$ is ' +
+    '$(w^2 - 1 + \\rho)^2/2 + m^4/2 + (3w^2 - 1)m^2 + \\rho(c - m)^2$. No term is negative while $3w^2 \\ge 1$.',
 
   testRanges: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
 });

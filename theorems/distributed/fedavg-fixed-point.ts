@@ -51,5 +51,9 @@ export default theorem({
       mutants: { 'q^2*moved_{k-1}': 'twice the rate' },
     },
   },
+  proofIdea:
+    'Each local step is a contraction, and so is the mean of $H$ of them. From the optimum, $t$ steps take a worker ' +
+    'at most $t\\eta$ times its gradient there. These gradients cancel on average, and only the spread of the ' +
+    'curvatures, $(L - \\mu)/2$, turns that way into a drift.',
   examples: two(1, 0, 3, 10),
 });

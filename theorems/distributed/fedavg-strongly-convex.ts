@@ -41,6 +41,10 @@ export default theorem({
   },
   claim: 'E[gap] <= kappa/(gamma + k)*(2*E[B]/mu + mu*gamma/2*D^2)',
   standing: 'li2020fedavg',
+  proofIdea:
+    'The average of the workers takes SGD steps, perturbed by their dispersion. Within a round the dispersion is at ' +
+    'most $4\\eta_k^2(H - 1)^2G^2$. So the squared distance $r$ satisfies ' +
+    '$r^+ \\le (1 - \\eta_k\\mu) r + \\eta_k^2 B$, and induction gives the rate $1/k$.',
 
   testRanges: { T: '1..6', H: '1..4' },
   attainedAt: noiseless(),

@@ -63,4 +63,8 @@ export default theorem({
       mutants: { 'q^2*moved_{k-1}': { counterexample: two(0.1, 3), reason: 'twice the rate' } },
     },
   },
+  proofIdea:
+    'A proximal step on a strongly convex loss is a contraction, and so is a mean of them. From the optimum, a ' +
+    'worker moves by at most its gradient there over $\\rho + \\mu$. These gradients cancel on average, and only ' +
+    'the spread of the curvatures, $(L - \\mu)/2$, turns that way into a drift.',
 });

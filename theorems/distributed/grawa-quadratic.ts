@@ -50,6 +50,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'On a quadratic the gradient at a mean is the mean of the gradients. With these weights all terms are equally ' +
+    'long, so the center’s is at most their harmonic mean, and so at most their root mean square. A step keeps at ' +
+    'most $1 - \\alpha - \\eta\\mu$ of a worker’s gradient, and adds $\\alpha$ times the center’s. So their mean ' +
+    'square shrinks by $(1 - \\eta\\mu)^2$, and noise adds $\\eta^2L^2\\sigma^2$.',
 
   testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
 });

@@ -96,6 +96,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'All workers are pulled toward the same center, so their differences contract whatever the weights are. The ' +
+    'center lies among the workers, and therefore close to their mean. That mean follows SGD with a small bias.',
 
   testRanges: { T: '1..6', p: '1..3' },
   examples: descending(),

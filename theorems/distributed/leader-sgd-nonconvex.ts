@@ -38,6 +38,9 @@ export default theorem({
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2 when k >= 1',
   standing:
     'derived: The leader feels no pull, so it takes a plain SGD step, and the next leader is at least as good. Hence E f(x+) <= f(x) - eta/2 |∇f(x)|^2 + eta^2 L sigma^2/2. Sum over the iterations.',
+  proofIdea:
+    'The leader feels no pull, so it takes a plain step of SGD. The next leader is at least as good as the result. ' +
+    'So the least loss obeys the descent lemma of SGD.',
 
   testRanges: { T: '1..20', p: '1..4', lambda: '[0, 3*L]' },
   attainedAt: on(parabola(1), noNoise({ sigma2: 0 }), { p: 3, eta: '1/L', lambda: 'L', T: 1 }),

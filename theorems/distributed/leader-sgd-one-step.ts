@@ -63,6 +63,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Put the step into the descent lemma. By strong convexity the directional derivative toward the leader is at ' +
+    'most minus its lead, less a squared distance that pays for the square of the pull. So a step leaves $q$ of the ' +
+    'gap, and adds $\\eta\\lambda$ times the leader’s and $\\eta^2L\\sigma^2/2$: a geometric series.',
 
   testRanges: { T: '1..4', b: '[-2, 4]' },
   without: {

@@ -79,6 +79,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The leader takes a plain SGD step, and the next leader is at least as good. So the recursion of SGD for the ' +
+    'gap holds.',
 
   testRanges: { T: '1..8', p: '1..3', lambda: '[0.01*L, 3*L]' },
   examples: descending(),

@@ -38,6 +38,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean model takes gradient steps, which lose $L$ times the squared distance of the workers from it. After ' +
+    '$j$ local steps that distance is about $j$ steps along their gradients at the optimum; cocoercivity pays for ' +
+    'how these change. The mean of $j^2$ over a round gives the floor.',
 
   testRanges: { T: '1..60', H: '1..8' },
   examples: on(identical(0.25), { T: 40 }),

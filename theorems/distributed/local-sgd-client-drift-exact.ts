@@ -45,5 +45,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Steps up to $2/L$ on a smooth convex loss never part two points. So only the noise does, and each step adds ' +
+    'its variance, less the fraction that moves the mean.',
   examples: three,
 });

@@ -78,6 +78,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean model takes steps of SGD, with an error of $L$ times the distance of the workers from it. Noise and ' +
+    'different data add to that distance, and each local step stretches it by at most $1 + \\eta L$. A round sets ' +
+    'it to 0.',
 
   testRanges: { T: '1..20', H: '1..8' },
   examples: on(bowls(3, [1, -1]), noiseless(), { eta: '0.1/L', H: 2, T: 40 }),

@@ -101,6 +101,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean model takes steps of SGD with an $M$-th of the variance, which lose $L$ times the squared distance of ' +
+    'the workers from it. Short gradient steps on a convex loss never part them. So only the noise since the last ' +
+    'round does.',
 
   testRanges: { T: '1..20', H: '1..8', M: '1..4' },
   examples: parabola(10, 0.25, 30, 0.001),

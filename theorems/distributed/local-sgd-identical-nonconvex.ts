@@ -97,6 +97,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The mean model takes steps of SGD, with an error of $L$ times the distance of the workers from it. A step ' +
+    'stretches that distance by $1 + \\eta L$ at most, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. For ' +
+    'steps so short, the mean of that over a round is at most $H - 1$ such parts.',
 
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
   demo: {

@@ -58,4 +58,7 @@ export default theorem({
       mutants: { k: 'one in every step' },
     },
   },
+  proofIdea:
+    'The mean model takes contracting steps with an $M$-th of the variance, which lose $L$ times the squared ' +
+    'distance of the workers from it. Gradient steps never part them. So only the noise since the last round does.',
 });

@@ -43,5 +43,8 @@ export default theorem({
       mutants: { 'q^(k/H)*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)': 'progress by rounds, not by steps' },
     },
   },
+  proofIdea:
+    'The gradient of a quadratic is linear, so the mean of the workers’ gradients is the gradient at their mean. ' +
+    'That mean takes steps of SGD with averaged noise, whether they talk or not.',
   examples: parabola(1, 0.3, 5, 10),
 });

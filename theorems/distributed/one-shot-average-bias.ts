@@ -38,6 +38,9 @@ export default theorem({
   summary:
     'The average of $M$ empirical risk minimizers on $N$ examples each has a mean squared error of ' +
     '$O(\\frac{1}{MN} + \\frac{1}{N^2})$',
+  setting:
+    'Let $M$ machines each minimize the mean of $N$ independent, $\\mu$-strongly convex losses with $K$-Lipschitz ' +
+    'Hessians, and let $\\bar\\theta$ be the mean of their minimizers.',
   notes:
     'Each machine minimizes its own mean loss, and the results are averaged once. The second term bounds the squared ' +
     'bias, which no number of machines removes; up to M of the order N, averaging is as good as pooling the data.',
@@ -55,6 +58,10 @@ export default theorem({
   },
   claim: 'error <= G^2/(mu^2*M*N) + (S*G/mu^2 + K*G^2/(2*mu^3))^2/N^2',
   standing: 'conjectured: the constants, where every loss is strongly convex',
+  proofIdea:
+    'By strong convexity a machine is off by at most its gradient at the optimum over $\\mu$, whose mean square is ' +
+    '$G^2/N$. The mean of $M$ machines has an $M$-th of that variance. To first order the error has mean 0, so the ' +
+    'bias is of second order: the noise of the Hessian times the error, and the change of the Hessian.',
 
   attainedAt: two(0, 0, 4),
   mutants: {

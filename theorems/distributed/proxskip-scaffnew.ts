@@ -70,6 +70,10 @@ export default theorem({
       mutants: { k: 'one after every step' },
     },
   },
+  proofIdea:
+    'The potential adds the squared distances of the workers from $x^*$ and the weighted squared errors of their ' +
+    'corrections. The local gradient step contracts the first part. In expectation over the coin, communication ' +
+    'multiplies the second part by $1 - p^2$.',
   without: {
     'strongly-convex': {
       counterexample: on(workers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),

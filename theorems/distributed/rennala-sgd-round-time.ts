@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'Workers with sorted gradient times $\\tau_i$ collect $B$ gradients in a time between $S/2$ and $S$, where ' +
     '$S = \\min_m (B + m)/\\sum_{i \\le m} \\tau_i^{-1}$',
+  setting:
+    'Let worker $i$ need the time $t_i$ for a gradient, and let all work on one model until $B$ gradients are ' +
+    'there.',
   notes:
     'All workers compute gradients at the same point, so worker i has sent floor(s/t_i) of them by the time ' +
     's. The source has 2 S, because its workers first finish their stale computation.',
@@ -47,4 +50,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'After the time $s$ the $m$ fastest have sent $\\sum_i \\lfloor s/t_i\\rfloor > s\\sum_i 1/t_i - m$ gradients. ' +
+    'Set that to $B$, and take the best $m$.',
 });

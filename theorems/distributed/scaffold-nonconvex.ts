@@ -27,6 +27,11 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*Delta/((1 - q)*eta*H*k) + N^2/(1 - q)^2 when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'With the corrections every worker begins a round along the true gradient. Each local step changes its ' +
+    'direction by at most the fraction $\\eta L$. So a round is one long gradient step with a relative error of at ' +
+    'most $q$, plus noise. For the root $R$ of the left side the descent lemma gives ' +
+    '$R^2 \\le 2\\Delta/(\\eta Hk) + (q R + N)^2$, and the last square is at most $q R^2 + N^2/(1 - q)$.',
 
   testRanges: { T: '1..8', H: '1..10' },
   tightness: { 0.5: on(bowls([0, 0]), noiseless(), { eta: '0.1/(L*H)', H: 1, T: 60 }) },

@@ -48,6 +48,11 @@ export default theorem({
   },
   claim: 'gap <= q^(2*k)*Delta',
   standing: 'conjectured',
+  proofIdea:
+    'With its correction a worker descends on a quadratic with the global gradient and its own Hessian $A_i$. Its ' +
+    '$H$ steps are that gradient times a geometric series in $I - \\eta A_i$, whose eigenvalues lie between $a$ and ' +
+    '$b$. So a round is a gradient step with such a preconditioner. It leaves the mean of $(I - \\eta A_i)^H$, plus ' +
+    'the covariance of series and $A_i$.',
 
   attainedAt: two(1, 0.2, 5, 3),
   mutants: {

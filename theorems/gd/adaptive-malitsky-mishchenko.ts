@@ -39,6 +39,11 @@ export default theorem({
       mutants: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
     },
   },
+  proofIdea:
+    'Expand the squared distance to the minimizer. The rule for the step bounds the change of the gradient by half ' +
+    'the last move, and convexity between the last two points bounds the rest. So the gaps, with weights that add ' +
+    'up to the sum of the steps, stay below $R/2$. By smoothness no step is shorter than both the first and ' +
+    '$1/(2L)$.',
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }),

@@ -45,6 +45,11 @@ export default theorem({
       mutants: { 'R/(4*sum_{j<k} s_{j+1})': 'half of it' },
     },
   },
+  proofIdea:
+    'Convexity between the last two points bounds the squared move by the one before and by the decrease of the ' +
+    'loss. Twice this, added to the usual expansion of the squared distance, telescopes: the gaps, with weights ' +
+    'that add up to at least the sum of the steps, stay below $R/2$. By smoothness no step is shorter than both ' +
+    '$\\eta$ and $1/(\\sqrt{2}L)$.',
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 8 }), { h: 100, T: 10 }),

@@ -49,6 +49,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'By the descent lemma, every step size up to $2(1 - c)/L$ passes the test, so the accepted one cannot be much ' +
+    'smaller. Each step therefore decreases $f$ by a fixed multiple of the squared gradient norm. The total ' +
+    'decrease is at most $\\Delta$.',
 
   testRanges: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
   without: {

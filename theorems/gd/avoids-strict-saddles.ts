@@ -31,6 +31,10 @@ export default theorem({
   summary:
     'Near a strict saddle point, two runs that differ along a direction of negative curvature separate at a ' +
     'geometric rate, so at most one of them stays near it',
+  setting:
+    'Let gradient descent run on $x^THx/2 + f(x)$, where no eigenvalue of $H$ is above $2/\\eta$, and the negative ' +
+    'ones are at most $-\\gamma \\le -2L$. Let the starts $x_0$ and $y_0$ differ along an eigenvector of a negative ' +
+    'eigenvalue.',
   notes:
     'Close enough to a strict saddle, every twice continuously differentiable loss is its quadratic part plus a ' +
     'function f of little curvature L. If no curvature of the saddle is above 2/eta, two runs that start on a line ' +
@@ -53,6 +57,10 @@ export default theorem({
   },
   claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
   standing: 'conjectured: the rate',
+  proofIdea:
+    'Split the difference of the runs into its part $u$ along the negative curvatures, and the rest $v$. A step ' +
+    'stretches $u$ by $1 + \\eta\\gamma$ and does not stretch $v$, up to an error of $\\eta L$ times the ' +
+    'difference. So $\\|u\\| \\ge \\|v\\|$ stays true, and the error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
 
   tightness: { 0.97: against },
   mutants: { '(1 + eta*gamma)^k*shift': { counterexample: against, reason: 'the rate of the quadratic part alone' } },

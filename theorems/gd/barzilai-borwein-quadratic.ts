@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On a strongly convex quadratic, each component of the gradient in the eigenbasis is at most a constant times ' +
     '$(1 - 1/\\kappa)^k$',
+  setting:
+    'Let gradient descent take Barzilai-Borwein steps on a strongly convex quadratic, in the eigenvectors of its ' +
+    'Hessian. Let the first step size lie between $1/h_d$ and $1/h_1$.',
   notes:
     'The coordinates are those of the eigenvectors of the Hessian, and the minimizer is 0. The gradient norm is ' +
     'not monotone. Dai and Liao proved R-linear convergence, and Li and Sun this rate.',
@@ -61,6 +64,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Every step size lies between $1/h_d$ and $1/h_1$. If direction $i$ outweighed all flatter ones a step before, ' +
+    'the step is at most $2/(h_1 + h_i)$, and shrinks it by $1 - 1/\\kappa$. Otherwise it was smaller than they ' +
+    'were, and two steps stretch it by at most $(\\kappa - 1)^2$. By induction each direction costs a factor ' +
+    '$\\sqrt{1 + \\kappa^4}$ at most.',
 
   testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
   without: {

@@ -21,6 +21,9 @@ export default theorem({
   parameters: { T: '3..3' },
   claim: 'gap <= L*D^2/(12 + 8*sqrt(2)) when k == 3',
   standing: 'grimmer2024composing',
+  proofIdea:
+    'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
+    'and smoothness. For these steps a quadratic and a linear function are equally bad, and nothing is worse.',
   proof: {
     conclusion: {
       scale: '6 + 4*sqrt(2)',

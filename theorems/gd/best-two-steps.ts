@@ -20,6 +20,10 @@ export default theorem({
   symbols: { h: 'second step, times L: it makes a parabola and a straight slope equally bad' },
   claim: 'gap <= L*D^2/(4*(sqrt(2) + h) + 2) when k == 2',
   standing: 'grimmer2024composing',
+  proofIdea:
+    'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
+    'and smoothness. The second step solves $(\\sqrt2 - 1)^2 (h - 1)^2 (2\\sqrt2 + 2h + 1) = 1$: a quadratic and a ' +
+    'linear function are equally bad, and nothing is worse.',
   proof: {
     conclusion: {
       scale: '2*(sqrt(2) + h) + 1',

@@ -23,4 +23,8 @@ export default theorem({
       mutants: { 'f(x) + <∇f(x), y - x> + |∇f(x) - ∇f(y)|^2/L <= f(y)': 'twice the quadratic term' },
     },
   },
+  proofIdea:
+    'The function $f(y) - \\langle \\nabla f(x), y \\rangle$ is convex and smooth, and $x$ minimizes it. A gradient ' +
+    'step from $y$ decreases it by at least $\\|\\nabla f(y) - \\nabla f(x)\\|^2/(2L)$, and cannot go below the ' +
+    'minimum. Add the same inequality with $x$ and $y$ exchanged.',
 });

@@ -61,6 +61,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'On a quadratic of curvature $L$ each step leaves $(1 - h)^2$ of the gap. On a Huber function the run stays on ' +
+    'the linear piece, and leaves a gap of $LD^2/(4kh + 2)$. That nothing is worse takes a long weighted sum of the ' +
+    'inequalities between all points.',
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),

@@ -62,4 +62,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A sweep that moves by $d$ gains at least $L_c\\|d\\|^2/2$. By convexity, each entry of the gradient at its ' +
+    'start differs from $-L_c d_i$ by at most $\\sqrt{LL_c}\\,\\|d\\|$, the first not at all; so the gain is at ' +
+    'least $\\|\\nabla f\\|^2/(2C)$. The gap is at most $R\\|\\nabla f\\|$. So its inverse grows by at least ' +
+    '$1/(2CR^2)$ a sweep.',
 });

@@ -17,6 +17,9 @@ export default theorem({
   where: { t: 'k*tau' },
   claim: 'gap <= D^2 / (4*t) when k >= 1',
   standing: 'conjectured',
+  proofIdea:
+    'The flow is the limit of gradient descent with ever shorter steps. Its exact bound $LD^2/(4kh + 2)$ tends to ' +
+    '$D^2/(4t)$ at the time $t = kh/L$.',
 
   // A slope on which half of the way is done at that time.
   attainedAt: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),

@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'On a convex quadratic with $\\eta \\le 1/L$, gradient descent stays within $\\eta L D/e$ of the gradient flow ' +
     'at all times',
+  setting: 'Let gradient descent and gradient flow start at the same point of a convex quadratic.',
   notes:
     'For any positive semidefinite Hessian, with the minimizer 0. On general smooth losses the distance can grow exponentially in time.',
 
@@ -28,6 +29,9 @@ export default theorem({
   claim: '|x_k - y(eta*k)| <= q*|z|/exp(1)',
   standing: 'conjectured',
   scale: '|z|/100',
+  proofIdea:
+    'Along a curvature $s/\\eta$, descent leaves $(1 - s)^k$ and the flow $e^{-sk}$. They differ by at most ' +
+    '$ks^2e^{-sk}$, and that is at most $s/e \\le q/e$.',
 
   attainedAt: one(1, 1),
   mutants: {

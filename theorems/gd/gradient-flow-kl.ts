@@ -27,6 +27,9 @@ export default theorem({
   where: { t: 'k*tau' },
   claim: 'gap <= Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))',
   standing: 'conjectured',
+  proofIdea:
+    'Along the flow the gap decreases at the rate $\\|\\nabla f\\|^2$, by KL at least a multiple of its power ' +
+    '$2\\theta$. So its power $1 - 2\\theta$ grows at least linearly in time.',
 
   attainedAt: quartic,
   mutants: {

@@ -36,4 +36,7 @@ export default theorem({
       mutants: { 'D*exp(-2*mu*t)': 'the rate of the gap' },
     },
   },
+  proofIdea:
+    'Along the flow the gap decreases at the rate $\\|\\nabla f\\|^2$. By PL that is at least $2\\mu$ times the ' +
+    'gap.',
 });

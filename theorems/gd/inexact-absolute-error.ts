@@ -23,6 +23,9 @@ export default theorem({
   symbols: { r: 'contraction of one exact step', ball: 'where the errors lead' },
   where: { ball: 'eta*delta*(1 - r^k)/(1 - r)' },
   claim: 'dist <= r^k * D + ball',
+  proofIdea:
+    'The exact step shrinks the distance by $r$, and the error adds at most $\\eta\\delta$. That is a geometric ' +
+    'series.',
   proof: {
     assuming: ['mu < L', 'D > 0', 'delta > 0'],
     each: ['h <= 2*L/(mu + L)'],

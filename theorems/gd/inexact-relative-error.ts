@@ -32,6 +32,9 @@ export default theorem({
   when: 'eps < 1',
   where: { r: 'max(abs(1 - eta*me), abs(1 - eta*Le))' },
   claim: 'gap <= r^(2*k) * Delta',
+  proofIdea:
+    'The error can lengthen or shorten the gradient by the fraction $\\epsilon$, which acts like a curvature that ' +
+    'much larger or smaller. The proof adds its bound to the interpolation inequalities of one step.',
   proof: {
     assuming: ['mu < L', 'eps > 0'],
     cases: [

@@ -25,6 +25,9 @@ export default theorem({
   where: { pace: '(2*theta - 1)*g^2/(2*L*Delta)' },
   claim: 'gap <= Delta*(1 + pace*k)^(-1/(2*theta - 1))',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'A step gains $\\|\\nabla f\\|^2/(2L)$, by KL at least a multiple of the gap to the power $2\\theta$. So the ' +
+    'gap to the power $1 - 2\\theta$ grows at least linearly.',
 
   tightness: { 0.8: quartic(1) },
   mutants: {

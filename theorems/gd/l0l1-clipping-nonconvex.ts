@@ -32,6 +32,10 @@ export default theorem({
       mutants: { 'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'twice the gain' },
     },
   },
+  proofIdea:
+    'Along a step shorter than $1/L_1$ the gradient grows by a bounded factor only. So the descent lemma holds ' +
+    'there with a curvature of the order $L_0 + L_1\\|\\nabla f\\|$, and the step is the one that suits it. One of ' +
+    '$k$ steps gains at most $\\Delta/k$: solve for its gradient.',
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),

@@ -20,6 +20,9 @@ export default theorem({
   symbols: { s: 'longest step, in units of 1/L1', c: 'what a step gains at least, about s - s^2' },
   claim: 'leastGradSquared <= L0*Delta/(c*(k + 1)) when k + 1 > Delta*L1^2/(c*L0)',
   standing: 'conjectured',
+  proofIdea:
+    'A clipped step gains a fixed amount, of the order $L_0/L_1^2$. One that is not clipped gains the order of the ' +
+    'squared gradient over $L_0$. All gains together are at most the first gap.',
 
   // Down a long straight slope.
   tightness: { 0.84: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },

@@ -9,6 +9,7 @@ export default theorem({
   summary:
     'The logistic loss has positive curvature along the data even where its gradient vanishes, but with a margin ' +
     '$\\gamma > 0$ its curvature is at most $\\|\\nabla f\\|/\\gamma$',
+  setting: 'Take the logistic loss of examples of norm at most 1.',
   notes:
     'If classes overlap it has such a point. So clipping theorems for functions whose curvature vanishes with the ' +
     'gradient do not cover it. On separable data they do, with L1 = 1/margin.',
@@ -50,4 +51,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Along $u$ an example has the curvature $\\langle z, u\\rangle^2/(4\\cosh^2(\\langle z, x\\rangle/2))$. ' +
+    'Gradients of several examples can cancel, but their curvatures cannot.',
 });

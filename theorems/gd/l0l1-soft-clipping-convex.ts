@@ -28,6 +28,11 @@ export default theorem({
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { T: 1 }),
     },
   },
+  proofIdea:
+    'Expand the squared distance to the minimizer. For such convex losses, ' +
+    '$\\langle\\nabla f, x - x^\\star\\rangle$ exceeds the gap by a term in the squared gradient, which pays for ' +
+    'the square of the clipped step. At a gap $F$ the gradient is at most $\\sqrt{2L_0F} + 3L_1F$, so the step ' +
+    'gains at least $3F/(2L_0 + 2L_1^2F)$. All $k$ gains together are at most $D^2$: solve that for the least $F$.',
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),

@@ -36,6 +36,9 @@ export default theorem({
   },
   claim: 'gap <= L*D^2/(2*r) when k == T and end',
   standing: 'grimmer2024',
+  proofIdea:
+    'A pattern is a silver pattern, a long step, and the pattern before, and its proof glues theirs together. The ' +
+    'long step makes a quadratic and a linear function equally bad.',
 
   attainedAt: [...[1, 3, 7, 15].map(bowl), slope],
   mutants: { 'when k == T': { counterexample: bowl(4), reason: 'the same for any number of steps' } },

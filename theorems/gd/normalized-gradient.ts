@@ -59,4 +59,8 @@ export default theorem({
       summary: 'the order in the smooth case',
     },
   },
+  proofIdea:
+    'Expand the squared distance: some point has its tangent plane within $r$ of the minimizer. By convexity the ' +
+    'nearest point of that plane is not lower than it. And a point within $r$ of the minimizer has a gap of at most ' +
+    '$Gr$.',
 });

@@ -52,6 +52,12 @@ export default theorem({
       mutants: { 'when k == T': { counterexample: minimum, reason: 'at a minimum, too' } },
     },
   },
+  proofIdea:
+    'Take two kicks that differ along the steepest downward curvature $\\lambda < 0$. While both runs stay within ' +
+    '$R$ of the initial point the Hessian changes by $MR$ at most, so their difference grows to at least ' +
+    '$0.6\\,(1 - \\eta\\lambda)^{T - 1}$ times itself. The kicks that stay thus fill a short piece of each such ' +
+    'line, which has probability at most $\\delta$. And a run that goes the way $w$ in $T$ steps lowers the loss by ' +
+    'at least $w^2/(2\\eta T)$, more than a small kick adds.',
 
   examples: [saddle, on(saddle, cosineWaves({ weights: [1, 0.9, 0.5, 1], start: [3.1, 3, 1, 0] }), { c: 0.1, T: 10 })],
   without: {

@@ -25,6 +25,7 @@ export default theorem({
   claim: 'x = sqrt(c)*cos(2^k*t)/sin(2^k*t) when |sin(2^k*t)| > 0.01',
   standing: 'conjectured',
   scale: 'sqrt(c)',
+  proofIdea: 'A step leads from $x$ to $(x^2 - c)/(2x)$, and $\\cot 2t = (\\cot^2 t - 1)/(2 \\cot t)$.',
 
   examples: run,
   mutants: {

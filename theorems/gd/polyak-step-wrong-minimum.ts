@@ -20,6 +20,9 @@ export default theorem({
   symbols: { e: 'by how much the least loss is guessed too low [F]', c: 'the same in units of G D' },
   claim: 'bestGap <= sqrt(e^2 + G^2*D^2/k) when k >= 1',
   standing: 'conjectured: the constant',
+  proofIdea:
+    'Expand the squared distance to the minimizer. By convexity a step from the gap $\\delta$ lowers it by at least ' +
+    '$(\\delta^2 - e^2)/\\|\\nabla f\\|^2$. While all gaps are above $e$, these gains add up to $D^2$ at most.',
 
   attainedAt: [kink, on(resistingMax({ n: 16, G: 1, s: 1 }), { c: 0.001, T: 16 })],
   mutants: {

@@ -23,4 +23,7 @@ export default theorem({
       mutants: { 'f(x) + <∇f(x), y - x>': 'omits the quadratic term, which requires convexity' },
     },
   },
+  proofIdea:
+    'Integrate the gradient along the segment from $x$ to $y$. At the fraction $t$ of the way, it differs from ' +
+    '$\\nabla f(x)$ by at most $t L \\|y - x\\|$.',
 });

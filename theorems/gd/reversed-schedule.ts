@@ -36,6 +36,9 @@ export default theorem({
       mutants: { '(k + 1)^2': 'an accelerated rate' },
     },
   },
+  proofIdea:
+    'A pattern is the one before, a long step, and a silver pattern, and its proof glues theirs together. The long ' +
+    'step makes a quadratic and a linear function equally bad.',
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }),

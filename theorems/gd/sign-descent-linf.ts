@@ -48,6 +48,9 @@ export default theorem({
       mutants: { 'C*R^2/(8*(k + 4))': 'a sixteenth of the bound' },
     },
   },
+  proofIdea:
+    'The descent lemma holds in any norm. The step minimizes its right side, and gains the squared dual norm of the ' +
+    'gradient over $2C$.',
   without: {
     curvature: {
       counterexample: on(even, { C: 1 }),

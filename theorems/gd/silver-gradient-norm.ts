@@ -22,6 +22,13 @@ export default theorem({
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claim: 'gradSquared <= 2*L*Delta/(2*S - 1) when end',
   standing: 'grimmer2024composing',
+  proofIdea:
+    'A pattern is two copies of the shorter one around one long step, and one inequality survives that gluing. For ' +
+    '$L = 1$ and $H = S - 1$ it says that ' +
+    '$\\sum_i h_i(2(f_i - f_k) + \\|g_i\\|^2 + 2\\langle g_i, x_0 - x_i\\rangle)$ is at least ' +
+    '$\\|x_k - x_0\\|^2 + HS\\|g_k\\|^2$. With the interpolation inequalities between each point and the last, it ' +
+    'gives $\\|x_k - x_0\\| \\ge H\\|g_k\\|$; with those to the first, then $f_0 - f_k \\ge H\\|g_k\\|^2$. One more ' +
+    'step would gain $\\|g_k\\|^2/2$.',
 
   attainedAt: [1, 3, 7, 15].map(slope),
   mutants: {

@@ -86,6 +86,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Short steps are slow on flat functions and long ones overshoot on steep ones, but no function is bad for both. ' +
+    'A pattern is two copies of the shorter one around one long step. Its proof glues their proofs together, and ' +
+    'gains $1 + \\sqrt{2}$ where the steps double.',
 
   testRanges: { T: '1..32' },
   examples: [...tabulate(5, (m) => square(2 ** (m + 1))), isotropic()],

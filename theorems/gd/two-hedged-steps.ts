@@ -23,6 +23,9 @@ export default theorem({
   when: 'mu < L',
   claim: 'dist <= ((R - L)/(R - L + 2*mu))^(k/2)*D when mod(k, 2) == 0',
   standing: 'altschuler2023hedging',
+  proofIdea:
+    'A short step is slow on flat functions and a long one overshoots on steep ones. Convexity keeps a function ' +
+    'from being the worst for both in turn.',
 
   attainedAt: flat,
   mutants: { '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'a fifth faster than with constant steps' },

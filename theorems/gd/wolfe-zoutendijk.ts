@@ -22,6 +22,10 @@ export default theorem({
   },
   claim: `f(x) - f(y) >= c1*(1 - c2)/L*slope^2/|y - x|^2 when ${WOLFE}`,
   standing: 'nocedal2006, Theorem 3.2',
+  proofIdea:
+    'The curvature condition requires the slope along the step to change by a fixed fraction. The gradient is ' +
+    'Lipschitz, so such a step cannot be short. The sufficient decrease condition turns its length into a decrease ' +
+    'of $f$.',
 
   mutants: {
     'when slope < 0 and f(y) <= f(x) + c1*slope': 'no curvature condition, so the step may be too short',

@@ -16,6 +16,7 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, sums of centered terms in $[-1, 1]$ satisfy $|S_k| \\le \\sqrt{(k + ' +
     '\\rho)\\log\\frac{k + \\rho}{\\rho\\delta^2}}$ for all $k$ at once',
+  setting: 'Let $S_k$ be the sum of $k$ independent terms in $[-1, 1]$ with mean 0.',
   notes:
     'For sums of k independent terms between -1 and 1 with mean 0, here fair signs. Relative to sqrt(k), the bars are narrowest somewhat beyond k = 2 rho log(1/delta).',
   source: ['robbins1970', 'chugg2023'],
@@ -26,6 +27,9 @@ export default theorem({
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },
   claim: 'P[for all k: size <= sqrt((k + rho)*log((k + rho)/(rho*delta^2)))] >= 1 - delta',
   standing: 'robbins1970',
+  proofIdea:
+    '$\\sqrt{\\rho/(k + \\rho)}\\,\\exp(S_k^2/(2(k + \\rho)))$ is a mean of exponential supermartingales, and so ' +
+    'one itself. By Ville’s inequality it ever reaches $1/\\delta$ with probability at most $\\delta$.',
   examples: on(long, { rho: 10, delta: 0.1 }),
   mutants: {
     'sqrt(2*k*log(2/delta))': {

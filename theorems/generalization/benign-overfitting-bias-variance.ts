@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'Given the inputs, the excess risk of the minimum-norm interpolant is the bias outside their span plus ' +
     'the variance $s^2\\,\\mathrm{tr}(X^{+\\top}SX^+)$',
+  setting:
+    'Let the shortest weights $w$ fit given inputs, whose labels are linear in them with independent noise of mean ' +
+    '0 and variance $s^2$. The left side is their excess risk on fresh inputs of covariance $S$.',
   source: 'bartlett2020',
 
   parameters: {
@@ -32,6 +35,9 @@ export default theorem({
   },
   claim: "E[(w - b)'*S*(w - b)] = b'*Q*S*Q*b + s^2*tr(pinv(X)'*S*pinv(X))",
   standing: 'derived: w - b = -Q b + s pinv(X) xi, and the noise has mean 0 and covariance I.',
+  proofIdea:
+    'The fit is linear in the labels, so its error is that without noise plus the fit of the noise. The noise has ' +
+    'mean 0, and the mixed term vanishes.',
 
   mutants: {
     "b'*Q*S*Q*b": 'the noise claimed to vanish',

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'For exchangeable bounded losses that decrease in a threshold, the calibrated threshold has an expected ' +
     'loss of at most $\\alpha$ on a new example',
+  setting:
+    'Let $m$ exchangeable examples have losses in $[0, B]$ that fall to 0 as a threshold rises, and ' +
+    '$\\alpha \\ge B/m$. Let all but the new one, $i$, choose the threshold.',
   notes:
     'For any losses in [0, B] that fall to 0 as a threshold rises. By exchangeability each of the m examples is equally likely to be the new one, and the others calibrate.',
   source: 'angelopoulos2022, Theorem 1',
@@ -35,6 +38,9 @@ export default theorem({
   },
   claim: 'E[L_i(lambda)] <= alpha',
   standing: 'angelopoulos2022, Theorem 1',
+  proofIdea:
+    'The threshold is chosen as if the new example had the worst loss. So it is at least the one that all $m$ ' +
+    'examples would choose. That one treats them alike, and keeps their mean loss at most $\\alpha$.',
 
   attainedAt: steps,
   mutants: { 'alpha/2': { counterexample: steps, reason: 'half of it' } },

@@ -8,6 +8,7 @@ export default theorem({
   title: 'Ledoux-Talagrand contraction lemma',
   summary:
     'Composing a function class with a $G$-Lipschitz function multiplies its Rademacher complexity by at most $G$',
+  setting: 'Let model $h$ of a class have the output $a_{hi}$ on point $i$, and let $\\phi$ be $G$-Lipschitz.',
   notes:
     'On finitely many outputs, every G-Lipschitz function is such a minimum of cones. With the absolute value of the correlation the lemma needs phi(0) = 0, and a factor 2.',
   source: 'ledoux1991, Theorem 4.12',
@@ -37,6 +38,9 @@ export default theorem({
   claim: 'E[max_h sum_i sigma_i*phi(a_hi)] <= G*E[max_h sum_i sigma_i*a_hi]',
   standing: 'ledoux1991, Theorem 4.12',
   scale: '1',
+  proofIdea:
+    'Take one example at a time. The mean over its sign is a maximum over two models, in which the function enters ' +
+    'by the difference of its values. That is at most $G$ times the difference of theirs.',
 
   attainedAt: linear,
   mutants: {

@@ -15,6 +15,9 @@ export default theorem({
   summary:
     'The empirical distribution function of $n$ independent samples satisfies $\\mathbb{P}[\\sup_x |F_n(x) - ' +
     'F(x)| \\ge t] \\le 2e^{-2nt^2}$',
+  setting:
+    'Let $F_n(x)$ be the fraction of $n$ independent examples on a line that are at most $x$, and $F(x)$ the ' +
+    'probability of that event.',
   notes:
     'Neither the logarithm nor the large constant of the Vapnik-Chervonenkis inequality is needed. The risks of ' +
     'threshold classifiers obey it if the labels come from a threshold; with noisy labels they need not.',
@@ -29,6 +32,10 @@ export default theorem({
   },
   claim: 'tail <= 2*exp(-2*n*t^2)',
   standing: 'massart1990',
+  proofIdea:
+    'Uniform points are the worst case. The probability that their empirical distribution function ever gets $t$ ' +
+    'ahead is an explicit sum, over the positions where it last does. Massart bounds it by that for a Brownian ' +
+    'bridge, $e^{-2nt^2}$, wherever this is at most 1/2. Add the two sides.',
 
   tightness: { 0.91: on(thresholds({}), { n: 50, t: 0.12 }) },
   mutants: { 'exp(-2*n*t^2)': 'the two sides counted once', '2*exp(-2.2*n*t^2)': 'a tenth more in the exponent' },

@@ -22,6 +22,10 @@ export default theorem({
   summary:
     'With $n$ Gaussian examples in $d > n + 1$ dimensions, the minimum-norm interpolant has the expected ' +
     'error $1 - \\frac{n}{d} + \\frac{\\sigma^2n}{d - n - 1}$',
+  setting:
+    'Let the shortest weights fit $n$ independent examples with $d$ independent standard normal features as well as ' +
+    'possible, where $|n - d| \\ge 5$. Labels are linear in the features, with true weights of norm 1 and noise of ' +
+    'standard deviation $\\sigma$.',
   notes:
     'The true weights have length 1. Where n and d differ by 1 at most the mean error is infinite, and its part ' +
     'from noise falls on both sides. So more examples can hurt: with fewer of them than features, n/(d - n - 1) ' +
@@ -64,6 +68,10 @@ export default theorem({
       mutants: { 'sigma^2*d/(n - d)': { counterexample: at(8, 2, 1), reason: 'a degree of freedom omitted' } },
     },
   },
+  proofIdea:
+    'The fit misses the part of the true weights outside the span of the examples, a random subspace: on average ' +
+    '$1 - n/d$ of their square. Noise adds $\\sigma^2$ times the trace of the inverse of $XX^T$, which has a ' +
+    'Wishart distribution. The mean of that inverse is $I/(d - n - 1)$.',
   examples: at(4, 12, 1),
   without: {
     'normal features': {

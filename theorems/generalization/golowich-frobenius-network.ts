@@ -58,6 +58,9 @@ export default theorem({
   summary:
     'ReLU networks of depth $N$ with Frobenius norms $M_l$ have a Rademacher complexity of at most ' +
     '$R(\\sqrt{2N\\log 2} + 1)\\prod_l M_l/\\sqrt{n}$, at any width',
+  setting:
+    'Let ReLU networks of $N$ layers of any width, without biases, whose $l$-th matrix has a Frobenius norm of at ' +
+    'most $M_l$, try to follow fair signs $\\sigma$ on $n$ points.',
   notes:
     'The maximum is tried over all networks with one unit in each layer, which is exact for two layers, and over some wide ones.',
   source: 'golowich2018, Theorem 1',
@@ -72,6 +75,9 @@ export default theorem({
   },
   claim: 'fit <= R*(sqrt(2*log(2)*N) + 1)*norms/sqrt(n)',
   standing: 'golowich2018, Theorem 1',
+  proofIdea:
+    'A layer does best by spending all its norm on one unit, and the contraction lemma removes that unit at a ' +
+    'factor 2. Done inside an exponential, these factors end up under a logarithm and a square root.',
 
   tightness: { 0.37: copies(1, [1, 1]) },
   mutants: {

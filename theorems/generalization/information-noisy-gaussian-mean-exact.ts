@@ -27,6 +27,9 @@ export default theorem({
   summary:
     'Selecting the largest of $m$ Gaussian estimates after adding noise of variance $t^2$ has a bias of at ' +
     'most $\\sigma^2\\sqrt{2H/(\\sigma^2 + t^2)}$, where $H \\le \\log m$ is the entropy of the choice',
+  setting:
+    'Let $X_1, \\dots, X_m$ be independent normal estimates of any means $\\mu_i$, with the deviation $\\sigma$. ' +
+    'Add independent normal noise of the deviation $t$ to each, and let $I$ be the index of the largest sum $Y_i$.',
   notes:
     'The estimates may be independent scores of m models, with any true means. Without noise the bound is sigma ' +
     'sqrt(2 H), and H is at most log(m). Only the choice sees the noise; what is reported is the plain estimate.',
@@ -61,4 +64,9 @@ export default theorem({
       mutants: { 'sigma/(sigma + t)*seen': 'shares of the deviations' },
     },
   },
+  proofIdea:
+    'Given all $Y_i$, the mean of $X_i - \\mu_i$ is the fraction $\\sigma^2/(\\sigma^2 + t^2)$ of $Y_i - \\mu_i$, ' +
+    'and $I$ depends on the $Y_i$ alone. By the inequality of Donsker and Varadhan, a choice moves the mean of a ' +
+    'normal random variable by at most its deviation times the square root of twice the information. Here the ' +
+    'information is the entropy of $I$.',
 });

@@ -31,6 +31,9 @@ export default theorem({
   summary:
     'With gradients bounded by $G$ and Gaussian noise of variance $s^2$, $K$ steps reveal at most ' +
     '$\\frac{Kd}{2}\\log(1 + \\frac{\\eta^2G^2}{ds^2})$ nats about the training set',
+  setting:
+    'Let $K$ steps of SGD on a random training set $S$ have gradients of norm at most $G$, and let each add normal ' +
+    'noise of standard deviation $s$ to all $d$ weights. Let $W$ be their path.',
   notes:
     'For any loss with gradients of length at most G, in d dimensions. The left side is the mutual information of the ' +
     'training set and the whole path; the last weights tell no more. With generalization/information-xu-raginsky-selection this ' +
@@ -51,6 +54,9 @@ export default theorem({
   claim: 'E[told] <= K*d/2*log(1 + eta^2*G^2/(d*s^2))',
   standing: 'pensia2018, Theorem 1',
   samplingBound: '0 <= told <= n*log(2)',
+  proofIdea:
+    'Given the weights before it, a step is a signal of power at most $\\eta^2G^2$ in $d$ channels with normal ' +
+    'noise. These carry no more than Shannon’s capacity. By the chain rule, what the steps tell adds up.',
 
   tightness: { 0.9: opposite(1, 0.15) },
   mutants: { 'd/2*log(1 + eta^2*G^2/(d*s^2))': { counterexample: opposite(6, 0.3), reason: 'one step for all' } },

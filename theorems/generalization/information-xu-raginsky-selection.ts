@@ -6,6 +6,8 @@ export default theorem({
   summary:
     'For $\\sigma$-sub-Gaussian losses and $n$ examples, the expected generalization gap is at most ' +
     '$\\sqrt{2\\sigma^2 I(S; W)/n}$ in absolute value',
+  setting:
+    'Let any rule, random or not, choose one of $m$ models from $n$ independent examples, with losses in $[0, 1]$.',
   notes:
     'The bound holds for any randomized learning rule. In the tests the examples are coin tosses and the rule ' +
     'is any function of the number of heads, so that both sides are computed exactly.',
@@ -46,6 +48,10 @@ export default theorem({
   claim: 'G^2 <= 2*sigma^2*I/n',
   standing: 'xu2017, Theorem 1',
   scale: '1e-3',
+  proofIdea:
+    'For a model chosen without the data, the gap has mean 0 and normal tails. By the inequality of Donsker and ' +
+    'Varadhan, a change of the distribution moves such a mean by at most the square root of the relative entropy. ' +
+    'That entropy is the information.',
 
   testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
   attainedAt: slight(),

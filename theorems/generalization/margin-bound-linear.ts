@@ -27,6 +27,9 @@ export default theorem({
   summary:
     'For inputs and weights of norm at most 1, with probability $1 - \\delta$ every linear classifier has a ' +
     'risk of at most $\\hat R_\\gamma + \\frac{2}{\\gamma\\sqrt{n}} + \\sqrt{\\frac{\\log(1/\\delta)}{2n}}$',
+  setting:
+    'Let linear classifiers with weights of norm at most 1 be evaluated on $n$ independent examples of norm at most ' +
+    '1.',
   notes:
     'The tests use orthogonal inputs and two learned classifiers. The spectrally normalized bound of ' +
     'Bartlett, Foster and Telgarsky extends this to networks, but its constants keep it above 1 at every ' +
@@ -45,6 +48,9 @@ export default theorem({
   },
   claim: 'P[for all model: risk <= ramp + 2/(margin*sqrt(n)) + sqrt(log(1/delta)/(2*n))] >= 1 - delta',
   standing: 'mohri2018',
+  proofIdea:
+    'The ramp loss lies above the error, and has the slope $1/\\gamma$. By the contraction lemma its fit to random ' +
+    'signs is at most $1/(\\gamma\\sqrt{n})$. Symmetrization and McDiarmid’s inequality turn that into the bound.',
 
   testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
   examples: at(400, 100, 0.1),

@@ -9,6 +9,7 @@ export default theorem({
   summary:
     '$N$ vectors in $\\mathbb{R}^n$ within a ball of radius $r$ have a Rademacher complexity of at most ' +
     '$r\\sqrt{2\\log N}/n$',
+  setting: 'Let $a_1, \\dots, a_N$ be vectors with $n$ entries, and $\\sigma$ a vector of independent fair signs.',
   source: ['massart2000', 'shalev2014'],
 
   parameters: { N: '2..inf', n: '1..inf', a: '(-inf, inf)^(N x n)', c: '(-inf, inf)^n' },
@@ -25,6 +26,9 @@ export default theorem({
   claim: 'E[max_j (<sigma, a_j>/n)] <= r*sqrt(2*log(N))/n',
   standing: 'massart2000',
   scale: '|a|_F',
+  proofIdea:
+    'The exponential of the maximum is at most the sum of the $N$ exponentials. Hoeffding’s lemma bounds the mean ' +
+    'of each. Take the logarithm, and the best scale.',
 
   tightness: { 0.84: [cube(1), cube(2), cube(3)] },
   mutants: {

@@ -4,6 +4,9 @@ export default theorem({
   title: 'McDiarmid’s bounded differences inequality',
   summary:
     'If replacing the $i$-th of $n$ independent variables changes $F$ by at most $c_i$, then $\\mathbb{P}[F - \\mathbb{E}[F] \\ge t] \\le \\exp(-2t^2/\\sum_i c_i^2)$',
+  setting:
+    'Let $F$ be a function of $n$ independent variables with mean $\\mu$, which changes by at most $c_i$ when the ' +
+    '$i$-th variable is replaced. Outcome $s$ has the probability $p_s$.',
   notes:
     'The tests use arbitrary functions of variables with finitely many values, so both sides are exact. For a sum of ' +
     'bounded terms this is Hoeffding’s inequality.',
@@ -58,6 +61,10 @@ export default theorem({
       attainedAt: coin(),
     },
   },
+  proofIdea:
+    'Reveal the variables one at a time. The conditional expectations of $F$ form a martingale whose $i$-th ' +
+    'increment has a range of at most $c_i$. Hoeffding’s lemma bounds its moment generating function, and the ' +
+    'Chernoff bound gives the tail.',
 
   testRanges: {
     n: '1..3',

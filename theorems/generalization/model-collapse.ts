@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'After $k$ generations of training on generated labels, the error is $k$ times the first if old data are ' +
     'replaced, and at most $\\pi^2/6$ times if they accumulate',
+  setting:
+    'Let each generation fit least squares to the answers of the one before plus fresh noise of mean 0, on the same ' +
+    'inputs.',
   notes:
     'Linear regression on the same inputs in each generation, whose labels are the answers of the model before, plus noise.',
   source: ['gerstgrasser2024', 'dohmatob2024'],
@@ -51,6 +54,9 @@ export default theorem({
       summary: 'so it never grows by more than 65 percent',
     },
   },
+  proofIdea:
+    'Each generation adds the fit of its own noise, and these are independent. With all labels kept, the $k$-th ' +
+    'counts only $1/k$.',
   examples: three,
   without: {
     'noise of mean zero': {

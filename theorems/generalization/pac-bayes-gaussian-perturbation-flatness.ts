@@ -47,6 +47,9 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the risk under Gaussian weight noise is at most the largest training ' +
     'error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\|w\\|^2/\\rho^2)/n})$ for $k$ weights',
+  setting:
+    'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Let each get normal noise ' +
+    '$\\xi$ of the deviation $\\rho/(\\sqrt{k} + \\sqrt{\\log n})$.',
   notes:
     'The maximum is the objective of SAM. This is the argument of the source with a fixed prior. The source ' +
     'adapts the prior to |w| by a union bound, which puts |w|^2/rho^2 inside a logarithm, and assumes that ' +
@@ -70,6 +73,10 @@ export default theorem({
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
   standing:
     'derived: Apply the square-root form of Maurer’s bound to the prior N(0, s^2 I) and the posterior N(w, s^2 I), with s = rho/(sqrt(k) + sqrt(log n)). By Gaussian concentration the noise leaves the ball with probability at most 1/sqrt(n), so the empirical risk of the posterior is at most the maximum over the ball plus 1/sqrt(n).',
+  proofIdea:
+    'Use the PAC-Bayes bound with this normal distribution around 0 and around the weights, whose relative entropy ' +
+    'is $\\|w\\|^2$ over twice the variance. The noise leaves the ball of radius $\\rho$ with probability at most ' +
+    '$1/\\sqrt{n}$. Inside, the training error is at most the largest one.',
 
   testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   mutants: {

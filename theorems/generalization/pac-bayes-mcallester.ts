@@ -15,6 +15,9 @@ export default theorem({
   title: 'McAllester’s PAC-Bayes bound',
   summary:
     'For losses in $[0, 1]$, with probability $1 - \\delta$ every posterior satisfies $R \\le \\hat R + \\sqrt{\\frac{\\mathrm{KL} + \\log(n/\\delta) + 2}{2n - 1}}$',
+  setting:
+    'Let a prior over hypotheses with losses in $[0, 1]$ be fixed before $n$ independent examples are drawn, and ' +
+    'let $Q$ range over posteriors.',
   notes:
     'The prior must not depend on the sample. The tests use Gibbs and point posteriors on finite classes, and ' +
     'Gaussian posteriors on linear classifiers. generalization/pac-bayes-seeger-maurer-kl is sharper.',
@@ -32,6 +35,10 @@ export default theorem({
   },
   claim: 'P[for all Q: R <= r + sqrt((KL + log(n/delta) + 2)/(2*n - 1))] >= 1 - delta',
   standing: 'mcallester2003',
+  proofIdea:
+    'For each hypothesis, Hoeffding’s inequality bounds the exponential moment of the squared generalization gap. ' +
+    'Average over the prior and apply Markov’s inequality. The Donsker-Varadhan change of measure transfers the ' +
+    'bound to every posterior, at the cost of its KL divergence.',
 
   testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
   examples: coins(0.5, 200, 60),

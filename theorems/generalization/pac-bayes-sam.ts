@@ -38,6 +38,9 @@ export default theorem({
   summary:
     'If Gaussian noise on the $k$ weights does not decrease the risk, then with probability $1 - \\delta$ the risk is at most ' +
     'the largest training error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\log(1 + \\|w\\|^2/\\rho^2))/n})$',
+  setting:
+    'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Assume that Gaussian ' +
+    'noise on the weights does not decrease its risk.',
   notes:
     'The maximum is the objective of SAM, but the bound holds for all weights, however they were trained. It is the ' +
     'statement in Appendix A.1 of arXiv version 3, for losses in [0, 1]. The term 8 log(6n + 3k) is unspecified in ' +
@@ -91,6 +94,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Apply a PAC-Bayes bound to a Gaussian posterior centered at $w$. A union bound over the variance of the prior ' +
+    'makes the KL divergence logarithmic in $\\|w\\|$. The noise rarely leaves the ball of radius $\\rho$, in which ' +
+    'the training error is at most its maximum.',
 
   testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
 });

@@ -29,6 +29,9 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, every posterior satisfies $\\mathrm{kl}(\\hat R, R) \\le (\\mathrm{KL} + ' +
     '\\log(2\\sqrt{n}/\\delta))/n$',
+  setting:
+    'Let classifiers be drawn from a posterior $Q$, which may depend on $n \\ge 8$ independent examples. Let the ' +
+    'prior be fixed before.',
   source: ['langford2001', 'maurer2004'],
 
   experiment: posteriors,
@@ -78,4 +81,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'For one model, the exponential of $n$ times the divergence of training error and risk has a mean of at most ' +
+    '$2\\sqrt{n}$. So has its mean over the prior, and Markov’s inequality bounds that. Changing from the prior to ' +
+    'any posterior costs their relative entropy.',
 });

@@ -8,6 +8,7 @@ export default theorem({
   title: 'Rademacher complexity of l1-bounded linear functions',
   summary:
     'For $\\|\\theta\\|_1 \\le B$ and $\\|x_i\\|_\\infty \\le R$, the Rademacher complexity is at most $BR\\sqrt{2\\log(2d)/n}$',
+  setting: 'Let linear functions with $\\|\\theta\\|_1 \\le B$ try to follow independent fair signs on $n$ points.',
   source: ['kakade2008', 'massart2000'],
 
   parameters: { n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', B: '(0, inf)' },
@@ -25,6 +26,9 @@ export default theorem({
   },
   claim: 'E[F] <= B*R*sqrt(2*log(2*d)/n)',
   standing: 'kakade2008',
+  proofIdea:
+    'A linear function is largest on the ball at one of its $2d$ vertices. Massart’s lemma bounds the fit of so ' +
+    'few.',
 
   tightness: { 0.849: [allPatterns(2), allPatterns(4)] },
   mutants: {

@@ -19,6 +19,7 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, each of $m$ hypotheses that is consistent with $n$ examples has a risk of ' +
     'at most $\\log(m/\\delta)/n$',
+  setting: 'Let $m$ models, fixed before the data, be evaluated on $n$ independent examples.',
   source: 'blumer1987',
 
   experiment: consistent,
@@ -30,6 +31,9 @@ export default theorem({
   },
   claim: 'P[worst <= (log(m) + log(1/delta))/n] >= 1 - delta',
   standing: 'blumer1987',
+  proofIdea:
+    'A model with the risk $R$ fits all examples with probability at most $e^{-nR}$. Add that up over the $m$ ' +
+    'models.',
   mutants: {
     'log(1/delta)/n': { counterexample: at(0.05, 100, 100), reason: 'the length of the list omitted' },
     '(log(m) + log(1/delta))/(2*n)': { counterexample: at(0.05, 100, 100), reason: 'half of it' },

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'The leave-one-out residuals of ridge regression are $r_i/(1 - H_{ii})$, where $r$ are the residuals and ' +
     '$H$ is the hat matrix',
+  setting:
+    'Let ridge regression be fitted to all examples, and again without one of them, with the same penalty added to ' +
+    'the summed loss.',
   source: 'allen1974',
 
   parameters: { n: '2..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n', lambda: '(0, inf)' },
@@ -30,6 +33,9 @@ export default theorem({
   claim: 'e = r/(1 - diag(H))',
   standing: 'allen1974',
   scale: '|y|',
+  proofIdea:
+    'The fit without an example is also the fit to all, with its label replaced by its own prediction. The fit is ' +
+    'linear in that label, with the slope $H_{ii}$.',
 
   examples: on({ X: rows('1 0; 1 1; 1 2'), y: [1, 0, 2], lambda: 1 }),
   mutants: {

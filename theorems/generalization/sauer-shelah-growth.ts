@@ -8,6 +8,9 @@ export default theorem({
   title: 'Sauer-Shelah lemma',
   summary:
     'A class of VC dimension $d$ labels $n$ points in at most $\\sum_{i \\le d} \\binom{n}{i} \\le (en/d)^d$ ways',
+  setting:
+    'Let a class of models label $n$ points, and let $d$ be the size of the largest set on which all labellings ' +
+    'occur.',
   notes: 'A set of points is shattered if all its labellings occur.',
   source: ['sauer1972', 'vapnik1971'],
 
@@ -63,4 +66,7 @@ export default theorem({
       mutants: { '(n/d)^d': { counterexample: atMost(1, 1), reason: 'Euler’s number omitted' } },
     },
   },
+  proofIdea:
+    'By induction over the points, a class shatters at least as many sets as it has labellings. No shattered set ' +
+    'has more than $d$ points.',
 });

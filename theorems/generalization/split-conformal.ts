@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'For exchangeable data and any score, the split conformal set covers a new example with probability at ' +
     'least $1 - \\alpha$',
+  setting:
+    'Let $m - 1$ calibration scores and a new one, $s_i$, be exchangeable, and keep all answers whose score is at ' +
+    'most the $r$-th smallest of the former, for $r = \\lceil (1 - \\alpha)m \\rceil$.',
   notes:
     'The set has all answers whose score is at most the r-th smallest of the m - 1 calibration scores. By exchangeability each of the m scores is equally likely to be the new one.',
   source: ['vovk2005', 'angelopoulos2021'],
@@ -50,4 +53,7 @@ export default theorem({
       mutants: { 'when m >= 2': { counterexample: on(four, { s: [0.5, 0.5, 0.5, 0.5] }), reason: 'with ties, too' } },
     },
   },
+  proofIdea:
+    'A score that is among the $r$ smallest of all $m$ is at most the $r$-th smallest of the others. So at least ' +
+    '$r$ of the $m$ are covered, and without ties exactly $r$.',
 });

@@ -37,6 +37,7 @@ const alike = fitted({ values: rows('0 1; 0 0.98') satisfies Rows, n: 1, p: 0.5,
 export default theorem({
   title: 'Symmetrization lemma',
   summary: 'The expected largest generalization gap of a class is at most twice its Rademacher complexity',
+  setting: 'Let a class of models be evaluated on $n$ independent examples, with losses in $[0, 1]$.',
   source: ['gine1984', 'bartlett2002'],
 
   experiment: fitted,
@@ -63,5 +64,9 @@ export default theorem({
       mutants: { 'exp(-4*n*t^2)': { counterexample: alike, reason: 'twice the exponent' } },
     },
   },
+  proofIdea:
+    'Replace the risk by the error on a second sample, which only raises the mean maximum. Swapping examples ' +
+    'between the samples does not change the distribution, and gives each difference a random sign. Split the two ' +
+    'samples.',
   without: { 'independent examples': { variant: { copies: 12 }, reason: 'a dozen copies of one example' } },
 });

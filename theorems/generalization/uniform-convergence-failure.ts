@@ -19,6 +19,10 @@ export default theorem({
   summary:
     'In high dimension, a linear classifier can have a risk of at most $\\epsilon$ while every two-sided ' +
     'uniform convergence bound is at least $1 - \\epsilon$',
+  setting:
+    'Let a linear classifier take one gradient step from 0, on $n$ examples with fair labels $y = \\pm 1$. An input ' +
+    'is $2y/\\sqrt{n}$ in one direction, and normal noise of variance $32/D$ in each of ' +
+    '$D \\ge 24n\\log(2n/\\delta)$ others. The twin of the sample has every noise turned around, and is as likely.',
   notes:
     'A linear classifier takes one gradient step, on n inputs with a weak signal and D directions of noise. The twin ' +
     'of the sample has every noise turned around. For delta < 1/4, any set of samples of probability 1 - delta contains some with their twins. A bound that is ' +
@@ -66,4 +70,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The classifier adds up signal and noise of its examples, and the signal gives each the margin 4. Its own noise ' +
+    'has a squared norm above 16, and the others take less than three quarters of that away, each except with ' +
+    'probability $\\delta/(2n)$. On the twin this counts against the label; fresh noise hardly matters.',
 });

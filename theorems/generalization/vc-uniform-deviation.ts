@@ -35,6 +35,7 @@ export default theorem({
   summary:
     'For VC dimension $d$ and $n$ examples, with probability $1 - \\delta$ all generalization gaps are at most ' +
     '$\\sqrt{\\frac{8}{n}(d\\log\\frac{2en}{d} + \\log\\frac{4}{\\delta})}$',
+  setting: 'Let all classifiers of a class of VC dimension $d$ be evaluated on the same $n$ independent examples.',
   notes: 'Tested on unions of intervals. For thresholds without label noise, generalization/dkw-inequality is sharper.',
   source: ['vapnik1971', 'anthony1999'],
   tier: 'core',
@@ -49,6 +50,9 @@ export default theorem({
   },
   claim: 'P[deviation <= sqrt(8*(d*log(2*exp(1)*n/d) + log(4/delta))/n)] >= 1 - delta',
   standing: 'anthony1999',
+  proofIdea:
+    'Replace the risk by the error on a second sample. On both samples the class has only $(2en/d)^d$ labellings. ' +
+    'Use Hoeffding’s inequality for each, and add up.',
 
   testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
   examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),

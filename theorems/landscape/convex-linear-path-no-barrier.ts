@@ -42,4 +42,7 @@ export default theorem({
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }),
     },
   },
+  proofIdea:
+    'Along the segment the loss has curvature of at most $L$ in size. So it exceeds its chord by at most a ' +
+    'quadratic of that curvature which vanishes at both ends.',
 });

@@ -19,6 +19,9 @@ export default theorem({
   summary:
     'A randomly initialized ReLU network of width $m$ and depth $N$ without biases outputs 0 on all examples ' +
     'with probability at least $1 - (1 - 2^{-m^2})^{N - 1}$, which tends to 1 with the depth',
+  setting:
+    'Let $N$ ReLU layers of width $m$ have no biases, and independent weights from a symmetric distribution with a ' +
+    'density. Let $D$ be 1 if the last layer is 0 on all of some given inputs, which are not 0.',
   notes:
     'A dead network is a flat local minimum of every loss: small changes of the weights leave all outputs at ' +
     '0. By the second claim, a width of log2(N/delta) keeps the probability below delta.',
@@ -61,6 +64,10 @@ export default theorem({
       mutants: { '2^(-m)': { counterexample: alone(), reason: 'omits the dependence on the depth' } },
     },
   },
+  proofIdea:
+    'Behind the first layer no signal is negative. So a layer whose $m^2$ weights are all negative is off on every ' +
+    'input, and this happens independently in each layer. On the other hand, an input that has come so far turns ' +
+    'each unit on with probability $1/2$, so that a layer stops it with probability $2^{-m}$.',
 
   testRanges: { m: '1..3', N: '2..8' },
 });

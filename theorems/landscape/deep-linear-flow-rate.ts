@@ -69,6 +69,9 @@ export default theorem({
   summary:
     'From balanced layers with a deficiency margin $c > 0$, the loss of an $N$-layer linear network decreases ' +
     'like $\\exp(-2Nc^{2 - 2/N}t)$',
+  setting:
+    'Let gradient flow train $N$ square linear layers from a balanced start, on half the squared distance of their ' +
+    'product from a target. Let $c$ be the least singular value of the target, less that initial distance.',
   notes:
     'The layers are square, the data are whitened, and the target is invertible. This is the continuous-time ' +
     'form of the theorem of the source, which treats gradient descent with small steps from approximately ' +
@@ -89,6 +92,10 @@ export default theorem({
   claim: 'loss <= start*exp(-2*N*c^(2 - 2/N)*t) when c > 0',
   standing:
     'derived: Gradient flow preserves balancedness, so each layer has the singular values of the product W to the power 1/N. The loss therefore decreases at least at the rate 2 N sigma_min(W)^(2 - 2/N). Since it decreases, sigma_min(W) stays above c.',
+  proofIdea:
+    'Balanced layers stay balanced, and then the loss decreases at a rate of at least $2N$ times the least singular ' +
+    'value of their product to the power $2 - 2/N$. As the loss decreases, the product stays as near the target as ' +
+    'it began. So that value never drops below $c$.',
 
   tightness: { 0.9: even(3, 0.99) },
   mutants: {

@@ -37,6 +37,9 @@ export default theorem({
   summary:
     'Two $\\epsilon$-dropout-stable ReLU networks are connected by a piecewise linear path on which the loss ' +
     'exceeds the larger of their losses by at most $\\epsilon$',
+  setting:
+    'Let two networks $A$ and $B$ have a convex loss of their outputs, and let $A_i$ and $B_i$ be these with half ' +
+    'of the units dropped from layer $i$ on, or none. There is a path $\\theta_t$ from one to the other as follows.',
   notes:
     'The result holds for any depth and width, and any loss that is convex in the output. A network is ' +
     'dropout stable if dropping half of the units in all hidden layers from any layer on, and doubling the ' +
@@ -57,6 +60,10 @@ export default theorem({
   },
   claim: 'path <= halves',
   standing: 'kuditipudi2019, Theorem 1',
+  proofIdea:
+    'The loss is convex in the output weights, and does not depend on units whose outputs are unused. So the next ' +
+    'network can be written into the unused half, and the output moved over to it. That frees half of one more ' +
+    'layer each time, and at last lets one halved network hand over to the other.',
 
   attainedAt: at(),
   mutants: { ends: 'claims that dropout does not increase the loss' },

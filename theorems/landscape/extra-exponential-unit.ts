@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'After adding a unit $a\\exp(\\langle w, x\\rangle + b)$ with the penalty $\\lambda a^2/2$ to any network, ' +
     'every local minimum has $a = 0$ and fits all examples',
+  setting:
+    'Let a unit $a\\exp(\\langle w, x\\rangle + b)$ be added to any network with the errors $e$, and ' +
+    '$\\lambda a^2/2$ to half the squared errors.',
   notes:
     'The source treats classification with a polynomial hinge loss; this is its argument for the squared loss ' +
     'and distinct inputs. At a local minimum a = 0, so w can move at no cost, and the derivative in a must ' +
@@ -59,6 +62,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A change of $b$ scales the unit as one of $a$ does, so only the weight decay distinguishes their derivatives. ' +
+    'At $a = 0$ the derivatives in $a$ after $j$ moves are weighted sums of the powers $c_i^j$. Combine them by the ' +
+    'polynomial that has all $c_i$ but the first as its roots: only the first example is left. So one of them is at ' +
+    'least $K|e_1|$ in size.',
 
   testRanges: {
     n: '2..4',

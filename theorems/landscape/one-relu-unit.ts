@@ -26,6 +26,9 @@ export default theorem({
   symbols: { start: 'initial squared distance' },
   claim: '(x_1 - 1)^2 + x_2^2 <= (1 - eta*(4 - eta)/8)^k*start when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The gradient is half the error, plus a term that depends only on the angle to the target. Within this ball the ' +
+    'angle is acute, so the gradient keeps a fixed part along the error. Expand the squared distance.',
 
   testRanges: { T: '12', eta: '(0, 3]' },
   tightness: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },

@@ -36,4 +36,8 @@ export default theorem({
       mutants: { 'r*x0^2/(1 + 3*eta*r*x0^2*k)': { counterexample: equal, reason: 'half as fast again' } },
     },
   },
+  proofIdea:
+    'A step multiplies $x - y$ by $1 + \\eta xy$, and both factors fall without changing sign. So $x$ stays above ' +
+    '$x_0 - y_0$. The product is multiplied by $(1 - \\eta x^2)(1 - \\eta y^2)$, which is at most ' +
+    '$1 - \\eta(x_0 - y_0)^2$.',
 });

@@ -25,6 +25,9 @@ export default theorem({
   summary:
     'If $X$ has a larger rank than the target $M$, gradient flow satisfies $\\|XX^\\top - M\\|_2 \\ge ' +
     '\\frac{1}{s^{-2} + 2t}$, where $s$ is the smallest initial singular value',
+  setting:
+    'Let gradient flow on $\\|XX^T - M\\|_F^2/4$ start at an $X$ with independent columns, more of them than the ' +
+    'rank of $M$.',
   notes:
     'Gradient flow on |X X^T - M|^2/4, in any dimension, from any X with independent columns, for any positive ' +
     'semidefinite M of lower rank. So the loss falls like 1/t^2 at best. The source has this for gradient descent from ' +
@@ -39,6 +42,10 @@ export default theorem({
   },
   claim: 'error >= 1/(1/s^2 + 2*t)',
   standing: 'conjectured',
+  proofIdea:
+    'As $X$ has the higher rank, some $w$ makes $v = Xw$ a unit vector with $Mv = 0$. Let $w$ move by $X^T v$: then ' +
+    '$Xw$ stays $v$, and $\\|w\\|^2$ grows by 2 in unit time, from at most $1/s^2$. By Cauchy-Schwarz the error ' +
+    'along $v$, which is $\\|X^T v\\|^2$, is at least $1/\\|w\\|^2$.',
 
   attainedAt: right,
   mutants: { '1/(1/s^2 + t)': 'half the pace' },

@@ -6,6 +6,10 @@ export default theorem({
   summary:
     'If no affine function fits the data, the squared loss of a one-hidden-layer ReLU network with at least ' +
     'two units has a local minimum that is not global',
+  setting:
+    'Let a ReLU network with one hidden layer be the best affine fit of $n$ examples, with the errors $e$, and let ' +
+    'each of its units be on for all of them by a margin of 1. Let it predict $p$ after any change that moves no ' +
+    'unit’s sum by more than 1.',
   notes:
     'The local minimum is the least-squares affine fit, represented by units that are active on all examples. ' +
     'The tests use inputs with distinct first coordinates.',
@@ -75,6 +79,11 @@ export default theorem({
     },
   },
   scale: '1',
+  proofIdea:
+    'Nearby all units stay on, so the network is affine, and no affine fit is better. But the slope of ' +
+    '$\\sum_i e_i\\max(x_i - t, 0)$ in $t$ jumps by $e_i$ at $x_i$, so at some input this sum is at least ' +
+    '$\\delta\\|e\\|_\\infty/4$ in size. A kink there, less its chord, is a tent of height at most $(s_n - s_1)/4$. ' +
+    'Fitting it gains the square of that sum over the squared norm of the tent.',
 
   testRanges: {
     m: '2..4',

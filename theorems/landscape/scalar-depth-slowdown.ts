@@ -21,6 +21,9 @@ export default theorem({
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
   standing:
     'derived: While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
+  proofIdea:
+    'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +
+    '$M$. By convexity that lowers $M^{2 - d}$ by at most $\\eta y(d - 2)$.',
 
   testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
   tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },

@@ -53,6 +53,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Below 1 a step adds at most $\\eta x^{n - 1}$ to the weight. By convexity that lowers $x^{2 - n}$ by at most ' +
+    '$\\eta(n - 2)$. It starts at $2^{n - 2}$ or more, and $8^n/(64n)$ safe steps take at most $2^{n - 3}$ from it, ' +
+    'which keeps $x^n$ below 1/4 if $n \\ge 4$; for $n = 3$ they are only two.',
 
   testRanges: { T: '60', n: '3..12', x0: '[0.1, 2]', eta: '[0.01*4^(1 - n), 4*4^(1 - n)]' },
   examples: [on({ n: 8, x0: 2, eta: '2.1*4^(1 - n)' }), on({ n: 4, x0: 0.5, eta: '2.13*4^(1 - n)' })],

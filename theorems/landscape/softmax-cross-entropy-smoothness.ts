@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'The Hessian of the cross-entropy in the logits is at most $\\frac{1}{2}(I - 11^\\top/m)$, for any number ' +
     '$m$ of classes',
+  setting: 'Let $l$ be cross-entropy in the logits of $m$ classes, and $u$ any direction.',
   notes: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
   source: ['bohning1992', 'folklore: the maximum norm'],
 
@@ -37,4 +38,7 @@ export default theorem({
       mutants: { '|u|_inf^2/2': { counterexample: tie, reason: 'the constant of Euclidean steps' } },
     },
   },
+  proofIdea:
+    'The curvature along $u$ is the variance of its entries under the predicted probabilities. A variance is at ' +
+    'most a quarter of the squared range. That range is at most $\\sqrt{2}$ times the length of $u$ less its mean.',
 });

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'If the labels are uncorrelated with the inputs but positively correlated with their squares, a ' +
     'one-hidden-layer tanh network of any width has a local minimum that is not global',
+  setting:
+    'Let a tanh network with one input predict $p_i = c + \\sum_j a_j\\tanh(w_jz_i + b_j)$, with $a_j \\ge 0$. Let ' +
+    'the centred labels $y$ be uncorrelated with the inputs.',
   notes:
     'This is the construction of the source for scalar inputs, with explicit Taylor remainders. The local ' +
     'minimum has w = 0, positive a and b, and the output 0. For Q > 0, all K_j are positive near it.',
@@ -69,6 +72,10 @@ export default theorem({
     },
   },
   scale: '1',
+  proofIdea:
+    'The squared error is at least $\\|y\\|^2 - 2\\langle y, p\\rangle$. Expand each unit around its bias. The ' +
+    'constant and the linear term are at a right angle to $y$, the quadratic one gives $Q$, and the third ' +
+    'derivative of tanh is at most 2 in size. So $\\langle y, \\tanh(w_jz + b_j)\\rangle \\le -w_j^2K_j$.',
 
   testRanges: {
     n: '3..6',

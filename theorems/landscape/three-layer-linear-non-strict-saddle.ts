@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'With three linear layers, the loss near the saddle at 0 decreases by at most $O(\\|\\theta\\|^3)$, so the ' +
     'Hessian there has no negative eigenvalue',
+  setting:
+    'Let three square layers have the loss $\\|ABC - Y\\|_F^2/2$. The left side is how far it lies below the loss ' +
+    'at 0.',
   notes:
     'With two layers the decrease can be quadratic, and the saddle is strict. The claims are quantitative ' +
     'forms of the corollary of the source, for whitened data.',
@@ -53,6 +56,9 @@ export default theorem({
       mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'claims a cubic decrease, as with three layers' },
     },
   },
+  proofIdea:
+    'The loss decreases by $\\langle Y, ABC\\rangle - \\|ABC\\|_F^2/2$, which is at most the product of the norms ' +
+    'of $Y$ and of the three layers. A geometric mean is at most the root mean square.',
 
   testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
 });

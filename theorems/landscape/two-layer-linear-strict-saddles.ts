@@ -58,6 +58,9 @@ export default theorem({
   summary:
     'For $\\|BA - Y\\|_F^2/2$, the Hessian has a negative eigenvalue at every critical point that is not a ' +
     'global minimum',
+  setting:
+    'Let $(A, B)$ be any critical point of $\\|BA - Y\\|_F^2/2$, with $r$ hidden units and an invertible $Y$. Then ' +
+    '$BA$ has $p$ of the singular values of $Y$: let $b$ be the least of them, and $a$ the largest of the others.',
   notes:
     'The inputs are whitened and the target is invertible. At a critical point the product keeps some ' +
     'singular values of the target. If it lacks one, it is a global minimum only if it has full rank r and a ' +
@@ -106,6 +109,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Turn the hidden direction that has learned $b$, in both layers, towards the singular vectors of $a$. That has ' +
+    'the second derivative $-2b(a - b)$, along a move of squared norm at most $2N^2$. If $p < r$, take a hidden ' +
+    'direction that $B$ ignores instead. In its two weights for $a$ the Hessian has $-a$ off the diagonal, and 0 ' +
+    'and at most $N^2$ on it.',
 });
 
 function one(learned: (0 | 1)[]) {

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'If the hidden features of the $n$ examples are linearly independent, a straight path in the output ' +
     'weights decreases the squared loss monotonically to 0',
+  setting:
+    'Let the hidden layer of a two-layer network give linearly independent features of the examples, and let the ' +
+    'output weights go straight to the nearest ones that fit all of them. The loss is half the squared error.',
   notes:
     'Random tanh features of width at least n are independent if no input is 0 and no two are equal or ' +
     'opposite. The source also treats degenerate features, by first moving the hidden weights at constant ' +
@@ -34,6 +37,9 @@ export default theorem({
   standing:
     'derived: H has full row rank, so H v = y - H a, and the residual along the path is 1 - s times the initial one.',
   scale: 'L(a) + |y|^2',
+  proofIdea:
+    'The hidden units give independent features of the examples, so some output weights fit them all. On the ' +
+    'straight way there the errors shrink linearly.',
 
   testRanges: {
     n: '1..4',

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'On a path of $n$ nodes, there is a strongly convex problem that needs ' +
     '$\\Omega(n\\sqrt{\\kappa}\\log(1/\\varepsilon))$ communication rounds for accuracy $\\varepsilon$',
+  setting:
+    'Let the two ends of a path of nodes hold the odd and the even links of a chain of coordinates, and let all ' +
+    'start at 0.',
   notes:
     'The objective is Nesterov’s tridiagonal quadratic. One end of the path holds its odd terms, and the other end ' +
     'its even terms. No method that combines gradients and the messages of neighbors reveals a coordinate sooner ' +
@@ -69,4 +72,8 @@ export default theorem({
       mutants: { '∇f_1(z) = 0': 'that of one node' },
     },
   },
+  proofIdea:
+    'One end of the network holds the couplings of odd coordinates to the next, the other end those of even ones. ' +
+    'So each new coordinate needs the last to have crossed the network. The optimum has the entries $q^j$, and all ' +
+    'that are not reached are missing from every model.',
 });

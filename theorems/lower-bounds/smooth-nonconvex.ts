@@ -4,6 +4,9 @@ export default theorem({
   title: 'Lower bounds, smooth non-convex: the zero-chain construction',
   summary:
     'Any method that moves only along coordinates that its gradients have revealed needs $\\Omega(L\\Delta/\\varepsilon^2)$ gradients to find a point with $\\|\\nabla f\\| \\le \\varepsilon$, and $\\Omega(L\\Delta\\sigma^2/\\varepsilon^4)$ stochastic gradients',
+  setting:
+    'Let $f$ be a chain of $d$ terms, in which each coordinate switches on the term of the next, and let $u$ be a ' +
+    'point whose last coordinates are still 0.',
   notes:
     'So gradient descent and SGD have optimal rates. A statement about all methods cannot be tested; the claims are the ' +
     'properties of the hard function from which it follows. Each gradient reveals one coordinate, and the gradient is large ' +
@@ -66,4 +69,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Consider the first coordinate that is smaller than 1 in absolute value. Its predecessor has switched on a term ' +
+    'with a slope of at least $1/\\sqrt{8}$, and all other terms have slopes of the same sign.',
 });

@@ -36,6 +36,9 @@ export default theorem({
       mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'replaces mu by L' },
     },
   },
+  proofIdea:
+    'The function couples each coordinate only to its neighbors, so each gradient reveals one more. The minimizer ' +
+    'has the entries $q^i$, and all of them beyond the $k$-th are still missing.',
 
   testRanges: { T: '1..8' },
   without: {

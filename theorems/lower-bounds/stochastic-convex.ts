@@ -5,6 +5,9 @@ export default theorem({
   title: 'Lower bound, stochastic convex: Ω(1/√T)',
   summary:
     'For every method that sees $T$ stochastic gradients of size $G$, there is a linear function on $[-R, R]$ on which its expected gap is at least $\\frac{G R}{4\\sqrt{T}}$',
+  setting:
+    'Let any method see $T$ stochastic gradients $\\pm G$ of a linear function on $[-R, R]$, whose slope ' +
+    '$\\pm G/(2\\sqrt{T})$ has an unknown sign.',
   notes:
     'So the rate of SGD on convex Lipschitz functions is optimal. The sources prove this rate, also in higher dimensions, ' +
     'with an unspecified constant. The function is s delta G x with an unknown sign s, and a stochastic gradient is G with ' +
@@ -32,6 +35,10 @@ export default theorem({
   claim: 'max(risk(1), risk(-1)) >= G*R/(4*sqrt(T))',
   standing:
     'derived: The mean of the two risks is at least delta G R (1 - TV), where TV is the total variation distance between the two distributions of the answers. Their Hellinger affinity is (1 - delta^2)^(T/2), so TV <= sqrt(1 - (1 - delta^2)^T) <= delta sqrt(T) = 1/2.',
+  proofIdea:
+    'The two functions have their minimizers at opposite ends, so a method must find the sign of the slope. That ' +
+    'means telling apart two coins whose biases differ by $1/(2\\sqrt{T})$. With $T$ tosses every test errs with ' +
+    'probability at least $1/4$.',
 
   testRanges: { T: '1..12', G: '[0.1, 10]', R: '[0.1, 10]' },
   attainedAt: majority(1),

@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'As the temperature $\\tau$ grows, $\\tau^2$ times the gradient of the distillation loss tends to that of ' +
     'least squares on the centered logits, with an error of $O(1/\\tau)$',
+  setting:
+    'Let a student with the logits $z$ learn the softmax $q$ of a teacher’s logits $v$ at the temperature $\\tau$, ' +
+    'and answer $p$. Let $a$ and $b$ be these logits less their means.',
   notes:
     '(p - q)/tau is the gradient of the cross-entropy of the student to the teacher in its logits, and (a - b)/N that of half ' +
     'the mean squared difference of the centered logits. So the loss is multiplied by tau^2 in practice; what is left is of the order 1/tau.',
@@ -41,6 +44,10 @@ export default theorem({
   claim: '|tau*(p - q) - (a - b)/N|_inf <= M^2*exp(M/tau)/(N*tau)',
   standing: 'conjectured: the remainder',
   scale: '1',
+  proofIdea:
+    '$Np_i$ is $\\exp(a_i/\\tau - c)$, where $c$ is the logarithm of the mean of $\\exp(a_j/\\tau)$. With ' +
+    '$u = M/\\tau$, Jensen’s inequality and Hoeffding’s lemma put $c$ between 0 and $u^2/2$. So ' +
+    '$Np_i - 1 - a_i/\\tau$ lies between $-u^2/2$ and $u^2e^u/2$. Subtract the same for the teacher.',
 
   tightness: { 0.9: many },
   mutants: {

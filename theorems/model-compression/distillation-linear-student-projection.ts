@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'From 0, gradient descent on soft labels converges linearly to the projection of a linear teacher onto ' +
     'the span of the inputs',
+  setting:
+    'Let a logistic student $w$ take steps of the size 4 from 0, on its cross-entropy to a logistic teacher $v$. ' +
+    'The inputs, the rows of $X$, have length 1; $X^+X$ projects on their span.',
   notes:
     'The loss is the cross-entropy to the teacher’s probabilities; the source has the limit of gradient flow. ' +
     'The transfer risk is the probability that the teacher and its projection onto m random inputs predict different ' +
@@ -78,6 +81,10 @@ export default theorem({
       mutants: { 'p(beta)*p(pi/2 - beta)^m': 'the product of the two probabilities instead of their sum' },
     },
   },
+  proofIdea:
+    'From 0 the student moves only within the span of its inputs, where only the projection answers as the teacher ' +
+    'does. No step leads away from it, so no logit exceeds $2\\|v\\|$. There the curvature is between ' +
+    '$\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
 });
 
 /** Two inputs at almost 50 degrees on either side of the teacher. */

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'If a convex class contains the target $y$, its least-squares fit $s$ to a weak teacher $w$ satisfies ' +
     '$\\|s - y\\|^2 \\le \\|w - y\\|^2 - \\|w - s\\|^2$',
+  setting:
+    'Let a student answer with the point $s$ of a convex set that is nearest to the answers $w$ of its teacher, and ' +
+    'let that set contain the true answers $y$.',
   notes:
     'The student is the least-squares fit of the teacher’s answers within its class. A convex class contains the ' +
     'segment between that fit and the truth: so classes that are segments are the general case.',
@@ -32,6 +35,9 @@ export default theorem({
   claim: '|s - y|^2 <= |w - y|^2 - |w - s|^2',
   standing: 'charikar2024, Theorem 1',
   scale: '|w - y|^2',
+  proofIdea:
+    'The student is the projection of the teacher on a convex set that contains the truth. The angle there is ' +
+    'obtuse, so Pythagoras holds as an inequality.',
   attainedAt: line,
   mutants: { '|w - y|^2 - 2*|w - s|^2': 'twice the gain' },
   without: {

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'On a smooth convex loss with bounded unbiased noise, GaLore with any rank below the full one can fail to ' +
     'reduce a gradient that is smaller than the noise',
+  setting:
+    'Let each step follow the projection of a stochastic gradient on its $r < n$ leading singular vectors. Let the ' +
+    'loss depend on the first entry of a square matrix, and the noise lie on the rest of the diagonal.',
   notes:
     'The loss is smooth and convex, the noise unbiased and bounded, and the projection is computed anew in each step. ' +
     'The source repairs this by drawing the projection at random.',
@@ -38,6 +41,9 @@ export default theorem({
   },
   claim: '∇f(W_k) = ∇f(W_0) when |∇f(W_0)|_F < sigma',
   standing: 'conjectured',
+  proofIdea:
+    'All $r$ leading directions of each noisy gradient are those of the noise. The projection on them removes all ' +
+    'of the true gradient.',
 
   examples: at(1, 2),
   mutants: {

@@ -5,6 +5,7 @@ export default theorem({
   summary:
     'The expected first-order decrease of the first LoRA step is $\\eta c^2r\\|G\\|_F^2/d$, which is independent ' +
     'of the rank $r$ exactly for a scale $c \\propto 1/\\sqrt{r}$',
+  setting: 'Let the adapter of a layer $W + cBA$ take one gradient step, from a random $A$ and $B = 0$.',
   notes:
     'The layer is W + c B A, and -<G, D> is what its loss gains to first order. The mean gain is free of the rank exactly if c^2 r is. The first step of Adam is one of signs, and scales otherwise.',
   source: ['hu2021', 'kalajdzievski2023'],
@@ -46,5 +47,8 @@ export default theorem({
       mutants: { '(eta*c^2*r/d)^2*|G|_F^2': 'a step along the gradient' },
     },
   },
+  proofIdea:
+    'At $B = 0$ only $B$ has a gradient, which is $cGA^T$. So the layer changes by $-\\eta c^2 GA^TA$, and the mean ' +
+    'of $A^TA$ is $r/d$ times the identity.',
   examples: on({ G: [[1, 0.5]], r: 2, c: 2, eta: 0.1 }),
 });

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'At the minimum of a quadratic with Hessian $H$, pruning the weight $w_q$ and adjusting the others ' +
     'optimally increases the loss by $\\frac{w_q^2}{2(H^{-1})_{qq}}$',
+  setting:
+    'Let a quadratic loss $f$ with the Hessian $H$ have its minimum 0 at $w$, and let $z$ be any weights whose ' +
+    '$q$-th is 0.',
   notes:
     'So the cheapest weight need not be the smallest. Setting it to 0 and leaving the others alone costs H_qq w_q^2/2, the measure ' +
     'of optimal brain damage: as little only if no other weight shares curvature with it.',
@@ -53,4 +56,7 @@ export default theorem({
       mutants: { 'H_qq*w_q^2/2': 'the cost of the weight alone' },
     },
   },
+  proofIdea:
+    'For $u = z - w$ the loss is $u^THu/2$. By Cauchy-Schwarz in the metric of $H$, ' +
+    '$w_q^2 = u_q^2 \\le u^THu\\,(H^{-1})_{qq}$. Equality holds along the $q$-th column of $H^{-1}$.',
 });

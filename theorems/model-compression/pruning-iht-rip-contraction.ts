@@ -16,6 +16,9 @@ export default theorem({
   summary:
     'Under the restricted isometry property of order $3s$, iterative hard thresholding recovers an $s$-sparse ' +
     'vector at a linear rate, up to a multiple of the noise',
+  setting:
+    'Let $y = Aw + e$, where $w$ has at most $s$ entries that are not 0. Let each gradient step of size 1 on ' +
+    '$\\|y - Ax\\|^2/2$ be followed by removing all but the $s$ largest weights, from 0.',
   notes:
     'delta is the restricted isometry constant of A of the order 3 s: the most by which A changes the squared norm of a unit vector with so many entries.',
   source: ['blumensath2009', 'foucart2013, Theorem 6.18'],
@@ -60,6 +63,9 @@ export default theorem({
   },
   claim: '|x_k - w| <= rho^k*|w| + 2.18*|e|/(1 - rho) when rho < 1',
   standing: 'foucart2013, Theorem 6.18',
+  proofIdea:
+    'On sparse vectors the data are nearly an isometry, so a gradient step lands near the true weights on the ' +
+    'entries that matter. Keeping the largest entries makes that error larger by a constant factor at most.',
 
   tightness: { 0.57: on(at(1.1, 0), { k: 1 }) },
   mutants: {

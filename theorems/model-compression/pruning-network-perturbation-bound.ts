@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'Relative errors $e_l$ in the spectral norms of the layers change the output by at most $(\\prod_l (1 + ' +
     'e_l) - 1)\\|x\\|\\prod_l \\|W_l\\|$',
+  setting:
+    'Let each layer $W_l$ of a ReLU network without biases be changed by any $U_l$, and compare its outputs for an ' +
+    'input $x$.',
   notes:
     'With e_l = |U_l|/|W_l| in spectral norms, and in units of |x| times the product of the |W_l|. The change U_l may come from pruning, from rounding, or from anything else.',
   source: 'neyshabur2018, Lemma 2',
@@ -39,6 +42,9 @@ export default theorem({
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
   standing:
     'derived: ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
+  proofIdea:
+    'Change one layer at a time. Each change is passed on by at most the norms of the layers behind it, and the sum ' +
+    'telescopes to the difference of the products.',
 
   attainedAt: [chain(1, 0.5), chain(4, 0.3)],
   mutants: {

@@ -7,6 +7,7 @@ export default theorem({
   title: 'Stechkin’s inequality',
   summary:
     'For $p < q$, keeping the $s$ largest entries of $x$ leaves an $\\ell_q$ error of at most $s^{1/q - 1/p}\\|x\\|_p$',
+  setting: 'Let $y$ keep the $s$ largest entries of a vector $x$, and let $0 < p < q$.',
   notes: 'For p = 1 and q = 2 the bound is |x|_1/(2 sqrt(s)). The constant c is below 1, and the best possible.',
   source: 'foucart2013, Theorem 2.5',
 
@@ -29,6 +30,10 @@ export default theorem({
   },
   claim: '|x - y|_q <= c*s^(1/q - 1/p)*|x|_p',
   standing: 'foucart2013, Theorem 2.5',
+  proofIdea:
+    'No removed $|x_i|^p$ exceeds the mean $A/s$ of those that are kept. So if the removed ones add up to $B$, ' +
+    'their $q$-th powers add up to at most $(A/s)^{q/p - 1}B$. For a given $A + B$ that is largest where $B$ has ' +
+    'the fraction $p/q$.',
 
   attainedAt: [equal(2, 1, 2), equal(8, 4, 2), equal(6, 4, 3)],
   mutants: {

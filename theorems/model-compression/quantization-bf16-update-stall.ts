@@ -8,6 +8,7 @@ export default theorem({
   summary:
     'With $p$ significant bits, a weight $w$ is unchanged by any update below $w/2^{p + 1}$, which is $w/512$ ' +
     'in bfloat16',
+  setting: 'Let a weight $w$ have $p$ binary digits, and let $w + u$ be rounded to the nearest such number.',
   notes:
     'bfloat16 has p = 8 binary digits, float16 has 11, float32 has 24. What is lost once is lost each time: steps of 0.001, as Adam makes ' +
     'them, never move a bfloat16 weight above 1/2. Stochastic rounding keeps them in the mean.',
@@ -46,5 +47,8 @@ export default theorem({
       mutants: { 'when |u| > 0.99*w/2^p': { counterexample: at(0, 0.995), reason: 'one percent less' } },
     },
   },
+  proofIdea:
+    'Between $2^e$ and $2^{e+1}$ these numbers are $2^{e+1-p}$ apart, and below $2^e$ half as far. So the neighbors ' +
+    'of $w$ are between $w/2^p$ and $2w/2^p$ away. An update is lost if it goes less than half the way to one.',
   examples: [at(0.3, 0.25), at(0.3, 1.5)],
 });

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'With grid spacing $q$, stochastic rounding of the weights has a mean squared error of at most ' +
     '$q^2\\|x\\|^2/4$, and nearest rounding an error of at most $q\\|x\\|_1/2$',
+  setting:
+    'Let the weights of a neuron with the inputs $x$ be rounded to a grid, each up or down at random, independently ' +
+    'and without bias.',
   notes: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
   source: 'gupta2015',
 
@@ -49,4 +52,7 @@ export default theorem({
       mutants: { 'E[<r - w, x>] = 0': 'the same of the nearest point' },
     },
   },
+  proofIdea:
+    'The errors are independent and have the mean 0, so their variances add up. One that is rounded up with ' +
+    'probability $p$ has the variance $q^2p(1 - p) \\le q^2/4$.',
 });

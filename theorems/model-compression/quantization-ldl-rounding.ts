@@ -11,6 +11,9 @@ export default theorem({
   summary:
     'For $H = (U + I)D(U + I)^\\top$, sequential rounding with error feedback and without clipping has a ' +
     'squared error of at most $\\mathrm{tr}(D)/4$, and of about $\\mathrm{tr}(D)/12$ on average over uniform weights',
+  setting:
+    'Let the weights of a neuron be rounded to integers one after the other, each with the earlier errors fed back ' +
+    'through the strictly upper triangular $U$.',
   notes:
     'The error is the mean squared error of a neuron’s output. Every positive definite H has such a factorization, ' +
     'and for strongly correlated inputs tr(D) can be far below tr(H). The random weights are independent and uniform ' +
@@ -96,4 +99,7 @@ export default theorem({
       mutants: { '(1 - 1/N^2)*tr(D)/12': { counterexample: correlated, reason: 'the error with feedback' } },
     },
   },
+  proofIdea:
+    'Each weight is rounded after the earlier errors were added to it. So $(U + I)^T$ times the error is what the ' +
+    'roundings themselves leave, at most $1/2$ in each entry.',
 });

@@ -25,6 +25,9 @@ export default theorem({
   summary:
     'On convex Lipschitz losses, stochastic rounding to a grid of spacing $q$ adds $\\sqrt{d}\\,qG/2$ to the ' +
     'bound of the subgradient method, for every step size',
+  setting:
+    'Let gradient descent start on a grid of spacing $q$, and round each weight up or down after each step, at ' +
+    'random and without bias.',
   notes:
     'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
     'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
@@ -46,6 +49,10 @@ export default theorem({
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
   standing:
     'derived: From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
+  proofIdea:
+    'Rounding keeps the mean step. From a point of the grid it adds a variance of at most $q$ times the length of ' +
+    'the step in each weight, $q\\eta\\sqrt{d}\\,G$ in all. In the usual proof for SGD that is divided by $2\\eta$, ' +
+    'and the step size drops out.',
 
   testRanges: { T: '1..6' },
   tightness: { 0.98: between() },

@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'Rounding to a grid of spacing $q$ has an error of at most $q/2$, and a mean squared error of $q^2/12$ ' +
     'for uniform inputs',
+  setting: 'Let $n$ numbers at the distances $q/n$ be rounded to the nearest points of a grid of spacing $q$.',
   notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
   source: 'bennett1948',
 
@@ -47,4 +48,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The squared error has the period $q$, the mean $q^2/12$, and Fourier coefficients of the size ' +
+    '$q^2/(\\pi j)^2$. The mean over $n$ points keeps only those whose $j$ is a multiple of $n$. They add up to ' +
+    '$q^2/(6n^2)$.',
 });

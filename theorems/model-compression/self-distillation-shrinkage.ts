@@ -6,6 +6,10 @@ export default theorem({
   summary:
     'Repeated self-distillation of kernel ridge regression shrinks the components with small eigenvalues ' +
     'exponentially, relative to those with large ones',
+  setting:
+    'Let kernel ridge regression be fitted to labels, and then to its own predictions, for $T$ rounds with any ' +
+    'penalties of at least $c$. Follow the parts of the predictions along two eigenvectors of the kernel, with the ' +
+    'eigenvalues $d_1 \\le d_2$.',
   notes:
     'Kernel ridge regression is fitted to the labels, and then to its own predictions. The least penalty sets the ' +
     'rate; the source picks one anew in each round, by a tolerance on the loss. A single fit, however large its ' +
@@ -50,6 +54,9 @@ export default theorem({
   },
   claim: '|<V_1, y_T>/<V_2, y_T>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>/<V_2, z>|',
   standing: 'conjectured',
+  proofIdea:
+    'Ridge regression multiplies the part of the labels along an eigenvector by $d_i/(d_i + \\lambda)$, and each ' +
+    'round does so to the answers of the last. The quotient of two such factors decreases as the penalty grows.',
 
   attainedAt: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }),
   mutants: {

@@ -5,6 +5,7 @@ const at = (x: number) => on({ q: 1, x });
 export default theorem({
   title: 'Stochastic rounding',
   summary: 'Stochastic rounding to a grid of spacing $q$ is unbiased, with a variance of at most $q^2/4$',
+  setting: 'Let a number be rounded up with probability $p$, and else down. The left side is the mean result.',
   notes:
     'So it keeps, on average, the small updates that nearest rounding loses. Over all places between two points of ' +
     'the grid the variance is q^2/6 in the mean, twice the squared error of nearest rounding.',
@@ -47,4 +48,7 @@ export default theorem({
       mutants: { 'q^2/12': 'the variance of uniform dither' },
     },
   },
+  proofIdea:
+    'The probability of rounding up is the relative position $p$ between the two grid points, which preserves the ' +
+    'mean.',
 });

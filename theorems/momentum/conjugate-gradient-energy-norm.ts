@@ -50,6 +50,9 @@ export default theorem({
       mutants: { 'gradNorm <= gradNorm_{k-1}': 'the residual norm need not decrease' },
     },
   },
+  proofIdea:
+    'After $k$ steps the error is a polynomial of the Hessian times the first error, and the method takes the best ' +
+    'one with the value 1 at 0. So it is at least as good as Chebyshev’s, which is the smallest on $[\\mu, L]$.',
 
   testRanges: { T: '1..12' },
   demo: {

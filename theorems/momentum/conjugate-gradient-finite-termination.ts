@@ -23,6 +23,9 @@ export default theorem({
   claim: 'gradNorm = 0 when k >= m',
   standing: 'nocedal2006, Theorem 5.4',
   scale: 'gradNorm0',
+  proofIdea:
+    'The method takes the best polynomial of the Hessian with the value 1 at 0. One of degree $m$ vanishes at all ' +
+    '$m$ curvatures.',
 
   examples: [turns([1]), turns([1, 4]), turns([1, 4, 7, 10])],
   mutants: { 'when k >= m - 1 and m > 1': 'a step less' },

@@ -35,4 +35,9 @@ export default theorem({
       attainedAt: round,
     },
   },
+  proofIdea:
+    'After an exact search the gradient is orthogonal to the last direction. So ' +
+    '$\\langle p_k, g_k\\rangle = \\|g_k\\|^2$, and $\\|p_k\\|^2/\\|g_k\\|^4$ is the sum of all $1/\\|g_j\\|^2$ so ' +
+    'far. By smoothness a step gains at least the inverse of that sum, over $2L$. While all gradients are large, ' +
+    'these gains are a harmonic series.',
 });

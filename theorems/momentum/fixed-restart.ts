@@ -16,6 +16,9 @@ export default theorem({
   symbols: { P: 'steps between two restarts' },
   claim: 'gap <= exp(-k/P) * Delta when mod(k, P) == 0',
   standing: 'conjectured: the constant',
+  proofIdea:
+    'A run of $P$ steps leaves a gap of at most $2LD^2/(P + 1)^2$. By quadratic growth $D^2$ is at most $2/\\mu$ ' +
+    'times the gap at its start. So each run divides the gap by $e$ at least.',
 
   mutants: {
     'exp(-3*k/P) * Delta': {

@@ -24,6 +24,10 @@ export default theorem({
   symbols: { h: 'step in units of (1 - beta)/L', W: 'what the start and the momentum weigh' },
   claim: 'avgGap <= W/k when k >= 1',
   standing: 'ghadimi2015, Theorem 1',
+  proofIdea:
+    'Follow the point to which momentum would still carry the run: it takes plain gradient steps. Expand its ' +
+    'squared distance to the minimizer. By convexity, what it is ahead adds differences of the loss, which ' +
+    'telescope.',
   proof: [
     {
       when: 'h <= 1',

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'The method has a cycle through $K$ equally spaced points of a circle on some smooth strongly convex function ' +
     'if and only if a quadratic inequality in $\\eta$ holds',
+  setting:
+    'Let the heavy ball go round $K$ points of a circle. The left side says that its gradients there are those of a ' +
+    'smooth strongly convex function.',
   notes:
     'Through K points of a circle, on some function with mu = 1 and the curvature L. It exists where the gradients that lead from each point to the next meet the interpolation conditions; by the mean over rotations, all values may be taken as equal.',
   source: 'goujaud2023',
@@ -29,6 +32,9 @@ export default theorem({
   claim:
     'max_{1<=t<K} Q_t <= 0 <=> eta^2 - 2*(beta - c + (1 - beta*c)/L)*eta + 2*(1 - c)*(1 + beta^2 - 2*beta*c)/L <= 0',
   standing: 'conjectured',
+  proofIdea:
+    'A cycle fixes the gradient at each of its points. A function with these gradients exists exactly if they meet ' +
+    'the interpolation conditions, and on a circle those between neighbors decide.',
 
   examples: on({ K: 3, beta: 0.4, L: 20, eta: 0.14 }),
   mutants: {

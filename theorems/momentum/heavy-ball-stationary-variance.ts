@@ -18,6 +18,9 @@ export default theorem({
   symbols: { c: 'step size in units of the longest stable one' },
   claim: 'Var[x] = eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - eta*h))',
   standing: 'conjectured',
+  proofIdea:
+    'The error is an autoregression of order two. At rest, its variance and its covariances over one and two steps ' +
+    'solve three linear equations.',
 
   examples: on(isotropicQuadratic({ curvature: 1, start: [1] }), { c: 0.15, beta: 0.7 }),
   mutants: {

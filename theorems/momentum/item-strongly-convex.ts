@@ -21,6 +21,10 @@ export default theorem({
   symbols: { q: 'inverse condition number', A: 'grows by a factor of about (1 - sqrt(q))^-2 a step' },
   claim: 'distSquared <= D^2 / (1 + q*A) when q*A <= 1e12',
   standing: 'taylor2022, Theorem 3',
+  proofIdea:
+    'A potential weighs the squared distance by $1 + qA$, and adds a term that smoothness and strong convexity keep ' +
+    'positive. Two interpolation inequalities a step show that it never grows. The steps are those that let $A$ ' +
+    'grow fastest.',
   proof: {
     from: 1,
     history: 1,

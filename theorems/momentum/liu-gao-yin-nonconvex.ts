@@ -29,6 +29,10 @@ export default theorem({
     noise: 'noise floor',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
+  proofIdea:
+    'Add to the gap multiples of the squared last step and of its inner product with the gradient. By smoothness, ' +
+    'this potential falls in expectation by $\\alpha/2$ times the squared gradient, up to a multiple of the ' +
+    'variance. Add up over the steps.',
   proof: {
     invariant:
       'gap + beta/(1 - beta)*<∇f(x), x - x-> + L*beta*(1 + 5*beta + 2*beta^2)/(4*(1 + beta)*(1 - beta)^2)*|x - x-|^2 + alpha/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*alpha/2*noise',

@@ -31,6 +31,9 @@ export default theorem({
     settled: 'where lookahead settles',
   },
   claim: 'E[distSquared] = left^k*D^2 + (1 - left^k)*settled',
+  proofIdea:
+    'A round multiplies the distance to $x^*$ by a fixed factor, and adds independent noise of a fixed variance. So ' +
+    'the expected squared distance follows a linear recursion, and approaches its fixed point geometrically.',
   proof: { each: ['m'], invariant: '|x - x*|^2 - settled = left^k*(D^2 - settled)', step: { invariant: 'left' } },
 
   examples: on(run, { q: 0.4, m: 5, w: 0.5 }),

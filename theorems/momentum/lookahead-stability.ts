@@ -24,6 +24,9 @@ export default theorem({
   where: { limit: '1 + (2/w - 1)^(1/m) if mod(m, 2) = 1 else 2' },
   claim: 'x -> x* <=> eta*h < limit',
   standing: 'conjectured',
+  proofIdea:
+    'A round multiplies the error by $1 - w + w(1 - \\eta h)^m$. For an odd $m$ the power is negative beyond the ' +
+    'limit of descent, and is first offset by $1 - w$.',
 
   examples: [at(5, 0.999), at(5, 1.001), at(6, 0.999), at(6, 1.001)],
   mutants: {

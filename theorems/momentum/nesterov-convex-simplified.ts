@@ -52,6 +52,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A weight of the order $k^2$ times the gap, plus the squared distance of an extrapolated point, never grows: ' +
+    'that gives $2LD^2/(k + 1)^2$. The sharper denominator is that of a Huber function, on which the run stays on ' +
+    'the linear piece. That nothing is worse is computed, by a semidefinite program for each $k$.',
   without: {
     momentum: {
       method: nesterovWithMomentum({ beta: '0' }),

@@ -25,6 +25,7 @@ export default theorem({
   summary:
     'On a convex function, the solution of $\\ddot{x} + \\frac{3}{t}\\dot{x} + \\nabla f(x) = 0$ satisfies ' +
     '$f(x(t)) - f^* \\le 2D^2/t^2$',
+  setting: 'Let $x$ move from rest by $\\ddot x + (3/t)\\dot x + \\nabla f(x) = 0$.',
   notes: 'The initial velocity is 0. Smoothness only makes the solution unique.',
   source: 'su2016',
 
@@ -39,6 +40,9 @@ export default theorem({
   },
   claim: 'gap <= 2*D^2/t^2',
   standing: 'su2016',
+  proofIdea:
+    'By convexity, $t^2(f(x) - f^\\star) + 2\\|x + t\\dot x/2 - x^\\star\\|^2$ never grows along the motion. ' +
+    'Initially it is $2D^2$.',
 
   // A slope down which half of the way is done at that time.
   tightness: { 0.98: on(huber({ L: 1, kink: 0.01, start: 1 }), { s: 20 }) },

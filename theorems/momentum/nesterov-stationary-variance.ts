@@ -39,6 +39,9 @@ export default theorem({
       mutants: { 'q < 2': 'the limit of plain descent' },
     },
   },
+  proofIdea:
+    'The error is an autoregression of order two. At rest, its variance and its covariances over one and two steps ' +
+    'solve three linear equations.',
 
   examples: [bowl(0.5, 0.7), bowl(1.5, 0.7)],
 });

@@ -35,6 +35,10 @@ export default theorem({
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|] <= way + 2*(floor + lag) when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'A step of fixed length gains the size of the gradient, less twice the error of the momentum. That error is lag ' +
+    'plus a weighted sum of independent noise. The inequality of von Bahr and Esseen bounds the sum by moments of ' +
+    'the power $p$ alone.',
   tightness: { 0.85: parabola(1, { a: 1, c: 0.02 }) },
   mutants: {
     'way + 2*lag': {

@@ -17,6 +17,9 @@ export default theorem({
   symbols: { theta: '$\\theta_0$ weight of the first step, from the momentum weights t of Nesterov' },
   claim: 'gradSquared <= 2*L*Delta / theta^2 when k == T',
   standing: 'kim2021, Theorem 6.1',
+  proofIdea:
+    'It is the optimized gradient method with its steps in reverse order. The weights of that proof, read backwards ' +
+    'and inverted, bound the gradient by the first gap.',
 
   attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
   mutants: {

@@ -19,6 +19,10 @@ export default theorem({
   symbols: { theta: '$\\theta_T$ weight of the last step, from the momentum weights t of Nesterov' },
   claim: 'gap <= L*D^2 / (2*theta^2) when k == T',
   standing: 'kim2016, Theorem 2',
+  proofIdea:
+    'Nesterov’s proof uses plain convexity where a smooth convex function gives a squared difference of gradients ' +
+    'more. Spending it lets the extrapolated point take steps twice as long. The same kind of potential then has ' +
+    'half the constant.',
 
   attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
   mutants: {

@@ -28,6 +28,10 @@ export default theorem({
     noise: 'noise floor',
   },
   claim: 'E[meanGradSquared] <= start + first + noise when k >= 1',
+  proofIdea:
+    'Two gradients of one example carry the estimate along, with an error in proportion to the step. Fresh noise ' +
+    'enters only with the small weight $a$. The descent lemma has a multiple of the squared step to spare, which ' +
+    'pays for the first.',
   proof: {
     from: 1,
     invariant:

@@ -22,6 +22,11 @@ export default theorem({
   testRanges: { T: '1..8' },
   claim: 'E[meanGradSquared] <= (4*L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3) when k >= 1',
   standing: 'conjectured',
+  proofIdea:
+    'Two gradients of one example carry the estimate along with an error in proportion to the step, and fresh noise ' +
+    'enters only with the weight $k^{-2/3}$. Take $f$ plus the squared error of the estimate over $8L^2\\eta$, for ' +
+    'the last step size $\\eta$. In the mean, step $k$ lowers that by $\\eta_k\\|\\nabla f\\|^2/2$, up to ' +
+    '$\\zeta^2/(2L(k + 1))$. These add up to a logarithm.',
 
   tightness: { 0.49: on(parabolas(1, 0), { T: 1 }) },
   mutants: {

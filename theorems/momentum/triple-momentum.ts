@@ -21,6 +21,10 @@ export default theorem({
   when: 'kappa > 1',
   claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2 when k >= 1',
   standing: 'vanscoy2018, Theorem 1',
+  proofIdea:
+    'A potential adds the squared distance of an extrapolated point to a term that smoothness and strong convexity ' +
+    'keep positive. Two interpolation inequalities show that a step multiplies it by $\\rho^2$ at most. Smoothness ' +
+    'turns the distance into a gap.',
   proof: {
     from: 1,
     history: 1,

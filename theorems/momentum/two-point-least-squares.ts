@@ -5,6 +5,8 @@ export default theorem({
   summary:
     'On a least-squares problem with two orthogonal examples and condition number $\\kappa$, the second moments of ' +
     'the stochastic heavy-ball method contract by no more than $1 - 4/\\kappa$ per step, for all parameters',
+  setting:
+    'Let SGD with momentum draw, with equal probability, one of two examples at right angles, which one point fits.',
   notes:
     'The source shows that the method needs of the order kappa iterations per digit on such a problem, with an ' +
     'unspecified constant; the constant here is our own. SGD attains about 1 - 2/kappa, and without noise the ' +
@@ -50,6 +52,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Along each axis the second moments follow a linear recursion of their own. The steep example comes only half ' +
+    'of the time, and momentum repeats that noise, so that $\\eta$ must stay below $1 - \\beta^2$. Along the flat ' +
+    'axis, steps then add up to about $\\eta/(1 - \\beta) < 1 + \\beta$ times the gradient, where SGD’s stay below ' +
+    '1.',
 
   testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
 });

@@ -31,6 +31,10 @@ export default theorem({
   },
   claim: 'E[meanGap] <= start + noise when k >= 1',
   standing: 'yang2016',
+  proofIdea:
+    'Follow the point to which momentum would still carry the run: it takes plain steps of SGD, $1/(1 - \\beta)$ ' +
+    'times as long. Expand its squared distance to the minimizer. By convexity, what it is ahead adds differences ' +
+    'of the loss, which telescope.',
 
   testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
   proof: {

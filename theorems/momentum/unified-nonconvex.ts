@@ -35,6 +35,10 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
   standing: 'yan2018',
+  proofIdea:
+    'Follow the point to which momentum would still carry the run: it takes plain steps of SGD. Apply the descent ' +
+    'lemma there. Its distance from the iterate is a geometric sum of bounded gradients and noise, which bounds the ' +
+    'difference of the two gradients.',
 
   testRanges: { T: '1..20', beta: '{0, 0.5, 0.9}', c: '[0.01, 10]' },
   proof: {

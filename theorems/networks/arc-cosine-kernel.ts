@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'For Gaussian weights and inputs at the angle $\\theta$, $\\mathbb{E}[\\mathrm{relu}(w^\\top ' +
     'x)\\,\\mathrm{relu}(w^\\top y)] = \\frac{\\|x\\|\\|y\\|}{2\\pi}(\\sin\\theta + (\\pi - \\theta)\\cos\\theta)$',
+  setting: 'Let a ReLU unit with independent standard normal weights $W$ see two inputs $x$ and $y$.',
   source: 'cho2009',
 
   parameters: { d: '1..inf', x: '(-inf, inf)^d', y: '(-inf, inf)^d' },
@@ -52,4 +53,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Only the part of the weights in the plane of the two inputs counts, and its direction is uniform. The unit is ' +
+    'on for both inputs within a wedge of the angle $\\pi - \\theta$. Integrate the product of two cosines over it.',
 });

@@ -6,6 +6,7 @@ export default theorem({
     'Through batch normalization of $m$ inputs with standard deviation $\\sigma$, a gradient $g$ has the ' +
     'squared norm $\\frac{1}{\\sigma^2}(\\|g\\|^2 - \\frac{1}{m}\\langle 1, g\\rangle^2 - \\frac{1}{m}\\langle g, ' +
     'z\\rangle^2)$',
+  setting: 'Let one unit be normalized over a batch of $m$ examples.',
   notes:
     'The source states this as an upper bound, with the factor gamma^2 of the learned scale, which is part of g here.',
   source: 'santurkar2018, Theorem 4.1',
@@ -42,6 +43,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The outputs do not change if the inputs are shifted or scaled. So the gradient is $g$ without its parts along ' +
+    'these two orthogonal directions, over the standard deviation.',
 
   testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
   examples: on({ g: [1, 2, -1], x: [0, 1, 3] }),

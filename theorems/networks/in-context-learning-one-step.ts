@@ -22,6 +22,9 @@ export default theorem({
   summary:
     'On Gaussian linear regression with $n$ examples in $d$ dimensions, the best linear attention layer is ' +
     'one gradient step of size $\\frac{n}{n + d + 1}$',
+  setting:
+    'Let linear attention to $n$ examples $y_i = \\langle w, x_i\\rangle$ answer a query $x$ with ' +
+    '$\\hat y = \\sum_i y_i \\langle x_i, Qx\\rangle/n$. Let $w$ and all inputs be standard normal.',
   notes: 'Q = eta I answers as a step of size eta from 0 does. The sources let keys and values mix inputs and labels.',
   source: ['ahn2023', 'mahankali2023'],
 
@@ -35,6 +38,9 @@ export default theorem({
   },
   claim: 'error = d*(d + 1)/(n + d + 1) + (n + d + 1)/n*away',
   standing: 'conjectured',
+  proofIdea:
+    'The error is $w^T(SQ - I)x$, with $S = X^T X/n$. For normal inputs $\\mathbb{E}[S] = I$ and ' +
+    '$\\mathbb{E}[S^2] = (n + d + 1)I/n$.',
   mutants: { away: 'inputs taken for orthogonal', 'd^2/(n + d) + (n + d)/n*away': 'one dimension omitted' },
   examples: prompt({ n: 3, Q: rows('1 0.5; 0 1') }),
 });

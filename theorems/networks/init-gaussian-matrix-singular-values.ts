@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'The extreme singular values of an $N \\times n$ standard Gaussian matrix lie in $[\\sqrt{N} - \\sqrt{n}, ' +
     '\\sqrt{N} + \\sqrt{n}]$ in expectation',
+  setting: 'Let a matrix of $N \\ge n$ rows and $n$ columns have independent standard normal entries.',
   source: 'davidson2001, Theorem II.13',
 
   parameters: { n: '1..6', N: '1..40', delta: '0.1' },
@@ -41,4 +42,8 @@ export default theorem({
       mutants: { 'sqrt(N)': { counterexample: tall, reason: 'an isometry' } },
     },
   },
+  proofIdea:
+    'The largest singular value is the maximum of the normal process $\\langle u, Av\\rangle$ over unit vectors. ' +
+    'Its increments are no larger than those of $\\langle g, u\\rangle + \\langle h, v\\rangle$. By Slepian’s ' +
+    'comparison neither is its mean maximum.',
 });

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'For $N$ Gaussian linear layers of variance $1/n$, the expected mean logarithm of the singular values is ' +
     'at most $-N/2$, at any width',
+  setting:
+    'Let $\\sigma_i$ be the singular values of a product of $N$ square layers with independent normal weights of ' +
+    'mean 0 and variance $1/n$.',
   notes:
     'The layers are linear, with weights of variance 1/n. A given vector keeps its mean squared length, as a few ' +
     'singular values grow; but volume shrinks, and width is no cure. In wide networks both bounds meet, at the ' +
@@ -47,4 +50,9 @@ export default theorem({
       mutants: { 'N/2': { counterexample: at, reason: 'the limit, at any width' } },
     },
   },
+  proofIdea:
+    'The logarithms of the singular values add up to that of the determinant, and determinants of layers multiply. ' +
+    'By Gram-Schmidt, the squared determinant of a layer is a product of chi-square variables with ' +
+    '$i = 1, \\dots, n$ degrees of freedom, over $n^n$. Their mean logarithms are below $\\log i - 1/i$, by at most ' +
+    '$1/(3i^2)$. Add these up by Stirling’s formula.',
 });

@@ -5,6 +5,10 @@ export default theorem({
   summary:
     'From an orthogonal initialization with width $m \\ge 100\\|R_0\\|_F^2$ and $\\eta = \\frac{h}{Nm}$, the ' +
     'residual decreases like $(1 - h/2)^k$, at any depth $N$',
+  setting:
+    'Let gradient descent with the step $h/(Nm)$, $h \\le 1/2$, train $N$ linear layers of width $m$ on ' +
+    '$\\|\\sqrt{m}W_N \\cdots W_1 - Y\\|_F^2/2$, from an orthogonal start. Only $2d$ directions of a layer ever ' +
+    'move: in their basis the layers start as $I$.',
   notes:
     'The data are whitened. Only 2 d directions of each layer move, and W is the layer in these. A random ' +
     'orthogonal initialization has the expected squared residual |Y|^2 + d^2 at any depth and width. The ' +
@@ -47,6 +51,11 @@ export default theorem({
   },
   claim: '|R_k|_F <= (1 - h/2)^k*|R_0|_F when m >= 100*|R_0|_F^2',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The gradient in each layer is the error, turned by the layers before and behind it. While all are within ' +
+    '$1/(4N)$ of their start, a step therefore removes at least the fraction $0.55h$ of the error. So the steps ' +
+    'shrink geometrically. They add up to less than $2.5\\|R_0\\|_F/(N\\sqrt{m})$, which at this width is within ' +
+    'that distance.',
 
   testRanges: { Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)', N: '2..12', m: '4..10000', k: '1..6' },
   examples: scalar(3, 900),

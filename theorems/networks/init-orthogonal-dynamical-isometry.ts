@@ -31,6 +31,10 @@ export default theorem({
   summary:
     'For $N$ orthogonal layers whose units are active with probability $p$, the variance of the squared ' +
     'singular values of the Jacobian tends to $N(1 - p)/p$ with the width, so ReLU networks are not isometric',
+  setting:
+    'Let $\\sigma_i$ be the singular values of a product of $N$ layers $DQ/\\sqrt{p}$ of width $n$. Each $Q$ is a ' +
+    'uniformly random orthogonal matrix, each $D$ is diagonal and has ones with probability $p$, else zeros, and ' +
+    'all are independent.',
   notes:
     'The Jacobian is a product of N factors D Q/sqrt(p), with a Haar orthogonal Q and a diagonal Bernoulli D. ' +
     'The claim is the exact finite-width form of the limit in the source. The variance is 0 for linear units ' +
@@ -79,6 +83,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Let $A = JJ^T$ for the Jacobian $J$, whose trace has the mean $n$. Follow the means $a$ of ' +
+    '$\\operatorname{tr}(A^2)$ and $b$ of $(\\operatorname{tr} A)^2$. After a rotation the squares on the diagonal ' +
+    'add up to $(2a + b)/(n + 2)$ on average, and the units add $(1 - p)/p$ times that to both. So $b - a$ stays, ' +
+    'and $2a + b$ grows geometrically.',
 
   testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
   examples: [at(2, 0.5), at(3, 1)],

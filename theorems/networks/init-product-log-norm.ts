@@ -18,6 +18,9 @@ export default theorem({
   title: 'Log-norm of a product of Gaussian layers',
   summary:
     'For $N$ Gaussian linear layers of width $n$ that preserve the mean square, $\\mathbb{E}[\\log\\|h\\|^2] \\le -N/n$',
+  setting:
+    'Let a signal of norm 1 pass $N$ linear layers of width $n$, with independent normal weights of mean 0 and ' +
+    'variance $1/n$.',
   notes:
     'h is the length of W_N ... W_1 x, for |x| = 1 and independent normal weights of variance 1/n. ' +
     'The mean of h^2 is 1 at any depth, yet once N is far above n nearly every network loses the signal: that mean ' +
@@ -58,4 +61,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Whatever its direction, a layer multiplies the squared norm by a chi-square variable with $n$ degrees of ' +
+    'freedom, over $n$. These factors are independent, so their logarithms add up. Each has the mean ' +
+    '$\\psi(n/2) + \\log(2/n)$, and $\\psi(x) \\le \\log x - 1/(2x)$.',
 });

@@ -6,6 +6,10 @@ export default theorem({
   summary:
     'With independent symmetric weights of variance $\\sigma^2/\\text{fan-in}$, each ReLU layer multiplies the ' +
     'mean squared gradient by $\\sigma^2/2$, for any widths',
+  setting:
+    'Let a gradient pass backwards through $N$ ReLU layers without biases. Let their weights have independent fair ' +
+    'signs, and let the squares of those into each unit add up to $\\sigma^2$. At a nonsmooth point let the ' +
+    'derivative count as $1/\\sqrt{2}$.',
   notes:
     'The left side is the mean squared gradient of one output with respect to the input. The source assumes ' +
     'that weights and gradients are independent; the identity holds without that assumption.',
@@ -45,6 +49,9 @@ export default theorem({
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
   standing:
     'derived: Flipping the signs of row i of W_l turns unit i on or off and keeps the norm of that row of W_l J_{l-1}, which gives the factor 1/2. The signs are independent, so the expected squared norm of the row is sigma^2 times that of a row of J_{l-1}, which by induction is the same for all rows.',
+  proofIdea:
+    'Backwards the gradient passes the same weights, whose signs make mixed terms vanish. Each unit lets it through ' +
+    'half of the time.',
 
   testRanges: { sigma: '[0.7, 2]', x: '[-1, 1]^3', a: '[0.1, 1.1]^(3 x 3 x 3)' },
   examples: [at(1, [3, 2, 1, 1]), at(2, [2, 2, 1, 1]), at(2, [1, 2, 1, 1]), at(3, [1, 1, 2, 1])],

@@ -27,4 +27,7 @@ export default theorem({
       without: { 'ReLU units': { method: 'x+ = x', reason: 'linear layers preserve the correlation' } },
     },
   },
+  proofIdea:
+    'A layer maps the correlation $x = \\cos \\theta$ to $x + (\\sin \\theta - \\theta\\cos \\theta)/\\pi$. The ' +
+    'added term is never negative, and of the order $\\theta^3$.',
 });

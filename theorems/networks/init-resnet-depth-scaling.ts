@@ -5,6 +5,7 @@ export default theorem({
   summary:
     'Each of $N$ residual branches of relative variance $a$ multiplies the expected squared norm by $1 + a$, ' +
     'so $a = 1/N$ keeps the total factor below $e$',
+  setting: 'Let a block add to its signal a random ReLU branch of mean 0, with $a$ times its mean square.',
   notes:
     'With a = 1 the squared norm doubles in every block. The source shows that it stays bounded exactly if ' +
     'the branch scales are summable; this is the exact value for branches with a linear output layer.',
@@ -33,6 +34,7 @@ export default theorem({
   standing:
     'derived: V_l has mean 0, so the branch is uncorrelated with h_l. Its expected squared norm is 2 a/n times that of max(W_l h_l, 0), which is n |h_l|^2/2.',
   samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
+  proofIdea: 'The branch has mean 0 given the signal. So the mixed term vanishes, and the squares add up.',
 
   testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
   examples: four(),

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'Under SGD, the distance between two hidden units is at most a multiple of their initial distance, so ' +
     'equal units stay equal',
+  setting:
+    'Let SGD take $T$ steps on one hidden layer of tanh units, with inputs of norm at most 1 and any loss whose ' +
+    'derivative in the prediction is at most 1 in size.',
   notes: 'So a layer of equal units can express no more than one: this is why weights start at random.',
   source: 'folklore',
 
@@ -54,6 +57,10 @@ export default theorem({
   claim: 'D_T <= exp((1 + |v_1|)*eta*T + (eta*T)^2/2)*D_0',
   standing: 'conjectured: the bound',
   scale: '1e-3',
+  proofIdea:
+    'Both units see the same inputs and the same derivatives of the loss, so their gradients are one function of ' +
+    'their own weights. As tanh and its derivative are 1-Lipschitz, a step multiplies their distance by at most ' +
+    '$1 + \\eta(1 + |a|)$. And $|a|$ grows by at most $\\eta$ in a step.',
 
   attainedAt: small,
   examples: equal,

@@ -5,6 +5,7 @@ export default theorem({
   summary:
     'A linear layer with $n$ inputs, $m$ outputs and weight variance $s^2$ multiplies the activation variance ' +
     'by $ns^2$ and the gradient variance by $ms^2$',
+  setting: 'Let a signal pass one linear layer with independent weights of mean 0 and variance $s^2$.',
   notes: 'Both factors equal 1 only if n = m. The compromise s^2 = 2/(n + m) of the source makes their mean 1.',
   source: 'glorot2010, Section 4.2',
   tier: 'core',
@@ -51,6 +52,9 @@ export default theorem({
       mutants: { 'n*s^2*mean_i g_i^2': 'uses the fan-in in place of the fan-out' },
     },
   },
+  proofIdea:
+    'An output is a sum over the inputs, a gradient a sum over the outputs. Independent weights of mean 0 make the ' +
+    'mean squares add up in both.',
 
   testRanges: { n: '1..3', m: '1..3', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
 });

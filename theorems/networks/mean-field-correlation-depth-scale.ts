@@ -28,6 +28,9 @@ export default theorem({
   summary:
     'In infinitely wide random tanh networks, the correlation of two inputs tends to 1 like $\\chi^k$ if $\\chi ' +
     '< 1$, and stays away from 1 if $\\chi > 1$',
+  setting:
+    'Let two inputs of a correlation that is not negative pass an infinitely wide random tanh network, in which ' +
+    'their lengths have settled.',
   notes:
     'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +
     'depth, not only asymptotically. At the edge of chaos, chi = 1, the convergence is no faster than 1/k. In ' +
@@ -64,6 +67,11 @@ export default theorem({
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
+  proofIdea:
+    'By Mehler’s formula a layer maps the correlation by a power series without negative coefficients, which at 1 ' +
+    'has the value 1, the slope $\\chi$ and the curvature $\\kappa$. So it is the generating function of a ' +
+    'branching process, and $d_k$ a survival probability. Convexity gives $d^+ \\le \\chi d$, and the second moment ' +
+    'gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
 });
 
 function ordered() {

@@ -27,6 +27,7 @@ export default theorem({
   summary:
     'In a tanh network with Gaussian weights, the expected variance of the preactivations is at most that of ' +
     'the infinite-width recursion',
+  setting: 'Let a signal pass a tanh network with independent normal weights and biases.',
   notes:
     'In the wide network a layer turns q into sigma_w^2 E[tanh(sqrt(q) z)^2] + sigma_b^2, for a standard normal z.',
   source: 'poole2016',
@@ -62,4 +63,7 @@ export default theorem({
       mutants: { 'sw2 + sb2': 'units claimed to be always saturated' },
     },
   },
+  proofIdea:
+    'The variance of a layer is on average a rising, concave function of that before. By Jensen’s inequality ' +
+    'randomness only lowers it, and at infinite width there is none.',
 });

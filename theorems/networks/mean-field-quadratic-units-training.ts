@@ -42,6 +42,9 @@ export default theorem({
   summary:
     'Under gradient flow, $N$ quadratic units with Gaussian initialization stay within a factor $1 + ' +
     'O(\\sqrt{d/N})$ of their mean-field limit at all times, with high probability',
+  setting:
+    'Let $N$ units answer $y_N(z) = \\langle z, Pz\\rangle$, with $P$ the mean of $w_i w_i^T$, and follow gradient ' +
+    'flow on $N\\|P - Y\\|_F^2/4$. Let $y_\\infty$ be the answer of infinitely many, for which $P$ starts as $I$.',
   notes:
     'The network is the quadratic form of P = mean_i w_i w_i^T, and the loss is |P - Y|_F^2 for a symmetric ' +
     'Y. The source treats general activations, with a bound that grows exponentially in time; this special ' +
@@ -102,6 +105,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'At any width $P$ follows the same equation, and its inverse a linear one: $\\dot Q = 2I - QY - YQ$. So $Q$ is ' +
+    'its start, turned and stretched, plus a positive matrix that is the same for all starts. Neither of these ' +
+    'raises the ratio of two quadratic forms. For normal weights $\\sqrt{P}$ likely starts within $\\epsilon$ of ' +
+    '$I$.',
 
   testRanges: { delta: '{0.5, 0.2}' },
 });

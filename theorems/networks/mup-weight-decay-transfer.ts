@@ -11,6 +11,9 @@ export default theorem({
   summary:
     'Under AdamW, a copy with $p$ times the fan-in follows the original if it has the learning rate $\\eta/p$ ' +
     'and the weight decay $p\\lambda$',
+  setting:
+    'Let each of $q$ copies of a unit have each input $p$ times, with the weights divided by $p$. Let AdamW train ' +
+    'both on the same examples, the copy with the rate $\\eta/p$, the decay $p\\lambda$, and $\\epsilon/q$.',
   notes:
     'One unit is shown, and one of its q copies, which gets a q-th of the gradient and of epsilon. By ' +
     'networks/mup-neuron-duplication that is so for all units of a network at once. The rate falls like one over the width, ' +
@@ -76,6 +79,10 @@ export default theorem({
   claim: 'v_k = P*w_k/p',
   standing: 'conjectured',
   scale: 'eta',
+  proofIdea:
+    'The copy computes the same, and each of its gradients is a $q$-th of the network’s. With $\\epsilon$ scaled ' +
+    'alike, Adam’s update is therefore the same in both. The rate makes the step a $p$-th, as the weights are, and ' +
+    'decay takes the same fraction $\\eta\\lambda$ of them.',
 
   examples: one,
   mutants: { 'P*w_k/sqrt(p)': 'the size of fresh random weights' },

@@ -47,6 +47,11 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The gradient is orthogonal to the weights, so a step adds its own square to their squared norm. Below ' +
+    '$\\eta L$ that norm may jump, but by $\\eta^2L^2/\\|x\\|^2$ at most. Above it steps descend, and add at most ' +
+    '$2\\eta$ times the decrease of the loss, whose range is below $\\pi^2L/4$. So the squared steps have a bounded ' +
+    'sum.',
 
   testRanges: { h: '[0.01, 1000]' },
   without: {

@@ -6,6 +6,7 @@ export default theorem({
   summary:
     'Scaling a positive definite $d \\times d$ matrix to unit diagonal gives a condition number within a ' +
     'factor $d$ of the best diagonal scaling',
+  setting: 'Let the centred features of least squares be scaled to variance 1, and in any other way.',
   source: 'vandersluis1969',
 
   parameters: { n: '2..inf', d: '2..inf', X: '(-inf, inf)^(n x d)', s: '(0, inf)^d' },
@@ -42,4 +43,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'With unit variances the trace is $d$, and so the largest eigenvalue at most $d$. Any other scaling has a ' +
+    'largest eigenvalue of at least its largest variance. Its least one is at most that variance times the least ' +
+    'one here.',
 });

@@ -37,6 +37,10 @@ export default theorem({
   claim: '|x - (1 - eta*lambda)^k*z/c| = 0',
   standing: 'li2020, Theorem 2.1',
   scale: 'size',
+  proofIdea:
+    'The loss ignores the scale, so at $cx$ the gradient is $c$ times smaller, and a step size $c^2$ times as large ' +
+    'leads to $c$ times the same point. Decay is such a change of scale, by $1 - \\eta\\lambda$ in each step. ' +
+    'Undoing it multiplies the step size by the inverse square.',
 
   mutants: { '|x - z/c| = 0': { counterexample: at, reason: 'the same weights, not only the same network' } },
   without: {

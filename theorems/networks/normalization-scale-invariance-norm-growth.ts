@@ -62,6 +62,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The loss is constant along each ray from the origin, so each gradient is orthogonal to the weights. By ' +
+    'Pythagoras a step adds its own square to theirs.',
 
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
 });

@@ -41,6 +41,9 @@ export default theorem({
       mutants: { '|x|/|x+|': 'the turn without decay', 'cos(eta*lambda)*|x|/|x+|': 'a turn as small as the decay' },
     },
   },
+  proofIdea:
+    'Decay leaves $(1 - \\eta\\lambda)^2$ of the squared norm. The gradient is orthogonal to the weights, and adds ' +
+    '$\\eta^2U^2/\\|x\\|^2$. The two cancel where $\\|x\\|^2 = S$.',
   examples: on(normalizedLinearUnits(data), values),
   without: {
     'scale-invariant': {

@@ -27,6 +27,9 @@ export default theorem({
   summary:
     'At He initialization, the tangent kernel of a ReLU network of depth $L$ satisfies $\\mathbb{E}[K(a, a)] = ' +
     '2L\\|a\\|^2/d$, at any width',
+  setting:
+    'Let a ReLU network have one output, no biases, and weights that are independent standard normal parameters ' +
+    'times the square root of 2 over the fan-in.',
   notes:
     'This is the diagonal of the infinite-width kernel of Jacot et al., to which every layer contributes ' +
     'equally. Off the diagonal their recursion holds only in the limit.',
@@ -44,6 +47,9 @@ export default theorem({
   standing: 'conjectured',
   // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
   samplingBound: 'kernel >= 0 and E[kernel^2] <= depth^2*(1 + 5/width)^depth',
+  proofIdea:
+    'A layer adds the squared signal into it times the squared gradient out of it. These weights keep both on ' +
+    'average, forwards and backwards.',
 
   mutants: { '1.3*depth': 'a value that is 30% larger', '1': 'counts only one layer' },
   without: {

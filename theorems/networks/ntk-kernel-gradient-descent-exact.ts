@@ -8,6 +8,10 @@ export default theorem({
   summary:
     'With a fixed kernel, the residual along the eigenvector with eigenvalue $\\lambda_i$ decreases like $(1 - ' +
     '\\eta\\lambda_i)^k$',
+  setting:
+    'Let gradient descent train a network that is linear in its weights, on half the squared errors of its ' +
+    'predictions $p$, which start at 0. Let its tangent kernel $K$ have the eigenvalues $\\lambda_i$ and the ' +
+    'orthonormal eigenvectors $v_i$.',
   notes:
     'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
   source: ['jacot2018', 'folklore: Landweber iteration'],
@@ -40,6 +44,9 @@ export default theorem({
   claim: '|y - p_k|^2 = sum_i (1 - eta*lambda_i)^(2*k)*<v_i, y>^2',
   standing: 'derived: Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.',
   scale: '1',
+  proofIdea:
+    'A step multiplies the errors by $I - \\eta K$. Along an eigenvector that is a number. Add up the squares of ' +
+    'these parts.',
 
   mutants: {
     'sum_i exp(-2*eta*lambda_i*k)*<v_i, y>^2': { counterexample: at, reason: 'gradient flow for steps' },

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the tangent kernel of $m$ ReLU units on $n$ examples is within ' +
     '$n\\sqrt{\\log(2n^2/\\delta)/(2m)}$ of its mean in Frobenius norm',
+  setting:
+    'Let $H$ be the tangent kernel of $m$ ReLU units in their independent normal input weights, on $n$ inputs of ' +
+    'norm 1.',
   notes: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
   source: 'du2019',
 
@@ -61,5 +64,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A unit adds the product of two inputs if it is on for both, which has the probability ' +
+    '$(\\pi - \\theta)/(2\\pi)$ at the angle $\\theta$. So each entry is a mean of $m$ independent terms in a range ' +
+    'of length 1. Use Hoeffding’s inequality for each of the $n^2$.',
   examples: leaning,
 });

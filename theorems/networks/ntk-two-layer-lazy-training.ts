@@ -7,6 +7,11 @@ export default theorem({
     'If the initial tangent kernel has smallest eigenvalue $\\lambda$ and the width is $m \\ge ' +
     '64n^3\\|y\\|^2/\\lambda^4$, the residual decreases like $(1 - \\eta\\lambda/2)^k$ and each unit moves by ' +
     '$O(1/\\sqrt{m})$',
+  setting:
+    'Let gradient descent with $\\eta \\le 1/n$ train the hidden weights of ' +
+    '$\\sum_r \\pm\\tanh\\langle w_r, x\\rangle/\\sqrt{m}$, on half the squared errors $e$ of $n$ examples with ' +
+    'inputs of norm 1. Units start in pairs of opposite signs, and each row of $U$ and $V$ stands for $m/(2p)$ ' +
+    'equal ones.',
   notes:
     'This is the argument of the source for tanh units and a symmetric initialization, where it is ' +
     'deterministic. The source has ReLU units and a random initialization, whose kernel concentrates: see ' +
@@ -77,6 +82,10 @@ export default theorem({
       mutants: { '2*sqrt(n)/m*|y|/lambda': 'movement of order 1/m' },
     },
   },
+  proofIdea:
+    'A step multiplies the errors by $I - \\eta K$, and $K$ is within $2n\\rho$ of the first kernel while no unit ' +
+    'has moved by more than $\\rho$. For $\\rho = \\lambda/(4n)$ half of its least eigenvalue is left. A unit moves ' +
+    'by at most $\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width that geometric series stays below $\\rho$.',
 
   testRanges: {
     n: '1..4',

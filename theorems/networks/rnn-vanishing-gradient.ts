@@ -9,6 +9,7 @@ export default theorem({
   summary:
     'If the activation has slopes of at most $\\gamma$, the Jacobian over $T$ time steps has a norm of at most ' +
     '$(\\gamma\\|W\\|)^T$',
+  setting: 'Let $J$ be the Jacobian of the state of a recurrent network with the weights $W$, over $T$ steps.',
   notes: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
   source: 'pascanu2013, Section 2.1',
 
@@ -33,6 +34,9 @@ export default theorem({
   },
   claim: '|J_T|_2 <= (gamma*|W|_2)^T',
   standing: 'pascanu2013, Section 2.1',
+  proofIdea:
+    'By the chain rule the Jacobian is a product of $T$ weight matrices and $T$ diagonal matrices of activation ' +
+    'derivatives. The norm of a product is at most the product of the norms.',
 
   attainedAt: at(0.95, 0, 12),
   mutants: {

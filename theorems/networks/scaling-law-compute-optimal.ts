@@ -11,6 +11,9 @@ export default theorem({
   title: 'Compute-optimal scaling on a power-law quadratic',
   summary:
     'On a quadratic with eigenvalues $i^{-a}$, the best model size for the compute $C$ is of order $C^{1/(1 + a)}$',
+  setting:
+    'Let a quadratic have the curvatures $i^{-a}$, which hold the losses $i^{-b}/2$ initially, with $b > 1$. Let a ' +
+    'model have only the first $N$ of these directions, and take $t$ gradient steps of size 1, at the cost $Nt$.',
   notes:
     'With the compute C = N t, the best loss is of the order C^((1 - b)/(1 + a)). For a > 1 most extra compute should buy steps. ' +
     'There is no noise here; for ' +
@@ -49,5 +52,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Direction $i \\le N$ keeps the fraction $(1 - i^{-a})^{2t}$ of its loss, the others keep all. Beyond ' +
+    '$m = \\min(N, (4t)^{1/a})$ that fraction is at least $1/2$, by Bernoulli’s inequality, and $m \\le n$. The ' +
+    'tail of $i^{-b}$ is within integrals of it. If $N \\le n$ then $m = N$, and each of the first $N$ keeps at ' +
+    'most the maximum of $i^{-b}\\exp(-2ti^{-a})/2$, which is of the order $N^{-b}$ or less.',
   examples: [at(2, 1), at(10, 25), at(100, 2500)],
 });

@@ -7,6 +7,9 @@ const centred = (N: number) => on({ x: [0.5], W: tabulate(N, () => [[4]]), b: ta
 export default theorem({
   title: 'Vanishing gradients of sigmoid networks',
   summary: 'The Jacobian of a sigmoid network has a norm of at most $\\prod_l \\|W_l\\|/4$',
+  setting:
+    'Let $J_N$ be the Jacobian of a network with $N$ sigmoid layers of any weights $W_l$, from its input to its ' +
+    'output.',
   source: 'bengio1994',
   survey: { topic: 'vanishing-gradients', after: 'bengio1994' },
 
@@ -29,6 +32,9 @@ export default theorem({
   claim: '|J_N|_2 <= prod_{l<=N} (|W_l|_2/4)',
   standing:
     'derived: The Jacobian is a product of the matrices W_l and of diagonal matrices of slopes of the sigmoid, which are at most 1/4. The spectral norm is submultiplicative.',
+  proofIdea:
+    'By the chain rule the Jacobian is a product of the layers and of diagonal matrices of activation derivatives. ' +
+    'The derivative of a sigmoid is $s(1 - s) \\le 1/4$.',
 
   attainedAt: [centred(1), centred(6)],
   mutants: { '(prod_{l<=N} |W_l|_2)/4^(N + 1)': 'one layer too many', '4^(-N)': 'weights said not to help' },

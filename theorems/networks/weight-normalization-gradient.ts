@@ -40,6 +40,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'By the chain rule the gradient is $a$ times the Jacobian of $gx/\\|x\\|$. That is $g/\\|x\\|$ times the ' +
+    'projection along $x$, since moving along $x$ changes nothing.',
 
   testRanges: { T: '1..5', d: '2..5', g: '[0.1, 3]', eta: '[0.01, 10]', a: '[-3, 3]^d', x0: '[-3, 3]' },
   examples: on({ g: 1, a: [1, 2, 0], x0: [1, 0.5, -0.5], eta: 0.3, T: 3 }),

@@ -52,6 +52,9 @@ export default theorem({
       mutants: { 'k*B/2': 'half the bound' },
     },
   },
+  proofIdea:
+    'The iterate minimizes all tangent planes so far plus a quadratic. That least value grows by the new plane at ' +
+    'the iterate, less at most $\\eta G^2/2$. Compare it with the value at the minimizer.',
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),

@@ -45,6 +45,9 @@ export default theorem({
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },
+  proofIdea:
+    'By Hoeffding’s lemma the logarithm of the sum of the weights decreases by $\\eta$ times the loss of the round, ' +
+    'up to $\\eta^2G^2/2$. It begins at $\\log d$, and never falls below that of the best expert’s weight.',
 
   testRanges: { T: '1..60', scale: '[0.01, 10]' },
   without: {

@@ -14,6 +14,9 @@ export default theorem({
   method: onlineGradientDescent({ eta: '1/(mu*(k + 1))' }),
   claim: 'regret <= G^2/(2*mu)*(1 + log(k)) when k >= 1',
   standing: 'hazan2007, Theorem 1',
+  proofIdea:
+    'Expand the squared distance to the fixed decision. With steps $1/(\\mu t)$ strong convexity cancels all ' +
+    'distances. The squared steps leave a harmonic sum.',
 
   attainedAt: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: -1 }), { T: 1 }),
   mutants: {

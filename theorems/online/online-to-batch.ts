@@ -45,4 +45,7 @@ export default theorem({
       mutants: { '(c + 1/c)*R*G/(2*T)': { counterexample: on(slope, { c: 1, T: 16 }), reason: 'a rate 1/T' } },
     },
   },
+  proofIdea:
+    'The iterate is fixed before its gradient is drawn, so by convexity its linear regret is on average at least ' +
+    'its gap. By Jensen’s inequality the average point has at most the average gap.',
 });

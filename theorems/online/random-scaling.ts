@@ -29,6 +29,7 @@ export default theorem({
   summary:
     'If $s$ is exponential with mean 1, then $\\mathbb{E}[f(x + s v) - f(x)] = \\mathbb{E}\\langle \\nabla f(x + s ' +
     'v), v \\rangle$ for a Lipschitz function',
+  setting: 'Let a step go from $x$ to $x + sv$, where $s$ is exponentially distributed with mean 1.',
   notes: 'So a regret bound on these inner products bounds the expected change of a nonsmooth, non-convex function.',
   source: 'zhang2024scaling',
 
@@ -44,6 +45,9 @@ export default theorem({
   scale: 'G*way',
   // What the integrals are off by.
   tolerance: 1e-5,
+  proofIdea:
+    'The change is the integral of the slope, weighted by the probability that the step gets so far. For the ' +
+    'exponential distribution that probability is the density itself.',
 
   examples: kink,
   mutants: { '1.001*slope': { counterexample: kink, reason: 'one in a thousand off' } },

@@ -33,6 +33,11 @@ export default theorem({
     q: 'what a round leaves of the error',
   },
   claim: '|x - x*|^2 + mean_i |v_i + ∇f_i(x*)/rho|^2 <= q^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)',
+  proofIdea:
+    'The left side is the mean squared error of the points $x + v_i$. A round takes them half the way to their ' +
+    'image under two reflections: at agreement, which keeps distances, and by the proximal steps. These shrink ' +
+    'distances by the larger of $(L - \\rho)/(L + \\rho)$ and $(\\rho - \\mu)/(\\rho + \\mu)$. The mean of that and ' +
+    '1 is $q$.',
   proof: {
     assuming: ['mu < L'],
     each: ['c >= 1'],

@@ -27,6 +27,8 @@ export default theorem({
   when: 'gamma + delta > 2',
   claim: 'rate < 1 <=> c^2 < 4/((2*gamma - 1)*(2*delta - 1))',
   standing: 'conjectured',
+  proofIdea:
+    'The error follows a cubic recursion. Its polynomial has to be negative at $z = -1$, which gives the limit.',
 
   examples: [game(1.5, 1.5, 0.99), game(1.5, 1.5, 1.01), game(1, 1.5, 1.33), game(1, 3, 0.88), game(1, 3, 0.9)],
   mutants: { 'c < 2': 'the limit without extrapolation', 'c^2 < 4/(gamma*delta)^2': 'each factor counted once' },

@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'For $\\eta\\|B\\|_2 < 2$, the iterates conserve $\\|u\\|^2 + \\|v\\|^2 - \\eta u^\\top B v$, so they stay ' +
     'bounded and do not converge',
+  setting: 'Let two players of the game $\\min_u \\max_v \\langle u, Bv \\rangle$ take gradient steps in turn.',
   notes:
     'In the game min_u max_v <u, B v>, for any matrix B, u steps first, and v answers the new u. Parts in the null ' +
     'spaces of B and its transpose never move, so the same holds for the distances from the nearest solution.',
@@ -86,5 +87,6 @@ export default theorem({
       attainedAt: game(0.5, 0, -1),
     },
   },
+  proofIdea: 'A round is two shears, which keep this quadratic form, as multiplying out shows.',
   examples: [game(0.5, 40), game(1.9, 40)],
 });

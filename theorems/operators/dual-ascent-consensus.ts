@@ -52,4 +52,9 @@ export default theorem({
       mutants: { 'R/1000': 'there at once' },
     },
   },
+  proofIdea:
+    'The prices take gradient steps on the dual problem, whose curvature lies between $(1 - \\lambda_2)/(L + \\mu)$ ' +
+    'and $(1 - \\lambda_n)/\\mu$. So its gradient shrinks by $q$ in each round. That gradient is the disagreement, ' +
+    'in the norm of $I - W$, which is off the plain one by $\\sqrt{\\chi}$ at most. After the first round it is at ' +
+    'most $R$.',
 });

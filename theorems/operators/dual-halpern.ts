@@ -15,6 +15,9 @@ export default theorem({
   symbols: { T: '$N$ steps, planned' },
   claim: 'residual <= 2*D/(T + 1) when k == T',
   standing: 'yoon2024',
+  proofIdea:
+    'Its steps are those of Halpern’s iteration, mirrored in time. The proof adds the inequalities between the last ' +
+    'point and each earlier one, where Halpern’s takes those between neighbors.',
 
   attainedAt: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }),
   mutants: {

@@ -42,5 +42,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The game turns its plane by a right angle, so the error follows $z^2 - (1 - 2ic)z - ic = 0$. The rate is the ' +
+    'size of its larger root.',
   examples: [game(0.3), game(0.57), game(0.6)],
 });

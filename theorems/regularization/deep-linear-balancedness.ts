@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'With a step size that satisfies the descent lemma, the imbalance of adjacent linear layers changes by at ' +
     'most $2\\eta$ times the decrease of the loss',
+  setting:
+    'Let gradient descent train a linear network, and let each step lower the loss by at least $\\eta/2$ times the ' +
+    'squared gradient.',
   notes:
     'The same holds for any loss of the network’s output, so without weight decay. The condition is the descent ' +
     'lemma, which steps up to one over the curvature satisfy. Gradient flow conserves D.',
@@ -87,4 +90,8 @@ export default theorem({
       mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half of it' },
     },
   },
+  proofIdea:
+    'The loss sees only the product of the layers, so its gradients satisfy $W_{j+1}^T G_{j+1} = G_j W_j^T$. The ' +
+    'terms of first order in a step cancel by that, and it changes $D$ by $\\eta^2(G_{j+1}^T G_{j+1} - G_j G_j^T)$. ' +
+    'This is at most the squared norm of the step, which the decrease of the loss pays for.',
 });

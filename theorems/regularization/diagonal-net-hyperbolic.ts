@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'Among all weights with the same predictions, gradient flow on a diagonal linear network minimizes the ' +
     'hyperbolic entropy, which interpolates between $\\ell_1$ and $\\ell_2$',
+  setting:
+    'Let gradient flow train $u$ and $v$ from $u = v = \\alpha$, in least squares with the weights $w = u^2 - v^2$. ' +
+    'Let its gradient in $w$ be renewed after each time $\\eta$: the flow itself is the limit of small $\\eta$.',
   notes:
     'A step is the flow of u and v with the gradient g held fixed. The claim holds for any length and number of steps, and so for gradient flow. For a small alpha Q acts like the l1 norm, which favours sparsity; for a large one like the sum of squares.',
   source: 'woodworth2020, Theorem 1',
@@ -54,6 +57,11 @@ export default theorem({
   claim: 'Q(w_k) <= Q(b)',
   standing: 'woodworth2020, Theorem 1',
   scale: 'alpha^2',
+  proofIdea:
+    'Under the flow $u$ and $v$ change in proportion to themselves, with opposite signs, so each weight is ' +
+    '$2\\alpha^2$ times a hyperbolic sine of its summed partial derivative. The gradient of $Q$ undoes that sine, ' +
+    'and is therefore a combination of the examples. As $Q$ is convex, this is the condition for its minimum among ' +
+    'all weights with the same predictions.',
 
   mutants: { '|w_k| <= |b|': { counterexample: at, reason: 'the fit of least Euclidean norm' } },
   without: {

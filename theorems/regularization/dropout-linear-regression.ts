@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'In linear regression, dropout with keep probability $p$ adds the penalty $\\frac{1 - p}{p}\\sum_j ' +
     '\\|X_{:j}\\|^2w_j^2$ in expectation',
+  setting:
+    'Let each input of a linear model be kept with probability $p$, independently of the others, and then be ' +
+    'divided by $p$. The left side is the mean squared loss over all masks.',
   source: ['srivastava2014, Section 9.1', 'wager2013'],
 
   parameters: {
@@ -32,6 +35,9 @@ export default theorem({
   },
   claim: 'sum_{s=1}^{2^d} P(b(s))*|y - X*(b(s)*w)/p|^2 = |y - X*w|^2 + (1 - p)/p*sum_j w_j^2*sum_i X_ij^2',
   standing: 'srivastava2014, Section 9.1',
+  proofIdea:
+    'Masks keep the mean prediction. So the mean squared error is the clean one plus the variance of the ' +
+    'prediction, to which each input adds its own.',
 
   examples: at,
   mutants: {

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On least squares, early stopping has at most 1.69 times the risk of ridge regression with the ' +
     'corresponding penalty',
+  setting:
+    'Let gradient flow on least squares start at 0 and stop at the time $t$, and let ridge regression have the ' +
+    'penalty $1/t$. The labels are linear in the inputs, with uncorrelated noise of one variance.',
   source: 'ali2019, Theorem 1',
   survey: { topic: 'early-stopping' },
 
@@ -61,6 +64,10 @@ export default theorem({
       mutants: { '|F*X*b - b| >= |G*X*b - b|': 'reverses the inequality' },
     },
   },
+  proofIdea:
+    'Along each singular direction both risks are a squared bias plus a variance. As $e^{-u} \\le 1/(1 + u)$, the ' +
+    'flow has less bias. As $1 - e^{-u} \\le 1.2985\\,u/(1 + u)$, its variance is at most $1.2985^2$ times that of ' +
+    'ridge.',
 
   without: {
     lambda: [

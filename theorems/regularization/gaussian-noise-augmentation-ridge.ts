@@ -8,6 +8,7 @@ export default theorem({
   summary:
     'In linear regression on $n$ examples, input noise with covariance $C$ adds the penalty $n\\,w^\\top Cw$ in ' +
     'expectation',
+  setting: 'Let noise of mean 0 and covariance $C$ be added to the inputs of the $n$ examples of a linear model.',
   notes:
     'Only the mean and the covariance of the noise count. For C = s^2 I the penalty is n s^2 |w|^2, so training on noisy copies is ridge regression.',
   source: 'bishop1995',
@@ -36,6 +37,9 @@ export default theorem({
   },
   claim: "E[|y - (X + Z)*w|^2] = |y - X*w|^2 + n*w'*C*w",
   standing: 'bishop1995',
+  proofIdea:
+    'The noise keeps the mean prediction, and gives each the variance $\\langle w, Cw\\rangle$. That adds to its ' +
+    'squared error.',
   mutants: {
     "|y - X*w|^2 + w'*C*w": 'once for the whole sample',
     '|y - X*w|^2 + n*sum_j C_jj*w_j^2': 'correlations of the noise omitted',

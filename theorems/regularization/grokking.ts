@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'From a large initialization with weight decay $\\mu$, the training error decreases at the rate of the ' +
     'data, but the test error only like $(1 - \\eta\\mu)^k$',
+  setting:
+    'Let descent with the weight decay $\\mu$ and short steps run on least squares with the exact labels $Xw$, and ' +
+    'more weights than examples. The left side is the training error.',
   notes:
     'On white inputs the test error is |x - w|. Short steps need about 1 + s/mu times as long for it as for the training error. It ends small if Q w and mu |w|/s are.',
   source: 'lyu2023, for the phenomenon',
@@ -70,4 +73,8 @@ export default theorem({
       attainedAt: on(one, { a: [0, 1] }),
     },
   },
+  proofIdea:
+    'Along the eigenvectors of the Hessian, of the eigenvalues $h_i$, the loss is a sum of quadratics. A weight ' +
+    'that the examples see has the curvature $h_i + \\mu$, and ends $\\mu w_i/(h_i + \\mu)$ away from its true ' +
+    'value. The others have only the curvature $\\mu$.',
 });

@@ -27,6 +27,9 @@ export default theorem({
   title: 'Implicit gradient regularization',
   summary:
     'A gradient step follows the gradient flow of $f + \\frac{\\eta}{4}\\|\\nabla f\\|^2$ up to an error of $O(\\eta^3)$',
+  setting:
+    'Let $x_1$ be one gradient step on a loss with a Lipschitz gradient and Hessian, and $y_t$ the flow on ' +
+    '$f + \\eta\\|\\nabla f\\|^2/4$ from the same start.',
   notes:
     'For any loss with a Lipschitz gradient and Hessian. The flow on the loss alone is off by the second power: ' +
     'finite steps act as a penalty on steep slopes.',
@@ -42,6 +45,11 @@ export default theorem({
   },
   claim: 'apart <= eta^3*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)',
   standing: 'conjectured: the remainder',
+  proofIdea:
+    'In the time $\\eta$ the flow on $f$ moves by $-\\eta\\nabla f + \\eta^2 H\\nabla f/2$, up to third order. A ' +
+    'step lacks the second term. That is $\\eta$ times the gradient of $\\eta\\|\\nabla f\\|^2/4$, so the flow with ' +
+    'this penalty lacks it too. The rest is Taylor’s remainder, along which the gradient grows by $e^{\\eta L}$ at ' +
+    'most.',
 
   tightness: { 0.95: bowl, 0.85: turning },
   mutants: {

@@ -35,6 +35,9 @@ export default theorem({
   summary:
     'In expectation, an epoch over $m$ batches follows the gradient flow of $f + \\frac{\\eta}{4m}\\sum_i ' +
     '\\|\\nabla f_i\\|^2$ up to an error of $O(m^3\\eta^3)$',
+  setting:
+    'Compare the mean end of an epoch of SGD, over all orders of its $m \\ge 2$ batches, with the flow $y_t$ over ' +
+    'the time $m\\eta \\le 1/L$ on the loss plus $\\eta/4$ times the mean squared gradient of the batches.',
   notes:
     'The flow is that on the loss plus eta/4 times the mean squared gradient of the batches, and the error is of the third ' +
     'order. For any m >= 2 losses with Lipschitz values, gradients and Hessians, and an epoch m eta no longer than 1/L.',
@@ -50,6 +53,10 @@ export default theorem({
   },
   claim: 'apart <= 2/3*(m*eta)^3*(L^2*G + M*G^2)',
   standing: 'conjectured: the remainder',
+  proofIdea:
+    'To second order an epoch has a term $H_j g_i$ for each pair of batches, the earlier gradient in the later ' +
+    'Hessian. On average over orders that is half of all pairs, as in the flow, but for those with $i = j$. These ' +
+    'make the penalty.',
 
   examples: disagreeing(1),
   mutants: { '2/3*L*(m*eta)^4*(L^2*G + M*G^2)': { counterexample: steep, reason: 'one more power' } },

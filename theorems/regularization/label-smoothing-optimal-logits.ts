@@ -7,6 +7,7 @@ export default theorem({
   summary:
     'With $d$ classes and label smoothing $\\epsilon$, the optimal logit of the true class exceeds the others ' +
     'by $\\log(1 + d(1 - \\epsilon)/\\epsilon)$',
+  setting: 'Let a label of the first class have the fraction $\\epsilon$ spread evenly over all $d$ classes.',
   notes: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
   source: ['szegedy2016', 'muller2019'],
 
@@ -31,6 +32,9 @@ export default theorem({
   },
   claim: 'L(z) >= L(b) + |p(z) - y|_1^2/2',
   standing: 'conjectured',
+  proofIdea:
+    'The logits $b$ predict $y$, as they differ by the logarithm of $y_1/y_2$. Cross-entropy is the entropy of $y$, ' +
+    'plus its relative entropy to $p$. Pinsker’s inequality bounds that from below.',
 
   attainedAt: best,
   mutants: {

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'On separable data, gradient descent on the exponential loss approaches the maximum margin at the rate ' +
     '$O(1/\\log T)$',
+  setting:
+    'Let gradient descent take $T$ steps of a size $\\eta \\le 1$ from 0, on the mean exponential loss $f$ of $n$ ' +
+    'examples $z_i$ of norm at most 1 that a hyperplane through 0 separates with the margin $\\gamma$.',
   notes:
     'Any examples of length at most 1 that a plane through 0 separates, and steps up to 1. The sources have the same ' +
     'order for the logistic loss, whose tail this is, and show that it can’t be improved.',
@@ -56,4 +59,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The gradient of $\\log f$ is a mean of the examples, and so at least $\\gamma$ long. So $\\log f$ decreases by ' +
+    '$\\gamma$ times the length of the way, less squared steps that add up to $\\eta$ at most. No example has a ' +
+    'margin below $-\\log f - \\log n$: divide by $\\|w_T\\|$. And $1/f$ grows by $\\eta\\gamma^2/2$ a step, while ' +
+    '$\\|w_T\\| \\ge \\log(1/f)$.',
 });

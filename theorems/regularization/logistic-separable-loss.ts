@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'On data with margin $\\gamma$, $T$ gradient steps give a logistic loss of at most $\\frac{1}{T} + ' +
     '\\frac{\\log^2 T}{2\\gamma^2\\eta T}$',
+  setting:
+    'Let gradient descent take $T$ steps of a size $\\eta \\le 4$ from 0, on the logistic loss of examples of norm ' +
+    'at most 1 that a hyperplane through 0 separates with the margin $\\gamma$.',
   notes: 'Any examples of length at most 1 that a plane through 0 separates. Descent starts at 0.',
   source: 'ji2019',
 
@@ -33,6 +36,9 @@ export default theorem({
   },
   claim: 'f(w_T) <= 1/T + log(T)^2/(2*gamma^2*eta*T)',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The loss is convex and $1/4$-smooth, so descent does as well as any point $v$, up to $\\|v\\|^2/(2\\eta T)$. ' +
+    'Take $v$ normal to the plane, of length $\\log(T)/\\gamma$: its loss is at most $1/T$.',
   tightness: { 0.68: on(one(0.01), { T: 1 }) },
   mutants: {
     '1/T': 'the way to large weights omitted',

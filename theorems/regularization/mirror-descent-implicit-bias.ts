@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'Among all linear models with the same predictions, the iterate of mirror descent is nearest to the ' +
     'initial point in Bregman divergence',
+  setting:
+    'Let mirror descent with the potential $\\psi(w) = \\|w\\|_p^p/p$ take $k$ steps on least squares. Let $v$ be ' +
+    'any weights with the same predictions as $w_k$.',
   notes:
     'The potential is |w|_p^p/p. It holds after any number of steps, so a run from 0 that converges finds the fit of least p-norm.',
   source: 'gunasekar2018, Theorem 1',
@@ -46,6 +49,10 @@ export default theorem({
   },
   claim: 'D(w_k) <= D(v)',
   standing: 'gunasekar2018, Theorem 1',
+  proofIdea:
+    'A step adds a multiple of the gradient to $\\nabla\\psi(w)$, and every gradient is a combination of the ' +
+    'examples. So $\\nabla\\psi(w_k) - s$ is at a right angle to $v - w_k$. That is the gradient of the convex ' +
+    'function $\\psi(w) - \\langle s, w\\rangle$, which lies above its tangent.',
 
   attainedAt: one,
   mutants: {

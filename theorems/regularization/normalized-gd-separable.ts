@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'On data with margin $\\gamma$, normalized steps of length $\\eta$ decrease the exponential loss like ' +
     '$(\\cosh\\eta - \\gamma\\sinh\\eta)^k$',
+  setting:
+    'Let normalized gradient descent take steps of length $\\eta$ from 0, on the mean exponential loss of examples ' +
+    'of norm at most 1 that a hyperplane through 0 separates with the margin $\\gamma$.',
   notes:
     'Any examples of length at most 1 that a plane through 0 separates. The best length has tanh(eta) = gamma, and gives the factor sqrt(1 - gamma^2) of AdaBoost. Plain gradient descent has the rate 1/k only.',
   source: ['freund1997', 'ji2021'],
@@ -31,6 +34,10 @@ export default theorem({
   },
   claim: 'f(x_k) <= (cosh(eta)*(1 - gamma*tanh(eta)))^k',
   standing: 'conjectured',
+  proofIdea:
+    'The gradient over the loss is minus a weighted mean of the examples, so its length is at least the margin. By ' +
+    'convexity $e^{-\\eta s} \\le \\cosh\\eta - s\\sinh\\eta$ for $|s| \\le 1$. As in boosting, a step then leaves ' +
+    'at most $\\cosh\\eta - \\gamma\\sinh\\eta$ of the loss.',
 
   attainedAt: on({ r: [[1]], u: [1], eta: 0.5, k: 5 }),
   mutants: {

@@ -6,6 +6,9 @@ export default theorem({
   title: 'Balancedness of a ReLU neuron',
   summary:
     'A gradient step changes the difference of the squared input and output norms of a ReLU unit only by $O(\\eta^2)$',
+  setting:
+    'Let a ReLU, leaky ReLU or linear unit of any network have the weights $w$ in and $a$ out, and let both take a ' +
+    'gradient step, with the gradients $g$ and $h$.',
   notes:
     'It holds for any unit of a network of any depth, whatever follows it. Gradient flow keeps |w|^2 - |a|^2 as it is.',
   source: 'du2018, Theorem 2.1',
@@ -56,6 +59,10 @@ export default theorem({
   claim: '|w - eta*g|^2 - |a - eta*h|^2 = |w|^2 - |a|^2 + eta^2*(|g|^2 - |h|^2)',
   standing: 'conjectured: the exact drift of steps',
   scale: '1',
+  proofIdea:
+    'Scaling the weights into the unit up, and those out of it down, changes nothing: so ' +
+    '$\\langle w, g\\rangle = \\langle a, h\\rangle$. The terms of first order in the step cancel by that, and the ' +
+    'squares are left.',
   examples: at,
   mutants: {
     '|w|^2 - |a|^2 + eta*(|g|^2 - |h|^2)': 'a drift of first order',

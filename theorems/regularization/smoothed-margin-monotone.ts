@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'For a homogeneous network with a total exponential loss below 1, gradient flow never decreases the ' +
     'smoothed normalized margin',
+  setting:
+    'Let gradient flow with the velocity $v$ train a network that is homogeneous of degree $L$ in its weights $w$, ' +
+    'at a moment when its summed exponential loss $l$ is below 1. The smoothed margin is $\\log(1/l)/\\|w\\|^L$.',
   notes:
     'Any network whose answers grow with the power L of its weights w, at any moment: of it the flow knows only the ' +
     'gradients G_i of the margins, and by Euler’s identity the margins are <w, G_i>/L. The loss l sums exp(-margin). ' +
@@ -49,4 +52,9 @@ export default theorem({
       mutants: { 'min_i q_i <= log(1/l)': 'the sum of the losses claimed to be the worst of them' },
     },
   },
+  proofIdea:
+    'The loss decreases at the rate $\\|v\\|^2$, while the weights grow only by the part of $v$ along them. By ' +
+    'Euler’s identity $\\langle w, v\\rangle/L$ is the sum of the margins weighted by their losses, and no margin ' +
+    'is below $\\log(1/l)$. So $l\\log(1/l) \\le \\langle w, v\\rangle/L$, and the remainder of the derivative is ' +
+    'the part of $v$ across $w$.',
 });

@@ -9,6 +9,10 @@ export default theorem({
   summary:
     'On separable data, normalized steepest descent on the exponential loss approaches the maximum margin in ' +
     'its own norm at the rate $O(\\sqrt{\\log(n)/T})$',
+  setting:
+    'Let steepest descent in the $p$-norm take $T$ steps of length $\\eta$ from 0, on the mean exponential loss $f$ ' +
+    'of $n$ examples of dual norm at most $R$. Let a direction separate them with a margin $\\gamma$ above ' +
+    '$\\epsilon = \\eta R^2/2 + \\log(n)/(\\eta T)$.',
   notes:
     'On the exponential loss, in the p-norm: normalized gradient descent is p = 2, and sign descent the limit of ' +
     'large p. With the best eta the margin is missed by R sqrt(2 log(n)/T). Muon does the same in the spectral norm.',
@@ -54,6 +58,9 @@ export default theorem({
   },
   claim: 'min_i <z_i, w_T>/|w_T|_p >= gamma - eps',
   standing: 'conjectured',
+  proofIdea:
+    'By Hoeffding’s lemma the logarithm of the loss decreases by at least $\\eta\\gamma - \\eta^2R^2/2$ a step. The ' +
+    'weights are at most $\\eta T$ long. And no example has a margin below $-\\log f - \\log n$.',
 
   tightness: { 0.98: alone },
   mutants: {

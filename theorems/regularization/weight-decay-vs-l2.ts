@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'With coordinate-wise step sizes that are not all equal, no $\\ell_2$ penalty reproduces the step of ' +
     'decoupled weight decay',
+  setting:
+    'Let a step divide the gradient $g$ by scales $s_i$, as Adam does. It leads from $w$ to $u$ with weight decay ' +
+    '$\\lambda$, and to $v$ with an L2 term of any strength $c$ in the loss.',
   notes:
     'The angle is 0 only if all weights that are not 0 have the same scale, as in plain SGD. Adam’s scales are the sizes of the ' +
     'gradients: an L2 term shrinks weights with large gradients less. The scales are taken as given, as in the source.',
@@ -61,4 +64,7 @@ export default theorem({
       mutants: { 'u = w - eta*(g + lambda*w)/s': 'the plain L2 term' },
     },
   },
+  proofIdea:
+    'Decay takes $\\eta\\lambda w$ from the weights. The L2 term is divided by the scales like any gradient, and ' +
+    'takes $\\eta c\\,w/s$. No multiple of one vector is nearer to another than the sine of their angle allows.',
 });

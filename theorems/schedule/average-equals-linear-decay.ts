@@ -5,6 +5,7 @@ export default theorem({
   summary:
     'For the same gradients, the average iterate of SGD with step size $\\eta$ equals the last iterate with step ' +
     'sizes $\\eta(1 - t/T)$',
+  setting: 'Let SGD meet any gradients of one weight, at a constant rate.',
   notes:
     'For any gradients of one weight. Each right side is where SGD ends with a decaying rate, if it meets the same gradients; on a ' +
     'curved loss it meets others. A moving average with beta = 0.999 anneals about the last thousand steps only, however long the run.',
@@ -35,5 +36,8 @@ export default theorem({
       mutants: { 'w - sum_t eta*(1 - t/T)*g_t': 'a linear decay for both' },
     },
   },
+  proofIdea:
+    'A gradient enters all later points. So its weight in their mean is the fraction of the run that is still to ' +
+    'come.',
   examples: on({ g: [1, -0.5, 0.3], w: 1, eta: 0.1, beta: 0.9 }),
 });

@@ -39,4 +39,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Along each curvature, $c$ short steps leave $(1 - q/c)^c$ of the mean, one long step $1 - q$. Their squares, ' +
+    'after any number of steps, differ by $q/e$ at most. Both add the same noise, of which the short steps keep ' +
+    'between $1 - q$ times as much and as much.',
 });

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'In a noise-dominated model of Adam, one step with batch size $2B$ and learning rate $\\eta/\\sqrt{2}$ matches ' +
     'two steps with $B$ and $\\eta/2$ to first order',
+  setting:
+    'Let SGD that is divided by the noise of its batch run on a quadratic: two steps at half the rate, or one with ' +
+    'both batches at the rate $\\eta/\\sqrt2$.',
   notes:
     'Where noise rules, the source takes Adam for SGD divided by the noise of its batch, sigma/sqrt(B). On the parabola h x^2/2, ' +
     'x makes two steps at the rate eta/2 with batches of B, y one at eta/sqrt(2) with both together. As a tends to 0 they agree.',
@@ -64,5 +67,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Dividing by the noise multiplies the step by $\\sqrt{B}$, so twice the batch at the rate $\\eta/\\sqrt2$ is a ' +
+    'step of SGD twice as long as those at $\\eta/2$. Two short steps leave $(1 - a/2)^2$ of the mean, the long one ' +
+    '$1 - a$. Both add the same noise, but the second short step shrinks that of the first.',
   examples: place,
 });

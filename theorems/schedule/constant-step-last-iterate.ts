@@ -46,4 +46,7 @@ export default theorem({
       summary: 'the order of the last iterate',
     },
   },
+  proofIdea:
+    'At the best rate the exact worst case is $DG\\sqrt{1 - 2T/M_T}$, with $M_1 = 4$ and ' +
+    '$M_{k+1} = M_k + 2 + 1/M_k$. The last terms add up to half a logarithm at most.',
 });

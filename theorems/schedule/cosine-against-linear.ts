@@ -47,4 +47,7 @@ export default theorem({
       mutants: { '1.05*D*G/sqrt(T + 1)': 'five percent' },
     },
   },
+  proofIdea:
+    'This is the exact formula for any schedule, with the steps of the cosine put in. Its proof compares each ' +
+    'iterate with a mean of the minimizer and the earlier iterates, so that all losses but the last cancel.',
 });

@@ -32,6 +32,10 @@ export default theorem({
   },
   claim: '|z - y| <= eta*G*(B - 1)/2 when mod(k, B) == 0',
   standing: 'conjectured',
+  proofIdea:
+    'Of the move that was made $j$ steps ago, $y$ still misses the fraction $\\rho^j$, and $z$ the same with $j$ ' +
+    'rounded up to a multiple of $B$. Each move is at most $\\eta G$ long. The differences of these fractions add ' +
+    'up to $\\rho/(1 - \\rho) - B\\rho^B/(1 - \\rho^B) \\le (B - 1)/2$ at most.',
 
   tightness: { 0.99: straight(0.999, 8000) },
   mutants: { 'eta*G*(B - 1)/3': 'a third' },

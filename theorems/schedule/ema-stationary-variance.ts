@@ -48,5 +48,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Points $j$ steps apart have the correlation $(1 - \\eta h)^j$. The variance of their moving average is the ' +
+    'double geometric sum.',
   examples: at(0.99),
 });

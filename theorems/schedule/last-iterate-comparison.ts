@@ -40,4 +40,8 @@ export default theorem({
       mutants: { 'D*G*sqrt(r)': 'no term for a wrong peak' },
     },
   },
+  proofIdea:
+    'The exact formula for any schedule compares each iterate with a mean of the minimizer and the earlier ' +
+    'iterates, so that all losses but the last cancel. It has a recursion from the last step, which for powers is ' +
+    'bounded by induction.',
 });

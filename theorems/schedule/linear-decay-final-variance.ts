@@ -53,4 +53,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The noise of a step $j$ iterations before the end has a size in proportion to $j$, and the later steps damp it ' +
+    'like $e^{-aj^2/2}$. The sum of the squares is nearly a normal integral.',
 });

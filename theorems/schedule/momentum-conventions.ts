@@ -8,6 +8,7 @@ export default theorem({
   summary:
     'The updates $v_t = \\beta v_{t-1} + g_t$ with step $\\eta_t v_t$, and $u_t = \\beta u_{t-1} - \\eta_t g_t$, ' +
     'agree for a constant learning rate and differ when it changes',
+  setting: 'Let both forms of momentum be given the same gradients $g_t$, and any rates $\\eta_t$.',
   notes:
     'PyTorch applies the current learning rate to a sum of gradients. The textbook form sums past steps, which ' +
     'keep their old learning rates.',
@@ -50,5 +51,8 @@ export default theorem({
       mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'with the same momentum' },
     },
   },
+  proofIdea:
+    'One form multiplies all old gradients by the rate of today, the other each by the rate of its own day. They ' +
+    'agree only while the rate stays the same.',
   examples: [dropped, on(dropped, { eta: [0.5, 0.5, 0.5] })],
 });

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'With curvature $h$, the step sizes $1/(h t + \\sigma^2/(h D^2))$ minimize the final mean squared distance, ' +
     'which is then $D^2/(1 + T h^2 D^2/\\sigma^2)$',
+  setting:
+    'Let SGD run on $h\\|x\\|^2/2$ with unbiased noise of variance $\\sigma^2$, and any step sizes that are fixed ' +
+    'in advance.',
   notes:
     'With one curvature, the greedy choice of each step size is optimal. With several curvatures it decays far too ' +
     'early.',
@@ -47,4 +50,7 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A step turns the mean squared error $V$ into $(1 - \\eta h)^2 V + \\eta^2\\sigma^2$. That grows with $V$, so ' +
+    'the best step for now is the best for later. It adds $h^2/\\sigma^2$ to $1/V$.',
 });

@@ -29,6 +29,9 @@ export default theorem({
     eta: 'step size of the points',
   },
   claim: '|x - y| = 0',
+  proofIdea:
+    'The averaging step gives $z_k = x_k + \\frac{1 - c}{c}(x_k - x_{k-1})$. Insert this into the gradient step of ' +
+    '$z$. The result is the recursion of the heavy ball.',
   proof: { state: ['y = x', 'z = x + (1 - c)/c*(y - y-)'] },
   scale: 'D',
 

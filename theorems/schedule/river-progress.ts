@@ -5,6 +5,8 @@ export default theorem({
   summary:
     'In a straight valley of slope $s$, the expected progress of SGD along the valley is $s^2 \\sum_t \\eta_t$ for ' +
     'every schedule',
+  setting:
+    'Let SGD with any steps run down a straight valley whose floor has the slope $s$, with noise across the valley.',
   notes:
     'SGD with any schedule in a valley whose floor falls along the first axis, with noise across it. Schedules with the same sum ' +
     'differ in V alone: that is all that a cooldown can gain.',
@@ -35,6 +37,9 @@ export default theorem({
   scale: 's + s^2 + h*sigma^2',
   // The first coordinate is deterministic, and no step amplifies the second one.
   samplingBound: '-s*a_1 - s^2*(sum_t eta_t) <= f(w_T) <= -s*a_1 - s^2*(sum_t eta_t) + h*(1 + sigma*(sum_t eta_t))^2/2',
+  proofIdea:
+    'The two coordinates do not meet. The first gains $\\eta s$ in each step. The second is multiplied by ' +
+    '$1 - \\eta h$ and gets independent noise of variance $\\eta^2\\sigma^2$, so its mean square is $V$.',
 
   testRanges: { T: '1..5', s: '[0.1, 3]', sigma: '[0.1, 3]' },
   examples: cooldown(),

@@ -49,6 +49,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'With $a = \\eta h$, a step turns the mean squared distance $U$ that noise has made, in units of ' +
+    '$\\sigma^2/h^2$, into $(1 - a)^2U + a^2$. That takes the bound $a/(2 - c - e)$ to at most $1 - ea$ times ' +
+    'itself. The rate decreases no faster, so the bound is kept.',
 });
 
 function walls(c: number, e: number, K: number, T: number) {

@@ -18,6 +18,9 @@ export default theorem({
   testRanges: { T: '1..30', c: '[0.1, 10]' },
   symbols: { c: 'rate over its best value' },
   claim: 'gap <= D*G/sqrt(T + 1) * (c + 1/c)/2 when k == T',
+  proofIdea:
+    'By convexity, the gap of the average is at most the mean regret of the points $z$, wherever between the two ' +
+    'the gradients are taken. That regret is the one of plain subgradient steps.',
   proof: {
     assuming: ['D > 0'],
     cases: [

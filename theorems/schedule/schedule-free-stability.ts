@@ -43,4 +43,8 @@ export default theorem({
       mutants: { '(a - 1)^k*D': 'as fast as gradient descent, for every beta' },
     },
   },
+  proofIdea:
+    'Along an eigenvector the errors are the coefficients of a power series, which the method makes the solution of ' +
+    'a differential equation: a power of $(1 - t)/(1 - (1 - a)t)$. For $a < 2$ that is bounded on the unit circle, ' +
+    'and Parseval’s identity bounds the sum of their squares. Beyond, its singularity lies inside the circle.',
 });

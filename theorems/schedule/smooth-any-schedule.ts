@@ -29,6 +29,10 @@ export default theorem({
   method: gradientDescent({ eta: 'h/L' }),
   claim: 'gap <= L*D^2/(2*(1 + 2*H))',
   standing: 'derived: docs/explanation/derivations.md#any-schedule-smooth',
+  proofIdea:
+    'Add the interpolation inequalities between neighbors and towards the minimizer, with weights made of the sums ' +
+    'of the steps. All losses but the last cancel. The remaining terms are squared differences of gradients, with ' +
+    'the right sign while no step exceeds $1/L$.',
 
   attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * sumOf(at)), start: 1 }),
   mutants: { 'L*D^2/(2*(1 + 2*k))': 'a decay that costs nothing', 'L*D^2/(4*(1 + 2*H))': 'half of it' },

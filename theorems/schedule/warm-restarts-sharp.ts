@@ -31,6 +31,9 @@ export default theorem({
   },
   claim: 'dist <= q^(k/P)*D when mod(k, P) == 0',
   standing: 'conjectured',
+  proofIdea:
+    'From a distance of at most $R$, a cycle of linear decay leaves a gap of at most $GR/\\sqrt{P + 1}$. Sharpness ' +
+    'turns that gap into a distance again, $qR$. The next peak is made for that distance.',
 
   examples: [kink([1], 4), kink([1, 0.7], 3)],
   mutants: { 'q^(2*k/P)*D': 'twice the rate' },

@@ -7,6 +7,10 @@ export default theorem({
   summary:
     'With exact line search on a strongly convex quadratic in $n$ dimensions, BFGS and DFP reach $x_n = x^*$ ' +
     'and $H_n = A^{-1}$',
+  setting:
+    'Let BFGS, DFP or a mixture of their updates run from the identity with exact line searches on a strongly ' +
+    'convex quadratic of $n$ weights, and let conjugate gradients run from the same initial point. Let these need ' +
+    'all $n$ steps.',
   notes:
     'So does every mixture of their updates, the Broyden class; from the identity all make the steps of conjugate gradients. ' +
     'In the eigenvectors of the Hessian, with the minimizer 0. The eigenvalues differ and the start has a part along each, so that all n steps are needed.',
@@ -71,5 +75,8 @@ export default theorem({
       mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
     },
   },
+  proofIdea:
+    'On a quadratic each update keeps the secant equations of all earlier steps. So the new direction is conjugate ' +
+    'to them, and lies in the span of the gradients. Only one direction does both.',
   examples: [four(0), four(1)],
 });

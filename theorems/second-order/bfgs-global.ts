@@ -27,6 +27,10 @@ export default theorem({
   method: exactBfgs,
   claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
   standing: 'jin2024',
+  proofIdea:
+    'With exact line search a step gains according to its angle to the gradient. The trace less the logarithm of ' +
+    'the determinant of the matrix stays positive, and decreases where that angle is bad. So it cannot be bad on ' +
+    'average.',
 
   testRanges: { T: '1..6' },
   tightness: { 0.9: valley() },

@@ -5,6 +5,10 @@ export default theorem({
   summary:
     'Near the minimizer, with unit steps and a good initial Hessian estimate, $\\|x_k - x^*\\| \\le ' +
     '(1/k)^{k/2}\\|x_0 - x^*\\|$',
+  setting:
+    'Let BFGS take unit steps on a strongly convex loss whose Hessian is $M$-Lipschitz. Let it start within ' +
+    '$\\mu^{3/2}/(50M)$ of the minimizer, with an inverse Hessian that is off by at most $1/7$ in the Frobenius ' +
+    'norm, both measured by the Hessian there.',
   notes:
     'The coordinates are such that the minimizer is 0 and the Hessian there is I; the Hessian is 1-Lipschitz. ' +
     'The tests use |x|^2/2 plus cubes of linear forms. The rate depends on neither the dimension nor the ' +
@@ -48,6 +52,11 @@ export default theorem({
   },
   claim: '|x_k| <= (1/k)^(k/2)*|x_0|',
   standing: 'jin2023',
+  proofIdea:
+    'An update lowers the squared error of the matrix by about its squared error along the step, up to the change ' +
+    'of the Hessian. The run converges linearly, so these changes have a small sum, and the errors along the steps ' +
+    'a bounded sum of squares. Each is about the factor of its step, and a geometric mean is at most the root mean ' +
+    'square.',
 
   testRanges: {
     n: '1..4',

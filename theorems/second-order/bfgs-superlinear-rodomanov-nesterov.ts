@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On a strongly convex quadratic in $n$ dimensions, BFGS with unit steps and $H_0 = I/L$ satisfies ' +
     '$\\lambda_k \\le (n\\kappa/k)^{k/2}\\lambda_0$, where $\\lambda$ is the Newton decrement',
+  setting:
+    'Let BFGS, DFP or a mixture of their updates take unit steps on a quadratic of $n$ weights, from the guess $LI$ ' +
+    'of its Hessian $A$, whose eigenvalues lie between $L/\\kappa$ and $L$.',
   notes:
     'Without loss of generality the Hessian is diagonal, the minimizer is 0 and L = 1. The first bound is ' +
     'informative after n kappa iterations, the second after O(n log(kappa)), and that for DFP after n ' +
@@ -77,6 +80,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The trace of the matrix, relative to the Hessian, begins below $n\\kappa$, and an update lowers it by the ' +
+    'square of the factor of its step. So these squares have a bounded sum. A geometric mean is at most the ' +
+    'arithmetic one.',
 
   testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
 });

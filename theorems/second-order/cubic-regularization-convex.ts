@@ -16,6 +16,10 @@ export default theorem({
   symbols: { R: 'radius of the initial sublevel set [X]' },
   claim: 'gap <= 9*M*R^3 / (k + 4)^2 when k >= 1',
   standing: 'nesterov2008, Theorem 1',
+  proofIdea:
+    'The cubic model lies above the loss, and within a multiple of the cubed step of it. So a step does as well as ' +
+    'any point on the way to the minimizer, up to that cube. The best such point gives a recursion that decreases ' +
+    'like $1/k^2$.',
 
   testRanges: { T: '1..20' },
   mutants: {

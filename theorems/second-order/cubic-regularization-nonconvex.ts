@@ -55,6 +55,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The cubic model lies above the loss, so a step of length $s$ gains at least $Ms^3/12$. Hence one of $k$ steps ' +
+    'is short. At its end the gradient of the model is 0, and the true one at most $Ms^2$. Where it began no ' +
+    'curvature was below $-Ms/2$, and on the way it changed by $Ms$ at most.',
 
   testRanges: { T: '1..10' },
   without: {

@@ -38,6 +38,10 @@ export default theorem({
       mutants: { 'w*(gap/w)^3': { counterexample: near(), reason: 'claims convergence of order 3' } },
     },
   },
+  proofIdea:
+    'A step lowers $f$ by a multiple of $\\|\\nabla f\\|^{3/2}$ at the new iterate. By the PL inequality, the ' +
+    'decrease is at least $w^{1/4}$ times the new gap to the power $3/4$. No gap exceeds $\\Delta$, so each step ' +
+    'removes a fixed fraction of the gap.',
 
   testRanges: { T: '1..10' },
   examples: [far(), near()],

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'On least squares in $d$ dimensions, a step preconditioned by the diagonal of the Hessian does not ' +
     'increase the loss if $\\eta \\le 2/d$',
+  setting:
+    'Let a step on least squares with $d$ weights divide each entry of the gradient by that on the diagonal of the ' +
+    'Hessian.',
   notes: 'The limit is attained when all features are equal.',
   source: 'liu2023sophia, for such steps',
 
@@ -27,6 +30,9 @@ export default theorem({
   claim: 'f(x - eta*D^-1*∇f(x)) <= f(x) when eta <= 2/d',
   standing:
     'derived: The preconditioned Hessian is positive semidefinite with trace d, so its eigenvalues are at most d.',
+  proofIdea:
+    'Scaled by its diagonal, the Hessian is positive semidefinite and has the trace $d$. So its largest eigenvalue ' +
+    'is at most $d$.',
 
   attainedAt: equal(4, 0.5),
   mutants: {

@@ -4,6 +4,9 @@ import { rows } from 'boundlab/math';
 export default theorem({
   title: 'The Fisher matrix is the generalized Gauss-Newton matrix',
   summary: 'For a softmax classifier with Jacobian $J$ and logit Hessian $H$, the Fisher matrix equals $J^\\top HJ$',
+  setting:
+    'Let a model give the logits of a softmax for one example, and let the loss be cross-entropy. The left side is ' +
+    'the Fisher matrix, the right side the Gauss-Newton matrix.',
   notes:
     'For any network and one example, hence for the mean over any. It holds wherever outputs are the natural parameters of the model.',
   source: ['martens2020', 'pascanu2014'],
@@ -23,6 +26,9 @@ export default theorem({
   claim: "sum_y p_y*g_y*g_y' = J'*H*J",
   standing: 'martens2020',
   scale: '|J|_F^2',
+  proofIdea:
+    'For natural parameters, the Hessian of the loss in the outputs does not depend on the label. It equals the ' +
+    'covariance of the gradient under the model’s own labels. The Jacobian multiplies both alike.',
 
   examples: on({ z: [1, 0, -1], J: rows('0 1; 1 0; 2 -1') }),
   mutants: {

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'If the residual vanishes at the solution and the Jacobian is $M$-Lipschitz with smallest singular value ' +
     '$\\sigma$, then $\\|x^+ - x^*\\| \\le \\frac{M}{2\\sigma}\\|x - x^*\\|^2$',
+  setting:
+    'Let Gauss-Newton take a step on equations that have a solution, and whose Jacobian is Lipschitz and has full ' +
+    'column rank.',
   notes:
     'The solution is 0. The argument holds for any residuals with an M-Lipschitz Jacobian; the tests use ' +
     'quadratic ones.',
@@ -76,4 +79,7 @@ export default theorem({
       mutants: { 'M/(2*sigma)*|x|^2': 'damping that costs nothing' },
     },
   },
+  proofIdea:
+    'The step fits the linearized equations. At the solution these are wrong by at most $M/2$ times the squared ' +
+    'distance, and inverting the Jacobian divides by $\\sigma$ at most.',
 });

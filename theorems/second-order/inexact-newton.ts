@@ -40,6 +40,9 @@ export default theorem({
       mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'cubic convergence' },
     },
   },
+  proofIdea:
+    'The new gradient is the residual of the linear system, plus at most $M/2$ times the squared step. And the step ' +
+    'is at most $(1 + \\epsilon)/\\mu$ times the gradient.',
   without: {
     'strongly-convex': {
       counterexample: on(exact(0.1), { mu: 4 }),

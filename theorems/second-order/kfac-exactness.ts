@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'For $N$ invertible linear layers, a K-FAC step of size $h/N$ reduces the error $R$ of their product to ' +
     'at most $|1 - h|\\|R\\| + h^2\\|R\\|^2/\\sigma_{\\min}$',
+  setting:
+    'Let $N$ invertible square linear layers take one step of undamped K-FAC of the size $h/N$, on least squares ' +
+    'with inputs of full rank.',
   notes:
     'Bernacchia et al. show that on deep linear networks the block-diagonal natural gradient is exact to ' +
     'first order, up to the factor N. This claim adds the remainder for a finite step. It depends neither on ' +
@@ -72,6 +75,11 @@ export default theorem({
     },
   },
   scale: '1',
+  proofIdea:
+    'The Fisher block of a layer is exactly the Kronecker product of $C_l$ and $S_l$. So its step is ' +
+    '$-(h/N)B_l^{-1}RA_{l-1}^{-1}$, whatever the inputs. Together these make the product $A_N(I - hA_N^{-1}R/N)^N$. ' +
+    'Expand that power: its linear term removes $hR$, and the rest is at most $s(e^r - 1 - r) \\le sr^2$ for ' +
+    '$r = h\\|R\\|_2/s \\le 1$.',
 
   testRanges: {
     N: '1..4',

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, the eigenvalues of the L-BFGS matrix with memory $m$ lie between ' +
     '$\\frac{1}{(m + 1)L}$ and a constant that depends only on $m$, $\\mu$ and $L$',
+  setting:
+    'Let L-BFGS make its estimate $H_m$ of the inverse Hessian from $m$ steps, along which the curvatures lie ' +
+    'between 1 and $\\kappa$. Let it begin with the usual multiple of the identity.',
   notes:
     'Here mu = 1. These bounds are the main step in the proof of linear convergence by Liu and Nocedal; ' +
     'second-order/quasi-newton-angle-linear-rate is the other. Their trace and determinant argument gives ' +
@@ -52,6 +55,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The inverse of $H$ begins as at most $\\kappa$ times the identity. Each update takes a positive semidefinite ' +
+    'part away, and adds $yy^T/\\langle s, y\\rangle$, whose norm is at most $\\kappa$. In $H$ itself an update ' +
+    'multiplies the norm by $q$ at most, and adds at most 1.',
 
   testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)' },
 });

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'With exact line search on a strongly convex quadratic, L-BFGS with any memory has the iterates of ' +
     'conjugate gradients, and terminates in $n$ steps',
+  setting:
+    'Let L-BFGS run with exact line searches on a strongly convex quadratic, and let conjugate gradients run from ' +
+    'the same initial point.',
   notes:
     'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
   source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
@@ -65,5 +68,8 @@ export default theorem({
       mutants: { 'q^(2*k)*lambda_0': 'twice the rate' },
     },
   },
+  proofIdea:
+    'After exact line searches the new gradient is orthogonal to all earlier steps and gradients. So all pairs but ' +
+    'the last drop out, and that one gives the formula of conjugate gradients.',
   examples: on({ m: 1, k: 2, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
 });

@@ -47,6 +47,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The matrix is known before the sample, so the linear term of the descent lemma gains at least ' +
+    '$\\eta a\\|\\nabla f\\|^2$ in expectation. The quadratic term costs at most half of this gain, plus ' +
+    '$\\eta^2 b^2 L\\sigma^2/2$. Sum over the iterations.',
 
   testRanges: { T: '1..5', a: '[0.2, 1]', b: '[a, 5*a]' },
 });

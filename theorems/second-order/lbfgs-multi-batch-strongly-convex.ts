@@ -47,6 +47,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A step multiplies the gap by at most $1 - 2\\alpha a\\mu$, and adds at most $\\alpha^2 b^2 G^2 L/2$. Unrolling ' +
+    'this recursion gives the same power in both terms of the bound.',
 
   testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]' },
   examples: parabola(),

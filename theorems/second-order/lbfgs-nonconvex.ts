@@ -59,6 +59,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The threshold on the curvature of the stored pairs bounds the condition number of the matrix. An Armijo step ' +
+    'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
 
   testRanges: { T: '1..12', m: '1..5' },
   examples: [descending(), on(descending(), { eps: 1, T: 12 })],

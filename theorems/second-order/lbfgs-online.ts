@@ -47,6 +47,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The eigenvalues of the matrix lie between $1/C$ and $1/c$. A step therefore multiplies the bound on the gap by ' +
+    '$1 - 2\\mu\\epsilon/(C(k + t_0))$, and adds a term of order $1/k^2$. An induction gives the order $1/k$ if ' +
+    '$2\\mu\\epsilon > C$.',
 
   testRanges: { T: '1..12', m: '1..3', eps: '[0.1, 100]', t0: '[1, 100]' },
   examples: [parabola(2, 40, 12), parabola(0.1, 20, 1)],

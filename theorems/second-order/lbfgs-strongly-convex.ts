@@ -26,6 +26,9 @@ export default theorem({
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
   standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+  proofIdea:
+    'The matrix results from at most $m$ updates, so its condition number is bounded. An Armijo step then gains a ' +
+    'fixed multiple of the squared gradient norm, which strong convexity compares with the gap.',
 
   testRanges: { T: '1..12', m: '1..5' },
   mutants: {

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'Under a reparametrization $w = \\phi(v)$ with an $M$-Lipschitz Jacobian, the natural gradient steps in ' +
     'the two coordinate systems differ by at most $\\frac{M}{2}\\|v\\|^2 = O(\\eta^2)$',
+  setting:
+    'Let a model take an undamped natural gradient step in its weights $w$, and another one in weights $v$ with ' +
+    '$w = \\phi(v)$.',
   notes:
     'For a linear reparametrization M = 0, so the iterates correspond exactly. In general the natural ' +
     'gradient flows correspond. The tests use quadratic maps phi.',
@@ -41,6 +44,9 @@ export default theorem({
   standing:
     'derived: The gradient and the Fisher matrix transform with the Jacobian A, so A v = w. The left side is then the Taylor remainder |phi(v) - A v|.',
   scale: '|w|',
+  proofIdea:
+    'With $A$ the Jacobian of $\\phi$, the gradient becomes $A^T g$, and the Fisher matrix $A^T F A$. So the step ' +
+    'in $v$ is $A^{-1}$ times that in $w$. The remainder is Taylor’s remainder of $\\phi$.',
 
   testRanges: {
     n: '3..5',

@@ -6,6 +6,10 @@ export default theorem({
   summary:
     'If the Jacobian has full row rank and is $C$-stable, step sizes $\\eta \\le \\frac{1 - 2C}{(1 + C)^2}$ give ' +
     '$\\|u(w_k) - y\\|^2 \\le (1 - \\eta)^k\\|u(w_0) - y\\|^2$',
+  setting:
+    'Let natural gradient steps fit a model with more weights than examples. Let its Jacobian have the least ' +
+    'singular value $s > 0$ at initialization, and change by at most $Cs/3$ within the distance ' +
+    '$3\\|u(w_0) - y\\|/s$ from there.',
   notes:
     'The natural gradient is the smallest change of the weights that fits the linearized model. Stability ' +
     'means that the Jacobian changes by at most C sigma/3 within the distance 3 |u(w_0) - y|/sigma of w_0, ' +
@@ -63,6 +67,10 @@ export default theorem({
       mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'a rate that is 2% faster' },
     },
   },
+  proofIdea:
+    'With independent examples, the natural gradient is the shortest change of the weights that removes all errors ' +
+    'of the linearized model. A step moves a fraction $\\eta$ of that way, and the change of the Jacobian spoils at ' +
+    'most the fraction $C$ of its effect. The steps shrink geometrically, so the run stays where this holds.',
 
   testRanges: {
     n: '1..3',

@@ -47,6 +47,9 @@ export default theorem({
       mutants: { 'before^2': 'half the constant' },
     },
   },
+  proofIdea:
+    'Self-concordance bounds how fast the curvature can grow along a step, in its own norm. Integrated twice, that ' +
+    'bounds the loss from above. The damped step minimizes this bound.',
 
   testRanges: { T: '1..10' },
 });

@@ -49,6 +49,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Step number $t$ multiplies the bound on the gap by $1 - 2a\\mu\\beta/t$, and adds a term of order $1/t^2$. The ' +
+    'usual induction works only while this factor is nonnegative. In the earlier steps the added term alone bounds ' +
+    'the gap, and the constant must cover it.',
 
   testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]', beta: '[0.51/(a*mu), 4/(a*mu)]' },
   examples: parabola(2),

@@ -6,6 +6,8 @@ export default theorem({
   summary:
     'On a strongly convex quadratic in $n$ dimensions, SR1 with unit steps terminates within $n + 1$ ' +
     'iterations if its updates are well defined',
+  setting:
+    'Let SR1 take unit steps on a strongly convex quadratic of $n$ weights, with all updates defined until the end.',
   notes:
     'The minimizer is 0. From H_0 = I, which is above the inverse Hessian, a denominator is 0 only where u = 0 and no update is needed.',
   source: ['fiacco1968', 'nocedal2006, Theorem 6.1'],
@@ -34,6 +36,9 @@ export default theorem({
   claim: 'x_{n+1} = 0',
   standing: 'nocedal2006, Theorem 6.1',
   scale: '|z|',
+  proofIdea:
+    'On a quadratic each update keeps the secant equations of all earlier steps. After $n$ independent steps the ' +
+    'matrix is the inverse Hessian, and the next step is Newton’s.',
 
   examples: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
   mutants: { 'x_n = 0': 'a step less' },

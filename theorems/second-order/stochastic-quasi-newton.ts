@@ -25,6 +25,9 @@ export default theorem({
   claim: 'E[gap] <= floor + (1 - eta*mu*a)^k*(Delta - floor)',
   standing:
     'derived: The direction H g satisfies <∇f, E[H g]> >= a |∇f|^2 and E|H g|^2 <= b^2 (|∇f|^2 + sigma^2). These are the hypotheses of Theorem 4.6 of Bottou, Curtis and Nocedal.',
+  proofIdea:
+    'The matrix is known before the sample, so the mean step gains at least $\\eta a\\|\\nabla f\\|^2$. Its square ' +
+    'costs at most $b^2$ times that of SGD. The rest is the proof for SGD.',
 
   testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
   attainedAt: parabola(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'Within the radius $R$, the Cauchy point decreases the quadratic model by at least ' +
     '$\\frac{1}{2}\\|g\\|\\min(R, \\|g\\|/\\|B\\|)$',
+  setting:
+    'Let a quadratic model, which may curve down, be trusted within a ball, and take the best step there along ' +
+    'minus its gradient.',
   notes:
     'It is the lowest point of the model along -g within the radius R; any step at least as good inherits the bound. The Hessian B may curve down.',
   source: ['powell1970', 'nocedal2006, Lemma 4.3'],
@@ -30,6 +33,9 @@ export default theorem({
   },
   claim: 'm(0_d) - m(p) >= |g|*min(R, |g|/|B|_2)/2',
   standing: 'nocedal2006, Lemma 4.3',
+  proofIdea:
+    'Along the gradient the model is a quadratic with the slope $\\|g\\|$ and a curvature of at most $\\|B\\|$. Up ' +
+    'to the length $\\|g\\|/\\|B\\|$ it keeps half of the first-order decrease.',
 
   attainedAt: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
   mutants: { '|g|*min(R, |g|/|B|_2)': 'the factor 1/2 omitted', '|g|*R/2': 'as if the model did not curve' },

@@ -67,6 +67,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The test of the line search bounds the squared step by the excess loss of the example. By smoothness every ' +
+    'step up to $2(1 - c)/L$ passes it, so the search ends at $A$ or above. All examples share the minimizer, so ' +
+    'each step comes closer to it.',
   without: {
     interpolation: {
       counterexample: apart,

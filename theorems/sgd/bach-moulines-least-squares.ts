@@ -7,6 +7,10 @@ export default theorem({
   summary:
     'With the constant step size $\\frac{1}{4R^2}$, the average of $n$ iterates has an expected excess risk of at ' +
     'most $2(\\sigma\\sqrt{d} + R\\|\\theta_0 - \\theta^*\\|)^2/n$',
+  setting:
+    'Let SGD with the step size $\\gamma = q/R^2$, $q < 1$, see a fresh example of least squares at each step, and ' +
+    'average $n$ iterates. Inputs have $d$ features and a length of at most $R$, and targets are linear in them but ' +
+    'for independent noise of mean 0 and size $\\sigma$.',
   notes: 'No strong convexity is needed. The solution is 0, and z is the initial point.',
   source: 'bach2013, Theorem 1',
 
@@ -49,6 +53,10 @@ export default theorem({
   },
   claim: 'E[f(1/n*sum_{t=0}^{n-1} theta_t)] <= (sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n)',
   standing: 'bach2013, Theorem 1',
+  proofIdea:
+    'Split the error into a bias term from the initial point and a variance term from the noise. For the average, ' +
+    'the recursion with the mean Hessian telescopes. What the random Hessians add is expanded in a geometric series ' +
+    'in $\\sqrt{q}$.',
 
   tightness: { 0.85: one(1, 0.9) },
   mutants: {

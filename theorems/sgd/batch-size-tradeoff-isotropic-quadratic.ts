@@ -25,6 +25,10 @@ export default theorem({
     b: 'noise scale',
   },
   claim: 'E[gap] <= (1 - mu/(L*(1 + b/B)))^k*Delta',
+  proofIdea:
+    'The mean square of a batch’s gradient is at most $1 + b/B$ times the squared gradient. So the decrease in the ' +
+    'descent lemma is a quadratic function of the step size, which this step size maximizes. By PL that is the ' +
+    'stated fraction of the gap.',
   proof: {
     assuming: ['mu < L', 'rho >= 1'],
     invariant: 'gap <= (1 - eta*mu)^k*Delta',

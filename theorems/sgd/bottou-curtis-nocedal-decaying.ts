@@ -21,6 +21,9 @@ export default theorem({
   symbols: { s: 'offset of the iteration counter in the step size' },
   claim: 'E[gap] <= max(c^2*L*sigma2/(2*mu^2*(c - 1)), (s + 1)*Delta)/(s + k + 1)',
   standing: 'bottou2018, Theorem 4.7',
+  proofIdea:
+    'By the descent lemma and PL, a step leaves $1 - \\eta\\mu$ of the mean gap and adds $L\\eta^2\\sigma^2/2$. ' +
+    'With these steps the bound follows by induction.',
 
   testRanges: { c: '[1.1, 4]', s: '[c*L/mu - 1, 10*c*L/mu]' },
   proof: {

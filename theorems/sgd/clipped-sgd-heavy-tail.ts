@@ -20,6 +20,9 @@ export default theorem({
   symbols: { tau: 'length at which samples are clipped [F/X]', bias: 'what clipping takes from the mean' },
   claim: 'E[meanGap] <= (1 + bias)*R*G*k^((1 - p)/p) when k == T',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'Clipping at $\\tau$ leaves a mean square of at most $G^p \\tau^{2 - p}$, and a bias of the order ' +
+    '$G^p \\tau^{1 - p}$. Put both into the proof for SGD. Step and threshold make the terms alike.',
 
   tightness: { 0.15: on(slope, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
   mutants: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'a rate 1/k' },

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'Clipping at $\\tau$ a vector with a finite moment of order $p$ gives a bias of $O(\\tau^{1 - p})$ and a ' +
     'second moment of $O(\\tau^{2 - p})$',
+  setting:
+    'Let a random vector with a finite moment of the power $p$ be clipped to norm $\\tau$. The left side is the ' +
+    'bias.',
   source: 'zhang2020clipping',
 
   parameters: { m: '1..inf', d: '1..inf', x: '(-inf, inf)^(m x d)', p: '(1, 2]', tau: '(0, inf)' },
@@ -36,4 +39,7 @@ export default theorem({
       mutants: { 'moment*tau^(1 - p)': 'the power of the bias', moment: 'the moment alone' },
     },
   },
+  proofIdea:
+    'Clipping takes $\\|x\\| - \\tau$ from a long vector. Over $\\|x\\|^p$ that is largest at ' +
+    '$\\|x\\| = p\\tau/(p - 1)$.',
 });

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'The mean clipped gradient is a descent direction wherever $\\|\\nabla f\\| > \\frac{\\sigma^2}{4\\tau}$, but ' +
     'it can vanish at that gradient norm',
+  setting:
+    'Let a stochastic gradient with the mean $g$ and the variance $\\sigma^2$ be clipped at norm $\\tau$, and let ' +
+    '$c$ be the mean of the result. SGD stalls where $c = 0$.',
   notes:
     'The noise may have any distribution. Rare spikes of one sign attain the limit if sigma <= 2 tau; then only a ' +
     'larger threshold helps, and not a smaller step size.',
@@ -35,6 +38,10 @@ export default theorem({
   claim: '|g| <= sigma2/(4*tau) + (1/|g| + 1/tau)*<c, g>',
   standing: 'conjectured: the exact constant',
   falseClaims: { '<c, g> >= 0': 'folklore: clipped SGD converges to a stationary point' },
+  proofIdea:
+    'Along $g$, clipping takes at most $\\|y + g\\|^2/(4(\\tau + \\|g\\|))$ from a sample $y$: that quadratic ' +
+    'touches the loss by clipping from above. Its mean is $(\\sigma^2 + 4\\|g\\|^2)/(4(\\tau + \\|g\\|))$. ' +
+    'Rearrange.',
 
   attainedAt: stalled,
   examples: on(stalled, { tau: 0.5 }),

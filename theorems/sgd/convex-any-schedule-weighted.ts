@@ -52,6 +52,9 @@ export default theorem({
       attainedAt: descent(20),
     },
   },
+  proofIdea:
+    'By convexity a step lowers the mean squared distance by $2\\eta$ times the gap, up to $\\eta^2G^2$. Add up, ' +
+    'and use Jensen’s inequality for the weighted mean.',
 
   testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
   examples: on(descent(12), { c: 1, q: 0.5 }),

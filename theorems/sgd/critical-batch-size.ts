@@ -7,6 +7,9 @@ export default theorem({
     'On a quadratic, the best expected decrease of one SGD step with batch size $B$ is that of the exact gradient ' +
     'divided by $1 + B_{\\mathrm{noise}}/B$, where $B_{\\mathrm{noise}} = \\operatorname{tr}(H\\Sigma)/(g^\\top H ' +
     'g)$',
+  setting:
+    'Let SGD take one step on a quadratic with the Hessian $H$, where the gradient of one example has the mean $g$ ' +
+    'and the covariance $\\Sigma$.',
   notes:
     'Far below the noise scale, the decrease is proportional to the batch size; far above it, the decrease ' +
     'saturates. The bound is attained at the best step size.',
@@ -58,6 +61,10 @@ export default theorem({
       mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'claims a variance of order 1/B^2 instead of 1/B' },
     },
   },
+  proofIdea:
+    'On a quadratic the expansion to second order is exact. The noise has mean 0, so it enters only the square, ' +
+    'with the covariance $\\Sigma/B$. The gain is thus a quadratic function of the step size, and the bound is its ' +
+    'maximum.',
 
   testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
   without: {

@@ -18,6 +18,9 @@ export default theorem({
   testRanges: { T: '1..4' },
   claim: 'E[gap] <= 2*G^2/(mu*2^k) when k >= 1',
   standing: 'hazan2014',
+  proofIdea:
+    'An epoch leaves a gap of at most $D^2/(2\\eta T) + \\eta G^2/2$. By strong convexity $D^2$ is at most $2/\\mu$ ' +
+    'times the gap before. With half the step for twice as long, both terms halve.',
 
   tightness: { 0.08: on(wide, { T: 4 }) },
   mutants: { 'G^2/(8*mu*2^k)': 'a sixteenth', '2*G^2/(mu*4^k)': 'a rate of one over the square of the steps' },

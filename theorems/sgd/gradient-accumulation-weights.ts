@@ -6,6 +6,7 @@ export default theorem({
   summary:
     'The mean of batch means differs from the mean over all tokens by at most $c s$, where $c$ is the coefficient ' +
     'of variation of the batch sizes and $s$ the standard deviation of the batch gradients',
+  setting: 'Let micro-batches have different numbers of tokens, and let their mean gradients be averaged.',
   notes:
     'If each micro-batch is divided by its own number of tokens, short ones count too much, and the step can point the ' +
     'wrong way. The error is the covariance of sizes and gradients, over the mean size. Divide by the number of all tokens.',
@@ -29,6 +30,10 @@ export default theorem({
   claim: '|P - A| <= c*s',
   standing: 'conjectured',
   scale: '1',
+  proofIdea:
+    'The gradient of the batch weighs each micro-batch by its tokens, the mean of the means weighs all alike. The ' +
+    'two differ by the covariance of sizes and gradients, over the mean size. A covariance is at most the product ' +
+    'of the standard deviations.',
 
   attainedAt: on({ t: [1, 99], g: rows('1; -0.1') }),
   mutants: {

@@ -3,6 +3,7 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Gradient clipping is firmly nonexpansive',
   summary: 'Clipping to a ball satisfies $\\|\\operatorname{clip}(x) - \\operatorname{clip}(y)\\| \\le \\|x - y\\|$',
+  setting: 'Let two gradients $x$ and $y$ be clipped to norm $c$, which gives $u$ and $v$.',
   notes:
     'It is firmly nonexpansive, as every projection on a convex set is. So it never adds variance, and the clipped gradient of a ' +
     'smooth loss is as Lipschitz as the gradient. Normalizing all gradients to one length has neither property.',
@@ -41,4 +42,7 @@ export default theorem({
       mutants: { '|u - v|^2 + 2*|(x - u) - (y - v)|^2 <= |x - y|^2': 'twice that room' },
     },
   },
+  proofIdea:
+    'Clipping is the projection on a ball. So what it removes from $x$ makes an obtuse angle with the way from $u$ ' +
+    'to any point of the ball, such as $v$. Add the same for $y$.',
 });

@@ -18,6 +18,9 @@ export default theorem({
   where: { left: '(1 + q)^(-2*k)' },
   symbols: { q: 'step size times curvature', left: '$r$ what is left of the start' },
   claim: 'E[distSquared] = left*D^2 + (1 - left)*eta*sigma2/(h*(2 + q))',
+  proofIdea:
+    'On a quadratic the implicit step divides error and noise by $1 + \\eta h$. So the mean squares form a ' +
+    'geometric series, for every step size.',
   proof: {
     invariant: '|x - x*|^2 - eta*sigma2/(h*(2 + q)) = left*(D^2 - eta*sigma2/(h*(2 + q)))',
     step: { invariant: '1/(1 + q)^2' },

@@ -37,6 +37,9 @@ export default theorem({
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
   standing: 'needell2014, Theorem 2.1',
+  proofIdea:
+    'An example drawn in proportion to its curvature is divided by it, so all have the mean curvature. Expand the ' +
+    'squared distance: cocoercivity bounds the squared step by the progress and the noise at the minimizer.',
 
   examples: steepOne([0, 0, 0], 1, 0.5, 4),
   mutants: {

@@ -3,6 +3,7 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Optimal importance sampling probabilities',
   summary: 'The variance of the estimate $g_i/(n p_i)$ is smallest for $p_i \\propto \\|g_i\\|$',
+  setting: 'Let an example be drawn with any probabilities, and be weighted so that the mean gradient stays.',
   notes: 'The estimate is unbiased if index i is sampled with probability p_i.',
   source: ['zhao2015', 'folklore: the inequality of Cauchy and Schwarz'],
 
@@ -34,4 +35,7 @@ export default theorem({
       mutants: { 'mean_i |g_i|^2 - |mean_i g_i|^2': 'no gain over equal probabilities' },
     },
   },
+  proofIdea:
+    'The second moment is a sum of $\\|g_i\\|^2/p_i$. By Cauchy-Schwarz it is least for probabilities in proportion ' +
+    'to $\\|g_i\\|$.',
 });

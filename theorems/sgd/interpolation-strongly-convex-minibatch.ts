@@ -33,6 +33,10 @@ export default theorem({
   where: { Lb: '(Li + (b - 1)*L)/b' },
   symbols: { h: 'step size in units of the best one', b: 'size of the batch', Lb: 'curvature that a batch can have' },
   claim: 'E[distSquared] <= (1 - eta*mu*(2 - h))^k*D^2',
+  proofIdea:
+    'Every component has the gradient 0 at $x^\\star$. So by cocoercivity the second moment of the batch gradient ' +
+    'is at most a multiple of $\\langle\\nabla f(x), x - x^\\star\\rangle$, and the multiple is the curvature of a ' +
+    'batch. Expand the squared distance after a step, and use strong convexity.',
   proof: {
     assuming: ['mu < L'],
     cases: [

@@ -51,6 +51,7 @@ export default theorem({
       },
     },
   },
+  proofIdea: 'A step turns the variance $V$ into $(1 - \\eta h)^2 V + \\eta^2/B$. At rest that is $V$ again.',
 
   testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
   examples: at(),

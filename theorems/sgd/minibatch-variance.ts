@@ -6,6 +6,7 @@ export default theorem({
   summary:
     'The mean of $B$ of $n$ gradients has the variance $\\sigma^2/B$ with replacement, and $\\frac{\\sigma^2}{B} ' +
     '\\frac{n - B}{n - 1}$ without',
+  setting: 'Let a batch average the gradients of $B$ examples, drawn independently.',
   source: 'cochran1977',
 
   parameters: { n: '2..inf', d: '1..inf', g: '(-inf, inf)^(n x d)', B: '1..3' },
@@ -39,5 +40,8 @@ export default theorem({
       mutants: { 'sigma2/B*(1 - B/n)': 'n in place of n - 1', 'sigma2/B': 'as if examples came again' },
     },
   },
+  proofIdea:
+    'Errors of independent examples have mean 0, so their mixed products vanish. The remainder is $B$ equal terms ' +
+    'over $B^2$.',
   examples: on({ g: rows('3; 0; 1; -1'), B: 2 }),
 });

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'On a quadratic with Hessian $H$ and noise covariance $C$, the stationary covariance $S$ solves $H S + S H - ' +
     '\\eta H S H = \\eta C$',
+  setting:
+    'Let SGD start at the minimizer of a quadratic with the Hessian $H$, with independent noise of mean 0 and ' +
+    'covariance $C$ in each gradient.',
   notes:
     'From the minimizer 0, for any Hessian and any covariance of the noise; for stable steps M^k fades. The diffusion approximation has no term eta H S H: along the curvature h its variance is too small by the factor 1 - eta h/2.',
   source: ['mandt2017', 'folklore: the discrete equation'],
@@ -58,5 +61,8 @@ export default theorem({
       mutants: { "k*eta^2*u'*C*u": 'noise that is never forgotten' },
     },
   },
+  proofIdea:
+    'The noise of a step has mean 0, and is independent of the error before it. So a step turns the covariance $S$ ' +
+    'into $(I - \\eta H)S(I - \\eta H) + \\eta^2 C$. That is a geometric series, which telescopes.',
   examples: on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), u: [1, 0.5], eta: 0.7, k: 3 }),
 });

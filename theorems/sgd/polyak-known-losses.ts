@@ -16,6 +16,9 @@ export default theorem({
   testRanges: { T: '1..12' },
   claim: 'E[avgGap] <= G*D/sqrt(k) when k >= 1',
   standing: 'garrigos2023',
+  proofIdea:
+    'A step lowers the squared distance by the squared excess of the example over its squared gradient. On average ' +
+    'that is at least the squared gap over $G^2$. Add up over the steps.',
   attainedAt: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }),
   mutants: { 'G*D/sqrt(2*k)': 'twice as many points' },
   without: {

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'For every stable step size, the expected gap of the average of $k$ iterates is ' +
     '$\\frac{\\operatorname{tr}(H^{-1} C)}{2k} + O(1/k^2)$',
+  setting:
+    'Let SGD with a constant step run on a quadratic, with independent noise of mean 0 and covariance $C$ in each ' +
+    'gradient, and average its iterates.',
   notes:
     'The Hessian H is positive definite, the noise has the covariance C, and the minimizer is 0. The leading term ' +
     'is the error of the empirical minimizer of k samples.',
@@ -52,6 +55,9 @@ export default theorem({
   },
   claim: 'E[f(1/k*sum_{t=0}^{k-1} x_t)] = S + N',
   standing: 'conjectured: the closed form',
+  proofIdea:
+    'Each iterate is linear in the initial point and in the noise, and so is their mean. A noise enters it by a ' +
+    'geometric sum that tends to $H^{-1}$, whatever the step.',
 
   examples: run,
   mutants: {

@@ -25,6 +25,10 @@ export default theorem({
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
   standing: 'mishchenko2020, Theorem 1 and Proposition 1',
+  proofIdea:
+    'Compare the run not with the minimizer, but with the path that the gradients at the minimizer would make in ' +
+    'this order. That path returns after each epoch, and strays by the order $\\eta\\sqrt{n}\\,\\sigma$. Each step ' +
+    'contracts towards it.',
 
   testRanges: { T: '1..3' },
   attainedAt: apart(),

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'For a consistent linear system, sampling rows in proportion to their squared norms gives $\\mathbb{E}\\|x_k - ' +
     'x^*\\|^2 \\le (1 - \\sigma_{\\min}^2(A)/\\|A\\|_F^2)^k D^2$',
+  setting:
+    'Let $Ax = b$ have one solution, and let each step project on one of its equations, drawn with probabilitys ' +
+    '$p_i$. The left side is $\\mathbb{E}\\|x_k - x^\\star\\|^2$.',
   notes:
     'A step projects x on the equation <A_i, x> = b_i, and so multiplies x - x* by P_i. The trace of S is the mean squared distance to the solution. How many equations there are does not enter the rate.',
   source: 'strohmer2009, Theorem 2',
@@ -34,6 +37,9 @@ export default theorem({
   claim: 'tr(S_k) <= (1 - 1/kappa^2)^k*|e|^2',
   standing: 'strohmer2009, Theorem 2',
   scale: '|e|^2',
+  proofIdea:
+    'By Pythagoras a projection removes the squared part of the error along its equation. Drawn by squared norm, ' +
+    'that part is on average $\\|Ae\\|^2/\\|A\\|_F^2$.',
 
   attainedAt: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }),
   mutants: {

@@ -8,6 +8,7 @@ export default theorem({
   summary:
     'For components with a common Hessian and $\\eta h n \\le 1$, the mean squared distance at the end of an epoch ' +
     'is $O(\\eta^3)$, compared with $O(\\eta)$ for sampling with replacement',
+  setting: 'Let SGD go $k$ times through $n$ quadratics of one curvature: reshuffled, or in one random order.',
   notes:
     'Mean squared distances at the ends of epochs, from the minimizer 0; they add up over the eigenvalues h. For ' +
     'small eta h n the floor is eta^3 h V n (n + 1)/24 with reshuffling, eta^2 V (n + 1)/12 with one random order, ' +
@@ -82,5 +83,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'An epoch shrinks the error by $c^n$, and adds the gradients at the minimizer with the weights $\\eta c^i$. The ' +
+    'gradients sum to 0, so only the differences of these weights count, which are at most $\\eta^2 h$ from one to ' +
+    'the next. With new orders the terms of the epochs are independent, and their squares add up. With one order ' +
+    'they are identical, and add up before they are squared.',
   examples: short,
 });

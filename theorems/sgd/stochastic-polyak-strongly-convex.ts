@@ -41,6 +41,10 @@ export default theorem({
       mutants: { 'D^2/(8*A*k)': 'no floor, and an eighth of the start' },
     },
   },
+  proofIdea:
+    'Polyak’s step makes the squared step a multiple of the example’s excess loss, and smoothness keeps it above ' +
+    '$1/(2cL)$, or at its cap. So the distance contracts, up to what the examples’ least losses are below theirs at ' +
+    'the minimizer.',
   without: {
     'component-minima': {
       counterexample: on(apart, { S: 0.1 }),

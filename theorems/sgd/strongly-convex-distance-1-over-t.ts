@@ -102,6 +102,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A step turns the mean squared distance $V$ into at most $(1 - 2\\eta\\mu)V + \\eta^2G^2$. With these steps the ' +
+    'bound follows by induction.',
 
   testRanges: { T: '1..20' },
   examples: on(square(1, 1), noNoise({ sigma2: 0 }), { T: 20 }),

@@ -34,6 +34,10 @@ export default theorem({
   where: { c: '1 - eta*(L + mu)/2', r: 'eta*(L - mu)/2' },
   symbols: { c: 'what a mean curvature leaves of the distance', r: 'what the spread of curvatures adds' },
   claim: 'E[distSquared] <= (sqrt(c^2*D^2 + eta^2*sigma2) + r*D)^2 when k == 1',
+  proofIdea:
+    'Each gradient is that at the minimizer, plus the middle curvature times the error, plus a rest of at most ' +
+    '$(L - \\mu)/2$ times its length. The first two are orthogonal on average. The rest may point the worst way, ' +
+    'and adds in full.',
   proof: {
     assuming: ['mu < L', 'D > 0', 'sigma2 > 0'],
     each: ['h <= 2*L/(mu + L)'],

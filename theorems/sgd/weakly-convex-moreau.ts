@@ -27,6 +27,10 @@ export default theorem({
   where: { V: 'f(prox(f/(2*rho), x0)) + rho*|x0 - prox(f/(2*rho), x0)|^2 - f*' },
   claim: 'E[4*rho^2*mean_{j<k} |x_j - prox(f/(2*rho), x_j)|^2] <= 2*(V + rho*G^2*k*eta^2) / (k*eta) when k >= 1',
   standing: 'davis2019, Theorem 3.1',
+  proofIdea:
+    'Compare each step with the proximal point of the iterate. By weak convexity a subgradient points away from it, ' +
+    'so a step comes closer. That lowers the Moreau envelope by a multiple of its squared gradient, up to the ' +
+    'squared step.',
 
   tightness: { 0.7: [on(downhill(2.3), { eta: 0.067, T: 60 }), on(downhill(2.58), { eta: 0.028, T: 200 })] },
   mutants: {

@@ -16,6 +16,9 @@ export default theorem({
   method: projectedSgd({ eta: '2/(mu*(k + 2))' }),
   testRanges: { T: '1..20' },
   claim: 'E[f((sum_{j<k} (j + 1)*x_j)/(sum_{j<k} (j + 1))) - f*] <= 2*G^2/(mu*(k + 1)) when k >= 1',
+  proofIdea:
+    'Expand the squared distance to the minimizer, and weigh step $k$ by $k$. Then strong convexity cancels all ' +
+    'distances, and each squared step adds a constant. The weights add up to about $k^2/2$.',
   proof: {
     feasible: ['x'],
     state: ['sum_{j<k} (j + 1) = k*(k + 1)/2'],

@@ -30,6 +30,9 @@ export default theorem({
   summary:
     'On a quadratic whose Hessian has the effective rank $r$, random directional derivatives give the rates of ' +
     'gradient descent with $r + 2$ times as many steps',
+  setting:
+    'Let a convex quadratic have the largest curvature $L$, and a Hessian of the trace $rL$. Let each step be ' +
+    '$-\\eta\\langle \\nabla f, u\\rangle u$ for a fresh standard normal $u$, with $\\eta = 1/((r + 2)L)$.',
   notes:
     'A step is -eta <∇f, u> u for a standard normal u, which two values of the loss give, with eta = 1/((r + 2) L). ' +
     'Both bounds are the usual ones of gradient descent, with r + 2 times the steps. The source has any loss whose ' +
@@ -65,4 +68,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'For a normal $u$, $\\mathbb{E}[u u^T H u u^T] = 2H + \\operatorname{tr}(H) I$, which is at most $(r + 2)L$. So ' +
+    'a step lowers the loss by at least $\\eta\\|\\nabla f\\|^2/2$ on average, in any dimension. Add these up, or ' +
+    'use $\\|\\nabla f\\|^2 \\ge 2\\mu(f - f^\\star)$.',
 });

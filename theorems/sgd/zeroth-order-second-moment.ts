@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'For a direction $u$ with independent standardized entries of kurtosis $\\kappa$, $\\mathbb{E}\\|\\langle g, u ' +
     '\\rangle u\\|^2 = (d + \\kappa - 1)\\|g\\|^2$',
+  setting:
+    'Let a gradient $g$ be estimated by the derivative along a direction $u$, times that direction. Let the entries ' +
+    'of $u$ be independent, of mean 0, variance 1 and fourth moment $\\kappa$.',
   notes:
     'The estimate <g, u> u is unbiased. Two values of the loss give it, in the limit of a small distance between ' +
     'them. Only four moments of u count: the factor is d for signs, and d + 2 for normal directions, whose kappa is ' +
@@ -27,6 +30,9 @@ export default theorem({
   },
   claim: 'E[|<g, u>*u|^2] = (d + kappa - 1)*|g|^2',
   standing: 'conjectured',
+  proofIdea:
+    'The square is $\\sum_{i,j,l} g_i g_j u_i u_j u_l^2$, and only terms with $i = j$ have a mean. That of $l = i$ ' +
+    'has the fourth moment $\\kappa$, and each of the other $d - 1$ adds 1.',
   mutants: {
     'd*|g|^2': { counterexample: plane(3), reason: 'that of signs for all' },
     '(d + 2)*|g|^2': { counterexample: plane(1), reason: 'that of normal directions for all' },

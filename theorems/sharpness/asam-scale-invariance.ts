@@ -4,6 +4,9 @@ export default theorem({
   title: 'Scale invariance of adaptive sharpness (ASAM)',
   summary:
     'Adaptive sharpness is invariant under rescaling the units of a ReLU network, whereas ordinary sharpness is not',
+  setting:
+    'Let the weights into unit $i$ of a ReLU network be multiplied by $c_i > 0$, and that out of it divided by ' +
+    '$c_i$. Each side is the largest rise of the loss over the same set of adaptive perturbations.',
   notes:
     'Adaptive sharpness is the largest increase of the loss when each weight w moves by |w| times a ' +
     'perturbation. The invariance holds for any set of perturbations, and so for the ball of any norm.',
@@ -33,6 +36,9 @@ export default theorem({
   claim: 'S(diag(c)*W, a/c) = S(W, a)',
   standing: 'kwon2021',
   scale: '1 + 2*L(W, a) + S(W, a)',
+  proofIdea:
+    'A move in proportion to a weight is rescaled with that weight. A ReLU lets the positive factor $c_i$ through, ' +
+    'and the weight out of the unit cancels it.',
 
   testRanges: {
     n: '1..3',

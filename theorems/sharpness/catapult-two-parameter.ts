@@ -45,5 +45,9 @@ export default theorem({
       mutants: { '|x0|^2/(4*eta*(4 - q))': 'half of it' },
     },
   },
+  proofIdea:
+    'A step multiplies the product $uv$ by $1 - \\eta(u^2 + v^2) + \\eta^2u^2v^2$, which is below $-1$ for such ' +
+    'rates while the product is small. It also lowers $u^2 + v^2$, by a multiple of the loss. So the loss grows ' +
+    'until the sharpness has come down.',
   examples: on({ x0: [3, 0.1], eta: 0.38 }),
 });

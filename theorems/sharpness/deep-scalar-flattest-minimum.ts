@@ -29,6 +29,9 @@ export default theorem({
   summary:
     'Every global minimum of an $N$-layer linear network with a target of spectral norm $s$ has a sharpness ' +
     'of at least $Ns^{2 - 2/N}$',
+  setting:
+    'Let the product of $N$ square matrices equal a target whose largest singular value is $s$. The left side is ' +
+    'the sharpness there of half their squared distance.',
   notes:
     'Half the squared error on white inputs. No minimum is stable for rates above 2 over this sharpness. Targets below 1/2 are ' +
     'milder: there the sharpness first falls with the depth, and then grows.',
@@ -41,6 +44,11 @@ export default theorem({
   },
   claim: 'sharpness >= N*s^(2 - 2/N)',
   standing: 'mulayoff2020, Theorem 1',
+  proofIdea:
+    'At a minimum the Hessian is $J^T J$, so the sharpness is at least the squared gradient of ' +
+    '$u^T W_N \\cdots W_1 v$, for the first singular vectors $u$ and $v$. That is a sum of $N$ terms, one for each ' +
+    'layer, whose product is at least $s^{2N - 2}$ by Cauchy-Schwarz. A mean is at least the geometric mean, and ' +
+    'equal layers attain it.',
   attainedAt: [balanced(2, 1.5), balanced(3, 1.5), balanced(4, 1)],
   mutants: { 'N*s^2': 'the same for all depths but for the factor', 'N^2*s^(2 - 2/N)': 'a square too much' },
 });

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'At an interpolating $w = u^2 - v^2$, the trace of the Hessian is at least $4\\sum_j s_j|w_j|$, an ' +
     '$\\ell_1$ norm weighted by the second moments of the features',
+  setting:
+    'Let the weights $w = u^2 - v^2$ fit any examples exactly. The left side is the trace of the Hessian of half ' +
+    'the mean squared error, in $u$ and $v$.',
   notes:
     'At any weights w = u^2 - v^2 that fit the data exactly. The bound is attained if u_j v_j = 0, which every w allows. ' +
     'So the least trace of the Hessian belongs to the fit of least weighted l1 norm: with features of one size that is the plain l1 norm. ' +
@@ -43,4 +46,7 @@ export default theorem({
       mutants: { '4*|y|*max_j sqrt(s_j)': 'on the largest, as that of least l1 norm does' },
     },
   },
+  proofIdea:
+    'At a perfect fit the Hessian is the mean square of the gradients of the predictions. So its trace is ' +
+    '$4\\sum_j s_j(u_j^2 + v_j^2)$. And $u_j^2 + v_j^2 \\ge |u_j^2 - v_j^2|$.',
 });

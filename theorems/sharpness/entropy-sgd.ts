@@ -100,6 +100,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The outer direction is a weighted sum of the stochastic gradients at the Langevin iterates. For ' +
+    '$\\gamma \\ge 3L$ these stay so close to $x$ that the bias is at most half of the gradient, plus noise. The ' +
+    'descent lemma then applies as for SGD.',
 
   testRanges: { T: '1..6', M: '1..4', gamma: '[3*L, 30*L]', eps: '[0, 1]' },
   examples: descending(),

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'On data with margin $\\gamma$, gradient descent on the logarithm of the loss reaches ' +
     '$\\exp(-\\eta(\\gamma^2T - 1)/2)$ at its average iterate, for any step size',
+  setting:
+    'Let a hyperplane through 0 separate examples $z_i$ of norm at most 1 with the margin $\\gamma$, and let ' +
+    'gradient descent run on the logarithm of their mean exponential loss $f$.',
   notes: 'Any examples of length at most 1 that a plane through 0 separates, and any step size.',
   source: 'zhang2025',
 
@@ -30,6 +33,10 @@ export default theorem({
   },
   claim: 'f(mean_{t=0}^{T-1} x_t) <= exp(-eta/2*(gamma^2*T - 1))',
   standing: 'conjectured: the constant',
+  proofIdea:
+    'These are plain gradient steps on $\\log f$, which is convex with gradients of norm at most 1. Bound their ' +
+    'regret against the normal of the plane of length $\\gamma\\eta T$, where $\\log f \\le -\\gamma^2\\eta T$. By ' +
+    'Jensen’s inequality the mean of the iterates does as well as they do on average.',
   attainedAt: on({ r: [[1]], u: [1], eta: 1, T: 5 }),
   mutants: { 'exp(-eta*(gamma^2*T - 1))': 'twice the exponent' },
   without: {

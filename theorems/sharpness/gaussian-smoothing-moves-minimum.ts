@@ -21,6 +21,7 @@ export default theorem({
   summary:
     'Gaussian smoothing of width $s$ moves the minimizer of $\\max(-x, rx)$ toward the flat side by ' +
     '$\\Theta(s\\sqrt{\\log r})$ for large $r$',
+  setting: 'Let a valley with the slopes $-1$ and $r$ be averaged over normal noise.',
   notes: 'The loss is max(-x, r x), and the blur is Gaussian noise. For large r, A is about log(r/4).',
 
   experiment: valley,
@@ -46,4 +47,9 @@ export default theorem({
       mutants: { 's*sqrt(pi/2*A)': 'the lower bound' },
     },
   },
+  proofIdea:
+    'The smoothed slope is a mean of the two slopes, weighted by the probabilities of landing on either side. It ' +
+    'vanishes where the steep side has the probability $1/(1 + r)$. Two normal random variables fall into a square ' +
+    'more often than into the disc inside it, and less often than into the disc of the same area: that gives both ' +
+    'bounds.',
 });

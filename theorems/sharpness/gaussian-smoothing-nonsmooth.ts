@@ -43,6 +43,10 @@ export default theorem({
       tightness: { 0.9: kink() },
     },
   },
+  proofIdea:
+    'Let the derivative fall on the normal density. The curvature of the blurred loss along a direction is then the ' +
+    'mean of its slope times the noise in that direction, over $s^2$. The slope is at most $G$, and the mean size ' +
+    'of the noise is $s\\sqrt{2/\\pi}$.',
 
   testRanges: { s: '[0.05*D, 3*D]', r: '[0.5*s, 2*s]' },
 });

@@ -36,4 +36,7 @@ export default theorem({
       mutants: { 'L*s*sqrt(d)/2': { counterexample: bowl, reason: 'half of it' } },
     },
   },
+  proofIdea:
+    'A smooth loss is off its tangent plane by at most $L/2$ times the squared norm of the noise. The mean of that ' +
+    'squared norm is $s^2 d$.',
 });

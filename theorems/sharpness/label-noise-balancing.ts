@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'In a diagonal linear network, SGD with label noise of size $s$ shrinks the imbalance $|u_j^2 - v_j^2|$ ' +
     'in expectation by a fraction of order $\\eta^2s^2$ per step',
+  setting:
+    'Let a network answer $\\sum_j u_j v_j z_j$ to an input $z$, and take a step of SGD on half the squared error ' +
+    'of a random example, whose label is off by $\\pm s$.',
   notes:
     'Inputs have entries up to 1. Of all weights with the same products the balanced ones are flattest: at a minimum the trace of the Hessian is the sum of u_j^2 + v_j^2, each times the mean square of feature j.',
   source: 'blanc2020, for the effect',
@@ -54,6 +57,9 @@ export default theorem({
   claim:
     'E[|a^2 - b^2|_1] <= sum_j (1 - eta^2*s^2*mean_m X_mj^2)*|u_j^2 - v_j^2| when eta*(|X*(u*v) - y|_inf + s) <= 1',
   standing: 'conjectured',
+  proofIdea:
+    'A step multiplies $u_j^2 - v_j^2$ by $1 - \\eta^2 g^2$, where $g$ is the derivative of the loss in their ' +
+    'product. With noisy labels the squared error is at least $s^2$ on average, even at a minimum.',
 
   attainedAt: fitted,
   mutants: {

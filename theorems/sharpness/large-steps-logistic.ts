@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'On data with margin $\\gamma$ and for any $\\eta$, the mean logistic loss of gradient descent is at most ' +
     '$\\frac{2 + (\\log a + \\eta/2)^2}{2a}$, where $a = \\gamma^2\\eta T \\ge 1$',
+  setting:
+    'Let gradient descent with any step size $\\eta$ run from 0, on the logistic loss $f$ of examples of norm at ' +
+    'most 1 that a hyperplane through 0 separates with the margin $\\gamma$.',
   notes: 'Any examples of length at most 1 that a plane through 0 separates. The loss need not fall in each step.',
   source: 'wu2024, Theorem 1',
 
@@ -33,6 +36,9 @@ export default theorem({
   },
   claim: 'mean_{t=0}^{T-1} f(x_t) <= (2 + (log(a) + eta/2)^2)/(2*a) when a >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'Expand the squared distance to a point far out along the widest margin. One part of it has a small loss. The ' +
+    'other part pays for the squared steps, as the gradient is at most the mean gradient norm of the examples.',
   tightness: { 0.8: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
   mutants: {
     '(2 + log(a)^2)/(2*a)': { reason: 'long steps for free', counterexample: on({ r: [[1]], u: [1], eta: 100, T: 1 }) },

@@ -9,6 +9,10 @@ export default theorem({
   summary:
     'Near a minimum with a Hessian eigenvalue above $2/\\eta$, gradient descent escapes exponentially fast ' +
     'from a cone of initial points',
+  setting:
+    'Let gradient descent start near a minimum 0 of a loss with an $M$-Lipschitz Hessian. Let the curvatures there ' +
+    'that exceed $2/\\eta$ be at least $\\lambda$, and let the initial point have the component $u$ along them, and ' +
+    '$v$ along the others.',
   notes:
     'Any loss with an M-Lipschitz Hessian, in its eigenvectors at a minimum 0: the gradient is h x, plus anything of ' +
     'length up to M |x|^2/2. A start in the cone u > v, however near, leaves every ball whose radius r is below ' +
@@ -56,6 +60,11 @@ export default theorem({
   },
   claim: 'max_{0<=t<=T} |x_t| >= min(r, (eta*(lambda - M*r) - 1)^T*(u - v)) when u > v and lambda - M*r >= 2/eta',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'To first order a step multiplies $u$ by at least $\\eta\\lambda - 1$, and $v$ by at most 1. The rest of the ' +
+    'step is at most $\\eta M\\|x\\|^2/2$ long. In the cone $\\|x\\| \\le \\sqrt{2}u$, so within the radius $r$ ' +
+    'this takes at most $\\eta Mru$ from $u - v$. Hence $u - v$ grows by a fixed factor, and the run stays in the ' +
+    'cone, until it leaves the ball.',
 
   attainedAt: sharp,
   mutants: {

@@ -43,6 +43,9 @@ export default theorem({
   summary:
     'For an $L$-smooth loss and scope $\\gamma > L$, the curvature of the local entropy lies between ' +
     '$-\\frac{L\\gamma}{\\gamma - L}$ and $\\frac{L\\gamma}{\\gamma + L}$',
+  setting:
+    'Let $F(x) = -\\log(\\mathbb{E}[\\exp(-Bf(x + \\xi))])/B$ for an $L$-smooth loss, with a normal $\\xi$ of mean ' +
+    '0 and variance $1/(B\\gamma)$ in each weight. Let $\\gamma > L$, or let the loss be bounded below.',
   notes:
     'So local entropy flattens minima, but can sharpen maxima. The source proves the smoothness L/(1 + ' +
     'c/gamma) under the assumption that no Hessian eigenvalue lies in [-2 gamma - c, c]. A loss that is ' +
@@ -100,6 +103,9 @@ export default theorem({
       mutants: { '0': { counterexample: tilted(-1), reason: 'the bound for a convex loss' } },
     },
   },
+  proofIdea:
+    'The Hessian of the local entropy is $\\gamma$ less a multiple of the covariance of the tilted distribution. By ' +
+    'the inequality of Cramér and Rao, a curvature of at most $L + \\gamma$ keeps that covariance large.',
 });
 
 function parabola(h: number, wide = 0) {

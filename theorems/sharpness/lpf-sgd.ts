@@ -96,6 +96,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A gradient at distance $r$ from the iterate differs from the true one by at most $Lr$, and here ' +
+    '$\\mathbb{E} r^2 = s^2 d$. The descent lemma adds the square of this error to the bound of SGD.',
 
   testRanges: { T: '1..8', M: '1..3', s: '[0.001, 1]' },
   examples: descending(),

@@ -29,6 +29,9 @@ export default theorem({
   summary:
     'With a Lipschitz Hessian, Gaussian weight noise of variance $s^2$ adds ' +
     '$\\frac{s^2}{2}\\mathrm{tr}\\,\\nabla^2 f + O(s^3)$ to the expected loss',
+  setting:
+    'Let normal noise $\\xi$ of mean 0 and deviation $s$ be added to each of the $d$ weights of a loss whose ' +
+    'Hessian is $M$-Lipschitz.',
   notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
   source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula'],
 
@@ -43,6 +46,9 @@ export default theorem({
   claim: 'abs(rise - s^2/2*trace) <= M*s^3*d*sqrt(d + 2)/6',
   standing:
     'derived: The Taylor remainder is at most M s^3 |u|^3/6, and E|u|^3 <= sqrt(E|u|^2 E|u|^4) = d sqrt(d + 2).',
+  proofIdea:
+    'Expand to second order. The linear term has mean 0, and of the quadratic one only the diagonal has a mean. The ' +
+    'rest is at most $M\\|\\xi\\|^3/6$, whose mean Cauchy-Schwarz bounds by the second and fourth moments.',
 
   tightness: { 0.92: corner },
   mutants: {

@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'The weights $(aW, v/a)$ of a two-layer ReLU network give the same function for all $a > 0$, while the ' +
     'largest curvature of the squared loss grows at least like $a^2$',
+  setting:
+    'Let a ReLU network with $m$ hidden units have the weights $(aW, v/a)$, and let $L$ be its squared loss on $n$ ' +
+    'examples as a function of the output weights.',
   notes:
     'So the norm of the Hessian alone cannot explain generalization. The claim bounds the block of the output' +
     ' weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the norm ' +
@@ -52,6 +55,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'ReLU is positively homogeneous, so the two factors cancel in the output. The hidden activations grow by $a$, ' +
+    'and the Hessian in the output weights is their Gram matrix.',
 
   testRanges: {
     n: '1..4',

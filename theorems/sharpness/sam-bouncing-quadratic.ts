@@ -60,4 +60,9 @@ export default theorem({
       mutants: { 'eta*rho*L/2 + m/(2 - eta*L)': 'the form of small steps' },
     },
   },
+  proofIdea:
+    'Put $x^\\star = 0$, and $J = \\|x\\|^2/\\eta - (f(x) - f^\\star) - \\rho\\|\\nabla f(x)\\|$. A step of SAM is ' +
+    'a gradient step of size $\\eta$ on $J$, followed by a change of sign, which $J$ does not see. As $J$ is a ' +
+    'quadratic less a convex function, it decreases by at least $f(x + x^+) - f^\\star \\ge \\mu\\|x + x^+\\|^2/2$. ' +
+    'It is least on the cycle along the steepest direction, which gives the last term.',
 });

@@ -26,6 +26,9 @@ export default theorem({
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
   standing:
     'derived: Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
+  proofIdea:
+    'A gradient at distance $\\rho$ satisfies the inequality of convexity at the iterate up to $L\\rho^2/2$. The ' +
+    'proof for SGD, which follows the distance to the minimizer, carries this error along.',
 
   testRanges: { T: '1..8', rho: '[0.001, 1]' },
   proof: {

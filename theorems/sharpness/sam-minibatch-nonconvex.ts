@@ -37,6 +37,10 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The ascent step changes the gradient of the batch by at most $L\\rho$ times its norm. The descent lemma then ' +
+    'gives the decrease of SGD up to a constant factor, with a further noise term of order ' +
+    '$\\eta L^2\\rho^2\\sigma^2/b$. For $L^2\\rho^2 = \\eta L$, both noise terms have the same order.',
 
   testRanges: { T: '1..4', b: '1..2' },
   examples: noiseless(),

@@ -34,6 +34,9 @@ export default theorem({
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
   standing:
     'derived: The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
+  proofIdea:
+    'The gradient at the perturbed point is within $L\\rho$ of that of the sample. In the descent lemma this is a ' +
+    'bias, which enters with the step and not with its square.',
 
   testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
   proof: {

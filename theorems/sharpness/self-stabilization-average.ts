@@ -19,6 +19,9 @@ export default theorem({
   title: 'Self-stabilization at the edge of stability',
   summary:
     'In the self-stabilization model, the time average of the sharpness converges to $2/\\eta$ at the rate $O(1/t)$',
+  setting:
+    'Let a swing $X > 0$ and the excess $Y$ of the sharpness over $2/\\eta$ follow $\\dot X = XY$ and ' +
+    '$\\dot Y = \\alpha - \\beta X^2/2$.',
   notes:
     'The source’s model for short steps: X is the swing in the sharpest direction, and Y the sharpness less 2/eta. X grows ' +
     'at the rate X Y, and Y at alpha - beta X^2/2: training sharpens, and the swing flattens by the cubic term of the loss.',
@@ -67,4 +70,9 @@ export default theorem({
       mutants: { '2*sqrt(alpha*V)/(beta*t)': 'half of it' },
     },
   },
+  proofIdea:
+    'With $w = \\beta X^2/(2\\alpha)$, the potential $w - 1 - \\log w + Y^2/\\alpha$ has the derivative 0. Neither ' +
+    'of its two parts is negative, so $Y^2 \\le \\alpha V$, and $\\log w$ stays between $-V - \\sqrt{2V}$ and ' +
+    '$\\sqrt{2V}$. The integral of $Y$ is half the change of $\\log w$, and that of $\\alpha - \\beta X^2/2$ is the ' +
+    'change of $Y$.',
 });

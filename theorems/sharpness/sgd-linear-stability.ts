@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'SGD with batch size $B$ is stable in mean square if $(I - \\eta A)^2 + \\frac{\\eta^2(n - B)}{B(n - ' +
     '1)}\\mathrm{Var}[H_i] \\preceq I$, which is stricter than the condition for gradient descent',
+  setting:
+    'Let SGD run on $n$ convex quadratics with the minimizer 0 and the Hessians $H_i$, on fresh batches of $B$ ' +
+    'different ones.',
   notes:
     'All examples are fitted at the minimum 0. In the mean square SGD stays there if M <= I: that asks for a minimum which is flat, and on which the examples agree. With one weight the condition is also necessary.',
   source: 'wu2018selects, Theorem 1',
@@ -68,4 +71,8 @@ export default theorem({
       mutants: { 'lambdaMax(M)^k*|s|^2': 'as fast from every start' },
     },
   },
+  proofIdea:
+    'A step multiplies $x$ by $I$ less $\\eta$ times the Hessian of the batch. The mean square of that matrix is ' +
+    'its squared mean plus its variance, which for draws without replacement is $M$. So ' +
+    '$\\mathbb{E}[\\|x^+\\|^2] = \\langle x, Mx\\rangle$, in every step.',
 });

@@ -101,6 +101,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The perturbation has the mean squared length $a^2 d/3$, and changes the gradient by at most $L$ times its ' +
+    'length. The descent lemma adds the square of this error to the bound of SGD.',
 
   testRanges: { T: '1..8', a: '[0.001, 1]' },
   examples: descending(),

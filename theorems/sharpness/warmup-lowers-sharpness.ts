@@ -20,6 +20,10 @@ export default theorem({
   when: 'eta*|x0|^2 <= 3',
   claim: 'eta*|x|^2 <= 1 + (|x0|^2/(2*x0_1*x0_2))^(1/k) when k >= 1',
   standing: 'conjectured: the bound',
+  proofIdea:
+    'With $S = u^2 + v^2$, a step lowers $S$ by $\\eta u^2v^2(4 - \\eta S)$, and multiplies $uv$ by ' +
+    '$1 - \\eta S + \\eta^2u^2v^2$. While $\\eta S \\le 3$ that factor is at least $\\eta S_k - 1$ in size, for the ' +
+    'sharpness $S_k$ at the end. But $|uv|$ never exceeds $S_0/2$.',
 
   tightness: { 0.98: on(sharp, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
   mutants: { '2': { counterexample: sharp, reason: 'at the edge after one step' } },

@@ -14,6 +14,9 @@ export default theorem({
   summary:
     'With $M$ nodes of $n$ examples each and any doubly stochastic mixing matrix, replacing one example moves ' +
     'the nodes by at most $\\frac{2G\\eta T}{Mn}$ on average, as for centralized SGD',
+  setting:
+    'Let $M$ nodes with $n$ examples each take $T$ steps of decentralized SGD, of a size of at most $2/L$, on two ' +
+    'samples that differ in one example.',
   notes:
     'The claim on the expected generalization gap has the bound of the source, ' +
     'which does not depend on the graph. The tests use directed and undirected rings. A single node can be up ' +
@@ -65,6 +68,9 @@ export default theorem({
       mutants: { '4/3*G*eta*T/n': 'two thirds of the bound' },
     },
   },
+  proofIdea:
+    'Neither gossip nor a step on the same convex loss parts the two runs, on average over the nodes. Only the ' +
+    'replaced example does, by at most $2\\eta G$ on one node of $M$. It is drawn once in $n$ steps.',
 
   testRanges: { T: '1..3' },
   without: {

@@ -12,6 +12,9 @@ export default theorem({
   summary:
     'With $M$ nodes of $n$ examples each, a doubly stochastic mixing matrix and $\\eta \\le 2/L$, every node has an ' +
     'expected generalization gap of at most $\\frac{2\\eta G^2 T}{Mn}$',
+  setting:
+    'Let $M$ nodes with $n$ examples each take $T$ steps of decentralized SGD with a doubly stochastic matrix $W$ ' +
+    'and $\\eta \\le 2/L$.',
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +
     'empirical risk is the mean over all M n examples. The stability of a node depends on the graph, but the bound ' +
@@ -60,6 +63,10 @@ export default theorem({
       mutants: { '2*eta*G*T/(M*n)': 'assumes that a replaced example affects all nodes equally' },
     },
   },
+  proofIdea:
+    'A step on a common example is nonexpansive, and a replaced example adds at most $2\\eta G/n$ to the expected ' +
+    'distance at its node. Mixing distributes this distance according to the powers of $W$. The gap is an average ' +
+    'over the position of the replaced example, and each row of a power of $W$ sums to 1.',
 
   testRanges: { T: '1..3', i: '1..3' },
   without: {

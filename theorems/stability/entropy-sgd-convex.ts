@@ -13,6 +13,7 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 1/\\gamma$ and inner steps $\\tau \\le ' +
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
+  setting: 'Let Entropy-SGD run for $T$ outer iterations on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
   notes:
     'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
     'inner loop, and the demonstration a new one in each Langevin step. The argument covers both. ' +
@@ -62,6 +63,9 @@ export default theorem({
       mutants: { 'G*eta*T/n': 'half the bound' },
     },
   },
+  proofIdea:
+    'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
+    'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
 
   testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
   demo: gapDemo(method, { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 60 }),

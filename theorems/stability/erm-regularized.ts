@@ -51,6 +51,9 @@ export default theorem({
   summary:
     'With convex $G$-Lipschitz losses and the penalty $\\frac{\\mu}{2}\\|w\\|^2$, replacing one of $n$ examples ' +
     'changes the loss on any example by at most $\\frac{2G^2}{\\mu n}$',
+  setting:
+    "Let $w$ and $w'$ minimize a mean of convex Lipschitz losses plus $\\mu\\|w\\|^2/2$, on two samples that " +
+    'differ in one example.',
   notes: 'This is twice the bound of Bousquet and Elisseeff for removing one example.',
   source: ['bousquet2002', 'shalev2010'],
   tier: 'core',
@@ -84,6 +87,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The two objectives are $\\mu$-strongly convex, and their gradients differ by at most $2G/n$. A minimizer moves ' +
+    'by at most that over $\\mu$.',
 
   without: {
     'the penalty': {

@@ -15,6 +15,7 @@ export default theorem({
     'On an $L$-smooth function, a gradient step multiplies the distance between two points by at most $1 + \\eta L$; ' +
     'for $\\eta \\le 2/L$ it is nonexpansive if the function is convex, and a contraction if it is strongly convex ' +
     'and $\\eta < 2/L$',
+  setting: 'Let gradient descent run from two starts, $x_0$ and $y_0$.',
   notes:
     'Under strong convexity the source has the factor 1 - eta mu L/(mu + L) for step sizes up to 2/(mu + L). The ' +
     'factor here is tight.',

@@ -29,6 +29,9 @@ export default theorem({
   claim: '|x - y| <= sqrt(2*n*zeta2)/(L*(n - 1))*((1 + eta*L)^k - 1)',
   standing:
     'derived: The gradients of two examples differ by at most sqrt(2 n) zeta. So each step multiplies the distance by at most 1 + eta L and adds eta sqrt(2 n) zeta/(n - 1).',
+  proofIdea:
+    'Each step stretches the distance by at most $1 + \\eta L$. The gradients of two examples differ by at most ' +
+    '$\\sqrt{2n}\\,\\zeta$, which adds $\\eta/(n - 1)$ times that. That is a geometric series.',
   attainedAt: [hill([1, 0, -1], 0.1, 30), hill([1, 0, 0, -1], 1, 5)],
   mutants: {
     'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'the linear growth of convex losses',

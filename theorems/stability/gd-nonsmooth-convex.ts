@@ -7,6 +7,10 @@ export default theorem({
   summary:
     'On nonsmooth convex Lipschitz losses, replacing one example can move the $T$-th iterate by about ' +
     '$\\eta\\sqrt{T}$, for any sample size',
+  setting:
+    'Let subgradient descent take $T$ steps from 0 on $n$ copies of the loss $\\max_j w_j$ of $d \\ge 2T$ weights, ' +
+    'at ties along the first. For $v$, let one copy be replaced by $\\sqrt{2/d}$ times the sum of the first half of ' +
+    'the weights.',
   notes:
     'All n examples have the loss max_j w_j; in the second run one is replaced by a linear loss of the first half of ' +
     'the weights. All are convex and 1-Lipschitz. The source shows that no such losses do worse than the second ' +
@@ -64,4 +68,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'Each step lowers one of the weights that are still 0. The first run takes them in turn. In the second, the ' +
+    'replaced example has pushed the first half a little below 0, so it takes the others. After the first step the ' +
+    'two move in orthogonal directions.',
 });

@@ -7,6 +7,9 @@ export default theorem({
   summary:
     'For a $\\beta$-stable algorithm with losses in $[0, 1]$, the generalization gap is at most $2\\beta + ' +
     '(4n\\beta + 1)\\sqrt{\\frac{\\log(1/\\delta)}{2n}}$ with probability $1 - \\delta$',
+  setting:
+    'Let an algorithm learn from $n$ independent examples, with losses in $[0, 1]$. Let leaving one example out ' +
+    'change no loss by more than $\\beta$.',
   notes:
     'The bound is vacuous for beta of order 1/sqrt(n); stability/sharp-moment-bound removes that limitation. ' +
     'The tests use shrunken means of coin tosses.',
@@ -34,6 +37,9 @@ export default theorem({
   },
   claim: 'P[G <= 2*beta + (4*n*beta + 1)*sqrt(log(1/delta)/(2*n))] >= 1 - delta',
   standing: 'bousquet2002, Theorem 12',
+  proofIdea:
+    'Stability bounds the mean of the gap by $2\\beta$. One example changes the gap by at most $4\\beta + 1/n$, so ' +
+    'McDiarmid’s inequality keeps it near its mean.',
 
   examples: fair,
   mutants: {

@@ -14,6 +14,9 @@ export default theorem({
   summary:
     'With $M$ workers of $n$ examples each, replacing one example moves the average by at most $\\frac{2G\\eta ' +
     'T}{Mn}$ in expectation, for any number of local steps',
+  setting:
+    'Let $M$ workers with $n$ examples each take $T$ steps of local SGD, of a size of at most $2/L$, on two samples ' +
+    'that differ in one example.',
   notes:
     'M workers take steps of SGD on n examples each, and average their weights every H steps. The bound is that of one machine with M n examples, whatever H is.',
   source: 'hardt2016',
@@ -57,6 +60,9 @@ export default theorem({
       mutants: { '2*G^2*eta*T/(M*n)^2': 'an extra factor 1/(M n)' },
     },
   },
+  proofIdea:
+    'Neither averaging nor a step on the same convex loss parts the two runs, on average over the workers. Only the ' +
+    'replaced example does, by at most $2\\eta G$ on one worker of $M$. It is drawn once in $n$ steps.',
 
   testRanges: { T: '1..3', H: '1..3' },
   without: {

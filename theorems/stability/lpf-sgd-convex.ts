@@ -12,6 +12,9 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 2/L$, SGD with gradients at perturbed weights has an ' +
     'expected generalization gap of at most $\\frac{2G^2\\eta T}{n}$, for any size of the perturbation',
+  setting:
+    'Let SGD take its gradients at randomly perturbed weights, on $L$-smooth, $G$-Lipschitz convex losses and two ' +
+    'samples that differ in one example. Let $\\eta \\le 2/L$.',
   notes:
     'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, which is ' +
     'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
@@ -54,6 +57,9 @@ export default theorem({
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
+  proofIdea:
+    'Both runs use the same perturbations, and a shifted convex loss is convex. So a common example does not ' +
+    'increase their distance. The replaced example has probability $1/n$, and adds at most $2\\eta G$.',
 
   testRanges: { T: '1..3', s: '[0, 2]' },
   without: {

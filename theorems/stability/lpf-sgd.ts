@@ -38,6 +38,10 @@ export default theorem({
     'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
     '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
     'c/(\\beta c + 1)}/n)$',
+  setting:
+    'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
+    'weight. Let SGD take $T$ steps of the sizes $c/t$ on two samples that differ in one example, and end at $w_T$ ' +
+    "and $w'_T$.",
   notes:
     'Wider smoothing gives a smaller power of T. Without smoothing, a loss with kinks has no such bound, ' +
     'which is the comparison with SGD that the source makes. The tests use linear models with piecewise ' +
@@ -107,6 +111,10 @@ export default theorem({
       mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
     },
   },
+  proofIdea:
+    'Smoothing leaves a curvature of at most $\\beta = 1/\\sigma$. The two runs are the same until the replaced ' +
+    'example is drawn, which is rarely early. After that, steps $c/t$ stretch their distance by a power of the time ' +
+    'only.',
 
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 });

@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'With $M$ nodes of $n$ examples each and nonnegative mixing weights, replacing one example moves the nodes by ' +
     'at most $\\frac{2G\\eta T}{Mn}$ on average, for any probabilities of the matchings',
+  setting:
+    'Let $M$ nodes with $n$ examples each take $T$ steps of MATCHA with $\\eta \\le 2/L$ and nonnegative mixing ' +
+    'weights, on two samples that differ in one example.',
   notes:
     'The bound is that of decentralized SGD, and its extension is ours. It also holds without communication, so it ' +
     'shows no benefit of MATCHA. It holds for each fixed sequence of matchings, which is how it is tested. The ' +
@@ -62,6 +65,10 @@ export default theorem({
       mutants: { '2*G^2*eta*T/(M^2*n)': 'an extra factor 1/M' },
     },
   },
+  proofIdea:
+    'The matchings do not depend on the data, so both runs can use the same ones. Each mixing matrix is doubly ' +
+    'stochastic, and does not increase the sum of the distances of the nodes. Only the replaced example does, by at ' +
+    'most $2\\eta G$ with probability $1/n$.',
 
   testRanges: { T: '1..3' },
   without: {

@@ -10,6 +10,7 @@ export default theorem({
   summary:
     'For nonnegative $L$-smooth losses, the expected generalization gap is at most $L/\\gamma$ times the ' +
     'training loss plus $(L + \\gamma)/2$ times the squared on-average model stability',
+  setting: 'Let any algorithm learn from $n$ independent examples with smooth losses that are never negative.',
   notes:
     'For any smooth losses that are not negative, here waves, and any algorithm: a table with a row for each sample.',
   source: 'lei2020, Theorem 2',
@@ -52,6 +53,10 @@ export default theorem({
   claim: 'E[l(A(Z), Y) - R] <= L/gamma*E[R] + (L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]',
   standing: 'lei2020, Theorem 2',
   scale: 'L/1000',
+  proofIdea:
+    'The gap is the mean rise of an example’s loss when it is replaced. Smoothness bounds that by the gradient ' +
+    'times the move, plus the squared move. And a smooth loss that is never negative has ' +
+    '$\\|\\nabla\\ell\\|^2 \\le 2L\\ell$.',
 
   // One example, learned by heart; and half a step to the mean of two.
   tightness: { 0.98: apart(1, [1, -1], 0.01), 0.7: apart(2, [0.5, 0, 0, -0.5], 2.2) },

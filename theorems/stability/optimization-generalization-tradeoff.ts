@@ -31,6 +31,9 @@ export default theorem({
   summary:
     'On smooth convex Lipschitz losses with $m$ examples, the expected excess risk of averaged SGD is at most ' +
     '$\\frac{D^2}{2\\eta T} + \\frac{\\eta G^2}{2} + \\frac{\\eta G^2(T - 1)}{m}$',
+  setting:
+    'Let SGD take $T$ steps of at most $2/L$ on a sample of $m$ smooth convex losses with gradient norms at most ' +
+    '$G$, and average its iterates.',
   notes: 'With T = m, eta of order 1/sqrt(m) leaves an excess of order 1/sqrt(m).',
   source: 'hardt2016, Section 5',
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'minimizer'],
@@ -44,6 +47,9 @@ export default theorem({
   claim: 'E[excess] <= D^2/(2*eta*T) + eta*G^2/2 + eta*G^2*(T - 1)/m',
   standing: 'conjectured: the constants',
   samplingBound: '0 <= excess <= G*(D + eta*G*T)',
+  proofIdea:
+    'The excess risk is at most the error on the sample plus the generalization gap. The usual bound for SGD gives ' +
+    'the first. Stability gives the second, which grows with the sum of the steps.',
   tightness: { 0.4: labels(4, 100, 2, 1) },
   mutants: {
     'D^2/(2*eta*T) + eta*G^2*(T - 1)/m': {

@@ -8,6 +8,9 @@ export default theorem({
   summary:
     'For $\\epsilon < 1$, Gaussian noise of standard deviation $\\sqrt{2\\log(1.25/\\delta)}/\\epsilon$ times the ' +
     'sensitivity is $(\\epsilon, \\delta)$-differentially private',
+  setting:
+    'Let the answers about two data sets that differ in one example each have normal noise ' +
+    '$\\sqrt{2\\log(1.25/\\delta)}/\\epsilon$ times as large as what one example can change, for $\\epsilon < 1$.',
   notes:
     'Two data sets give the answers N(0, s^2) and N(1, s^2), in units of what one example can change. No event tells them ' +
     'apart better than an answer above t s. The left side is exact, and far below delta: less noise would do.',
@@ -55,5 +58,8 @@ export default theorem({
       mutants: { 'q^2*delta': { counterexample: lax, reason: 'the square of the fraction' } },
     },
   },
+  proofIdea:
+    'The logarithm of the ratio of the two densities is itself normal. With this much noise, its tail beyond ' +
+    '$\\epsilon$ is below $\\delta$.',
   examples: strict,
 });

@@ -53,6 +53,11 @@ export default theorem({
       mutants: { 'when k >= 1': 'all iterates the same' },
     },
   },
+  proofIdea:
+    'Each step shifts $y$ by a fraction of its way to $x$, and the last fraction is 1. A step leaves at most $c$ of ' +
+    'their distance and adds $\\eta\\delta$, so a shift that comes $j$ steps before the end counts $c^j$ times ' +
+    'there. These fractions make the shifts on a quadratic proportional to $c^j$, which closes the distance with ' +
+    'the least sum of squares.',
   without: {
     'strongly-convex': {
       counterexample: on(parabola(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),

@@ -6,6 +6,9 @@ export default theorem({
   summary:
     'With correlated noise, the standard deviation of each of $T$ private running sums is at most $\\frac{\\log ' +
     'T}{\\pi} + 1.07$ times that of a single private term',
+  setting:
+    'Let the running sums of $g$ be published as $C(Cg + \\xi)$, where $C$ is lower triangular with the ' +
+    'coefficients of $(1 - z)^{-1/2}$ along its diagonals, and the noise $\\xi$ makes $Cg$ private.',
   notes:
     'Publish C (C g + noise), where each example counts in one term of g. The noise must hide the longest column of C, and reaches a ' +
     'sum through a row: the left side is the largest deviation of a sum, over that of one private term. For a thousand sums it is 3.3. ' +
@@ -48,4 +51,7 @@ export default theorem({
       mutants: { 'C*g = A*g': 'the matrix applied once' },
     },
   },
+  proofIdea:
+    'One term moves $Cg$ by at most the longest column of $C$, and a sum gets the noise through one row. Their ' +
+    'product is the sum of the squared coefficients. The $j$-th square is about $1/(\\pi j)$.',
 });

@@ -9,6 +9,9 @@ export default theorem({
   summary:
     'For any algorithm, the expected generalization gap equals the expected increase of the loss on a ' +
     'training example when that example is replaced',
+  setting:
+    'Let any algorithm learn from a sample $Z$ of independent examples from one distribution, and let $S_i$ have a ' +
+    'fresh example $Y$ instead of $Z_i$.',
   notes:
     'For any algorithm and loss: here any table of losses, with a row for each sample from three possible examples.',
   source: ['bousquet2002', 'shalev2010'],
@@ -31,6 +34,9 @@ export default theorem({
   claim: 'E[l(Z, Y) - mean_i l(Z, Z_i)] = E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]',
   standing: 'bousquet2002',
   scale: '1',
+  proofIdea:
+    'Swapping an example with a fresh one does not change their joint distribution. So the risk of the model is the ' +
+    'mean loss on $Z_i$ of the model that has not seen it.',
 
   mutants: {
     'E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]/2': { counterexample: rote, reason: 'half of it' },

@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 2/L$, SAM with radius $\\rho$ has an expected ' +
     'generalization gap of at most $\\frac{G\\eta T}{n}(2G + L\\rho(T - 1))$',
+  setting:
+    'Let SAM with radius $\\rho$ run on $L$-smooth, $G$-Lipschitz convex losses, on two samples that differ in one ' +
+    'example. Let $\\eta \\le 2/L$.',
   notes:
     'The bound is ours. It exceeds that of SGD, so it does not explain why SAM generalizes better. The normalized ' +
     'ascent step is discontinuous, which causes the term in rho. We do not know whether that term is tight.',
@@ -55,6 +58,10 @@ export default theorem({
       mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
     },
   },
+  proofIdea:
+    'The runs are equal until they draw the replaced example, and each such draw adds at most $2\\eta G$ to their ' +
+    'distance. After the first, a common example adds at most $2\\eta L\\rho$, because a step of SAM is within ' +
+    '$\\eta L\\rho$ of a step of SGD.',
 
   testRanges: { T: '1..3', rho: '[0, 2]' },
   without: {

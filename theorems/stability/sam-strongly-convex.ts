@@ -15,6 +15,9 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with a small step size, unnormalized SAM is uniformly stable with ' +
     '$\\epsilon \\le \\frac{2G^2}{nq}(1 - (1 - \\eta q)^T)$, where $q = \\frac{(1 + \\mu\\rho)\\mu L}{\\mu + L}$',
+  setting:
+    'Let unnormalized SAM run on $\\mu$-strongly convex, $L$-smooth losses, on two samples that differ in one ' +
+    'example. Let the losses be $G$-Lipschitz on a ball that contains the iterates and the ascent points.',
   notes:
     'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains all ' +
     'iterates and ascent points. The losses are f_i(x) + mu/2 |x|^2 with convex, K-smooth, B-Lipschitz f_i. The step ' +
@@ -62,6 +65,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A step on a common example contracts the distance of the runs by $1 - \\eta q$. The replaced example has ' +
+    'probability $1/n$, and adds at most $2\\eta G$. Sum the geometric series, and multiply by $G$.',
 
   testRanges: { T: '1..3', mu: '[0.01*K, 10*K]' },
 });

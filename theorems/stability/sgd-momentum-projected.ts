@@ -15,6 +15,9 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with $\\eta \\le \\frac{2}{L + \\mu}$, $q = \\frac{\\eta L\\mu}{L + \\mu}$ and ' +
     '$\\beta < q/3$, projected heavy-ball SGD is uniformly stable with $\\epsilon \\le \\frac{2\\eta G^2}{n(q - 3\\beta)}$',
+  setting:
+    'Let projected SGD with heavy-ball momentum $\\beta$ run on two samples that differ in one example. Let the ' +
+    'losses be $\\mu$-strongly convex, $L$-smooth and $G$-Lipschitz on a ball.',
   notes:
     'The source allows any compact convex set. Here it is the ball of radius R, and the losses are f_i(x) + mu/2 |x|^2 ' +
     'with convex, K-smooth, B-Lipschitz f_i. Since q <= 1/2, the condition beta >= q - 1/2 of the source holds for ' +
@@ -67,6 +70,10 @@ export default theorem({
       mutants: { 'eta*G^2/(8*n*(q - 3*beta))': 'a sixteenth of the bound' },
     },
   },
+  proofIdea:
+    'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
+    'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
+    'probability $1/n$, and adds at most $2\\eta G$.',
 
   testRanges: { T: '1..3', mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
   demo: gapDemo(heavyBall, { mu: '0.1*K', R: 'B/mu', eta: '0.2/K', beta: 0.003, T: 500 }),

@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'With weight decay $\\mu$ and a step size so small that $\\theta < 1$, two runs of heavy-ball SGD on ' +
     'neighboring samples stay within $\\frac{2G}{\\mu n} \\cdot \\frac{1 + \\theta}{1 - \\theta}$ in expectation',
+  setting:
+    'Let SGD with weight decay $\\mu$ and heavy-ball momentum $\\beta < 1$ run on $L$-smooth, $G$-Lipschitz convex ' +
+    'losses, on two samples that differ in one example. Let $\\eta(L + \\mu) \\le 1 - \\beta$ and $\\theta < 1$.',
   notes:
     'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
     'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
@@ -52,6 +55,12 @@ export default theorem({
       mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound without momentum' },
     },
   },
+  proofIdea:
+    'Let $d$ be the difference of the runs, and $u$ that of the points to which momentum would still carry them. ' +
+    'With $\\gamma = \\eta/(1 - \\beta)$, $u$ takes plain steps of size $\\gamma$ that contract, but along ' +
+    'gradients at $d$, and the replaced example adds $2\\gamma G/n$ on average. The two differ by ' +
+    '$\\beta/(1 - \\beta)$ steps of $d$, each at most $\\gamma((L + \\mu)\\|d\\| + 2G/n)$ for the largest mean of ' +
+    '$\\|d\\|$ so far. So that is at most $\\theta$ times itself plus $2G(1 + \\theta)/(\\mu n)$.',
 
   testRanges: {
     T: '1..3',

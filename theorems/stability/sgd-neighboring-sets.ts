@@ -20,6 +20,9 @@ export default theorem({
   claim: 'sup_z E[|f(w_T; z) - f(v_T; z)|] <= 2*L^2/n*sum_{t=0}^{T-1} alpha_t',
   standing: 'hardt2016, Theorem 3.8',
   symbols: { n: 'number of examples', zBase: '$z$ any test example' },
+  proofIdea:
+    'A step on a common example does not increase the distance of the two runs. With probability $1/n$ the examples ' +
+    'differ, and the distance grows by at most $2L\\alpha_t$. The loss changes by at most $L$ times that distance.',
   mutants: {
     'L^2/(2*n)*sum_{t=0}^{T-1} alpha_t': {
       counterexample: on(linearLosses({ examples: [[-1], [1]], L: 1, start: [0] }), { n: 1, zBase: 1, T: 1 }),

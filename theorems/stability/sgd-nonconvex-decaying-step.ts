@@ -46,6 +46,9 @@ export default theorem({
       mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
     },
   },
+  proofIdea:
+    'The two runs are the same until the replaced example is drawn, which is rarely early. After that, steps $c/t$ ' +
+    'stretch their distance by a power of the time only. Choose the time that balances the two.',
 
   testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
 });

@@ -13,6 +13,9 @@ export default theorem({
   summary:
     'With $\\mu$-strongly convex smooth losses and $\\eta \\le 1/(L + \\mu)$, SGD on $n$ examples is uniformly ' +
     'stable with $\\epsilon \\le \\frac{2G^2}{\\mu n}$, for any number of iterations',
+  setting:
+    'Let SGD with weight decay $\\mu$ take $T$ steps of at most $1/(L + \\mu)$ on $L$-smooth convex losses with ' +
+    'gradient norms at most $G$, on two samples that differ in one example.',
   notes:
     'The training losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, and stability is measured in ' +
     'f_i. The source has the same bound for projected SGD, because a strongly convex loss is Lipschitz only ' +
@@ -57,6 +60,9 @@ export default theorem({
       mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound' },
     },
   },
+  proofIdea:
+    'A step on the same loss leaves at most $1 - \\eta\\mu$ of the distance of the runs. The replaced example adds ' +
+    '$2\\eta G/n$ on average. That is a geometric series.',
 
   testRanges: { T: '1..3', mu: '[0.01*L, 10*L]' },
   without: {

@@ -13,6 +13,7 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 2/L$, the expected generalization gap is at ' +
     'most $\\frac{2G^2\\eta T}{n}$',
+  setting: 'Let SmoothOut run with $\\eta \\le 2/L$ on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
   notes:
     'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, ' +
     'which is how it is tested.',
@@ -49,6 +50,9 @@ export default theorem({
       mutants: { 'G*eta*T/n': 'half the bound' },
     },
   },
+  proofIdea:
+    'Both runs use the same perturbations, so a common example does not increase their distance. The replaced ' +
+    'example has probability $1/n$, and adds at most $2\\eta G$.',
 
   testRanges: { T: '1..3', a: '[0, 2]' },
   demo: gapDemo(method, { eta: 0.2, a: 0.2, T: 200 }),

@@ -61,6 +61,10 @@ export default theorem({
       mutants: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': 'five percent less' },
     },
   },
+  proofIdea:
+    'The variance of the estimate is bounded by how far the loss at the reference lies above the tangent plane at ' +
+    'the query. Pulling the query towards the reference gives exactly that term with the other sign. The rest is ' +
+    'Nesterov’s potential, each of whose parts shrinks by $q$ at least.',
   examples: oneSteep,
   without: {
     smooth: { counterexample: on(oneSteep, { L: 0.1, mu: 0.1 }), reason: 'the curvature is ten times the assumed L' },

@@ -35,6 +35,10 @@ export default theorem({
   claim:
     'E[distSquared + 4*eta^2*m*referenceSpread] <= max(1 - eta*mu, 1 - 1/(2*m))^k*(D^2 + 4*eta^2*m*referenceSpread0)',
   standing: 'kovalev2020, Theorem 5',
+  proofIdea:
+    'The second moment of the step is bounded by the gap and by the spread of the gradients at the reference point ' +
+    'around those at $x^*$. With probability $1/m$ the reference point is renewed, so that spread contracts and ' +
+    'grows only with the gap. A weighted sum of it and the squared distance contracts.',
   proof: {
     assuming: ['mu < L'],
     invariant:

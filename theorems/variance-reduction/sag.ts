@@ -34,6 +34,9 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'A potential adds the gap to a quadratic form in the distance and the errors of the table. Its coefficients ' +
+    'were found with a computer, so that it decreases by a multiple of the gap in each step.',
 
   testRanges: { T: '1..4' },
   examples: on(alike(2), { T: 40 }),

@@ -24,6 +24,10 @@ export default theorem({
   },
   claim: 'E[distSquared] <= (1 - rate)^k*(D^2 + memory*Delta)',
   standing: 'defazio2014, Section 2',
+  proofIdea:
+    'The variance of a step is bounded by how far the new gradients and those in the table are from the gradients ' +
+    'at $x^*$. A step renews each entry of the table with probability $1/n$, so the error of the table contracts. A ' +
+    'weighted sum of it and the squared distance contracts.',
 
   testRanges: { T: '1..8' },
   proof: {

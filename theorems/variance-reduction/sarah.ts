@@ -21,6 +21,10 @@ export default theorem({
   symbols: { m: 'number of inner iterations' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
   standing: 'nguyen2017',
+  proofIdea:
+    'The squared error of the estimate is the sum of its squared changes. By cocoercivity each change shortens the ' +
+    'estimate, so they add up to a fraction of the first squared gradient. The descent lemma and strong convexity ' +
+    'do the rest.',
 
   testRanges: { T: '1', m: '1..6' },
   tightness: { 0.35: parabolas([1, 1], 0.3, 5) },

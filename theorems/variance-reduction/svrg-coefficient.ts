@@ -5,6 +5,9 @@ export default theorem({
   summary:
     'If old and new gradients have the correlation $r$, the best coefficient of the control variate reduces the ' +
     'variance by the factor $1 - r^2$',
+  setting:
+    'Let a multiple of an example’s old gradient be taken from its new one. The left side is the variance that ' +
+    'remains.',
   notes: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
   source: 'yin2023',
 
@@ -42,5 +45,8 @@ export default theorem({
       },
     },
   },
+  proofIdea:
+    'The variance is a quadratic function of the weight of the old gradients. It is least at $r\\sqrt{V(g)/V(h)}$, ' +
+    'as in linear regression.',
   examples: on({ g: [1.3, -1.3, 0, 0], h: [1, -1, 1.7, -1.7], alpha: 1 }),
 });

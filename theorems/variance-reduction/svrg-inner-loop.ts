@@ -22,6 +22,10 @@ export default theorem({
   claim: 'E[f(x_s) - f*] <= alpha^s*(f(x_0) - f*)',
   standing: 'johnson2013, Theorem 1',
   symbols: { m: 'steps in an epoch', alpha: '$\\alpha$ contraction factor of an epoch' },
+  proofIdea:
+    'The variance of a step is at most $4L$ times the sum of the gaps at the inner iterate and at the snapshot. ' +
+    'Summing the decrease of the squared distance over an epoch bounds the mean gap of its iterates. Strong ' +
+    'convexity bounds the initial squared distance by the gap of the snapshot.',
   mutants: {
     '(2*L*eta/(1 - 2*L*eta))^s*(f(x_0) - f*)': {
       counterexample: on(

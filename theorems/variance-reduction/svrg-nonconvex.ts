@@ -21,6 +21,11 @@ export default theorem({
   symbols: { m: 'steps in an epoch', h: 'step size as a fraction of the largest admissible one' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
   standing: 'conjectured: the constants',
+  proofIdea:
+    'The noise of a step is at most $L$ times the distance from the snapshot. That distance is a sum of at most $m$ ' +
+    'gradient steps and of uncorrelated noise, so over an epoch its squares add up to the order of $\\eta^2m^2$ ' +
+    'times the squared gradients. The descent lemma charges $\\eta^2L^3/2$ for them. That is a small fraction of ' +
+    'the descent while $(\\eta L)^3m^2$ is small.',
 
   tightness: { 0.74: on(two, { h: 1, m: 1, T: 6 }) },
   mutants: {

@@ -179,7 +179,6 @@ function readAssets(): PageAssets {
   return {
     ...{ script: readTextAsset('page.js'), styles: readTextAsset('page.css'), engine: readTextAsset('worker.js') },
     version: BOUNDLAB_VERSION,
-    reasons: readTextAsset('reasons.md'),
     preview: readAsset('preview.png'),
   };
 }

@@ -4,7 +4,6 @@ import type { ReadingOrder } from '../../simulation/readingOrder.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { LeanFiles } from './data.js';
-import type { TheoremProse } from './reasons.js';
 
 /** The theorems of a report, with their verdicts and related texts. */
 export interface ReportInput {
@@ -18,8 +17,6 @@ export interface ReportInput {
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** The order in which to read them. */
   readonly book?: ReadingOrder;
-  /** Settings and reasons in words, by id. */
-  readonly reasons?: ReadonlyMap<string, TheoremProse>;
   /** Proofs that Lean has accepted. */
   readonly lean?: LeanFiles;
   /** Called after each theorem. */

@@ -11,7 +11,6 @@ import { reportData, searchTexts, theoremEntries } from './assemble.js';
 import type { LeanFiles, ReportData, TheoremEntry } from './data.js';
 import type { ReportInput } from './input.js';
 import { leanFiles } from './leanFiles.js';
-import { reasonsIn } from './reasons.js';
 
 /** The theorems of a report, and the results of checking them. */
 export interface CheckedTheorems {
@@ -26,8 +25,6 @@ export interface CheckedTheorems {
 /** The files of the build that a report includes. */
 export interface ReportAssets {
   readonly version: string;
-  /** The text of reasons.md, which explains the setting and the argument of each theorem. */
-  readonly reasons: string;
 }
 
 /** The data of the page. src/web turns it into one HTML file or into a website. */
@@ -52,7 +49,6 @@ export function report(checked: CheckedTheorems, assets: ReportAssets, control?:
   const input: ReportInput = {
     ...{ version: assets.version, seed, level, library, ids, verdicts, lean },
     book: handbook.book,
-    reasons: reasonsIn(assets.reasons),
     progress: (id) => reporter(control)(`${id}: drawn`),
   };
   const entries = theoremEntries(input);

@@ -9,14 +9,8 @@ import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { ClaimEntry, SourceEntry, SymbolEntry } from './data.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';
-import type { TheoremProse } from './reasons.js';
 import { descriptionOf } from './symbols.js';
 import { claimEntries, regionOf, sourceEntries } from './theoremEntry.js';
-
-export interface Handbook {
-  readonly library: Library;
-  readonly reasons: ReadonlyMap<string, TheoremProse>;
-}
 
 /** Returns the lines of a theorem's method, or nothing if it has none. */
 export function updateRuleHtml(theorem: Theorem): string | undefined {
@@ -27,16 +21,16 @@ export function updateRuleHtml(theorem: Theorem): string | undefined {
 }
 
 /** Returns the hypotheses, the bound with its symbols, the source and the notes of one claim. */
-export function claimHtml(id: string, claim: Claim, handbook: Handbook): string {
-  const theorem = handbook.library.theorems[id];
+export function claimHtml(id: string, claim: Claim, library: Library): string {
+  const theorem = library.theorems[id];
   // On the handbook's page, the sentence also names each ablation, so that the reader can switch it on.
-  const entry = claimEntries(id, { ...theorem, ablations: [] }, undefined, handbook)[theorem.claims.indexOf(claim)];
+  const entry = claimEntries(id, { ...theorem, ablations: [] }, undefined, { library })[theorem.claims.indexOf(claim)];
   const terms = entry.terms.map(({ math }) => `<span class="term">${math}</span>`);
   const symbols = [...entry.symbols, ...parameterSymbols(theorem, entry.symbols)];
   const facts = {
     Conditions: regionOf(theorem).join(', &nbsp;'),
     Standing: entry.standing && escaped(entry.standing),
-    Source: sourceEntries(theorem, handbook.library).map(sourceHtml).join('<br>'),
+    Source: sourceEntries(theorem, library).map(sourceHtml).join('<br>'),
     Notes: theorem.notes && escaped(prose(theorem.notes)),
   };
   return [

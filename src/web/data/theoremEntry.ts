@@ -124,20 +124,21 @@ function linkOf({ arxiv, doi, url }: Work): string | undefined {
   return doi ? `https://doi.org/${doi}` : url;
 }
 
+const SENTENCE_END = /(?<=\.) (?=[A-Z$])/;
+
 /** The text and formulas of each claim of a theorem, as its page shows them. */
 export function claimEntries(
   id: string,
   theorem: Theorem,
   verdict: Verdict | undefined,
-  { library, lean, reasons }: Pick<ReportInput, 'library' | 'lean' | 'reasons'>,
+  { library, lean }: Pick<ReportInput, 'library' | 'lean'>,
 ): ClaimEntry[] {
-  const explanation = reasons?.get(id);
   return theorem.claims.map((claim, i) => {
     const result = verdict?.claims[i];
     const displayed = displayedClaim(theorem, claim);
     const isFirst = i === firstClaim(theorem.claims);
     // The setting is stated only for the first claims, since later ones may concern another method or network.
-    const sentence = sentenceOf(theorem, claim, library, i === 0 || isFirst ? explanation?.setting : undefined);
+    const sentence = sentenceOf(theorem, claim, library, i === 0 || isFirst ? theorem.setting : undefined);
     const why = result?.verdict === 'violated' ? undefined : whyEntry(theorem, claim);
     // The idea of a proof is not shown for a claim that failed its check.
     const showsIdea = !why && isFirst && (result?.verdict !== 'violated' || claim.expected === 'violated');
@@ -170,7 +171,7 @@ export function claimEntries(
       flags: result?.flags ?? [],
       insensitiveConstants: result && insensitiveConstantsText(result),
       why,
-      idea: showsIdea ? explanation?.why?.map(typesetText) : undefined,
+      idea: showsIdea ? theorem.proofIdea?.split(SENTENCE_END).map(typesetText) : undefined,
       proof: proofEntry(theorem, i, claim, verdict),
       lean: lean?.proofs[`${id} ${i}`] && lean.version,
     };
