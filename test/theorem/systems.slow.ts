@@ -104,7 +104,7 @@ describe('a sample', () => {
     const define = (gradient: string) => () =>
       stated({ ...BASE, assumes: NOISY, method: `x_{k+1} = x_k - ${gradient}/L${line}` });
     for (const gradient of ['∇f(x_k; ξ)', '∇f(x_k; ξ_1)', '(sum_{i=1}^{2} ∇f(x_k; z_i))', '∇f(x_k; ξ_{s_k})'])
-      expect(define(gradient), gradient).toThrow('Try: replace "ξ" with "ξ_{k}"');
+      expect(define(gradient), gradient).toThrow('has the counter among its indices');
     for (const gradient of ['∇f(x_k; ξ_k)', '(sum_{i=1}^{2} ∇f(x_k; z_{i,k}))'])
       expect(define(gradient), gradient).not.toThrow();
   });
