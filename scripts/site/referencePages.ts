@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { COMMANDS } from '../../src/cli/commandTable.js';
 import { errataSections } from './errataPage.js';
 import { schemaSections } from './schemaPages.js';
 import { escapeCell } from './tables.js';
@@ -42,14 +43,12 @@ interface Builtin {
 /** The output goes to a pipe, so its width does not depend on the terminal. */
 const boundlab = (...args: string[]): string => execFileSync(process.execPath, [MAIN, ...args], { encoding: 'utf8' });
 
-/** Returns a section with the help of a command, followed by those of its subcommands. */
-function helpSections(command: readonly string[]): string[] {
-  const help = boundlab(...command, '--help').trim();
-  const subcommands = /^Commands:\n((?: .*\n?)*)/m.exec(help)?.[1].match(/(?<=^ {2})[a-z-]+/gm) ?? [];
-  return [
-    `## ${command.join(' ') || 'Overview'}\n\n\`\`\`text\n${help}\n\`\`\``,
-    ...subcommands.filter((name) => name !== 'help').flatMap((name) => helpSections([...command, name])),
-  ];
+/** Returns a section for the program, and one for each command. */
+function helpSections(): string[] {
+  const names = COMMANDS.map(({ usage }) => usage.replace(/ [<[].*/, ''));
+  const section = (title: string, command: readonly string[]): string =>
+    `## ${title}\n\n\`\`\`text\n${boundlab(...command, '--help').trim()}\n\`\`\``;
+  return [section('Overview', []), ...names.map((name) => section(name, name.split(' ')))];
 }
 
 function builtinRow({ name, description, unit }: Builtin): string {
@@ -75,7 +74,7 @@ function builtinSections(): string[] {
 /** Writes the pages into a folder. */
 export function writeReferencePages(folder: string): void {
   const pages = {
-    'cli.md': [CLI_INTRODUCTION, ...helpSections([])],
+    'cli.md': [CLI_INTRODUCTION, ...helpSections()],
     'builtins.md': [BUILTINS_INTRODUCTION, ...builtinSections()],
     'schemas.md': [SCHEMAS_INTRODUCTION, ...schemaSections()],
     'errata.md': errataSections(),

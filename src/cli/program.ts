@@ -2,7 +2,7 @@
 
 import { Command, CommanderError } from 'commander';
 import { formatError } from '../common/errors.js';
-import { COMMANDS } from './commandTable.js';
+import { COMMANDS, HELP_GROUPS, MAIN_EXAMPLES } from './commandTable.js';
 import { withCommandFiles } from './files.js';
 import type { InlineFlags } from './inlineTheorem.js';
 import { listFiles, withOptions } from './options.js';
@@ -39,6 +39,11 @@ function createProgram(setStatus: (status: number) => void): Command {
     .version(BOUNDLAB_VERSION, '-V, --version', 'Print the version')
     .helpOption('-h, --help', 'Print this help')
     .helpCommand(false)
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .addHelpText(
+      'after',
+      `${examplesText(MAIN_EXAMPLES)}\nboundlab COMMAND --help lists the arguments and options of a command.`,
+    )
     .showSuggestionAfterError()
     .exitOverride()
     .configureOutput({
@@ -46,10 +51,11 @@ function createProgram(setStatus: (status: number) => void): Command {
       writeOut: (text) => stdout().write(text),
       writeErr: (text) => stderr().write(text),
     });
-  for (const { usage, description, examples, details, options, reportsInferred, load } of COMMANDS) {
+  for (const { usage, group, description, examples, details, options, reportsInferred, load } of COMMANDS) {
+    root.commandsGroup(HELP_GROUPS[group]);
     const command = addCommand(root, usage).description(description).exitOverride();
     if (details) command.addHelpText('after', `\n${details.join('\n')}`);
-    command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  boundlab ${example}\n`).join('')}`);
+    command.addHelpText('after', examplesText(examples));
     rejectRepeated(withOptions(command, ...options));
     command.action(async (...parameters: unknown[]) => {
       const args = parameters
@@ -82,14 +88,17 @@ function createProgram(setStatus: (status: number) => void): Command {
   return root;
 }
 
-/** Adds a command to the program, or to the group `cluster` if its usage starts with that word. */
+const examplesText = (examples: readonly string[]): string =>
+  `\nExamples:\n${examples.map((example) => `  boundlab ${example}\n`).join('')}`;
+
+/** Adds a command to the program, or to the command `cluster` if its usage starts with that word. */
 function addCommand(root: Command, usage: string): Command {
   const [, subcommand] = /^cluster (.*)/.exec(usage) ?? [];
   if (subcommand === undefined) return root.command(usage);
-  const group =
+  const cluster =
     root.commands.find((command) => command.name() === 'cluster') ??
     root.command('cluster').description('Submit work to Slurm or Kubernetes, and merge the results').helpCommand(false);
-  return group.command(subcommand);
+  return cluster.command(subcommand);
 }
 
 /** Tests whether the flags state a theorem in one line. */

@@ -6,14 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { COMMANDS } from '../../src/cli/commandTable.js';
-import { isGenerated, read, SITE_PAGES } from '../docs/pages.js';
+import { COMMANDS, MAIN_EXAMPLES } from '../../src/cli/commandTable.js';
+import { FOLDER_READMES, isGenerated, read, SITE_PAGES } from '../docs/pages.js';
 import { byRun } from '../support/nightly.js';
 import { boundlab, type Ended, MAIN } from './boundlab.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /** The generated reference only repeats the examples of `--help` and of the docstrings. */
-export const PAGES = ['README.md', 'CONTRIBUTING.md', ...SITE_PAGES].map(read).filter((page) => !isGenerated(page));
+export const PAGES = ['README.md', 'CONTRIBUTING.md', ...FOLDER_READMES, ...SITE_PAGES]
+  .map(read)
+  .filter((page) => !isGenerated(page));
 
 /** These commands check the entire handbook, which other tests already do. */
 const ENTIRE_HANDBOOK = /^(check|report)( --random-seeds \d+)?$/;
@@ -57,8 +59,8 @@ const runnable = (texts: readonly string[]): string[] => [
 /** Terminal sessions have a test of their own, which also compares their output. */
 const withoutSessions = (page: string): string => page.replace(/^```console\n[\s\S]*?^```$/gm, '');
 
-/** The examples in the help of each command. */
-export const HELP_EXAMPLES = COMMANDS.map(({ examples }) => runnable(examples));
+/** The examples in the help of the program, and of each command. */
+export const HELP_EXAMPLES = [MAIN_EXAMPLES, ...COMMANDS.map(({ examples }) => examples)].map(runnable);
 export const DOC_EXAMPLES = runnable(
   // Commands appear in code blocks and in inline code. A bare command name in inline code is not an example.
   PAGES.map(withoutSessions).flatMap((page) => [

@@ -68,5 +68,6 @@ describe('invalid command lines', () => {
     expect(status).toBe(0);
     for (const name of ['list', 'show', 'check', 'run', 'replay', 'new', 'builtins', 'verify', 'cluster'])
       expect(stdout).toMatch(new RegExp(`^ +${name} `, 'm'));
+    expect(stdout.match(/(?<=^ {2})[a-z-]+(?= {2})/gm)?.slice(0, 4)).toEqual(['survey', 'check', 'reproduce', 'run']);
   });
 });

@@ -1,7 +1,7 @@
 /** Checks the relative links of the documentation, including the anchors and repository files that VitePress ignores. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ROOT, read, SITE_PAGES } from './pages.js';
+import { FOLDER_READMES, ROOT, read, SITE_PAGES } from './pages.js';
 
 const withoutCode = (page: string): string => page.replace(/^```[\s\S]*?^```$|`[^`\n]*`|\$[^$\n]*\$/gm, '');
 
@@ -32,7 +32,7 @@ function isAlive(link: URL): boolean {
   return known.includes(link.hash.slice(1));
 }
 
-it.each(['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'CHANGELOG.md', ...SITE_PAGES])(
+it.each(['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'CHANGELOG.md', ...FOLDER_READMES, ...SITE_PAGES])(
   'has no dead link in %s',
   (path) => {
     const links = [...withoutCode(read(path)).matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, link]) => link);

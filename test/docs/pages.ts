@@ -44,3 +44,5 @@ export function tableRows(path: string): (header: string) => string[][] {
 }
 
 export const formulasIn = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, formula]) => formula);
+
+export const FOLDER_READMES = ['notebooks', 'scenarios', 'theorems'].map((folder) => `${folder}/README.md`);
