@@ -6,10 +6,11 @@ const LAYERS = [
   'numerics',
   'language',
   'problems',
+  'definitions',
   'simulation',
   'library',
   'testing',
-  'theorem',
+  'reader',
   'reproduce',
   'pep',
   'proofs',
@@ -38,11 +39,11 @@ const layerOrder = (later, from) =>
 /** Entry points that only re-export a catalogue. */
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
 
-const ENGINES = ['library', 'theorem', 'testing', 'reproduce', 'pep', 'proofs', 'inference'];
+const ENGINES = ['library', 'reader', 'testing', 'reproduce', 'pep', 'proofs', 'inference'];
 
 /** These read a method, a measure, a proof, an optimizer's rule or a formula to typeset. */
 const TEXT_READERS = [
-  'simulation/(method|measure)',
+  'simulation/define(Method|Measure)',
   'proofs/checker/(obligation|facts|statement)',
   'diagnostics/optimizers/(ruleLines|gradientTransforms)',
   'web/session/typesetReading',
@@ -119,12 +120,12 @@ module.exports = {
       'proofs-read-the-statement',
       'Proofs and worst cases use the hypotheses as they were written, and nothing that approximates them for sampling.',
       { path: '^src/(proofs|pep)/' },
-      { path: '^src/(theorem|testing/proposals)/|^src/language/ir/(intervals|solveInequality)[.]ts$' },
+      { path: '^src/(reader|testing/proposals)/|^src/language/ir/(intervals|solveInequality)[.]ts$' },
     ),
     forbid(
       'parser-stays-in-the-front-end',
       'Tests, worst cases and proofs get trees. Only a module that reads a text of the user calls the parser.',
-      { path: '^src/', pathNot: [folders(['language', 'theorem']), oneOf(TEXT_READERS.map((file) => `${file}.ts`))] },
+      { path: '^src/', pathNot: [folders(['language', 'reader']), oneOf(TEXT_READERS.map((file) => `${file}.ts`))] },
       { path: '^src/language/syntax/(parser|statements|tokenStream|lexer)[.]ts$' },
     ),
     forbid(

@@ -7,8 +7,8 @@ import { square } from '../src/problems/functions/links.js';
 import { ridges } from '../src/problems/functions/ridges.js';
 import { integer, record } from '../src/problems/generators.js';
 import { noise, scenario } from '../src/problems/scenario.js';
+import { theorem } from '../src/reader/theorem.js';
 import { prepare, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
-import { theorem } from '../src/theorem/theorem.js';
 
 export const EQUATIONS = 500;
 export const STEP_SIZE = 0.5;

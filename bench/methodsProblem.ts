@@ -1,5 +1,6 @@
 /** The problem on which bench/methodsRun.ts times the methods. */
 
+import type { MethodContext, Step } from '../src/definitions/methodContext.js';
 import { sharedArena } from '../src/numerics/arena.js';
 import { seededStreams } from '../src/numerics/random.js';
 import { floatsOf } from '../src/numerics/spaces/float64.js';
@@ -7,8 +8,6 @@ import { diagonalQuadratic } from '../src/problems/functions/diagonalQuadratic.j
 import { square } from '../src/problems/functions/links.js';
 import { ridges } from '../src/problems/functions/ridges.js';
 import { interpretFloat } from '../src/simulation/interpret.js';
-import type { MethodContext } from '../src/simulation/method.js';
-import type { Step } from '../src/simulation/methodContext.js';
 import { system } from './leastSquares.js';
 
 export type Init = (context: MethodContext) => Step;

@@ -1,8 +1,8 @@
 /** The timed program of bench/methods.ts. It prints JSON. */
 
+import type { MethodContext, Step } from '../src/definitions/methodContext.js';
 import type { Scalar } from '../src/numerics/spaces/space.js';
-import { type MethodContext, method } from '../src/simulation/method.js';
-import type { Step } from '../src/simulation/methodContext.js';
+import { method } from '../src/simulation/defineMethod.js';
 import { type Init, type Run, runOf } from './methodsProblem.js';
 
 /**

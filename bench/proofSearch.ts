@@ -2,7 +2,7 @@
 
 import { WORK_PER_SECOND } from '../src/common/work.js';
 import { proveClaim } from '../src/proofs/prove.js';
-import { theorem } from '../src/theorem/theorem.js';
+import { theorem } from '../src/reader/theorem.js';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.js';
 
 const names = process.argv.slice(2);

@@ -72,6 +72,7 @@ export {
   ScenarioError,
   UnsupportedError,
 } from './common/errors.js';
+export type { Claim, DeclaredCase, Observation, ObserveContext, Quantifier, Theorem } from './definitions/theorem.js';
 export { type ExplanationOptions, explainVerdict } from './format/explain.js';
 export { type Results, reproduce, run } from './integrations/experiments.js';
 export type { Field, Scalar, Space, Vector } from './numerics/spaces/space.js';
@@ -79,5 +80,4 @@ export type { Certificate } from './pep/certificate/certificate.js';
 export type { Compressor, Network, Noise, Objective, Problem as ScenarioProblem } from './problems/problem.js';
 export type { Level } from './simulation/effort.js';
 export type { Library } from './simulation/registry.js';
-export type { Claim, DeclaredCase, Observation, ObserveContext, Quantifier, Theorem } from './simulation/theorem.js';
 export type { Counterexample, Verdict } from './testing/verdict.js';

@@ -13,9 +13,9 @@ import { type Iterates, listIterates, type Solver } from './api/solverRuns.js';
 import { isTight, largestRatio } from './api/tightness.js';
 import { holds } from './api/verdictStatus.js';
 import { formatRatio } from './common/layout.js';
+import type { Theorem } from './definitions/theorem.js';
 import { type ExplanationOptions, explainVerdict } from './format/explain.js';
 import { explainIterate } from './format/iterate.js';
-import type { Theorem } from './simulation/theorem.js';
 import type { Verdict } from './testing/verdict.js';
 
 /** Matchers for a theorem, which is given as an object or by its handbook id. */

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../src/common/mathml.js';
+import { citation } from '../src/definitions/reference.js';
+import type { Claim, Theorem } from '../src/definitions/theorem.js';
+import { specOf } from '../src/reader/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { theoremUnderTest } from '../src/simulation/experiment.js';
 import { drawTestCase, scenarioCombinations } from '../src/simulation/generateTestCase.js';
-import { citation } from '../src/simulation/reference.js';
 import { TestRunner } from '../src/simulation/testRunner.js';
-import type { Claim, Theorem } from '../src/simulation/theorem.js';
 import { testClaim } from '../src/testing/testClaim.js';
-import { specOf } from '../src/theorem/theorem.js';
 import { library } from './support/library.js';
 import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from './support/trivialBound.js';
 

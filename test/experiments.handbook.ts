@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { reproduceDemo } from '../src/api/reproduce.js';
 import { runExperiment } from '../src/api/surveyExperiments.js';
+import type { CaseInput } from '../src/definitions/caseSpec.js';
+import { METHODS } from '../src/definitions/surveyPosition.js';
+import type { Theorem } from '../src/definitions/theorem.js';
 import { on, theorem } from '../src/index.js';
 import { mean, meanVector, rows, sum, tabulate } from '../src/math.js';
 import { sgdWithWeightDecay } from '../src/methods.js';
@@ -10,7 +13,6 @@ import { stream } from '../src/numerics/random.js';
 import { metropolis } from '../src/problems/functions/mixingMatrix.js';
 import { reduceToClaim } from '../src/reproduce/definition.js';
 import * as scenarios from '../src/scenarios.js';
-import type { CaseInput } from '../src/simulation/caseSpec.js';
 import { comparer, rowScope } from '../src/simulation/compare.js';
 import {
   floatField,
@@ -19,8 +21,6 @@ import {
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../src/simulation/experiment.js';
-import { METHODS } from '../src/simulation/surveyPosition.js';
-import type { Theorem } from '../src/simulation/theorem.js';
 import { experiments } from '../theorems/_experiments/index.js';
 import {
   adjacentLeaderNodes,

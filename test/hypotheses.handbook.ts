@@ -1,18 +1,18 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 
 import { describe, expect, test } from 'vitest';
+import { endValue, numberOf, ruleOf, tableOf } from '../src/definitions/parameterRules.js';
+import type { ParameterRule, Theorem } from '../src/definitions/theorem.js';
 import { freeSymbols } from '../src/language/ir/formula.js';
 import { constantValue } from '../src/language/ir/intervals.js';
 import { formulaText } from '../src/language/print/formula.js';
+import { theorem as parseTheorem, specOf } from '../src/reader/theorem.js';
 import { effortOf } from '../src/simulation/effort.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
 import { drawTestCase, NeverFits, scenarioCombinations } from '../src/simulation/generateTestCase.js';
-import { endValue, numberOf, ruleOf, tableOf } from '../src/simulation/parameterRules.js';
 import { type Entry, TestRunner } from '../src/simulation/testRunner.js';
-import type { ParameterRule, Theorem } from '../src/simulation/theorem.js';
 import { completeTestCase } from '../src/simulation/userTestCase.js';
 import { testClaim } from '../src/testing/testClaim.js';
-import { theorem as parseTheorem, specOf } from '../src/theorem/theorem.js';
 
 import { library } from './support/library.js';
 import { everyNth } from './support/nightly.js';

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { reproduceDemo } from '../src/api/reproduce.js';
 import { survey } from '../src/api/survey.js';
+import { type CaseInput, on } from '../src/definitions/caseSpec.js';
 import {
   activations,
   addScaled,
@@ -19,8 +20,8 @@ import {
 } from '../src/math.js';
 import { plainKernels as kernels } from '../src/numerics/kernels.js';
 import { seededStreams } from '../src/numerics/random.js';
+import type { DemoSpec } from '../src/reader/demoSpec.js';
 import { loadDataset } from '../src/scenarios.js';
-import { type CaseInput, on } from '../src/simulation/caseSpec.js';
 import { comparer, rowScope } from '../src/simulation/compare.js';
 import {
   floatField,
@@ -29,7 +30,6 @@ import {
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../src/simulation/experiment.js';
-import type { DemoSpec } from '../src/theorem/demoSpec.js';
 import { RELU, toRows } from '../theorems/_experiments/networks/classifier.js';
 import {
   countForSubsetSum,

@@ -1,6 +1,6 @@
 /** Tests one theorem of each method of the survey as a property. survey.handbook.ts tests all of them. */
 import { it } from 'vitest';
-import { METHODS } from '../src/simulation/surveyPosition.js';
+import { METHODS } from '../src/definitions/surveyPosition.js';
 import { assertProperty, surveyTheorems } from './support/surveyProperties.js';
 
 it.each(Object.keys(METHODS).map((method) => surveyTheorems([method])[0]))('%s (%s)', (_, id) =>

@@ -1,6 +1,6 @@
 /** Checks every theorem of the handbook, and compares the results with the recording. */
 import { describe, expect, it } from 'vitest';
-import { STAGES } from '../src/simulation/theorem.js';
+import { STAGES } from '../src/definitions/theorem.js';
 import { differences, readRecording } from './recording/store.js';
 import { recordVerdict } from './recording/verdicts.js';
 import { checkInThreads } from './support/checkInThreads.js';

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import '../src/vitest.js';
-import { theorem } from '../src/theorem/theorem.js';
+import { theorem } from '../src/reader/theorem.js';
 import { theorems } from '../theorems/index.generated.js';
 
 const exact = theorems['gd/convex-last-iterate-exact'];

@@ -1,4 +1,4 @@
-import type { ReadingOrder } from '../src/simulation/readingOrder.js';
+import type { ReadingOrder } from '../src/definitions/readingOrder.js';
 
 /** All theorems in one order, by chapters that a question opens; a question leads from one theorem to the next. */
 export const book: ReadingOrder = {

@@ -1,8 +1,10 @@
 /** The false theorems on which the search may be tuned. */
 
+import type { MethodContext } from '../../src/definitions/methodContext.js';
 import { neighbouringDatasetRuns } from '../../src/math.js';
 import { adjacentLeaderSgd, grawa, lbfgs, matcha, smoothOut } from '../../src/methods.js';
-import { type MethodContext, method, type Oracle } from '../../src/simulation/method.js';
+import type { Oracle } from '../../src/problems/oracle.js';
+import { method } from '../../src/simulation/defineMethod.js';
 import { type Mixing, nodes } from '../../theorems/stability/nodes.js';
 import { editRule, editText, type FalseTheorem, replaceMethod, rewriteMethod } from './falseTheorem.js';
 

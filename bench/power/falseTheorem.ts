@@ -1,10 +1,11 @@
 /** Derives a false theorem from a theorem of the handbook, by one change to its method or to a hypothesis. */
 
 import { hypothesesAndClaims } from '../../src/api/theoremAt.js';
-import { type Method, type MethodText, method } from '../../src/simulation/method.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
-import { specOf, theorem } from '../../src/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
+import type { Method, MethodText } from '../../src/definitions/method.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
+import { specOf, theorem } from '../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
+import { method } from '../../src/simulation/defineMethod.js';
 import { theorems } from '../../theorems/index.generated.js';
 
 /** Returns the fields to replace, and throws if the change does not apply to the definition. */

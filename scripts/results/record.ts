@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { library } from '../../src/api/handbook.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 
 const ids = process.argv.slice(2);
 const missing = ids.filter((id) => !library.theorems[id]);

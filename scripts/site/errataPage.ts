@@ -1,8 +1,8 @@
 /** Generates the page of errata from the `falseClaims` of the handbook. */
 import { library } from '../../src/api/handbook.js';
-import { citation } from '../../src/simulation/reference.js';
-import { specOf } from '../../src/theorem/theorem.js';
-import type { ErratumSpec } from '../../src/theorem/theoremSpec.js';
+import { citation } from '../../src/definitions/reference.js';
+import { specOf } from '../../src/reader/theorem.js';
+import type { ErratumSpec } from '../../src/reader/theoremSpec.js';
 
 const INTRODUCTION = `# Errata
 

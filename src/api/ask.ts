@@ -2,6 +2,8 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
+import type { Theorem } from '../definitions/theorem.js';
+import { withParameters } from '../definitions/theorem.js';
 import type { Answer } from '../inference/answer.js';
 import { type AnsweredQuestion, answerQuestions } from '../inference/answers.js';
 import type { ResultCache } from '../inference/cache.js';
@@ -16,8 +18,6 @@ import { bindParameters, definedParameters } from '../simulation/bindParameters.
 import { inEngineSymbols, parameterText } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
 import { expectWholeClasses, isOfFamily } from '../simulation/hypotheses.js';
-import type { Theorem } from '../simulation/theorem.js';
-import { withParameters } from '../simulation/theorem.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 

@@ -2,6 +2,9 @@
 
 import { formatValue, InstanceError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
+import type { Measure } from '../definitions/measure.js';
+import type { RunView } from '../definitions/methodContext.js';
+import type { Claim, ParameterRule } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { freeSymbols, hasPlaceholder } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -15,9 +18,7 @@ import { claimStatement, inEngineSymbols, symbolText } from '../simulation/descr
 import { constantsOf, scopeOf, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { brokenConditions } from '../simulation/generateTestCase.js';
 import { hypothesesOf } from '../simulation/hypotheses.js';
-import type { Measure, RunView } from '../simulation/measure.js';
 import { requirementsOf } from '../simulation/registry.js';
-import type { Claim, ParameterRule } from '../simulation/theorem.js';
 import { methodParameters } from '../simulation/trajectory.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';

@@ -1,6 +1,8 @@
 /** The use case `builtins`: the built-in names that a theorem can use. */
 
 import * as scenarioExports from '../../scenarios/index.generated.js';
+import type { Measure } from '../definitions/measure.js';
+import type { Method } from '../definitions/method.js';
 import { SHAPES } from '../diagnostics/schedules/shapes.js';
 import { functions } from '../language/ir/functions.js';
 import { matrixFunctions } from '../language/ir/primitives.js';
@@ -8,8 +10,6 @@ import { standardSymbols, symbolInfoOf } from '../language/ir/symbolTable.js';
 import * as measures from '../library/measures/index.generated.js';
 import * as methods from '../library/methods/index.generated.js';
 import type { Scenario } from '../problems/scenario.js';
-import type { Measure } from '../simulation/measure.js';
-import type { Method } from '../simulation/method.js';
 import { nameOf } from '../simulation/registry.js';
 import { type Coverage, coverage } from '../testing/coverage.js';
 import { Finder } from './catalog/finder.js';

@@ -6,6 +6,10 @@
  */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { Measure } from '../definitions/measure.js';
+import type { Method } from '../definitions/method.js';
+import type { MethodContext, Step, Views } from '../definitions/methodContext.js';
+import type { Claim } from '../definitions/theorem.js';
 import { apply, conjunction, literal, NOW } from '../language/ir/build.js';
 import { comparisonRecords, leastOf } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
@@ -17,10 +21,7 @@ import {
   type TheoremUnderTest,
   theoremUnderTest,
 } from '../simulation/experiment.js';
-import type { Measure } from '../simulation/measure.js';
-import type { Method, MethodContext, Step, Views } from '../simulation/method.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { decide } from '../testing/confirm.js';
 import { describeCase } from '../testing/describeTestCase.js';

@@ -6,7 +6,7 @@
  */
 
 import type { DeferredTheorem } from '../library/loadTheorem.js';
-import { theorem as parseTheorem } from '../theorem/theorem.js';
+import { theorem as parseTheorem } from '../reader/theorem.js';
 
 export * from './definers.js';
 

@@ -6,12 +6,12 @@ import { book } from '../../theorems/book.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { DefinitionError } from '../common/errors.js';
 import { didYouMean, ownValue } from '../common/suggestions.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import { idOf } from '../library/loadTheorem.js';
 import type { Assumption } from '../problems/assumption.js';
 import type { Scenario } from '../problems/scenario.js';
 import type { Library } from '../simulation/registry.js';
-import type { Theorem } from '../simulation/theorem.js';
 import { builtinRegistry } from './builtinRegistry.js';
 import { validateOptions } from './optionFields.js';
 

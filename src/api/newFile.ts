@@ -2,8 +2,8 @@
 
 import { InstanceError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
-import { EXAMPLES } from '../theorem/examples.js';
-import { formatTheoremFile } from '../theorem/json.js';
+import { EXAMPLES } from '../reader/examples.js';
+import { formatTheoremFile } from '../reader/json.js';
 
 const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
 

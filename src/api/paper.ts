@@ -4,7 +4,7 @@ import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { annotationsIn, type Block, type Proof, type ReadFile, TexDocument } from '../language/tex/document.js';
 import { readProof } from '../language/tex/proof.js';
 import { isAnnotated, readStatement } from '../language/tex/statement.js';
-import { type TheoremJson, theoremFromJson } from '../theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../reader/json.js';
 import { type PaperLink, paperError, readLinks } from './proofLinks.js';
 
 /** A theorem, lemma, proposition or corollary of a paper. */

@@ -1,10 +1,10 @@
 /** Makes theorems of the links of a proof. Links with the same hypotheses are the claims of one theorem, and share its runs. */
 
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { PHRASES } from '../language/print/phrases.js';
 import type { LinkText } from '../language/tex/proof.js';
-import type { Theorem } from '../simulation/theorem.js';
-import { type TheoremJson, theoremFromJson } from '../theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../reader/json.js';
 
 /** One relation of a displayed chain, with its two sides. */
 export type PaperLink = { readonly file: string; readonly line: number; readonly text: string } & (

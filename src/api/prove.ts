@@ -1,15 +1,15 @@
 /** The use case `prove`: checks or searches for a Lyapunov (potential) function proof for every k. */
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { Proof } from '../definitions/proof.js';
 import { proofLatex } from '../proofs/latex.js';
 import { leanFile, theoremText } from '../proofs/lean/file.js';
 import { proveClaim } from '../proofs/prove.js';
 import type { FailureKind } from '../proofs/search/search.js';
 import { remaindersOf } from '../proofs/squaresLatex.js';
+import { statementToJson } from '../reader/json.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { Proof } from '../simulation/proof.js';
 import { claimNumber } from '../simulation/userTestCase.js';
-import { statementToJson } from '../theorem/json.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { PROOF_SCHEMA, type ProofFile } from './verify.js';

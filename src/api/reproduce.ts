@@ -6,9 +6,11 @@
  */
 
 import { DefinitionError, FormulaError, MissingOracleError } from '../common/errors.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
 import { formulaText } from '../language/print/formula.js';
 import { AXES } from '../problems/assumption.js';
+import type { AxisScale, DemoSpec } from '../reader/demoSpec.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
 import { type ControlResult, runAblation, runControls } from '../reproduce/controls.js';
 import { type ModelName, population } from '../reproduce/dataProblem.js';
@@ -41,9 +43,7 @@ import { leftSideTitle } from '../reproduce/sharedMeasure.js';
 import { refineIfAffordable, Sweep } from '../reproduce/sweep.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { Counterexample } from '../testing/verdict.js';
-import type { AxisScale, DemoSpec } from '../theorem/demoSpec.js';
 import { type Control, reporter } from './control.js';
 import type { DataWithLoss } from './data.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';

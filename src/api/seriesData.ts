@@ -5,6 +5,7 @@
  */
 
 import { InstanceError } from '../common/errors.js';
+import type { Claim, DeclaredCase, Theorem } from '../definitions/theorem.js';
 import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
 import { Typesetter } from '../simulation/claimLatex.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
@@ -24,7 +25,6 @@ import {
   type SimulationOptions,
   sampledMean,
 } from '../simulation/simulation.js';
-import type { Claim, DeclaredCase, Theorem } from '../simulation/theorem.js';
 import { claimNumber, completeTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { hallLower, hallUpper } from '../testing/statistics/limits.js';
 

@@ -1,12 +1,12 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
 import { mathText } from '../common/mathText.js';
+import type { Citation } from '../definitions/reference.js';
 import { isQuestion } from '../inference/unknown.js';
 import { type Tier, tierOf } from '../library/loadTheorem.js';
 import { previewWorstCases, type WorstCasePreview } from '../pep/evidence.js';
 import { claimStatement, quantifierText } from '../simulation/describe.js';
 import { theoremUnderTest } from '../simulation/experiment.js';
-import type { Citation } from '../simulation/reference.js';
 import { type Statement, statementOf } from '../simulation/statement.js';
 import { runLine } from '../testing/counterexample.js';
 import { type Control, reporter } from './control.js';

@@ -2,6 +2,8 @@
 
 import { InstanceError } from '../common/errors.js';
 import { formatValues } from '../common/layout.js';
+import { isMeasured } from '../definitions/measure.js';
+import type { Claim, Measurements, Theorem } from '../definitions/theorem.js';
 import { leftSideTitle } from '../reproduce/sharedMeasure.js';
 import { allConstants } from '../reproduce/tuning.js';
 import { definedParameters, determinedParameters } from '../simulation/bindParameters.js';
@@ -10,9 +12,7 @@ import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecor
 import { claimStatement, claimText, inEngineSymbols, statedValues } from '../simulation/describe.js';
 import { floatField, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../simulation/givenValues.js';
-import { isMeasured } from '../simulation/measure.js';
 import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
-import type { Claim, Measurements, Theorem } from '../simulation/theorem.js';
 import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';

@@ -1,9 +1,10 @@
 /** Runs the user's complete solver, and the theorem's method for comparison, on the stochastic gradients of a test case. */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { Method } from '../definitions/method.js';
+import type { MethodContext } from '../definitions/methodContext.js';
 import { seededStreams } from '../numerics/random.js';
 import { prepare, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { Method, MethodContext } from '../simulation/method.js';
 import { expectDimension } from './problems.js';
 
 /** The point x_k, or the last iterates in order, ending with x_k. */

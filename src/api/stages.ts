@@ -1,9 +1,9 @@
 /** The stages of a check in report order, for front ends that must not load the handbook. */
 
-import type { Stage } from '../simulation/theorem.js';
+import type { Stage } from '../definitions/theorem.js';
 import type { StageOutcome } from '../testing/verdict.js';
 
-export { STAGES, type Stage } from '../simulation/theorem.js';
+export { STAGES, type Stage } from '../definitions/theorem.js';
 
 const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   validation: 'validation',

@@ -2,8 +2,8 @@
 
 import { experiments } from '../../theorems/_experiments/index.js';
 import { networkExperiments } from '../../theorems/_experiments/networks/index.js';
-import { METHODS, type SurveyMethod, type SurveyTopic } from '../simulation/surveyPosition.js';
-import type { ExperimentRun, SurveyExperiment } from '../theorem/surveyExperiment.js';
+import { METHODS, type SurveyMethod, type SurveyTopic } from '../definitions/surveyPosition.js';
+import type { ExperimentRun, SurveyExperiment } from '../reader/surveyExperiment.js';
 import type { Control } from './control.js';
 import { type Reproduction, reproduceDemo } from './reproduce.js';
 

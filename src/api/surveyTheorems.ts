@@ -3,10 +3,10 @@
 import { surveyIds } from '../../theorems/index.generated.js';
 import { DefinitionError, InstanceError } from '../common/errors.js';
 import { ownValue } from '../common/suggestions.js';
+import { type Standing, standingOf } from '../definitions/standing.js';
+import { METHODS, type SurveyPosition, TOPICS } from '../definitions/surveyPosition.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import { claimStatement } from '../simulation/describe.js';
-import { type Standing, standingOf } from '../simulation/standing.js';
-import { METHODS, type SurveyPosition, TOPICS } from '../simulation/surveyPosition.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import { check } from '../testing/check.js';
 import type { Outcome, Verdict } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';

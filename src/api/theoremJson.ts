@@ -1,13 +1,13 @@
 /** Reads a theorem from its source text as JSON, for every front end. */
 
 import { DefinitionError, formatValue } from '../common/errors.js';
-import type { MethodText } from '../simulation/method.js';
-import { undeclaredSymbols } from '../theorem/complete/standardSymbols.js';
-import { specFromJson, type TheoremJson, theoremFromJson } from '../theorem/json.js';
-import { parseReading } from '../theorem/parseReading.js';
+import type { MethodText } from '../definitions/method.js';
+import { undeclaredSymbols } from '../reader/complete/standardSymbols.js';
+import { specFromJson, type TheoremJson, theoremFromJson } from '../reader/json.js';
+import { parseReading } from '../reader/parseReading.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from './handbook.js';
 
-export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../theorem/json.js';
+export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../reader/json.js';
 
 /** The id of a theorem that has neither a file nor a title. An id determines the random test cases. */
 export const UNTITLED_ID = 'my-bound';

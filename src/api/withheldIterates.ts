@@ -3,10 +3,11 @@
  * such as the optimality gap. In place of each withheld iterate, it is given a vector that throws when it is read.
  */
 
+import type { Measure } from '../definitions/measure.js';
+import type { Observer, RunView } from '../definitions/methodContext.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { freeSymbols, keysOfMeasure } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
-import type { Measure, Observer, RunView } from '../simulation/measure.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 /** Thrown when a measure reads a value that is withheld. */
 export class Withheld extends Error {}

@@ -1,6 +1,7 @@
 /** The use case `worst-case`: solves the performance estimation problem (PEP) of a claim. */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { Claim } from '../definitions/theorem.js';
 import { questionOf } from '../inference/query.js';
 import { hasPlaceholder } from '../language/ir/formula.js';
 import type { Notation } from '../language/ir/nodes.js';
@@ -19,7 +20,6 @@ import { claimStatement, inEngineSymbols, statedValues } from '../simulation/des
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import { evaluateGiven, withoutFormulas } from '../simulation/givenValues.js';
 import { expectWholeClasses } from '../simulation/hypotheses.js';
-import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';

@@ -2,11 +2,11 @@
 
 import { Decimal } from 'decimal.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../common/layout.js';
+import type { Relation } from '../definitions/theorem.js';
 import type { Notation } from '../language/ir/nodes.js';
 import { inUserSymbols, startText } from '../language/print/notation.js';
 import { AXES } from '../problems/assumption.js';
 import type { ComposedInstance } from '../simulation/experiment.js';
-import type { Relation } from '../simulation/theorem.js';
 import type { CaseDescription, Counterexample } from '../testing/verdict.js';
 import { formatData, formatFields, isRecord } from './data.js';
 

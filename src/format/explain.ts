@@ -8,7 +8,7 @@
 import { verdictStatus } from '../api/verdictStatus.js';
 import { COLUMNS, formatRows, joinSections, type LabeledRow, wrap } from '../common/layout.js';
 import { shellWord } from '../common/shell.js';
-import { STAGES } from '../simulation/theorem.js';
+import { STAGES } from '../definitions/theorem.js';
 import type { ClaimVerdict, Counterexample, Verdict } from '../testing/verdict.js';
 import { counterexampleLines } from './counterexample.js';
 import {

@@ -2,7 +2,7 @@
 
 import type { IterateCheck } from '../api/checkIterate.js';
 import { formatRows, joinSections, type LabeledRow } from '../common/layout.js';
-import type { Theorem } from '../simulation/theorem.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { sideRows, testCaseRows } from './counterexample.js';
 import { formatData } from './data.js';
 import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';

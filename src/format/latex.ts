@@ -1,9 +1,9 @@
 /** Typesets the formulas of results, for notebooks. */
 
 import type { AskResult } from '../api/ask.js';
+import type { Theorem } from '../definitions/theorem.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { Typesetter } from '../simulation/claimLatex.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 /** Typesets a claim with its condition, and optionally with another right side. */
 export function typesetClaim(theorem: Theorem, index: number, right?: Expr): string {

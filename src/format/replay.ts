@@ -2,7 +2,7 @@
 
 import type { Replay } from '../api/replay.js';
 import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../common/layout.js';
-import type { Theorem } from '../simulation/theorem.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { atText, sideRows, testCaseRows } from './counterexample.js';
 import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
 

@@ -9,7 +9,7 @@ import {
   SETTINGS,
   type SurveySetting,
   TRAINING_TOPICS,
-} from '../simulation/surveyPosition.js';
+} from '../definitions/surveyPosition.js';
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
 export type TableEntry = SurveyTheorem & Partial<Omit<SurveyEntry, keyof SurveyTheorem>>;

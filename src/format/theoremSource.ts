@@ -2,10 +2,10 @@
 
 import type { AskResult } from '../api/ask.js';
 import { InstanceError } from '../common/errors.js';
+import type { Proof } from '../definitions/proof.js';
+import type { Claim } from '../definitions/theorem.js';
 import { formulaText } from '../language/print/formula.js';
 import { claimText } from '../simulation/describe.js';
-import type { Proof } from '../simulation/proof.js';
-import type { Claim } from '../simulation/theorem.js';
 import { sourceStrings } from './sourceStrings.js';
 
 /** These fields hold sentences, in which a question mark is punctuation. */

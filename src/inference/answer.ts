@@ -6,6 +6,8 @@
  * features, which are derived quantities with a symbol of their own (`features.ts`).
  */
 
+import type { Proof } from '../definitions/proof.js';
+import type { Claim } from '../definitions/theorem.js';
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { isApply } from '../language/ir/traverse.js';
@@ -13,8 +15,6 @@ import { formulaText } from '../language/print/formula.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { STARTS } from '../pep/query/symbols.js';
 import { variableFor } from '../simulation/describe.js';
-import type { Proof } from '../simulation/proof.js';
-import type { Claim } from '../simulation/theorem.js';
 import type { BestSchedule } from './bestSchedule.js';
 import type { Feature } from './features.js';
 import { type Question, unitOfUnknown } from './query.js';

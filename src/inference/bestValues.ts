@@ -5,6 +5,7 @@
  * horizons are the observations to which `ask` then fits a formula.
  */
 
+import { withParameters } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -12,7 +13,6 @@ import { UNKNOWN } from '../language/ir/solve.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import { withParameters } from '../simulation/theorem.js';
 import type { ResultCache } from './cache.js';
 import { type Question, questionOf, unitOfUnknown } from './query.js';
 import { SampleSpace } from './samplePoints.js';

@@ -7,6 +7,8 @@
  */
 
 import { WORK_PER_SECOND } from '../common/work.js';
+import type { Claim, ParameterRule } from '../definitions/theorem.js';
+import { withParameters } from '../definitions/theorem.js';
 import { conjunction, literal, NOW } from '../language/ir/build.js';
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr, Reference } from '../language/ir/nodes.js';
@@ -16,8 +18,6 @@ import { STARTS, type Symbols } from '../pep/query/symbols.js';
 import { answer } from '../pep/worstCase.js';
 import { checkClaim, proveClaim } from '../proofs/prove.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { Claim, ParameterRule } from '../simulation/theorem.js';
-import { withParameters } from '../simulation/theorem.js';
 import type { Answer, AnswerCheck } from './answer.js';
 import { featureSets, sumOf } from './features.js';
 import type { Question } from './query.js';

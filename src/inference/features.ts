@@ -8,6 +8,7 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { COUNTER } from '../language/ir/build.js';
 import { type Dimension, dimension, pure, sameDimension } from '../language/ir/dimension.js';
 import { freeSymbols, leavesOf, soleSymbol } from '../language/ir/formula.js';
@@ -21,7 +22,6 @@ import { linear } from '../problems/functions/linear.js';
 import { huberLink } from '../problems/functions/links.js';
 import { separable } from '../problems/functions/ridges.js';
 import { symbolText } from '../simulation/describe.js';
-import type { Theorem } from '../simulation/theorem.js';
 import { symbolDimensions } from '../testing/units.js';
 import { cached } from './cache.js';
 import { argmaxOn, type LineProblem, position, runOnLine } from './oneDimensionalRuns.js';

@@ -1,5 +1,6 @@
 /** Runs a theorem's method on functions of one variable, which often attain the worst case. */
 
+import type { Measure } from '../definitions/measure.js';
 import { sharedArena } from '../numerics/arena.js';
 import { goldenSection } from '../numerics/goldenSection.js';
 import { seededStreams } from '../numerics/random.js';
@@ -9,8 +10,8 @@ import { readClaim } from '../pep/query/readClaim.js';
 import { COUNT, completed, type Symbols } from '../pep/query/symbols.js';
 import { l1Norm } from '../problems/functions/l1Norm.js';
 import type { Objective, Problem } from '../problems/problem.js';
+import { measure } from '../simulation/defineMeasure.js';
 import { interpretFloat, interpretMoments } from '../simulation/interpret.js';
-import { type Measure, measure } from '../simulation/measure.js';
 import { methodParameters, trajectory } from '../simulation/trajectory.js';
 import type { Question } from './query.js';
 

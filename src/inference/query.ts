@@ -7,6 +7,7 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import type { Claim } from '../definitions/theorem.js';
 import { unitsOf } from '../language/check/units.js';
 import { literal } from '../language/ir/build.js';
 import { type Dimension, isPure, product } from '../language/ir/dimension.js';
@@ -18,7 +19,6 @@ import { readClaim } from '../pep/query/readClaim.js';
 import { STARTS } from '../pep/query/symbols.js';
 import { worstCase } from '../pep/worstCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { Claim } from '../simulation/theorem.js';
 import { claimNumber } from '../simulation/userTestCase.js';
 import { symbolDimensions } from '../testing/units.js';
 import { type Units, unitOf } from './units.js';

@@ -7,15 +7,15 @@
  */
 
 import { InstanceError } from '../common/errors.js';
+import { parameterFormula } from '../definitions/method.js';
+import { checkRule, ruleOf } from '../definitions/parameterRules.js';
+import type { Claim, ParameterRule } from '../definitions/theorem.js';
 import { type Dimension, isPure } from '../language/ir/dimension.js';
 import { freeSymbols, numeralValue } from '../language/ir/formula.js';
 import { readClaim } from '../pep/query/readClaim.js';
 import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
-import { parameterFormula } from '../simulation/method.js';
-import { checkRule, ruleOf } from '../simulation/parameterRules.js';
 import { lookUpAssumption } from '../simulation/registry.js';
-import type { Claim, ParameterRule } from '../simulation/theorem.js';
 import { symbolDimensions } from '../testing/units.js';
 import { agree } from './regression/samples.js';
 import { type Measured, Units, unitOf } from './units.js';

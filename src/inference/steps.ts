@@ -6,6 +6,9 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
+import { parameterFormula } from '../definitions/method.js';
+import type { ParameterRule } from '../definitions/theorem.js';
+import { withParameters } from '../definitions/theorem.js';
 import { conditional, literal, NOW } from '../language/ir/build.js';
 import { operation, symbolic, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -16,9 +19,6 @@ import { type FormulatedPep, pose } from '../pep/formulate.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { formulateTerms, worstTerm } from '../pep/worstCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import { parameterFormula } from '../simulation/method.js';
-import type { ParameterRule } from '../simulation/theorem.js';
-import { withParameters } from '../simulation/theorem.js';
 import type { SlopedValue } from './descend.js';
 import type { OpenParameter } from './unknown.js';
 

@@ -1,7 +1,7 @@
 /** Turns the modules of the handbook into a table of theorems, each of which is parsed when it is first used. */
 import { BoundlabError, DefinitionError } from '../common/errors.js';
 import { lazyRecord } from '../common/lazy.js';
-import type { Theorem } from '../simulation/theorem.js';
+import type { Theorem } from '../definitions/theorem.js';
 
 /** The default export of a file of the handbook. It is already parsed under tsx, which ignores theorems/tsconfig.json. */
 export type DeferredTheorem = (() => Theorem) | Theorem;

@@ -1,11 +1,11 @@
 /** Evaluates claims about the worst case itself, such as `min[c] sup[gap] <= ...`. */
 
 import { UnsupportedError } from '../common/errors.js';
+import type { WorstCaseClaim } from '../definitions/theorem.js';
 import { NOW } from '../language/ir/build.js';
 import { evaluate, operation, symbolic } from '../language/ir/formula.js';
 import type { Level } from '../simulation/effort.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
-import type { WorstCaseClaim } from '../simulation/theorem.js';
 import type { ExtremeEngine } from '../testing/extremes.js';
 import { minimize } from './minimize.js';
 import { type WorstCase, worstCase } from './worstCase.js';

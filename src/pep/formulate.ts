@@ -7,9 +7,9 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import type { Oracle } from '../problems/oracle.js';
 import type { Problem } from '../problems/problem.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
-import type { Oracle } from '../simulation/method.js';
 import { trajectory } from '../simulation/trajectory.js';
 import type { Condition } from './classes/functionClass.js';
 import { allFunctions, dropUnusedPoints, type Functions } from './functions/functions.js';

@@ -2,12 +2,12 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
+import type { ParameterRule } from '../definitions/theorem.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import { goldenSection } from '../numerics/goldenSection.js';
 import { determinedParameters } from '../simulation/bindParameters.js';
 import { parameterText } from '../simulation/describe.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
-import type { ParameterRule } from '../simulation/theorem.js';
 import { pose } from './formulate.js';
 import type { WorstCaseQuery } from './query/query.js';
 import { type Symbols, valueIn } from './query/symbols.js';

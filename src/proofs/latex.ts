@@ -1,12 +1,12 @@
 /** Writes a proof as LaTeX: its cases, its invariants, and the weighted inequalities of each obligation. */
 
+import { leavesOf, type Multipliers, type Proof, type ProofCase } from '../definitions/proof.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { isDraw } from '../language/ir/randomness.js';
 import { contains, isApply } from '../language/ir/traverse.js';
 import { latexOf } from '../language/print/latex.js';
 import type { Node } from '../language/syntax/ast.js';
-import { leavesOf, type Multipliers, type Proof, type ProofCase } from '../simulation/proof.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import { attempt } from './attempt.js';
 import type { Condition } from './checker/assumptions.js';
 import { type Goal, goalsOf } from './checker/check.js';

@@ -1,10 +1,10 @@
 /** The two entry points of the prover: check the proof that a claim has, or search for one. */
 
+import { leavesOf, type Proof } from '../definitions/proof.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import { apply, COUNTER, HORIZON } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { constantIndex, isApply, isSame, isVariable, mentions, references } from '../language/ir/traverse.js';
-import { leavesOf, type Proof } from '../simulation/proof.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
 import { openCases } from './checker/excludedCases.js';
 import { canonicalKey, type ProofStatement, readStatement } from './checker/statement.js';

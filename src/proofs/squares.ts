@@ -1,8 +1,8 @@
 /** Completes the square: writes a quadratic form as a sum of squares by symmetric Gaussian elimination. */
 
+import type { Squares } from '../definitions/proof.js';
 import { findQuotient, greatestCommonDivisor } from '../numerics/exact/factoring.js';
 import { TooLargeError } from '../numerics/exact/polynomial.js';
-import type { Squares } from '../simulation/proof.js';
 import type { Square } from './checker/check.js';
 import { type Field, type Fraction, fraction, negate, reject } from './checker/field.js';
 import type { Obligation } from './checker/obligation.js';

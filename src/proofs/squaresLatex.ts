@@ -1,10 +1,10 @@
 /** Writes the sum of squares that remains in each obligation of a proof as LaTeX, in the symbols of the theorem. */
 
+import type { Proof, ProofCase } from '../definitions/proof.js';
 import { literal, NOW, reference } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { plus } from '../language/ir/traverse.js';
 import { latexOf } from '../language/print/latex.js';
-import type { Proof, ProofCase } from '../simulation/proof.js';
 import { attempt } from './attempt.js';
 import { casesOf, discharge, type Goal, goalsOf } from './checker/check.js';
 import { type Fraction, isZero, negate, ONE } from './checker/field.js';

@@ -1,10 +1,11 @@
 /** Counts the cost of a run at the oracle: gradients of single examples, and rounds of communication. */
 
+import type { Measure } from '../definitions/measure.js';
+import type { Method } from '../definitions/method.js';
 import type { Stream } from '../numerics/random.js';
 import { floatField, floatsOf } from '../numerics/spaces/float64.js';
 import type { Vector } from '../numerics/spaces/space.js';
-import type { Measure } from '../simulation/measure.js';
-import type { Method, Oracle } from '../simulation/method.js';
+import type { Oracle } from '../problems/oracle.js';
 
 /** The units in which the length of a run can be given and plotted. */
 export const COSTS = ['iterations', 'gradients', 'passes', 'rounds'] as const;

@@ -8,18 +8,18 @@
 import { DefinitionError, formatValue, UnsupportedError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
 import { type Check, checkFields, code, flag, text } from '../common/validateFields.js';
+import { type CaseInput, on } from '../definitions/caseSpec.js';
+import type { Ablation, Claim, DeclaredCase, Theorem } from '../definitions/theorem.js';
 import { dimension, sameDimension } from '../language/ir/dimension.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
 import { standardSymbol } from '../language/ir/symbolTable.js';
-import { type CaseInput, on } from '../simulation/caseSpec.js';
+import type { DemoSpec } from '../reader/demoSpec.js';
 import {
   resolveDeclaredCase,
   type TestCase,
   type TheoremUnderTest,
   theoremUnderTest,
 } from '../simulation/experiment.js';
-import type { Ablation, Claim, DeclaredCase, Theorem } from '../simulation/theorem.js';
-import type { DemoSpec } from '../theorem/demoSpec.js';
 
 /** The objective of tuning, and the parameters that it leaves unchanged. */
 export interface Goal {

@@ -2,9 +2,10 @@
  * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
  * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
  */
+
+import type { Claim } from '../definitions/theorem.js';
 import { evaluate } from '../language/ir/formula.js';
 import { fitLine } from '../numerics/fitLine.js';
-import type { Claim } from '../simulation/theorem.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 
 /** One run at one point of a sweep. */

@@ -2,6 +2,8 @@
 
 import { InstanceError } from '../common/errors.js';
 import { formatValues } from '../common/layout.js';
+import { parameterFormula } from '../definitions/method.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import { AXES } from '../problems/assumption.js';
 import { definedParameters } from '../simulation/bindParameters.js';
@@ -15,9 +17,7 @@ import {
 } from '../simulation/experiment.js';
 import { formulasOf, rulesBehind } from '../simulation/givenValues.js';
 import { hypothesesOf, hypothesisOf } from '../simulation/hypotheses.js';
-import { parameterFormula } from '../simulation/method.js';
 import { isForeign, requirementsOf } from '../simulation/registry.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import { minimizeBound } from '../simulation/tuneBound.js';
 import { ruledOut } from '../simulation/userTestCase.js';
 import { NoExperiment, reduceToClaim } from './definition.js';

@@ -1,9 +1,9 @@
 /** Chooses the problems on which a rate is measured, from the assumptions of a theorem. */
 
+import type { Theorem } from '../definitions/theorem.js';
 import { AXES, type Axis } from '../problems/assumption.js';
 import { buildSetup, type ComposedInstance, factsOf, type TheoremUnderTest } from '../simulation/experiment.js';
 import { GRADIENT_LENGTHS, impliedProperties, type Library, requirementsOf } from '../simulation/registry.js';
-import type { Theorem } from '../simulation/theorem.js';
 import { NoExperiment } from './definition.js';
 
 /** The sizes of a problem that a plan varies. */

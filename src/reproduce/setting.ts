@@ -1,6 +1,8 @@
 /** Describes the problem, the noise and the parameters of a sweep, so that its figure can be read alone. */
 
 import { formatNumber } from '../common/layout.js';
+import { parameterFormula } from '../definitions/method.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
@@ -9,8 +11,6 @@ import type { Axis } from '../problems/assumption.js';
 import { statedValues, symbolText } from '../simulation/describe.js';
 import { buildSetup, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
 import { isOfFamily } from '../simulation/hypotheses.js';
-import { parameterFormula } from '../simulation/method.js';
-import type { Theorem } from '../simulation/theorem.js';
 import { arbitraryValues } from '../testing/arbitraryChoices.js';
 import { isStepSize } from './definition.js';
 import type { Sweep } from './sweep.js';

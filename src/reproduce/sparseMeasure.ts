@@ -1,8 +1,8 @@
 /** Makes an average of full gradients or losses affordable on a large data set. */
 
+import type { Measure } from '../definitions/measure.js';
 import type { Scalar, Vector } from '../numerics/spaces/space.js';
-import type { Measure } from '../simulation/measure.js';
-import type { Oracle } from '../simulation/method.js';
+import type { Oracle } from '../problems/oracle.js';
 
 /** The factor by which k grows before the full gradient is evaluated again. */
 const REFRESH = 1.5;

@@ -3,9 +3,9 @@
  * an ablation, which removes an assumption. A measure is a quantity that a run computes, such as the gap.
  */
 
+import { applyChange, type Change, type Claim, type Theorem } from '../definitions/theorem.js';
 import { keysOfMeasure } from '../language/ir/formula.js';
 import { type TheoremUnderTest, theoremUnderTest } from './experiment.js';
-import { applyChange, type Change, type Claim, type Theorem } from './theorem.js';
 
 /** Expands a change that applies to any claim into one change for each claim that should hold. */
 export function perClaimChanges<C extends Change>(theorem: Theorem, change: C): C[] {

@@ -1,8 +1,8 @@
+import type { Method } from '../definitions/method.js';
 import { sharedArena } from '../numerics/arena.js';
 import type { Streams } from '../numerics/random.js';
 import type { Problem } from '../problems/problem.js';
 import type { Interpretation } from './interpret.js';
-import type { Method } from './method.js';
 
 /** Executes many runs of an external optimizer in one request, and replays their iterates for measuring. */
 export class BatchedRuns {

@@ -6,12 +6,12 @@
  */
 
 import { FormulaError } from '../common/errors.js';
+import type { ParameterRule, Theorem } from '../definitions/theorem.js';
 import { evaluate, freeSymbols, hasPlaceholder, mapLeaves, valueKey, withValue } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { UNKNOWN, unknownIn } from '../language/ir/solve.js';
 import { formulaText } from '../language/print/formula.js';
 import { hypothesisOf } from './hypotheses.js';
-import type { ParameterRule, Theorem } from './theorem.js';
 import { DEFINITION_SLACK } from './tolerances.js';
 
 type Rules = Theorem['parameters'];

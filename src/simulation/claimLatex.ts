@@ -2,6 +2,7 @@
 
 import { FormulaError } from '../common/errors.js';
 import { ownValue } from '../common/suggestions.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import { parseFormula } from '../language/check/formula.js';
 import { apply, COUNTER, literal, SCALAR } from '../language/ir/build.js';
 import { operation, symbolic, unfold } from '../language/ir/formula.js';
@@ -11,7 +12,6 @@ import { isApply, isLiteral, rewrite, substitute, timeOf } from '../language/ir/
 import { LatexPrinter } from '../language/print/latex.js';
 import { nameLatex, relationSign, standardLatex } from '../language/print/latexLayout.js';
 import { variableFor } from './describe.js';
-import type { Claim, Theorem } from './theorem.js';
 
 /** Returns a claim without its condition as one expression, with its expectation, probability or limit. */
 export function claimExpression(claim: Claim): Expr {

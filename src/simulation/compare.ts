@@ -8,11 +8,11 @@
 import { DefinitionError } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
 import { countWork } from '../common/work.js';
+import { type Claim, isQualitativeLimit, type Measurements } from '../definitions/theorem.js';
 import { compile, freeSymbols, previousKeys } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Field, Scalar } from '../numerics/spaces/space.js';
 import { assumedName, floatField, roughField } from './experiment.js';
-import { type Claim, isQualitativeLimit, type Measurements } from './theorem.js';
 import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
 
 /** The result of comparing the two sides of a claim in one row. */

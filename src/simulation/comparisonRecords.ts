@@ -6,6 +6,7 @@
 
 import { DefinitionError, UnsupportedError } from '../common/errors.js';
 import { extensibleCopy } from '../common/records.js';
+import { averagedIn, type Claim, isConditional, type Measurements } from '../definitions/theorem.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
@@ -16,7 +17,6 @@ import { pathWeight } from './enumerate.js';
 import { failureEvents } from './exactProbability.js';
 import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './experiment.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
-import { averagedIn, type Claim, isConditional, type Measurements } from './theorem.js';
 
 /** One comparison of a claim's two sides, usually at one iteration of one run, with all that is needed to repeat it. */
 export interface ComparisonRecord {

@@ -5,6 +5,8 @@
  * auxiliary parameter is one that was generated for a hypothesis such as `|x_0 - x*| <= R`.
  */
 
+import { printRule } from '../definitions/parameterRules.js';
+import type { Change, Claim, ParameterRule, Quantifier, Theorem } from '../definitions/theorem.js';
 import { COUNTER } from '../language/ir/build.js';
 import { evaluate, freeSymbols, leavesOf, operation, symbolic, valueKey } from '../language/ir/formula.js';
 import type { Expr, Notation, Reference } from '../language/ir/nodes.js';
@@ -13,8 +15,6 @@ import { formulaText } from '../language/print/formula.js';
 import { startConstantText } from '../language/print/notation.js';
 import { requirement } from '../problems/assumption.js';
 import { isOfFamily } from './hypotheses.js';
-import { printRule } from './parameterRules.js';
-import type { Change, Claim, ParameterRule, Quantifier, Theorem } from './theorem.js';
 
 /** Returns a claim without its condition, such as 'gap <= L*D^2/(4*k*h + 2)'. */
 export function claimText({ left, is, right, notation }: Pick<Claim, 'left' | 'is' | 'right' | 'notation'>): string {

@@ -1,9 +1,9 @@
 /** Samples many runs of one test case for a statistical test. */
 
+import type { Measurements } from '../definitions/theorem.js';
 import type { Streams } from '../numerics/random.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import type { Prepared, TestCase } from './experiment.js';
-import type { Measurements } from './theorem.js';
 
 /** The number of iterations of a sampled run at which a claim is compared. */
 const CHECKPOINTS = 5;

@@ -1,6 +1,7 @@
 /** Computes the probability that the event of a claim fails, as a sum over all sample paths of a test case. */
 
 import { UnsupportedError } from '../common/errors.js';
+import { type Claim, everyRun, type Measurements } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -9,7 +10,6 @@ import { type Comparison, comparer, rowScope, rowScopes } from './compare.js';
 import { pathWeight } from './enumerate.js';
 import { measuredSymbols, type Precision, type TestCase } from './experiment.js';
 import type { RunPath, TestRunner } from './testRunner.js';
-import { type Claim, everyRun, type Measurements } from './theorem.js';
 
 /** The event that a claim fails in one row, or in any row if the claim is about all of them at once. */
 export interface FailureEvent {

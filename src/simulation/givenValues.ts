@@ -1,11 +1,11 @@
 /** Turns the values that a user gives, such as eta = 1/L, into numbers for the free parameters of a theorem. */
 
 import { InstanceError } from '../common/errors.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { evaluate, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { bindParameters, definedParameters } from './bindParameters.js';
 import { hypothesisOf } from './hypotheses.js';
-import type { Theorem } from './theorem.js';
 import { minimizeBound } from './tuneBound.js';
 
 type Rules = Theorem['parameters'];

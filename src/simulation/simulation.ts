@@ -1,6 +1,7 @@
 /** Simulates one test case for plots and reports, without reaching a verdict. */
 
 import { UnsupportedError } from '../common/errors.js';
+import { averagedIn, type Claim } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { compile } from '../language/ir/formula.js';
 import { type Moments, moments } from '../numerics/sampleMoments.js';
@@ -10,7 +11,6 @@ import { type EffortOptions, effortOf } from './effort.js';
 import { floatField, type Observed, scenarioLabel, type TestCase, type TheoremUnderTest } from './experiment.js';
 import { expectMemory } from './memory.js';
 import { type Entry, TestRunner } from './testRunner.js';
-import { averagedIn, type Claim } from './theorem.js';
 import { outsideTheorem } from './userTestCase.js';
 
 export interface SimulationOptions extends Pick<EffortOptions, 'level'> {

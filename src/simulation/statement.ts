@@ -4,6 +4,19 @@
  * A tight case is a test case that attains a bound.
  */
 
+import { type Citation, citation } from '../definitions/reference.js';
+import { type Standing, standingOf } from '../definitions/standing.js';
+import {
+  type AsymptoticClaim,
+  applyChange,
+  type Claim,
+  type DeclaredCase,
+  mapQuantifier,
+  type Quantifier,
+  type Relation,
+  type Theorem,
+  type WorstCaseClaim,
+} from '../definitions/theorem.js';
 import { DEFAULT_NOTATION } from '../language/check/prelude.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
@@ -28,20 +41,7 @@ import {
   theoremUnderTest,
 } from './experiment.js';
 import { describeParameter, hypothesesOf } from './hypotheses.js';
-import { type Citation, citation } from './reference.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
-import { type Standing, standingOf } from './standing.js';
-import {
-  type AsymptoticClaim,
-  applyChange,
-  type Claim,
-  type DeclaredCase,
-  mapQuantifier,
-  type Quantifier,
-  type Relation,
-  type Theorem,
-  type WorstCaseClaim,
-} from './theorem.js';
 
 /** The statement of a theorem as plain data. */
 export interface Statement {

@@ -6,6 +6,7 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import { isConditional } from '../definitions/theorem.js';
 import { isAffine } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { type Streams, streamsByRun, watchedStreams } from '../numerics/random.js';
@@ -21,7 +22,6 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from './experiment.js';
-import { isConditional } from './theorem.js';
 
 /** A test case with the names of its scenarios and its origin. */
 export interface Entry {

@@ -1,9 +1,9 @@
 /** Chooses the parameters that minimize a bound, and finds the number of iterations after which it reaches a target. */
 import { extensibleCopy } from '../common/records.js';
+import type { ParameterRule } from '../definitions/theorem.js';
 import { compile } from '../language/ir/formula.js';
 import { float64 } from '../numerics/arithmetic.js';
 import { hypothesisOf } from './hypotheses.js';
-import type { ParameterRule } from './theorem.js';
 
 type Values = Record<string, number>;
 type FreeRule = Exclude<ParameterRule, { kind: 'formula' }>;

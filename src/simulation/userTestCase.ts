@@ -9,6 +9,7 @@
 import { formatValue, InstanceError } from '../common/errors.js';
 import { listed } from '../common/suggestions.js';
 import { number, recordOf } from '../common/validateFields.js';
+import { type Claim, type DeclaredCase, firstAsymptoticIndex } from '../definitions/theorem.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { checkHypotheses } from '../problems/generators.js';
 import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';
@@ -34,7 +35,6 @@ import {
 } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf, isOfFamily } from './hypotheses.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
-import { type Claim, type DeclaredCase, firstAsymptoticIndex } from './theorem.js';
 import { auditTestCase } from './validateScenario.js';
 
 /** A test case from the user: the JSON data of a counterexample, or some parts that are to be completed. */

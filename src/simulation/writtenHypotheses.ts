@@ -8,6 +8,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { memoizeByText } from '../common/lazy.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { START } from '../language/check/condition.js';
 import { evaluate, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -27,7 +28,6 @@ import { largestCurvature, readUpperCurvature } from '../problems/conditions/upp
 import type { Facts } from '../problems/facts.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { findViolation } from './spotCheckCondition.js';
-import type { Theorem } from './theorem.js';
 import { CERTIFIED_MARGIN, ESTIMATE_MARGIN } from './tolerances.js';
 
 type Values = Record<string, number>;

@@ -3,8 +3,8 @@
  * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
  */
 import { withBudget, workLeft } from '../common/work.js';
+import { type AsymptoticClaim, firstAsymptoticIndex } from '../definitions/theorem.js';
 import type { TestRunner } from '../simulation/testRunner.js';
-import { type AsymptoticClaim, firstAsymptoticIndex } from '../simulation/theorem.js';
 import { buildCounterexample, type ReplaySettings } from './counterexample.js';
 import { type AsymptoticOptions, testAsymptoticClaim } from './scaling/asymptoticStage.js';
 import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from './verdict.js';

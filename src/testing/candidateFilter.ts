@@ -8,11 +8,11 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { isOutOfWork } from '../common/work.js';
+import { averagedIn, type Claim } from '../definitions/theorem.js';
 import { hash } from '../numerics/random.js';
 import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
 import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import type { ClaimResult, Violation } from './claimResult.js';
 import { attempt } from './perturbTestCase.js';

@@ -6,6 +6,7 @@
  */
 
 import { mapWithinBudget } from '../common/work.js';
+import { STAGES, type Stage, type Theorem } from '../definitions/theorem.js';
 import { notationField } from '../language/print/notation.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimStatement, quantifiedText } from '../simulation/describe.js';
@@ -16,7 +17,6 @@ import { untestedAssumption } from '../simulation/hypotheses.js';
 import type { Library } from '../simulation/registry.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { STAGES, type Stage, type Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import { estimatedHypothesis } from '../simulation/writtenHypotheses.js';
 import { checkAsymptoticClaims } from './asymptoticClaims.js';

@@ -8,6 +8,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { abortingAfter, noteCutShort } from '../common/work.js';
+import type { Claim } from '../definitions/theorem.js';
 import { conjunction } from '../language/ir/build.js';
 import { freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -24,7 +25,6 @@ import {
 import { failureEvents } from '../simulation/exactProbability.js';
 import { measuredSymbols, type Precision } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import {
   ACCUMULATED_ERROR,
   EXPERIMENT_ERROR,

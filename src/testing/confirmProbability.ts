@@ -6,11 +6,11 @@
  */
 
 import { UnsupportedError } from '../common/errors.js';
+import type { Claim } from '../definitions/theorem.js';
 import type { Comparison } from '../simulation/compare.js';
 import { type FailureEvent, probabilityPaths } from '../simulation/exactProbability.js';
 import { buildSetup, type TestCase } from '../simulation/experiment.js';
 import { catchUnsupported, type TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import { haveSameExcess } from './excess.js';
 import { hasExactSolution } from './inexactData.js';
 

@@ -1,7 +1,8 @@
 /** The stages of a check that do not depend on the seed: worst cases, certificates and proofs. */
+
+import { firstAsymptoticIndex } from '../definitions/theorem.js';
 import type { Level } from '../simulation/effort.js';
 import type { TestRunner } from '../simulation/testRunner.js';
-import { firstAsymptoticIndex } from '../simulation/theorem.js';
 import { type ExtremeEngine, testWorstCaseClaims } from './extremes.js';
 import { type ProofEngine, type ProofFinder, type ProofStage, proofStage } from './proofStage.js';
 import type { Verdict } from './verdict.js';

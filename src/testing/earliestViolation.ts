@@ -4,12 +4,12 @@
  */
 
 import { isOutOfWork } from '../common/work.js';
+import type { Claim } from '../definitions/theorem.js';
 import { stream } from '../numerics/random.js';
 import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { TestCase } from '../simulation/experiment.js';
 import { admissible } from '../simulation/generateTestCase.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
 import { attempt, perturbTestCase } from './perturbTestCase.js';

@@ -1,6 +1,7 @@
 /** Runs the adversarial search by itself, in independent rounds, for `check --budget`. */
 
 import { InstanceError } from '../common/errors.js';
+import type { Theorem } from '../definitions/theorem.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import { claimStatement } from '../simulation/describe.js';
 import { type EffortOptions, effortOf } from '../simulation/effort.js';
@@ -8,7 +9,6 @@ import { type TestCase, theoremUnderTest } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { caseEntries } from '../simulation/testCasePool.js';
 import { TestRunner } from '../simulation/testRunner.js';
-import type { Theorem } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import { Budget } from './budget.js';
 import { buildCounterexample } from './counterexample.js';

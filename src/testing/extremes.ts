@@ -5,10 +5,10 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { steps } from '../common/pluralize.js';
+import type { WorstCaseClaim } from '../definitions/theorem.js';
 import { formulaText } from '../language/print/formula.js';
 import type { Level } from '../simulation/effort.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
-import type { WorstCaseClaim } from '../simulation/theorem.js';
 import { mutantStatus } from './mutationTesting.js';
 import type { ClaimVerdict, MutantResult, Outcome } from './verdict.js';
 

@@ -5,10 +5,10 @@
 
 import { BoundlabError } from '../common/errors.js';
 import { lazyRecord } from '../common/lazy.js';
+import type { OtherReading, Theorem } from '../definitions/theorem.js';
 import { type ComposedInstance, theoremUnderTest } from '../simulation/experiment.js';
 import { doubtfulAssumption } from '../simulation/hypotheses.js';
 import type { Library } from '../simulation/registry.js';
-import type { OtherReading, Theorem } from '../simulation/theorem.js';
 import { counterexampleFields } from './counterexample.js';
 import { doubtfulAssumptionOn } from './hypothesisGate.js';
 import type { ClaimVerdict, Counterexample, Verdict } from './verdict.js';

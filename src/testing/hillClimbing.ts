@@ -1,7 +1,7 @@
 /** A local search for a counterexample to a claim that is expected to be false, such as a mutant. */
 
+import type { Claim } from '../definitions/theorem.js';
 import type { TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
 import { search } from './search.js';
 

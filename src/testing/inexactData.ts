@@ -6,6 +6,7 @@
  * natural scale.
  */
 
+import type { Claim, Measurements } from '../definitions/theorem.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
@@ -28,7 +29,6 @@ import {
   type TheoremUnderTest,
 } from '../simulation/experiment.js';
 import { TestRunner } from '../simulation/testRunner.js';
-import type { Claim, Measurements } from '../simulation/theorem.js';
 import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../simulation/tolerances.js';
 import { instanceScale } from './instanceScale.js';
 

@@ -2,6 +2,7 @@
 
 import { BoundlabError, UnsupportedError } from '../common/errors.js';
 import { isOutOfWork } from '../common/work.js';
+import type { Claim } from '../definitions/theorem.js';
 import { reference } from '../language/ir/build.js';
 import { compile, freeSymbols, operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -9,7 +10,6 @@ import { isApply, isLiteral, rewrite } from '../language/ir/traverse.js';
 import { formulaText } from '../language/print/formula.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { DIRECT_COMPARISON, largestViolation } from './reject.js';
 import type { ExactRecord } from './verdict.js';

@@ -1,10 +1,10 @@
 /** Estimates the natural size of a quantity on an instance, which determines its rounding error. */
 
+import type { Claim } from '../definitions/theorem.js';
 import { UnitError, unitsOf } from '../language/check/units.js';
 import { plainKernels } from '../numerics/kernels.js';
 import type { Objective } from '../problems/problem.js';
 import { buildSetup, factsOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
-import type { Claim } from '../simulation/theorem.js';
 import { symbolDimensions } from './units.js';
 
 /**

@@ -1,5 +1,6 @@
 /** Decides a claim about a closed formula of numbers on one test case, rigorously, in interval arithmetic. */
 
+import { averagedIn, type Claim } from '../definitions/theorem.js';
 import { compile } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { isTrue } from '../language/ir/scalarOperations.js';
@@ -10,7 +11,6 @@ import type { ComparisonMode, ComparisonRecord } from '../simulation/comparisonR
 import { CERTAIN, pathWeight } from '../simulation/enumerate.js';
 import type { Precision } from '../simulation/experiment.js';
 import type { RunPath, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim } from '../simulation/theorem.js';
 
 const PRECISIONS: readonly Precision[] = ['60 digits, intervals', '240 digits, intervals'];
 /** This is affordable only without arrays and sums of any length. */

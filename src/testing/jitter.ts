@@ -1,5 +1,6 @@
 /** Distinguishes a violation from a rounding error in float64, by perturbing the initial point. */
 
+import type { Claim } from '../definitions/theorem.js';
 import { stream } from '../numerics/random.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import {
@@ -9,7 +10,6 @@ import {
   comparisonRecords,
 } from '../simulation/comparisonRecords.js';
 import { TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import { JITTER } from '../simulation/tolerances.js';
 
 /** A rounding error reappears with about the same size and sign in roughly one of five perturbed runs. */

@@ -1,8 +1,8 @@
 /** Describes how runs approach a claimed limit, such as `gap -> 0`. No finite run proves or refutes such a claim. */
 
+import type { Claim } from '../definitions/theorem.js';
 import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 
 /** A shorter run shows no trend. */
 const MIN_ITERATIONS = 8;

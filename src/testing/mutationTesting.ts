@@ -7,12 +7,12 @@
 
 import { FormulaError, UnsupportedError } from '../common/errors.js';
 import { withoutCounting } from '../common/work.js';
+import type { Ablation, Change, Mutant, Stage } from '../definitions/theorem.js';
 import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
 import { mutantText } from '../simulation/describe.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Ablation, Change, Mutant, Stage } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { testFalseClaim } from './reject.js';

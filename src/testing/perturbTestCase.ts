@@ -13,6 +13,7 @@ import {
   ScenarioError,
   UnsupportedError,
 } from '../common/errors.js';
+import type { ParameterRule } from '../definitions/theorem.js';
 import { compile } from '../language/ir/formula.js';
 import type { Stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
@@ -28,7 +29,6 @@ import {
 } from '../simulation/experiment.js';
 import { admissible, NeverFits } from '../simulation/generateTestCase.js';
 import { scenarioNamed } from '../simulation/registry.js';
-import type { ParameterRule } from '../simulation/theorem.js';
 
 /** Returns an admissible test case near another, or undefined if the perturbation violates a hypothesis. */
 export function perturbTestCase(

@@ -6,10 +6,10 @@
  */
 
 import { WORK_PER_SECOND, workDone, workLeft } from '../common/work.js';
+import type { Claim } from '../definitions/theorem.js';
 import { hash } from '../numerics/random.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import { TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
 import { attempt } from './perturbTestCase.js';
 import { search } from './search.js';

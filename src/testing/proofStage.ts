@@ -1,5 +1,5 @@
 /** The stage `proof`: checks the proofs in a theorem, and briefly searches for those that it lacks. */
-import type { Claim, Theorem } from '../simulation/theorem.js';
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import type { ProofRecord, StageOutcome } from './verdict.js';
 
 /** Checks the proof of a claim in exact arithmetic. Returns the region that it covers, or why it is rejected. */

@@ -1,8 +1,9 @@
 /** Decides whether a bound decreases as the number of iterations grows. */
+
+import type { Claim } from '../definitions/theorem.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Scalar } from '../numerics/spaces/space.js';
 import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../simulation/experiment.js';
-import type { Claim } from '../simulation/theorem.js';
 
 /** Whether the right side of a claim is smaller after very many iterations than after a few. */
 export function decreasesWithSteps(underTest: TheoremUnderTest, claim: Claim, testCase: TestCase): boolean {

@@ -5,9 +5,9 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { isOutOfWork } from '../common/work.js';
+import type { Claim } from '../definitions/theorem.js';
 import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
 import { catchUnsupported, type Entry, type TestRunner } from '../simulation/testRunner.js';
-import type { Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { type ClaimResult, FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { testClaim } from './testClaim.js';

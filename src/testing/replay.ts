@@ -1,6 +1,13 @@
 /** Reproduces a counterexample. It repeats one comparison of the claim's two sides, or else a statistical test. */
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import {
+  averagedIn,
+  type Claim,
+  firstAsymptoticIndex,
+  isQualitativeLimit,
+  type Theorem,
+} from '../definitions/theorem.js';
 import { formulaText } from '../language/print/formula.js';
 import { iterationText } from '../language/print/notation.js';
 import { type ComparisonMode, type ComparisonRecord, comparisonRecords } from '../simulation/comparisonRecords.js';
@@ -9,13 +16,6 @@ import { type EffortOptions, effortOf, type Level } from '../simulation/effort.j
 import { scenarioLabel, theoremUnderTest } from '../simulation/experiment.js';
 import type { Library } from '../simulation/registry.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
-import {
-  averagedIn,
-  type Claim,
-  firstAsymptoticIndex,
-  isQualitativeLimit,
-  type Theorem,
-} from '../simulation/theorem.js';
 import { claimNumber, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
 import { decide } from './confirm.js';
 import { hasExactProbability, probabilityText } from './confirmProbability.js';

@@ -9,6 +9,7 @@
 
 import { DefinitionError } from '../common/errors.js';
 import { abortingAfter, noteCutShort, workLeft } from '../common/work.js';
+import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { compile, freeSymbols } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
@@ -28,7 +29,6 @@ import type { Ensemble } from '../simulation/ensemble.js';
 import { buildSetup, floatField, measuredSymbols, roughField, type TestCase } from '../simulation/experiment.js';
 import { ALPHA_CONFIRM, looks, MARGIN_EQUALITY, TESTS_PER_CLAIM, Z_LIMIT } from '../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../simulation/theorem.js';
 import { MEAN_ROUNDINGS } from '../simulation/tolerances.js';
 import {
   type ClaimResult,

@@ -1,11 +1,11 @@
 /** Determines the range and the moments of a sampled quantity, and handles the values that leave that range. */
 
 import { DefinitionError, MissingSamplingBound } from '../common/errors.js';
+import { type Claim, everyRun, hasSamplingBound } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { comparisonRecords } from '../simulation/comparisonRecords.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import { type Claim, everyRun, hasSamplingBound } from '../simulation/theorem.js';
 import { FLOAT_SLACK } from '../simulation/tolerances.js';
 import { repeatRandomRun } from './confirm.js';
 import { isNeverNegative } from './sampledSign.js';

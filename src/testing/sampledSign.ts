@@ -3,12 +3,12 @@
  * value can outweigh all that were drawn.
  */
 
+import type { Theorem } from '../definitions/theorem.js';
 import { COUNTER } from '../language/ir/build.js';
 import { unfold } from '../language/ir/formula.js';
 import { type Interval, intervalOf, NON_NEGATIVE, REALS } from '../language/ir/intervals.js';
 import type { Expr, ExprOf, OracleFunction, Reference, Variable } from '../language/ir/nodes.js';
 import { isApply, isEvent, isOptimal, isQuery, isSame } from '../language/ir/traverse.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 const NON_NEGATIVE_FUNCTIONS = [
   'square',

@@ -8,6 +8,7 @@
  */
 
 import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../common/work.js';
+import { type Claim, isQualitativeLimit, type Theorem } from '../definitions/theorem.js';
 import { hash, type Stream, stream } from '../numerics/random.js';
 import { AXES } from '../problems/assumption.js';
 import { withLargestSizes } from '../problems/edgeCases.js';
@@ -23,7 +24,6 @@ import {
 import { claimedHorizons } from '../simulation/hypotheses.js';
 import { scenarioNamed } from '../simulation/registry.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { type Claim, isQualitativeLimit, type Theorem } from '../simulation/theorem.js';
 import { type AscentObjective, ascend } from './ascent.js';
 import { attempt, degenerateTestCase, perturbTestCase } from './perturbTestCase.js';
 import { SearchObjective, type Target } from './searchObjective.js';

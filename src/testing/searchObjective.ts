@@ -7,6 +7,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { abortingAfter, countWork, WORK_PER_TEST_CASE, workDone } from '../common/work.js';
+import { averagedIn, type Claim } from '../definitions/theorem.js';
 import type { Stream } from '../numerics/random.js';
 import {
   applicableSteps,
@@ -16,7 +17,6 @@ import {
 } from '../simulation/comparisonRecords.js';
 import { scenarioLabel, type TestCase } from '../simulation/experiment.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim } from '../simulation/theorem.js';
 import { FLOAT_MARGIN } from '../simulation/tolerances.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';

@@ -1,7 +1,7 @@
 /** Lists the tests of an update rule that a system of indexed equations does not get. */
 
+import type { Theorem } from '../definitions/theorem.js';
 import { MAX_OUTCOMES } from '../simulation/dense/conditionalMean.js';
-import type { Theorem } from '../simulation/theorem.js';
 
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
 export function listSkippedTests({ system }: Theorem): string[] {

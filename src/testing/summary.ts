@@ -2,9 +2,10 @@
  * Summarizes the results of the claims for a verdict: the overall outcome, the tightness (the largest measured/bound)
  * and the statistics.
  */
+
+import type { Claim, Theorem } from '../definitions/theorem.js';
 import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
 import type { Effort } from '../simulation/effort.js';
-import type { Claim, Theorem } from '../simulation/theorem.js';
 import type { ClaimResult } from './claimResult.js';
 import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.js';
 

@@ -2,6 +2,7 @@
 
 import { UnsupportedError } from '../common/errors.js';
 import { isOutOfWork, withBudget, workLeft } from '../common/work.js';
+import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../definitions/theorem.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
@@ -11,7 +12,6 @@ import {
 import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
-import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../simulation/theorem.js';
 import { auditTestCase } from '../simulation/validateScenario.js';
 import {
   type ClaimResult,

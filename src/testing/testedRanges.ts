@@ -1,8 +1,8 @@
 /** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
 
+import type { Theorem } from '../definitions/theorem.js';
 import { userName } from '../language/ir/symbols.js';
 import { describeParameter } from '../simulation/hypotheses.js';
-import type { Theorem } from '../simulation/theorem.js';
 import type { UnboundedResult } from './scaling/unboundedRanges.js';
 import type { SearchStage } from './searchStage.js';
 import type { TestedRange } from './verdict.js';

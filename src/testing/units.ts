@@ -1,5 +1,6 @@
 /** Dimensional analysis of the formulas of a theorem. */
 
+import type { Claim, ParameterRule } from '../definitions/theorem.js';
 import { missingFactors, UnitError, unitsOf } from '../language/check/units.js';
 import { dimension, sameDimension, showDimension, standardDimensions } from '../language/ir/dimension.js';
 import { numeralValue } from '../language/ir/formula.js';
@@ -7,7 +8,6 @@ import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { requirementsOf } from '../simulation/registry.js';
-import type { Claim, ParameterRule } from '../simulation/theorem.js';
 
 /** Returns the unit of every symbol of a theorem. Units that the theorem declares override the standard ones. */
 export function symbolDimensions({ theorem, library, id }: TheoremUnderTest): Record<string, string> {

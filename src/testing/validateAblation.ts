@@ -2,11 +2,12 @@
  * Validates an ablation, which shows that a hypothesis is necessary by test cases on which the claim fails without it.
  * Those test cases must violate only the hypotheses that the ablation names.
  */
+
+import { splitList } from '../definitions/parameterRules.js';
+import { type Ablation, applyChange } from '../definitions/theorem.js';
 import { isSame } from '../language/ir/traverse.js';
 import { resolveDeclaredCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
 import type { BrokenHypothesis } from '../simulation/generateTestCase.js';
-import { splitList } from '../simulation/parameterRules.js';
-import { type Ablation, applyChange } from '../simulation/theorem.js';
 import { EXACT_GRADIENTS, violatedHypotheses } from '../simulation/userTestCase.js';
 
 /**

@@ -1,6 +1,7 @@
 /** The stage `validation`: every symbol has a value, and every assumption is used. */
 
 import { DefinitionError } from '../common/errors.js';
+import type { Claim, Measurements } from '../definitions/theorem.js';
 import { compile } from '../language/ir/formula.js';
 import { formulaText } from '../language/print/formula.js';
 import { effortOf } from '../simulation/effort.js';
@@ -14,7 +15,6 @@ import {
 } from '../simulation/experiment.js';
 import { NoTestCase } from '../simulation/generateTestCase.js';
 import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Claim, Measurements } from '../simulation/theorem.js';
 import { checkOraclesAreUsed } from './unusedOracles.js';
 
 /** @throws DefinitionError if a formula uses a symbol that has no value, or a measure has the name of a constant. */

@@ -4,9 +4,9 @@
  * Ratios are measured/bound. Exact worst cases come from performance estimation (PEP).
  */
 
+import type { Relation, Stage } from '../definitions/theorem.js';
 import type { Notation } from '../language/ir/nodes.js';
 import type { Axis } from '../problems/assumption.js';
-import type { Relation, Stage } from '../simulation/theorem.js';
 
 export type Outcome = 'holds' | 'violated' | 'inconclusive';
 export type StageOutcome = Outcome | 'not-applicable';

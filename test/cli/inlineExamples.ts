@@ -1,7 +1,7 @@
 /** Collects the theorems that the documentation and `--help` state on the command line. */
 
 import { COMMANDS } from '../../src/cli/commandTable.js';
-import type { TheoremJson } from '../../src/theorem/json.js';
+import type { TheoremJson } from '../../src/reader/json.js';
 import { PAGES, splitWords } from './examples.js';
 
 export interface InlineExample {

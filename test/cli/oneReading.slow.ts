@@ -5,7 +5,7 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { Ajv } from 'ajv';
 import { afterAll, expect, it } from 'vitest';
-import { formatTheoremFile } from '../../src/theorem/json.js';
+import { formatTheoremFile } from '../../src/reader/json.js';
 import { boundlab, emptyFolder, jsonLines, MAIN, writeText } from './boundlab.js';
 import { INLINE_EXAMPLES } from './inlineExamples.js';
 import { exchange, request } from './serveClient.js';

@@ -5,13 +5,13 @@ import { check } from '../../src/api/check.js';
 import { replay } from '../../src/api/replay.js';
 import { verdictStatus } from '../../src/api/verdictStatus.js';
 import { formatNumber, formatRatio } from '../../src/common/layout.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { sideRows, sidesText } from '../../src/format/counterexample.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../src/library/methods/index.generated.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const explain = (target: Theorem | string): string => explainVerdict(check(target, { quick: true }));
 

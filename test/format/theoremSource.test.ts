@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { AskResult } from '../../src/api/ask.js';
 import { insertAnswer, insertProof } from '../../src/format/theoremSource.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const answer = { result: 'gap <= L*D^2', bound: 'L*D^2' } as AskResult;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type AnswerOptions, answerQuestions } from '../../src/inference/answers.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parameterQuestion } from '../../src/inference/bestValues.js';
 import { StepsOfChoice } from '../../src/inference/steps.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 describe('the worst case as a function of the steps', () => {

@@ -19,13 +19,13 @@ import { verify } from '../../src/cli/commands/verify.js';
 import { select } from '../../src/cli/loadTheoremFiles.js';
 import { OPTIONS, type OptionName, withOptions } from '../../src/cli/options.js';
 import { ResultFolder } from '../../src/cli/results.js';
+import type { MethodContext } from '../../src/definitions/methodContext.js';
 import { learningRatesFromLog, measure, method, on, scenario, scheduleCost, theorem } from '../../src/index.js';
 import { gap } from '../../src/library/measures/gaps.js';
 import type { Scalar, Vector } from '../../src/numerics/spaces/space.js';
 import { certify } from '../../src/pep/certificate/certify.js';
 import { answer } from '../../src/pep/worstCase.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import type { MethodContext } from '../../src/simulation/method.js';
 
 /** A valid input, and the function that consumes it or a corrupted copy. */
 export interface InputPoint {

@@ -3,12 +3,12 @@
 import { quadratic } from 'boundlab/scenarios';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
+import { on } from '../../src/definitions/caseSpec.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { assumption } from '../../src/problems/assumption.js';
-import { on } from '../../src/simulation/caseSpec.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { buildSetup, resolveDeclaredCase } from '../../src/simulation/experiment.js';
 import { findViolation } from '../../src/simulation/spotCheckCondition.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { stated, type TestText } from '../support/stated.js';
 
 type Vector = readonly number[];

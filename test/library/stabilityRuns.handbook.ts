@@ -3,12 +3,12 @@
 import { expect, it } from 'vitest';
 import { tiltedQuadratics } from '../../scenarios/index.generated.js';
 import { library } from '../../src/api/handbook.js';
+import { on } from '../../src/definitions/caseSpec.js';
+import type { MethodText } from '../../src/definitions/method.js';
 import { localGradientDescent } from '../../src/library/methods/local.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import type { ProblemSetup } from '../../src/problems/problemSetup.js';
-import { on } from '../../src/simulation/caseSpec.js';
 import { prepare, resolveDeclaredCase, theoremUnderTest } from '../../src/simulation/experiment.js';
-import type { MethodText } from '../../src/simulation/method.js';
 import { mixedSgd, ringWeights } from '../../theorems/stability/nodes.js';
 import { stated } from '../support/stated.js';
 

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { replay } from '../../src/api/replay.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 /** The tight divisor is 4. */
 const comparison = (divisor: number, method = 'x_{t+1} = x_t - ∇f(x_t)/L', set = 'ℝ^d') =>

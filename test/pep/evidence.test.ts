@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
 import { worstCase } from '../../src/pep/worstCase.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 /**

@@ -4,8 +4,8 @@ import { backtrackingGradientDescent } from '../../src/library/methods/backtrack
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
 import type { LinearForm } from '../../src/numerics/sdp/sdp.js';
 import { pose } from '../../src/pep/formulate.js';
+import { method } from '../../src/simulation/defineMethod.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { method } from '../../src/simulation/method.js';
 import { expectClose } from '../support/expectClose.js';
 import { library } from '../support/library.js';
 import { stated, type TestText } from '../support/stated.js';

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { worstCase } from '../../src/api/worstCase.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const descent = (step: number, claim: string) =>
   theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: `x+ = x - ${step}*∇f(x)/L`, claim });

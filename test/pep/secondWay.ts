@@ -1,11 +1,12 @@
+import type { Method } from '../../src/definitions/method.js';
 import type { LinearForm } from '../../src/numerics/sdp/sdp.js';
 import { floatField, scalarsOf } from '../../src/numerics/spaces/float64.js';
 import type { CoordinateOperations, Scalar, Space, Vector } from '../../src/numerics/spaces/space.js';
 import type { FormulatedPep } from '../../src/pep/formulate.js';
 import { sidesOf } from '../../src/pep/query/claimSides.js';
 import { readClaim } from '../../src/pep/query/readClaim.js';
+import type { Oracle } from '../../src/problems/oracle.js';
 import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
-import type { Method, Oracle } from '../../src/simulation/method.js';
 import { trajectory } from '../../src/simulation/trajectory.js';
 
 /**

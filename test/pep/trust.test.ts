@@ -6,8 +6,8 @@ import { certify } from '../../src/pep/certificate/certify.js';
 import { exactEvidence, verdictOf } from '../../src/pep/evidence.js';
 import { exactnessOf } from '../../src/pep/exactness.js';
 import { answer, worstCase } from '../../src/pep/worstCase.js';
+import { method } from '../../src/simulation/defineMethod.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { method } from '../../src/simulation/method.js';
 import { library } from '../support/library.js';
 import { stated, type TestText } from '../support/stated.js';
 

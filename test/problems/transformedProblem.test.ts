@@ -9,6 +9,7 @@ import { cubicBowl } from '../../scenarios/second-order/cubic-bowl.js';
 import { rotatedQuadratic } from '../../scenarios/strongly-convex/rotated-quadratic.js';
 import { separableLasso } from '../../scenarios/strongly-convex/separable-lasso.js';
 import { absoluteQuadratic } from '../../scenarios/weakly-convex/absolute-quadratic.js';
+import type { Method } from '../../src/definitions/method.js';
 import { dimension, scaleOf } from '../../src/language/ir/dimension.js';
 import { cubicNewton } from '../../src/library/methods/cubicNewton.js';
 import { steepestDirection } from '../../src/library/methods/directions.js';
@@ -27,7 +28,6 @@ import type { PartKinds } from '../../src/problems/problemPart.js';
 import type { Scenario } from '../../src/problems/scenario.js';
 import { transformedProblem } from '../../src/problems/transformedProblem.js';
 import { interpretField } from '../../src/simulation/interpret.js';
-import type { Method } from '../../src/simulation/method.js';
 
 /** Weight decay is not invariant under translation, so it is switched off. */
 const STEPS: Record<string, [number, string]> = { eta: [0.3, 'X'], beta: [0.9, '1'], lambda: [0, '1/X'] };

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkClaim } from '../../src/proofs/prove.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const SUM = ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
 const NOISE = ['smooth(L)', 'additive-noise(sigma2)'];

@@ -1,13 +1,13 @@
 /** Tests which proofs the checker accepts, and its reasons for rejecting the others. */
 
 import { describe, expect, it } from 'vitest';
+import type { ProofCase } from '../../src/definitions/proof.js';
 import { checkProof, type Hints } from '../../src/proofs/checker/check.js';
 import { readStatement } from '../../src/proofs/checker/statement.js';
 import { HINTS } from '../../src/proofs/hints.js';
 import { checkClaim, proveClaim } from '../../src/proofs/prove.js';
-import type { ProofCase } from '../../src/simulation/proof.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
+import { theorem } from '../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
 
 type Spec = TheoremSpec<Rules>;
 

@@ -1,7 +1,7 @@
 /** Tests that a proof is only accepted if the conditions of the `any` lines can be met in every run. */
 import { expect, it } from 'vitest';
 import { checkClaim } from '../../src/proofs/prove.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 function outcomeOf(choice: string, claim: string) {
   const defined = theorem({

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { prove } from '../../src/api/prove.js';
 import { explainProof } from '../../src/format/proof.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const RANDOM_WALK = {
   assumes: ['smooth(L)', 'additive-noise(sigma2)'],

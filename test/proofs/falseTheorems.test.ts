@@ -1,7 +1,7 @@
 /** False theorems that the checker once accepted. */
 import { expect, it } from 'vitest';
 import { prove } from '../../src/api/prove.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const CONVEX = ['convex', 'smooth(L)'];
 const NOISY = ['smooth(L)', 'additive-noise(sigma2)'];

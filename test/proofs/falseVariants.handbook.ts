@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { checkClaim } from '../../src/proofs/prove.js';
-import { specOf, theorem } from '../../src/theorem/theorem.js';
+import { specOf, theorem } from '../../src/reader/theorem.js';
 import { library } from '../support/library.js';
 
 interface ClaimSpec {

@@ -1,8 +1,8 @@
 /** Pairs of a false variant of a handbook theorem and a proof that is a small change to the proof of the true one. */
 
+import type { Proof } from '../../src/definitions/proof.js';
+import { applyChange, type Claim, type Theorem } from '../../src/definitions/theorem.js';
 import { seededStreams } from '../../src/numerics/random.js';
-import type { Proof } from '../../src/simulation/proof.js';
-import { applyChange, type Claim, type Theorem } from '../../src/simulation/theorem.js';
 import { library } from '../support/library.js';
 
 export interface FalseVariant {

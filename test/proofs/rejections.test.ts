@@ -5,7 +5,7 @@ import { coupledRuns } from '../../src/library/experiments/coupled.js';
 import { backtrackingGradientDescent } from '../../src/library/methods/backtrackingGradientDescent.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/library/methods/gradientSteps.js';
 import { checkClaim } from '../../src/proofs/prove.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 /** Gradient descent on a smooth convex function, with a claim that needs no inequality. */
 const BASE = {

@@ -5,8 +5,8 @@ import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../bench/proofCases.js';
 import { proveClaim } from '../../src/proofs/prove.js';
 import { searchBestRate } from '../../src/proofs/search/rate.js';
 import type { SearchOptions } from '../../src/proofs/search/search.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theoremFromJson } from '../../src/reader/json.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 

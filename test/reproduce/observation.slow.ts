@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { reproduce } from '../../src/api/reproduce.js';
 import { theorem } from '../../src/index.js';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
+import type { DemoSpec } from '../../src/reader/demoSpec.js';
 
 const observed = (demo: Partial<DemoSpec>) =>
   theorem({ parameters: { a: '[0, 1]' }, claim: 'a + a = 2*a', demo: { sweep: { m: [1, 1000] }, points: 4, ...demo } });

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { experiment, on, theorem } from '../../src/api/definers.js';
 import { DefinitionError } from '../../src/common/errors.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { trainTestGap } from '../../src/math.js';
 import { localGradientDescent, stochasticGradientDescent } from '../../src/methods.js';
+import type { DemoSpec } from '../../src/reader/demoSpec.js';
 import { coordinateSigns, linearLosses, spectralDented, spectralQuadratic } from '../../src/scenarios.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
 import { measureRate } from './measureRate.js';
 
 const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });

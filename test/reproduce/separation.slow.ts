@@ -1,10 +1,10 @@
 /** Tests that a bound separates a method only from a real ablation, and that a bound that is too small fails. */
 import { describe, expect, it } from 'vitest';
 import { reproduce } from '../../src/api/reproduce.js';
+import { on } from '../../src/definitions/caseSpec.js';
+import type { DemoSpec } from '../../src/reader/demoSpec.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { coordinateSigns, spectralQuadratic } from '../../src/scenarios.js';
-import { on } from '../../src/simulation/caseSpec.js';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { measureRate } from './measureRate.js';
 
 describe('a demonstration with an ablation', () => {

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { InstanceError, UnsupportedError } from '../../src/common/errors.js';
+import { checkRule, ruleOf } from '../../src/definitions/parameterRules.js';
 import { ask, bestRate, bound, replay, worstCase } from '../../src/index.js';
 import { evaluate } from '../../src/language/ir/formula.js';
 import type { Expr } from '../../src/language/ir/nodes.js';
@@ -11,7 +12,6 @@ import { completed } from '../../src/pep/query/symbols.js';
 import { bindParameters, withDefaults } from '../../src/simulation/bindParameters.js';
 import { buildSetup, floatField, scopeOf, type TestCase, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { hypothesesOf } from '../../src/simulation/hypotheses.js';
-import { checkRule, ruleOf } from '../../src/simulation/parameterRules.js';
 import { completeTestCase } from '../../src/simulation/userTestCase.js';
 import { library } from '../support/library.js';
 import { series } from '../support/series.js';

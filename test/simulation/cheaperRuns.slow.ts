@@ -3,12 +3,12 @@
 import { expect, it } from 'vitest';
 import { workDone } from '../../src/common/work.js';
 import { stream } from '../../src/numerics/random.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { type TestCase, type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import { SearchObjective } from '../../src/testing/searchObjective.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const EFFORT = effortOf({});

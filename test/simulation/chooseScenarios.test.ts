@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../src/reader/theorem.js';
+import type { AssumptionText } from '../../src/reader/theoremSpec.js';
 import { chooseCombinations } from '../../src/simulation/chooseScenarios.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
@@ -7,8 +9,6 @@ import { scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { factNames } from '../../src/simulation/registry.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
 import { checkWellFormed } from '../../src/testing/validation.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import type { AssumptionText } from '../../src/theorem/theoremSpec.js';
 import { library } from '../support/library.js';
 
 const underTest = theoremUnderTest(

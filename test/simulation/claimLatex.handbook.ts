@@ -2,8 +2,8 @@
 
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
+import { theorem } from '../../src/reader/theorem.js';
 import { Typesetter } from '../../src/simulation/claimLatex.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const { theorems } = library;

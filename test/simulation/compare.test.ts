@@ -1,10 +1,10 @@
 /** The comparison of the two sides of a claim, as a table. See overflow.test.ts for runs that overflow. */
 
 import { describe, expect, it } from 'vitest';
+import { type Claim, everyRun, type Relation } from '../../src/definitions/theorem.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { type Comparison, comparer } from '../../src/simulation/compare.js';
 import { floatField, preciseField } from '../../src/simulation/experiment.js';
-import { type Claim, everyRun, type Relation } from '../../src/simulation/theorem.js';
 
 interface Setting extends Partial<Pick<Claim, 'scale' | 'tolerance' | 'nonNegative'>> {
   readonly digits?: 60;

@@ -1,12 +1,12 @@
 /** Tests that measuring only the iterations in which a claim applies changes no comparison. */
 import { expect, it } from 'vitest';
 import { library } from '../../src/api/handbook.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { applicableSteps, comparisonRecords } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
-import { theorem } from '../../src/theorem/theorem.js';
 
 it.each([
   ['gap <= L*D^2/T when k = T', [20]],

@@ -1,10 +1,10 @@
 /** Tests the fast-check arbitrary of test cases. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { theorem } from '../../src/reader/theorem.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../src/simulation/generateTestCase.js';
 import { check } from '../../src/testing/check.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const underTest = theoremUnderTest(

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/reader/json.js';
 
 function verdictOf(lines: string, assumes: readonly string[] = []): string {
   const theorem = theoremFromJson({

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { property } from '../../src/fastCheck.js';
-import { type TheoremJson, theoremFromJson } from '../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/reader/json.js';
 import { byRun } from '../support/nightly.js';
 import { roundTripChanges } from '../support/roundTrip.js';
 

@@ -1,7 +1,7 @@
+import { theorem } from '../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../src/simulation/experiment.js';
 import type { Library } from '../../src/simulation/registry.js';
-import { theorem } from '../../src/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
 import { library } from './library.js';
 
 /** The definition of a theorem with plain strings as assumptions and sources, for tests that assemble them. */

@@ -1,8 +1,8 @@
 /** The theorems of the survey as named property tests. */
 import fc from 'fast-check';
 import { listSurvey, type SurveyTheorem } from '../../src/api/surveyTheorems.js';
+import { METHODS, SETTINGS, TOPICS } from '../../src/definitions/surveyPosition.js';
 import { property } from '../../src/fastCheck.js';
-import { METHODS, SETTINGS, TOPICS } from '../../src/simulation/surveyPosition.js';
 
 const nameOf = (cell: SurveyTheorem): string =>
   'method' in cell ? `${METHODS[cell.method]}, ${SETTINGS[cell.setting]}` : TOPICS[cell.topic];

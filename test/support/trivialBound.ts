@@ -2,12 +2,13 @@
  * Tests whether a convergence bound is informative: on the test cases that a theorem lists, it should exclude a method
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
+
+import type { Claim, DeclaredCase } from '../../src/definitions/theorem.js';
 import { comparisonRecords } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
 import { caseEntries, drawPool } from '../../src/simulation/testCasePool.js';
 import type { Entry } from '../../src/simulation/testRunner.js';
-import type { Claim, DeclaredCase } from '../../src/simulation/theorem.js';
 import { boundOf, decreasesWithSteps } from '../../src/testing/rates.js';
 import { fails, mutantRunners } from '../../src/testing/vacuity.js';
 

@@ -2,18 +2,18 @@
 
 import { describe, expect, it } from 'vitest';
 import { WORK_PER_SECOND, WORK_PER_TEST_CASE, withBudget, workDone } from '../../src/common/work.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import { proveClaim } from '../../src/proofs/prove.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { drawPool } from '../../src/simulation/testCasePool.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { testAsymptoticClaim } from '../../src/testing/scaling/asymptoticStage.js';
 import { search, targets } from '../../src/testing/search.js';
 import { testClaim } from '../../src/testing/testClaim.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 
 const descent = (claim: string): Theorem =>

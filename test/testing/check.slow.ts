@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { ScenarioError } from '../../src/common/errors.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gap } from '../../src/library/measures/gaps.js';
@@ -10,15 +11,14 @@ import { square } from '../../src/problems/functions/links.js';
 import { separable } from '../../src/problems/functions/ridges.js';
 import { real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
+import { theorem } from '../../src/reader/theorem.js';
+import { measure } from '../../src/simulation/defineMeasure.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { measure } from '../../src/simulation/measure.js';
 import type { Library } from '../../src/simulation/registry.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { checkRescaling } from '../../src/testing/rescale.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 import { stated, type TestText } from '../support/stated.js';

@@ -5,7 +5,7 @@ import { check } from '../../src/api/check.js';
 import { prove } from '../../src/api/prove.js';
 import { verdictStatus } from '../../src/api/verdictStatus.js';
 import { worstCase } from '../../src/api/worstCase.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const GD = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const PROJECTED = 'x_{k+1} = proj(x_k - ∇f(x_k)/L)';

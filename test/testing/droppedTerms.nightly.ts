@@ -4,13 +4,13 @@
  * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
  */
 import { expect, it } from 'vitest';
+import type { Method } from '../../src/definitions/method.js';
 import type { Expr } from '../../src/language/ir/nodes.js';
 import { allStatements, expressionsOf, isApply, mapExpressions, rewrite } from '../../src/language/ir/traverse.js';
 import { formulaText } from '../../src/language/print/formula.js';
 import { compileMethod } from '../../src/simulation/compile/method.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import type { Method } from '../../src/simulation/method.js';
 import { findSuspect } from '../../src/testing/longRuns/race.js';
 import { surveyIds } from '../../theorems/index.generated.js';
 import { library } from '../support/library.js';

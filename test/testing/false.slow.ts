@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { exactEvidence } from '../../src/pep/evidence.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
 import { check } from '../../src/testing/check.js';
 import { untestedGenerality } from '../../src/testing/coverage.js';
 import { worstCaseStage } from '../../src/testing/worstCaseStage.js';

@@ -7,9 +7,9 @@ import { prove } from '../../src/api/prove.js';
 import { show } from '../../src/api/show.js';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { explainVerdict } from '../../src/format/explain.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';
 

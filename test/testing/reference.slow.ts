@@ -4,10 +4,10 @@ import { gaussian, quadratic } from 'boundlab/scenarios';
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { BoundlabError } from '../../src/common/errors.js';
+import { on } from '../../src/definitions/caseSpec.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { soleSymbol } from '../../src/language/ir/formula.js';
-import { on } from '../../src/simulation/caseSpec.js';
 import { resolveDeclaredCase } from '../../src/simulation/experiment.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
 import { referenceSides } from '../../src/testing/reference/recompute.js';
 import { stated, type TestText } from '../support/stated.js';
 

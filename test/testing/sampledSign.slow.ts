@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 const checked = (quantity: string, where: readonly string[] = [], samplingBound?: string) =>
   check(

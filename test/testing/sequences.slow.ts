@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { explainVerdict } from '../../src/format/explain.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
+import { theoremFromJson } from '../../src/reader/json.js';
 
 const checkText = (text: Parameters<typeof theoremFromJson>[0], quick = false) =>
   check(theoremFromJson(text), { quick });

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { theorem } from '../../src/theorem/theorem.js';
+import { theorem } from '../../src/reader/theorem.js';
 
 it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', () => {
   const unbiased = theorem({

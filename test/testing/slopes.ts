@@ -1,5 +1,5 @@
 import type { Scalar, Scalars } from '../../src/numerics/spaces/space.js';
-import { measure } from '../../src/simulation/measure.js';
+import { measure } from '../../src/simulation/defineMeasure.js';
 
 /** Defines a non-Euclidean norm of the gradient, by combining the absolute partial derivatives. */
 export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, one: Scalar) => Scalar) =>

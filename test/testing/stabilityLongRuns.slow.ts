@@ -1,11 +1,11 @@
 /** Tests that long coupled runs refute false stability bounds, which come without a counterexample. */
 import { expect, it } from 'vitest';
 import { hypothesesAndClaims } from '../../src/api/theoremAt.js';
+import type { Theorem } from '../../src/definitions/theorem.js';
 import { check, method, theorem } from '../../src/index.js';
 import { neighbouringDatasetRuns } from '../../src/math.js';
-import type { Theorem } from '../../src/simulation/theorem.js';
-import { specOf } from '../../src/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/theorem/theoremSpec.js';
+import { specOf } from '../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { nodes } from '../../theorems/stability/nodes.js';
 

@@ -2,16 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../scenarios/convex/huber.js';
 import { check } from '../../src/api/check.js';
+import { on } from '../../src/definitions/caseSpec.js';
 import { explainVerdict } from '../../src/format/explain.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
-import { on } from '../../src/simulation/caseSpec.js';
+import { theoremFromJson } from '../../src/reader/json.js';
 import { comparisonRecords } from '../../src/simulation/comparisonRecords.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { TestRunner } from '../../src/simulation/testRunner.js';
 import { untestedGenerality } from '../../src/testing/coverage.js';
 import { attempt } from '../../src/testing/perturbTestCase.js';
-import { theoremFromJson } from '../../src/theorem/json.js';
 import { everyNth } from '../support/nightly.js';
 import { stated, type TestText } from '../support/stated.js';
 

@@ -4,10 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { experiment } from '../../src/library/experiments/experiment.js';
 import { gradientDescent } from '../../src/library/methods/gradientSteps.js';
+import { theorem } from '../../src/reader/theorem.js';
 import { comparer } from '../../src/simulation/compare.js';
 import { floatField } from '../../src/simulation/experiment.js';
 import { check } from '../../src/testing/check.js';
-import { theorem } from '../../src/theorem/theorem.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 

@@ -1,7 +1,7 @@
 /** The experiments for the methods with adaptive step sizes. */
 import { on } from 'boundlab';
 import { huber, noNoise, reddiLosses, spike, unevenSlopes } from 'boundlab/scenarios';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 
 export const adaGrad: SurveyExperiment = {
   row: 'adagrad',

@@ -3,8 +3,8 @@ import { on } from 'boundlab';
 import { addScaled, dot, meanVector, type Rows, tabulate } from 'boundlab/math';
 import { noNoise, pair, tiltedLopsidedSquares } from 'boundlab/scenarios';
 import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import type { DemoSpec, ObservationContext } from '../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { DemoSpec, ObservationContext } from '../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import {
   adjacentLeaderNodes,
   contractionFactor,

@@ -2,8 +2,8 @@
 import { on } from 'boundlab';
 import { mean, tabulate } from 'boundlab/math';
 import { coordinateSigns, gaussian, lopsidedSquare, sumOfCosines } from 'boundlab/scenarios';
-import type { ObservationContext } from '../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import { asynchronousMeanGap, grawaGradients } from './standIns/workers.js';
 
 const WORKERS = 4;

@@ -1,7 +1,7 @@
 /** The experiments for gradient descent, SGD and momentum. */
 import { on } from 'boundlab';
 import { coordinateSigns, spectralQuadratic } from 'boundlab/scenarios';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 
 export const gradientDescent: SurveyExperiment = {
   row: 'gd',

@@ -1,7 +1,7 @@
 /** The experiments for the methods that seek flat minima. */
 import { on } from 'boundlab';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { DemoSpec } from '../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import { localEntropyCurvature } from './standIns/localEntropy.js';
 
 /** The three methods with perturbed gradients share the problem, the sweep and the axes. */

@@ -2,9 +2,9 @@
 import { on } from 'boundlab';
 import { tabulate, trainTestGap } from 'boundlab/math';
 import * as methods from 'boundlab/methods';
-import type { ConfiguredMethod } from '../../src/simulation/method.js';
-import type { DemoSpec, ObservationContext } from '../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { ConfiguredMethod } from '../../src/definitions/method.js';
+import type { DemoSpec, ObservationContext } from '../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import { mixedSgd, randomMatchings, ringWeights } from '../stability/nodes.js';
 import { logisticStep, meanLogisticLoss } from './standIns/weightDecay.js';
 

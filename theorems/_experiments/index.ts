@@ -1,5 +1,5 @@
 /** The experiments of the survey, in the order of its rows. */
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import { adaGrad, adam, amsGrad, rmsProp } from './adaptive.js';
 import { adjacentLeaders, decentralizedSgd, matcha } from './decentralized.js';
 import { downpour, easgd, grawa, leaderSgd, localSgd } from './distributed.js';

@@ -2,7 +2,7 @@
 import { on } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { cubicBowl } from 'boundlab/scenarios';
-import type { SurveyExperiment } from '../../src/theorem/surveyExperiment.js';
+import type { SurveyExperiment } from '../../src/reader/surveyExperiment.js';
 import { type Quadratic, quasiNewtonErrors } from './standIns/quasiNewton.js';
 
 const CURVATURES = tabulate(10, (i) => 2 ** (-i / 9));

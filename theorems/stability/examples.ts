@@ -1,5 +1,5 @@
+import type { ObserveContext } from '../../src/definitions/theorem.js';
 import type { Vector } from '../../src/numerics/spaces/space.js';
-import type { ObserveContext } from '../../src/simulation/theorem.js';
 
 /** Returns the oracle, with conversions between its vectors and arrays of numbers. */
 function inNumbers(machine: ObserveContext['machine']) {

@@ -1,8 +1,8 @@
 /** The demonstration that the stability theorems share: the train/test gap on Fashion-MNIST. */
 import { on } from 'boundlab';
 import { trainTestGap } from 'boundlab/math';
-import type { ConfiguredMethod } from '../../src/simulation/method.js';
-import type { DemoSpec } from '../../src/theorem/demoSpec.js';
+import type { ConfiguredMethod } from '../../src/definitions/method.js';
+import type { DemoSpec } from '../../src/reader/demoSpec.js';
 
 /** Trains logistic regression on 48 to 4,800 examples, which M workers share. A sweep over T has 1,000 examples. */
 export function gapDemo(

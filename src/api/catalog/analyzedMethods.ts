@@ -1,9 +1,9 @@
 /** Finds the methods whose convergence a theorem establishes, so that a search for a method's name ranks it first. */
 
+import { METHODS } from '../../definitions/surveyPosition.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import { METHODS } from '../../simulation/surveyPosition.js';
-import type { Theorem } from '../../simulation/theorem.js';
 
 /** Returns the methods for which the survey's table shows this theorem as a convergence result. */
 export const surveyMethods = ({ survey = [] }: Theorem): string[] =>

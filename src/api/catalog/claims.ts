@@ -2,10 +2,10 @@
  * Derives searchable text from the claims of a theorem: the form of their bounds, and keywords such as 'linear rate'.
  */
 
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { float64 } from '../../numerics/arithmetic.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { boundTerms, contractionFactor, limitBehavior } from './boundTerms.js';
 import { canonicalSymbol, type SymbolValues } from './formula.js';
 

@@ -1,10 +1,10 @@
 /** Collects the searchable texts of each theorem. */
 
 import { mathText } from '../../common/mathText.js';
+import { citation } from '../../definitions/reference.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { requirement } from '../../problems/assumption.js';
-import { citation } from '../../simulation/reference.js';
 import type { Library } from '../../simulation/registry.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';

@@ -1,6 +1,8 @@
 /** Summarizes a theorem for `list`. */
 
 import { mathText } from '../../common/mathText.js';
+import { type Standing, standingOf } from '../../definitions/standing.js';
+import { type Claim, STAGES, type Stage, type Theorem } from '../../definitions/theorem.js';
 import { leavesOf, soleSymbol } from '../../language/ir/formula.js';
 import { type Tier, tierOf } from '../../library/loadTheorem.js';
 import { claimsWithPep } from '../../pep/evidence.js';
@@ -8,8 +10,6 @@ import { claimExpression } from '../../simulation/claimLatex.js';
 import { claimStatement, claimText, hasFalseClaim, methodParameterTexts } from '../../simulation/describe.js';
 import { theoremUnderTest } from '../../simulation/experiment.js';
 import type { Library } from '../../simulation/registry.js';
-import { type Standing, standingOf } from '../../simulation/standing.js';
-import { type Claim, STAGES, type Stage, type Theorem } from '../../simulation/theorem.js';
 import { targets } from '../../testing/search.js';
 import { nameOfMethod } from './findables.js';
 

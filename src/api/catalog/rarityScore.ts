@@ -1,10 +1,10 @@
 /** Scores how specialized each theorem is, so that a search can rank basic theorems first. */
 
+import type { ReadingOrder } from '../../definitions/readingOrder.js';
+import { citation } from '../../definitions/reference.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { claimText } from '../../simulation/describe.js';
-import type { ReadingOrder } from '../../simulation/readingOrder.js';
-import { citation } from '../../simulation/reference.js';
 import { candidates, type Library } from '../../simulation/registry.js';
-import type { Theorem } from '../../simulation/theorem.js';
 
 /** A theorem that is older by this many years gets one bit less. */
 const YEARS_PER_BIT = 15;

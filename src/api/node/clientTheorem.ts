@@ -1,10 +1,10 @@
 /** Resolves the theorem of a client of `serve`, whose method may be the client's own code. */
 
 import { DefinitionError } from '../../common/errors.js';
+import type { ConfiguredMethod, MethodText } from '../../definitions/method.js';
 import { externalMethod } from '../../diagnostics/optimizers/externalMethod.js';
 import type { RunSegment } from '../../diagnostics/optimizers/program.js';
-import type { ConfiguredMethod, MethodText } from '../../simulation/method.js';
-import { specFromJson } from '../../theorem/json.js';
+import { specFromJson } from '../../reader/json.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from '../handbook.js';
 import { withMethod } from '../theoremAt.js';
 import { resolveJson, type TheoremJson } from '../theoremJson.js';

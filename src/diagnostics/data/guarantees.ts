@@ -1,12 +1,12 @@
 /** Inverts the bound of a theorem: finds the parameters that guarantee a target in the fewest iterations. */
 
+import type { Claim } from '../../definitions/theorem.js';
 import type { Field } from '../../numerics/spaces/space.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import { comparer } from '../../simulation/compare.js';
 import { constantsOf, floatField, preciseField, scopeOf, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { brokenConditions } from '../../simulation/generateTestCase.js';
 import { hypothesesOf } from '../../simulation/hypotheses.js';
-import type { Claim } from '../../simulation/theorem.js';
 import { fewestIterations, minimizeBound } from '../../simulation/tuneBound.js';
 
 type Parameters = Readonly<Record<string, number>>;

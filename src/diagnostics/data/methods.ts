@@ -3,15 +3,15 @@
  * which one of its theorems promises a target accuracy. Each method is then run with the parameters of that guarantee.
  */
 
+import type { Measure } from '../../definitions/measure.js';
+import type { Claim, Measurements, Theorem } from '../../definitions/theorem.js';
 import { soleSymbol } from '../../language/ir/formula.js';
 import { distanceSquared } from '../../library/measures/distances.js';
 import { averageGap, averageIterateGap, gap } from '../../library/measures/gaps.js';
 import { seededStreams } from '../../numerics/random.js';
 import { claimText } from '../../simulation/describe.js';
 import { floatField, prepare, theoremUnderTest } from '../../simulation/experiment.js';
-import type { Measure } from '../../simulation/measure.js';
 import type { Library } from '../../simulation/registry.js';
-import type { Claim, Measurements, Theorem } from '../../simulation/theorem.js';
 import type { CertifiedModel } from './constants.js';
 import { LIMITS } from './dataset.js';
 import { bestGuarantee, type Guarantee } from './guarantees.js';

@@ -3,6 +3,7 @@
  * objective, and the noise of sampling its rows.
  */
 
+import type { Theorem } from '../../definitions/theorem.js';
 import { requirement } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';
 import { record } from '../../problems/generators.js';
@@ -10,7 +11,6 @@ import type { Noise, Problem } from '../../problems/problem.js';
 import { noise, type Scenario, scenario } from '../../problems/scenario.js';
 import type { ComposedInstance } from '../../simulation/experiment.js';
 import { impliedProperties, type Library, requirementsOf } from '../../simulation/registry.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import type { CertifiedModel } from './constants.js';
 import { hessianAt } from './newton.js';
 import { modelObjective, RowObjective } from './objective.js';

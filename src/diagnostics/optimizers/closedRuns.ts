@@ -4,9 +4,9 @@
  */
 
 import { countWork, WORK_PER_TEST_CASE } from '../../common/work.js';
+import type { MethodContext, OutsideMethod, Step } from '../../definitions/methodContext.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Vector } from '../../numerics/spaces/space.js';
-import type { MethodContext, OutsideMethod, Step } from '../../simulation/methodContext.js';
 import { ExternalError } from './error.js';
 import { comparison, ROUNDING } from './firstMismatch.js';
 import { spacingOf } from './floatPrecision.js';

@@ -1,6 +1,7 @@
 /** Turns an optimizer that runs in another process into the method of a theorem. */
 import { UnsupportedError } from '../../common/errors.js';
-import { type ConfiguredMethod, type Method, method } from '../../simulation/method.js';
+import type { ConfiguredMethod, Method } from '../../definitions/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { catchUnsupported } from '../../simulation/testRunner.js';
 import { ClosedRuns } from './closedRuns.js';
 

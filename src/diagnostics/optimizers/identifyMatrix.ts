@@ -4,12 +4,12 @@
  * implementation makes on the probes, which are fixed sequences of gradients.
  */
 
+import type { MethodContext, Step } from '../../definitions/methodContext.js';
 import { seededStreams } from '../../numerics/random.js';
 import type { MatrixShape } from '../../numerics/spaces/blocks.js';
 import { fieldSpace } from '../../numerics/spaces/field.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Vector } from '../../numerics/spaces/space.js';
-import type { MethodContext, Step } from '../../simulation/method.js';
 import { SINGLE } from './firstMismatch.js';
 import { minimizeResiduals, roundValues } from './fit.js';
 import { FORMATS, roundedTo } from './floatPrecision.js';

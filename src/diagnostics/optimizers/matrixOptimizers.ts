@@ -1,11 +1,11 @@
 /** The known optimizers on matrices: methods of the library, in the variants that libraries implement. */
 
+import type { Method } from '../../definitions/method.js';
 import { adafactor } from '../../library/methods/adafactor.js';
 import { nesterovMuon } from '../../library/methods/muon.js';
 import { shampoo } from '../../library/methods/shampoo.js';
 import { soap } from '../../library/methods/soap.js';
 import type { MatrixShape } from '../../numerics/spaces/blocks.js';
-import type { Method } from '../../simulation/method.js';
 
 type Settings = Readonly<Record<string, number>>;
 

@@ -4,6 +4,7 @@
  * entry by entry, so `x0^0` is a vector of ones.
  */
 
+import type { Method } from '../../definitions/method.js';
 import { parseFormula } from '../../language/check/formula.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import {
@@ -21,7 +22,6 @@ import {
   stochasticHeavyBall,
   stochasticNesterov,
 } from '../../library/methods/momentum.js';
-import type { Method } from '../../simulation/method.js';
 
 /** An optimizer as its paper states it. Hyperparameters have the names that libraries use. */
 export interface NamedOptimizer {

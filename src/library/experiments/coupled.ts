@@ -1,11 +1,11 @@
 /** Experiments that compare two runs of a method, for contraction and for algorithmic stability. */
 
 import { countWork } from '../../common/work.js';
+import type { ConfiguredMethod, Method } from '../../definitions/method.js';
 import { parseFormula } from '../../language/check/formula.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import { type Streams, seededStreams } from '../../numerics/random.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { ConfiguredMethod, Method } from '../../simulation/method.js';
 import { gradientDescent } from '../methods/gradientSteps.js';
 import { type ExperimentContext, experiment } from './experiment.js';
 import { outcomesOrSample } from './outcomes.js';

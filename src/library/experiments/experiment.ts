@@ -6,6 +6,10 @@
  */
 
 import { countWork } from '../../common/work.js';
+import type { CaseSpec } from '../../definitions/caseSpec.js';
+import type { Method } from '../../definitions/method.js';
+import { bindMethod, parameterFormula } from '../../definitions/method.js';
+import type { Measurements, Observation, ObserveContext } from '../../definitions/theorem.js';
 import { parseFormula } from '../../language/check/formula.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -14,12 +18,9 @@ import { matrices } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
 import { slowestMode } from '../../numerics/spectrum.js';
 import type { InstanceGenerator } from '../../problems/generators.js';
+import type { Oracle } from '../../problems/oracle.js';
 import { sampledFrom } from '../../problems/oracles/draw.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { CaseSpec } from '../../simulation/caseSpec.js';
-import type { Method, Oracle } from '../../simulation/method.js';
-import { bindMethod, parameterFormula } from '../../simulation/method.js';
-import type { Measurements, Observation, ObserveContext } from '../../simulation/theorem.js';
 import { stepMap } from '../methods/stepMap.js';
 import { apply, stationaryCovariance } from './matrices.js';
 import { type Fields, type Instance, shapeOf } from './shapes.js';

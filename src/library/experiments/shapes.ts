@@ -4,6 +4,7 @@
  */
 
 import { DefinitionError } from '../../common/errors.js';
+import { endValue, numberOf, splitList, tableOf } from '../../definitions/parameterRules.js';
 import {
   choice,
   filter,
@@ -14,7 +15,6 @@ import {
   real,
   record,
 } from '../../problems/generators.js';
-import { endValue, numberOf, splitList, tableOf } from '../../simulation/parameterRules.js';
 
 /** The union of the items in a list such as '1, 2, 3'. */
 type Item<L extends string> = L extends `${infer First}, ${infer Rest}`

@@ -1,7 +1,7 @@
 /** The experiment that measures how well a trained model generalizes. */
 
+import type { ConfiguredMethod } from '../../definitions/method.js';
 import type { Vector } from '../../numerics/spaces/space.js';
-import type { ConfiguredMethod } from '../../simulation/method.js';
 import { experiment } from './experiment.js';
 import { mean, sum, tabulate } from './vectors.js';
 

@@ -1,11 +1,11 @@
 /** Trains small networks in float64 with any method of the library. */
 
+import type { ConfiguredMethod } from '../../definitions/method.js';
+import { bindMethod, parameterFormula } from '../../definitions/method.js';
 import { compile } from '../../language/ir/formula.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
 import type { Objective } from '../../problems/problem.js';
-import type { ConfiguredMethod } from '../../simulation/method.js';
-import { bindMethod, parameterFormula } from '../../simulation/method.js';
 import { iterates } from '../methods/iterates.js';
 import { layers, type RealActivation } from './layers.js';
 import { meanVector, type RealVector, type Rows } from './vectors.js';

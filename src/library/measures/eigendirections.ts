@@ -1,7 +1,8 @@
 /** Measures of the error along each eigenvector of a diagonal quadratic. */
 
+import type { RunView } from '../../definitions/methodContext.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { measure, type RunView } from '../../simulation/measure.js';
+import { measure } from '../../simulation/defineMeasure.js';
 
 /** The coordinates of x_0 - x*, and of its image under the Hessian. */
 function startError({ space, start, minimizer, oracle }: RunView): { error: Scalar[]; image: Scalar[] } {

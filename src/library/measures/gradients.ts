@@ -1,6 +1,6 @@
 /** Measures of stationarity, and other quantities made of gradients. */
 
-import { measure } from '../../simulation/measure.js';
+import { measure } from '../../simulation/defineMeasure.js';
 
 /**
  * The gradient norm.

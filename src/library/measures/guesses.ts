@@ -1,6 +1,6 @@
 /** Polyak's step size, as a quantity that claims can use. */
 
-import { measure } from '../../simulation/measure.js';
+import { measure } from '../../simulation/defineMeasure.js';
 
 /**
  * Polyak's step size in the last iteration, with the multiplier c.

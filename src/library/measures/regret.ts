@@ -1,6 +1,6 @@
 /** Measures of regret in online learning. */
 
-import { measure } from '../../simulation/measure.js';
+import { measure } from '../../simulation/defineMeasure.js';
 
 /**
  * The regret of the first k rounds against the best fixed decision.

@@ -3,7 +3,7 @@
 import { matricesIn, putMatrices } from '../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Adafactor. It averages `G^2 + eps1` with the decay `1 - (k + 1)^(-power)`, and replaces the average V by the rank-one matrix

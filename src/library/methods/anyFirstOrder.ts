@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * A method with `x_{k+1} = x_k - sum_i w_ki*∇f(x_i)` and arbitrary fixed weights. In lower bounds, it represents every method

@@ -1,6 +1,6 @@
 /** Gradient descent with the Armijo line search. */
 
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { backtracking } from '../searchDirections.js';
 
 /**

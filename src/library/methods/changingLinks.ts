@@ -1,10 +1,11 @@
 /** Variants of decentralized SGD whose mixing weights change in each iteration. */
 
 import { memoizeByText } from '../../common/lazy.js';
+import type { MethodContext, Schedule } from '../../definitions/methodContext.js';
 import { MEAN_RATE, matchingOf, optimizeRates } from '../../numerics/matchings.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Scalars, Vector } from '../../numerics/spaces/space.js';
-import { type MethodContext, method, type Schedule } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /** The weight that node i gives to another node j. The remainder to 1 is the weight of node i itself. */
 type LinkWeights = (i: number, j: number) => Scalar;

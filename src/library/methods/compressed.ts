@@ -1,6 +1,6 @@
 /** Methods that communicate compressed gradients. */
 
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * SGD with compressed updates. The compression error e is added to the next update.

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Newton's method with cubic regularization: `x+ = x + argmin_d (<∇f(x), d> + <d, ∇²f(x)*d>/2 + M/6*|d|^3)`.

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Cyclic coordinate descent. One iteration applies `x = x - eta*∇_i f(x)` for i = 1, ..., n in turn.

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * SGD with a fixed delay: `x_{k+1} = x_k - eta*g(x_{k-tau})`, where the iterates before the start equal `x_0`. Without noise, g

@@ -1,7 +1,7 @@
 /** The common iteration of methods that normalize their momentum, such as sign descent and Muon. */
 
+import type { MethodContext, Schedule, Step } from '../../definitions/methodContext.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { MethodContext, Schedule, Step } from '../../simulation/method.js';
 
 /** The parameters of {@link directionalMethod}: the step length `eta`, the momentum `beta` and the weight decay `lambda`. */
 export const directedParameters = {

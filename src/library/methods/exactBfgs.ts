@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
 
 /**

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * The gradient flow `dx/dt = -∇f(x)`, observed at the times `k*tau`.

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * The greedy first-order method: `x_{k+1}` minimizes f over `x_0 + span(∇f(x_0), ..., ∇f(x_k))`. On quadratics it is the

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * SGD with importance sampling. It draws component i with probability proportional to its smoothness `L_i`, and sets

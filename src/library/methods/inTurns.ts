@@ -1,7 +1,7 @@
 /** Distributed methods in which the workers update one after the other. */
 
 import { averaging } from '../../numerics/spaces/combine.js';
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Round-robin elastic averaging. In one iteration, each worker in turn sets `x_i+ = x_i - eta*∇f(x_i) - al*(x_i - x)` and moves

@@ -1,11 +1,12 @@
 /** Runs a method on a small problem and returns all its iterates. */
 
+import type { Method } from '../../definitions/method.js';
+import type { MethodContext, Step } from '../../definitions/methodContext.js';
 import { seededStreams } from '../../numerics/random.js';
 import { fieldSpace } from '../../numerics/spaces/field.js';
 import { matrices, type SquareMatrix } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Objective } from '../../problems/problem.js';
-import type { Method, MethodContext, Step } from '../../simulation/method.js';
 
 /** An initial point, with an objective or with the Hessian H of the quadratic x'Hx/2. */
 export type IterationProblem = { readonly start: readonly Scalar[] } & (

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * LARS without momentum. Each layer `x_i` moves along its normalized stochastic gradient by `eta*min(max(|x_i|, s), S)`.

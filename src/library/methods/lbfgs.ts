@@ -1,6 +1,6 @@
 /** The limited-memory BFGS method. */
 
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, backtracking, type CurvaturePair } from '../searchDirections.js';
 
 /**

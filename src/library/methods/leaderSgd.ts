@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Leader SGD: `x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - z))`, where z is the first worker with the smallest loss. The iterate

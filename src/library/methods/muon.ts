@@ -1,10 +1,11 @@
 /** Muon, which orthogonalizes the momentum of each weight matrix. */
 
+import type { MethodContext } from '../../definitions/methodContext.js';
 import { matricesIn, putMatrices } from '../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
 import { polarFactor } from '../../numerics/spaces/singularValues.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
-import { type MethodContext, method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { directedParameters, directionalMethod } from './directed.js';
 
 /** Returns a function that overwrites each weight matrix M in a vector with -orthogonal(M), the descent direction. */

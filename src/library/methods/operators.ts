@@ -1,6 +1,6 @@
 /** Methods for monotone operators, games and fixed points. */
 
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * The forward step for an operator A. In a game it is gradient descent-ascent.

@@ -1,6 +1,7 @@
+import type { MethodContext } from '../../definitions/methodContext.js';
+import { scalarFunctionOf } from '../../definitions/methodContext.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { type MethodContext, method } from '../../simulation/method.js';
-import { scalarFunctionOf } from '../../simulation/methodContext.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Returns the horizon + 1 weights t_0 = 1 and t_{k+1} = (1 + sqrt(1 + 4 t_k^2))/2. The last one has 8 in place of 4.

@@ -1,4 +1,4 @@
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Random reshuffling. One iteration applies `x = x - eta*∇f_i(x)` for every component, in a new random order.

@@ -1,7 +1,7 @@
 import { matricesIn, putMatrices } from '../../numerics/spaces/blocks.js';
 import { matrices } from '../../numerics/spaces/matrices.js';
 import { symmetricPower } from '../../numerics/spaces/singularValues.js';
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * Shampoo: `X+ = X - eta*L^(-1/4)*G*R^(-1/4)` for each matrix X, with `L+ = beta*L + G*G^T` and `R+ = beta*R + G^T*G`. If

@@ -2,7 +2,7 @@ import { matricesIn, putMatrices } from '../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../numerics/spaces/matrices.js';
 import { singularDecomposition } from '../../numerics/spaces/singularValues.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 
 /**
  * SOAP: Adam with bias correction in the eigenbases of Shampoo's matrices `L+ = beta2*L + (1 - beta2)*G*G^T` and R. The bases

@@ -7,6 +7,9 @@
  */
 
 import { DefinitionError } from '../../common/errors.js';
+import type { Method } from '../../definitions/method.js';
+import type { Views } from '../../definitions/methodContext.js';
+import type { Machine } from '../../definitions/theorem.js';
 import { COUNTER } from '../../language/ir/build.js';
 import { allStatements, expressionsOf, offsetFrom, references, timeOf } from '../../language/ir/traverse.js';
 import type { Streams } from '../../numerics/random.js';
@@ -14,8 +17,6 @@ import { matrices, type SquareMatrix } from '../../numerics/spaces/matrices.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../problems/oracle.js';
 import { viewName } from '../../simulation/compile/updateRule.js';
-import type { Method, Views } from '../../simulation/method.js';
-import type { Machine } from '../../simulation/theorem.js';
 
 /** One step of a method on a quadratic, z -> matrix z + offset. */
 export interface AffineMap {

@@ -1,7 +1,7 @@
 /** Variants of L-BFGS that take prescribed step sizes instead of a line search. */
 
 import type { Scalar, Space, Vector } from '../../numerics/spaces/space.js';
-import { method } from '../../simulation/method.js';
+import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
 
 /** Builds the L-BFGS matrix of the last `memory` pairs. Without a pair, it is `I/L`. */

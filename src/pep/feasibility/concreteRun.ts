@@ -9,9 +9,9 @@
 import { UnsupportedError } from '../../common/errors.js';
 import { stream } from '../../numerics/random.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
+import type { Oracle } from '../../problems/oracle.js';
 import type { OperatorName } from '../../problems/problem.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { Oracle } from '../../simulation/method.js';
 import type { UnknownFunction } from '../functions/unknownFunction.js';
 import { type Displaced, displaced, type InstanceUnits, type NoisePath } from './displaced.js';
 import { plus, type Real, real, vector } from './reals.js';

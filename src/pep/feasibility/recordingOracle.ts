@@ -8,7 +8,7 @@
 import { UnsupportedError, unsupportedOperation } from '../../common/errors.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { Oracle } from '../../simulation/method.js';
+import type { Oracle } from '../../problems/oracle.js';
 import type { Listener } from '../formulate.js';
 import type { Functions } from '../functions/functions.js';
 import { inside } from '../gram/affine.js';

@@ -6,8 +6,8 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
+import type { Claim } from '../../definitions/theorem.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import type { Claim } from '../../simulation/theorem.js';
 import type { Condition } from '../classes/functionClass.js';
 import type { Functions } from '../functions/functions.js';
 import { NoisyGradient } from '../functions/noisyGradient.js';

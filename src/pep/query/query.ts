@@ -4,10 +4,10 @@
  */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import type { Claim } from '../../definitions/theorem.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import type { TheoremUnderTest } from '../../simulation/experiment.js';
-import type { Claim } from '../../simulation/theorem.js';
 import { claimNumber } from '../../simulation/userTestCase.js';
 import type { Declared } from '../functions/noNoise.js';
 import { PolyakStep, TAKEN } from '../functions/polyakStep.js';

@@ -4,14 +4,14 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import type { Measure } from '../../definitions/measure.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { freeSymbols, keysOfMeasure, previousKey } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { type Assumption, type Requirement, requirement } from '../../problems/assumption.js';
 import { resolveDeclaredCase, type TheoremUnderTest } from '../../simulation/experiment.js';
 import { describeHypothesis, isOfFamily } from '../../simulation/hypotheses.js';
-import type { Measure } from '../../simulation/measure.js';
 import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../simulation/registry.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { symbolDimensions } from '../../testing/units.js';
 import { type Declared, NO_NOISE } from '../functions/noNoise.js';
 

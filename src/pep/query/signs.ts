@@ -1,11 +1,11 @@
 /** Proves by interval arithmetic that a side of a claim is nonnegative. */
 
 import { UnsupportedError } from '../../common/errors.js';
+import type { Measure } from '../../definitions/measure.js';
 import { compile, keysOfMeasure } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import type { Measure } from '../../simulation/measure.js';
 import { STARTS, type Symbols } from './symbols.js';
 
 /** An interval. */

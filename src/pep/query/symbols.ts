@@ -4,6 +4,7 @@
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
+import type { ParameterRule } from '../../definitions/theorem.js';
 import { dimension, isPure } from '../../language/ir/dimension.js';
 import { compile, freeSymbols, leavesOf } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -13,7 +14,6 @@ import type { Scalar } from '../../numerics/spaces/space.js';
 import { bindParameters, brokenDefinition } from '../../simulation/bindParameters.js';
 import { brokenIteration, hypothesisOf } from '../../simulation/hypotheses.js';
 import { choiceAt, valueAt } from '../../simulation/rangePositions.js';
-import type { ParameterRule } from '../../simulation/theorem.js';
 import type { GramUnits } from '../gram/gramSpace.js';
 import type { ReadClaim } from './readClaim.js';
 

@@ -4,8 +4,8 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
-import type { Proof } from '../../simulation/proof.js';
-import type { Theorem } from '../../simulation/theorem.js';
+import type { Proof } from '../../definitions/proof.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { readStatement } from '../checker/statement.js';
 import { SOURCES } from './prelude.generated.js';
 import { writeTheorem } from './theorem.js';

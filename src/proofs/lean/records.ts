@@ -4,8 +4,8 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { hash } from '../../numerics/random.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { leanFile, theoremText } from './file.js';
 
 /** An entry of `theorems/_data/lean.json`. */

@@ -7,10 +7,10 @@
  * inequalities.
  */
 
+import type { Proof, ProofCase } from '../../definitions/proof.js';
 import { NOW, reference } from '../../language/ir/build.js';
 import type { Expr, Reference } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
-import type { Proof, ProofCase } from '../../simulation/proof.js';
 import { casesOf, type Goal, goalsOf } from '../checker/check.js';
 import { COMPONENT, hasPositiveGap, isVectorEquation, type Setting, type Stage } from '../checker/obligation.js';
 import type { ProofStatement } from '../checker/statement.js';

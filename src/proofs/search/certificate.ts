@@ -7,13 +7,13 @@
  * where u is a coordinate of the parameter region.
  */
 
+import type { Multipliers, ProofCase, Squares } from '../../definitions/proof.js';
 import { isApply } from '../../language/ir/traverse.js';
 import { greatestCommonDivisor } from '../../numerics/exact/factoring.js';
 import { commonDivisor } from '../../numerics/exact/integer.js';
 import * as P from '../../numerics/exact/polynomial.js';
 import * as Q from '../../numerics/exact/rational.js';
 import type { Block, ConeProblem } from '../../numerics/sdp/blocks/feasibility.js';
-import type { Multipliers, ProofCase, Squares } from '../../simulation/proof.js';
 import { attempt } from '../attempt.js';
 import { discharge, type Goal, goalsOf, identityOf } from '../checker/check.js';
 import { coordinatesOf, type Fraction, fraction, isZero, negate, ONE, polynomial, ZERO } from '../checker/field.js';

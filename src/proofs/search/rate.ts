@@ -6,6 +6,7 @@
  */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { apply, literal, NOW, reference } from '../../language/ir/build.js';
 import { evaluate } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -21,7 +22,6 @@ import {
 } from '../../language/ir/traverse.js';
 import { ratio, toNumber } from '../../numerics/exact/rational.js';
 import type { ConeProblem } from '../../numerics/sdp/blocks/feasibility.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { attempt } from '../attempt.js';
 import { coordinatesOf } from '../checker/field.js';
 import { gapAt, parseIn } from '../checker/obligation.js';

@@ -8,10 +8,10 @@
  */
 
 import { WORK_PER_SECOND } from '../../common/work.js';
+import type { Proof, ProofCase } from '../../definitions/proof.js';
 import type { Expr, Reference } from '../../language/ir/nodes.js';
 import { isApply, isLiteral, references, subexpressions } from '../../language/ir/traverse.js';
 import type { Failure } from '../../numerics/sdp/blocks/feasibility.js';
-import type { Proof, ProofCase } from '../../simulation/proof.js';
 import { attempt } from '../attempt.js';
 import { casesOf, checkProof, negated, reasonOf } from '../checker/check.js';
 import { coordinate, coordinatesOf, fraction } from '../checker/field.js';

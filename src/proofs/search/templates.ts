@@ -6,11 +6,11 @@
  * the state of the method: the variables that it carries from one iteration to the next.
  */
 
+import type { ProofCase } from '../../definitions/proof.js';
 import { apply, COUNTER, literal, NOW, reference } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
 import { availableAfter, isOfRun } from '../../language/ir/time.js';
 import * as IR from '../../language/ir/traverse.js';
-import type { ProofCase } from '../../simulation/proof.js';
 import { attempt } from '../attempt.js';
 import { casesOf, checkState } from '../checker/check.js';
 import { COMPONENT, gapAt } from '../checker/obligation.js';

@@ -6,9 +6,9 @@
 import { DIMENSION, reference, variable } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../language/ir/nodes.js';
 import { boundBy, contains, freeVariables, isScalar, keyOf, mentions } from '../../language/ir/traverse.js';
+import type { DenseValue } from '../../numerics/denseValues.js';
 import type { Field, Vector } from '../../numerics/spaces/space.js';
 import { type DenseCode, DenseCompiler, Evaluation } from '../dense/evaluator.js';
-import type { DenseValue } from '../dense/values.js';
 import { type Compiler, unsupported } from './context.js';
 import type { Code } from './frame.js';
 

@@ -5,6 +5,7 @@
  * arrays. A fused loop executes several entrywise vector operations in one pass (`loops.ts`).
  */
 
+import type { MethodContext, RunView } from '../../definitions/methodContext.js';
 import { compile } from '../../language/ir/formula.js';
 import type { Expr, Primitive } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
@@ -12,7 +13,6 @@ import type { Stream } from '../../numerics/random.js';
 import type { EntryLoops, KeptScalar, Scalar, Scalars, Space, Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../problems/oracle.js';
 import type { Sample } from '../../problems/oracles/draw.js';
-import type { MethodContext, RunView } from '../methodContext.js';
 
 /** The memory of one run. It is allocated in advance, so that iterations allocate nothing. */
 export interface RunFrame {

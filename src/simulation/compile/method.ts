@@ -3,6 +3,7 @@
  * which starts a run and returns the step. The views of a run let measures read the method's variables by name.
  */
 
+import type { MethodContext, MethodParameters, Step, Views } from '../../definitions/methodContext.js';
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
 import { inexactGradientOf } from '../../language/ir/rewrites.js';
@@ -18,7 +19,6 @@ import {
 } from '../../language/ir/traverse.js';
 import type { Vector } from '../../numerics/spaces/space.js';
 import type { Oracle } from '../../problems/oracle.js';
-import type { MethodContext, MethodParameters, Step, Views } from '../methodContext.js';
 import { COUNT_SLOT, type Code, FormulaCache, filled, frameOf, type RunFrame } from './frame.js';
 import { CompiledRule } from './updateRule.js';
 

@@ -8,6 +8,7 @@
  */
 
 import { listed } from '../../common/suggestions.js';
+import type { Observer, Read, RunView } from '../../definitions/methodContext.js';
 import { COUNTER, NOW } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../language/ir/nodes.js';
 import { availableAfter } from '../../language/ir/time.js';
@@ -30,7 +31,6 @@ import {
 } from '../../language/ir/traverse.js';
 import { fail } from '../../language/syntax/source.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import type { Observer, Read, RunView } from '../methodContext.js';
 import { createCompiler } from './compiler.js';
 import { COUNT_SLOT, type Code, FormulaCache, frameOf, type RunFrame, startOf } from './frame.js';
 import { History, type Retention, type Snapshot } from './history.js';

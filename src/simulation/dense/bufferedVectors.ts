@@ -5,12 +5,12 @@
 
 import { countWork } from '../../common/work.js';
 import type { ExprOf } from '../../language/ir/nodes.js';
+import type { DenseValue } from '../../numerics/denseValues.js';
 import type { FloatVector } from '../../numerics/spaces/float64.js';
 import type { Vector } from '../../numerics/spaces/space.js';
 import type { Point } from './buffers.js';
 import { ENTRY_WORK, signatureOf } from './floatVectors.js';
 import type { DenseProblem } from './oracles.js';
-import type { DenseValue } from './values.js';
 
 interface WithProblem {
   readonly problem?: DenseProblem;

@@ -5,10 +5,10 @@
  * evaluated. They keep their numbers, and the outcomes of all other streams are enumerated.
  */
 
+import { type DenseValue, mapEntries, zipEntries } from '../../numerics/denseValues.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Field } from '../../numerics/spaces/space.js';
 import { enumeratePaths, type PathProbability, pathWeight } from '../enumerate.js';
-import { type DenseValue, mapEntries, zipEntries } from './values.js';
 
 /** The largest number of outcomes in a conditional expectation. */
 export const MAX_OUTCOMES = 256;

@@ -4,6 +4,7 @@ import { functions } from '../../language/ir/functions.js';
 import type { ExprOf } from '../../language/ir/nodes.js';
 import type { MatrixFunction } from '../../language/ir/primitives.js';
 import { fail, type Span } from '../../language/syntax/source.js';
+import { type DenseValue, flatEntries } from '../../numerics/denseValues.js';
 import { type Coordinates, innerProduct, matrices, type SquareMatrix } from '../../numerics/spaces/matrices.js';
 import {
   decomposeWithRank,
@@ -16,7 +17,6 @@ import {
 } from '../../numerics/spaces/matrixFunctions.js';
 import { polarFactor, singularDecomposition } from '../../numerics/spaces/singularValues.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import { type DenseValue, flatEntries } from './values.js';
 
 /** The checker has established the shapes of the operands. */
 type Operation = (a: never, b: never) => DenseValue;

@@ -3,10 +3,10 @@
 import type { Distribution } from '../../language/ir/distributions.js';
 import type { ExprOf } from '../../language/ir/nodes.js';
 import { fail, type Span } from '../../language/syntax/source.js';
+import { type DenseValue, listOf, mapEntries, zipEntries } from '../../numerics/denseValues.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { squaredNorm } from './linearAlgebra.js';
-import { type DenseValue, listOf, mapEntries, zipEntries } from './values.js';
 
 /** Samplers of the distributions without parameters. */
 export const STANDARD_SAMPLERS: Readonly<Partial<Record<Distribution, (random: Stream) => number>>> = {

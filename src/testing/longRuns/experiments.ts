@@ -1,9 +1,10 @@
 /** Lengthens the ordinary test cases of a theorem that has a custom experiment, or excludes all tiny problems. */
+
+import type { Theorem } from '../../definitions/theorem.js';
 import { type InstanceGenerator, record, type Sizes, sample } from '../../problems/generators.js';
 import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import { withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import type { Entry } from '../../simulation/testRunner.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { freeParameters, HORIZONS, seedAt, withCornerParameters } from './corners.js';
 import { itemAt, type Positions, type TestCaseSource } from './source.js';
 

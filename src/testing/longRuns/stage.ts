@@ -5,12 +5,12 @@
  * and `replay` finds those runs from the seed of the check.
  */
 import { withBudget } from '../../common/work.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { hash } from '../../numerics/random.js';
 import type { TestCase } from '../../simulation/experiment.js';
 import { isOfFamily } from '../../simulation/hypotheses.js';
 import { MAX_TESTS } from '../../simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../../simulation/testRunner.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { confirmationLimit } from '../budget.js';
 import type { Violation } from '../claimResult.js';
 import { attemptFarOut } from '../perturbTestCase.js';

@@ -1,5 +1,7 @@
 /** Screens a test case with a few runs in float64. This decides nothing, but selects what is worth a test. */
 import { abortingAfter, workDone } from '../../common/work.js';
+import type { Method } from '../../definitions/method.js';
+import type { Claim } from '../../definitions/theorem.js';
 import { compile } from '../../language/ir/formula.js';
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { moments } from '../../numerics/sampleMoments.js';
@@ -12,8 +14,6 @@ import {
   type TestCase,
   type TheoremUnderTest,
 } from '../../simulation/experiment.js';
-import type { Method } from '../../simulation/method.js';
-import type { Claim } from '../../simulation/theorem.js';
 import { ruledOut } from '../../simulation/userTestCase.js';
 import { attemptFarOut } from '../perturbTestCase.js';
 

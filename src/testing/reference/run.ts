@@ -5,6 +5,7 @@
 
 import type { BigNumber, MathJsInstance } from 'mathjs';
 import { UnsupportedError } from '../../common/errors.js';
+import type { CheckedFormulas } from '../../definitions/theorem.js';
 import { COUNTER } from '../../language/ir/build.js';
 import type { Expr, ExprOf, Reference, Statement, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import { explicitStep } from '../../language/ir/rewrites.js';
@@ -14,7 +15,6 @@ import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 import type { Problem } from '../../problems/problem.js';
 import { countOf } from '../../simulation/compile/method.js';
 import type { Interpretation } from '../../simulation/interpret.js';
-import type { CheckedFormulas } from '../../simulation/theorem.js';
 import { type Environment, outOfReach, ReferenceEvaluator, range } from './evaluator.js';
 import type { Value } from './mathjs.js';
 

@@ -10,6 +10,7 @@
  */
 
 import { isOutOfWork, noteCutShort, workLeft } from '../../common/work.js';
+import type { AsymptoticClaim, Claim } from '../../definitions/theorem.js';
 import { UnitError } from '../../language/check/units.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Scale } from '../../problems/scenario.js';
@@ -18,7 +19,6 @@ import { LEVELS } from '../../simulation/effort.js';
 import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
 import { claimedHorizons, withHypothesesAsRanges } from '../../simulation/hypotheses.js';
 import { TestRunner } from '../../simulation/testRunner.js';
-import type { AsymptoticClaim, Claim } from '../../simulation/theorem.js';
 import { OUT_OF_WORK, type Violation } from '../claimResult.js';
 import { attempt } from '../perturbTestCase.js';
 import { checkDimensions } from '../units.js';

@@ -1,9 +1,10 @@
 /** Finds the most extreme number in a theorem. Runs must be much longer than this number to show an asymptotic rate. */
+
+import type { Theorem } from '../../definitions/theorem.js';
 import { evaluate } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { scalarOperation } from '../../language/ir/scalarOperations.js';
 import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.js';
-import type { Theorem } from '../../simulation/theorem.js';
 
 /**
  * Returns the largest of c, 1/c and 1/|1 - c| for the constants c in the method, the parameters and the claims. A step

@@ -4,12 +4,13 @@
  * A coordinate is a number u > 0 whose range grows with the level of the search, for example as [4^-level, 4^level]. As
  * u goes to 0 or to infinity, the parameter approaches an open or infinite end of its own range.
  */
+
+import type { ParameterRule } from '../../definitions/theorem.js';
 import { numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { TheoremUnderTest } from '../../simulation/experiment.js';
 import type { ParameterChoices } from '../../simulation/generateTestCase.js';
 import { type NumericRange, valueAt } from '../../simulation/rangePositions.js';
-import type { ParameterRule } from '../../simulation/theorem.js';
 import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.js';
 
 type Logs = Readonly<Record<string, number>>;

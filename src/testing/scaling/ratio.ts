@@ -4,10 +4,11 @@
  * For a random method, several runs are combined into a mean, a quantile or a maximum. For an iteration complexity, the
  * ratio is the number of iterations over the number that the bound allows for the accuracy that was reached.
  */
+
+import type { Claim } from '../../definitions/theorem.js';
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { type Comparer, comparer, rowScope } from '../../simulation/compare.js';
 import { buildSetup, floatField, prepare, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
-import type { Claim } from '../../simulation/theorem.js';
 
 /** The smallest constant C for which a measurement satisfies left <= C*right. */
 export interface Ratio {

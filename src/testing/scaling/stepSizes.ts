@@ -1,10 +1,11 @@
 /** Measures the step sizes of a method, from which a worst-case function for its schedule is built. */
+
+import type { Measure } from '../../definitions/measure.js';
 import { seededStreams } from '../../numerics/random.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import { linear } from '../../problems/functions/linear.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import { prepare, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
-import type { Measure } from '../../simulation/measure.js';
 
 /**
  * Returns the lengths of the steps on f(x) = x, or undefined unless all go downhill.

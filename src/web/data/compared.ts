@@ -4,12 +4,12 @@
  * values, and not a formula.
  */
 
+import type { Claim, ParameterRule, Theorem } from '../../definitions/theorem.js';
 import { compile, freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import { requirement } from '../../problems/assumption.js';
 import { allFacts, type Library } from '../../simulation/registry.js';
-import type { Claim, ParameterRule, Theorem } from '../../simulation/theorem.js';
 import { minimizeBound, type TunedBound, type TuningOptions } from '../../simulation/tuneBound.js';
 import type { Compared } from './data.js';
 import type { ReportInput } from './input.js';

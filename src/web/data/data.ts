@@ -4,10 +4,10 @@
  */
 
 import type { Area } from '../../api/catalog/areas.js';
+import type { Stage } from '../../definitions/theorem.js';
 import type { ReproductionPlot } from '../../plots/reproduction.js';
-import type { Stage } from '../../simulation/theorem.js';
+import type { TheoremJson } from '../../reader/json.js';
 import type { ExactRecord, Outcome, SampledInterval, SettingReport, StageOutcome } from '../../testing/verdict.js';
-import type { TheoremJson } from '../../theorem/json.js';
 import type { IterationsToTarget } from '../session/iterationsToTarget.js';
 import type { Curve } from '../session/picture.js';
 import type { LiveAnswer } from '../session/protocol.js';

@@ -1,6 +1,6 @@
 /** The input from which a report is built. */
 
-import type { ReadingOrder } from '../../simulation/readingOrder.js';
+import type { ReadingOrder } from '../../definitions/readingOrder.js';
 import type { Library } from '../../simulation/registry.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { LeanFiles } from './data.js';

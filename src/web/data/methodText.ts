@@ -1,6 +1,9 @@
 /** Typesets the method of a theorem and the choice of its parameters, for the sentence before a claim. */
 
 import { ownValue } from '../../common/suggestions.js';
+import type { BoundMethod } from '../../definitions/method.js';
+import { parameterFormula } from '../../definitions/method.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.js';
 import type { Expr, Statement, UpdateRule } from '../../language/ir/nodes.js';
 import {
@@ -16,9 +19,6 @@ import {
 import type { LatexPrinter } from '../../language/print/latex.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
 import { isOfFamily } from '../../simulation/hypotheses.js';
-import type { BoundMethod } from '../../simulation/method.js';
-import { parameterFormula } from '../../simulation/method.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { parameterLatex } from './typeset.js';
 
 export interface StatedMethod {

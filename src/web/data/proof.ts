@@ -1,8 +1,8 @@
 /** Typesets a stored proof for the page. */
 
 import { mathml } from '../../common/mathml.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { proofLatex } from '../../proofs/latex.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
 import type { ProofEntry } from './data.js';
 import { typesetText } from './typesetText.js';

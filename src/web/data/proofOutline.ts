@@ -2,6 +2,7 @@
 
 import { mathml } from '../../common/mathml.js';
 import { ownValue } from '../../common/suggestions.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { isPointName } from '../../language/check/measure.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
 import type { Fragment } from '../../language/print/latexLayout.js';
@@ -10,7 +11,6 @@ import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { parseClaim } from '../../language/syntax/parser.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
 import { variableFor } from '../../simulation/describe.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { WhyEntry } from './data.js';
 import { type Outline, outlineOf } from './outline.js';
 import { typesetText } from './typesetText.js';

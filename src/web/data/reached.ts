@@ -5,8 +5,8 @@
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
+import type { Claim } from '../../definitions/theorem.js';
 import { soleSymbol } from '../../language/ir/formula.js';
-import type { Claim } from '../../simulation/theorem.js';
 import type { LiveAnswer } from '../session/protocol.js';
 import type { Session } from '../session/session.js';
 import type { IterationCountEntry } from './data.js';

@@ -4,6 +4,7 @@
  */
 
 import { toLatex } from '../../api/formulas.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { unfold } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts, isApply, isLiteral } from '../../language/ir/traverse.js';
@@ -16,7 +17,6 @@ import { statedAssumption } from '../../problems/statedAssumption.js';
 import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
 import { conditionsBeyondRanges } from '../../simulation/hypotheses.js';
 import { type Library, lookUpAssumption, rules } from '../../simulation/registry.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import { type AssumptionPhrase, PHRASES, type PhraseTarget } from './assumptionPhrases.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';

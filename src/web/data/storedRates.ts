@@ -6,7 +6,7 @@
 import stored from '../../../theorems/_data/rates.json' with { type: 'json' };
 import type { Reproduction } from '../../api/reproduce.js';
 import { idOf } from '../../library/loadTheorem.js';
-import type { DemoSpec } from '../../theorem/demoSpec.js';
+import type { DemoSpec } from '../../reader/demoSpec.js';
 import type { RateEntry } from './data.js';
 import type { ReportInput } from './input.js';
 import { withDigits } from './rounded.js';

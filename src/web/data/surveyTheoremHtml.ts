@@ -2,10 +2,10 @@
 
 import { escaped } from '../../common/escaped.js';
 import { mathml } from '../../common/mathml.js';
+import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
 import { isOfFamily } from '../../simulation/hypotheses.js';
 import type { Library } from '../../simulation/registry.js';
-import type { Claim, Theorem } from '../../simulation/theorem.js';
 import type { ClaimEntry, SourceEntry, SymbolEntry } from './data.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';

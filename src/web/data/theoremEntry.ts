@@ -4,6 +4,9 @@
  */
 
 import { mathml } from '../../common/mathml.js';
+import { citation, type Work } from '../../definitions/reference.js';
+import { standingOf } from '../../definitions/standing.js';
+import { applyChange, type Claim, type Mutant, type Theorem } from '../../definitions/theorem.js';
 import { insensitiveConstantsText } from '../../format/evidence.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { conjuncts } from '../../language/ir/traverse.js';
@@ -12,17 +15,14 @@ import { nameLatex } from '../../language/print/latexLayout.js';
 import { idOf } from '../../library/loadTheorem.js';
 import { requirement } from '../../problems/assumption.js';
 import { statedAssumption } from '../../problems/statedAssumption.js';
+import { statementToJson } from '../../reader/json.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
 import { mutantText, quantifierText } from '../../simulation/describe.js';
 import { theoremUnderTest } from '../../simulation/experiment.js';
 import { conditionsBeyondRanges, isOfFamily } from '../../simulation/hypotheses.js';
-import { citation, type Work } from '../../simulation/reference.js';
 import { type Library, lookUpAssumption } from '../../simulation/registry.js';
-import { standingOf } from '../../simulation/standing.js';
 import { informativeFromOf } from '../../simulation/statement.js';
-import { applyChange, type Claim, type Mutant, type Theorem } from '../../simulation/theorem.js';
 import type { Verdict } from '../../testing/verdict.js';
-import { statementToJson } from '../../theorem/json.js';
 import type { Session } from '../session/session.js';
 import { ablationLabel } from './ablationLabels.js';
 import { citedLatex } from './cited.js';

@@ -4,6 +4,7 @@
  */
 
 import { ownValue } from '../../common/suggestions.js';
+import type { Theorem } from '../../definitions/theorem.js';
 import { literal, NOW } from '../../language/ir/build.js';
 import { evaluate, freeSymbols, numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -11,7 +12,6 @@ import { isApply, isLiteral } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
 import { tidyForDisplay } from '../../language/print/tidy.js';
 import { Typesetter } from '../../simulation/claimLatex.js';
-import type { Theorem } from '../../simulation/theorem.js';
 import { type BoundOfClass, numberOf, type UnitValues } from './compared.js';
 
 /** A bound at the parameters that were chosen for it, as LaTeX. */

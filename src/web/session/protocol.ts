@@ -1,7 +1,7 @@
 /** The messages between the page and its worker for the interactive figure of a theorem. */
 
 import type { Series } from '../../api/seriesData.js';
-import type { TheoremJson } from '../../theorem/json.js';
+import type { TheoremJson } from '../../reader/json.js';
 import type { Control, ControlValues } from './control.js';
 import type { Computed } from './controls.js';
 import type { Picture } from './picture.js';

@@ -5,6 +5,7 @@
 
 import { type Series, seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
+import type { Ablation } from '../../definitions/theorem.js';
 import { AXES } from '../../problems/assumption.js';
 import { closureOfNames } from '../../problems/facts.js';
 import { changeTheorem, perClaimChanges } from '../../simulation/applyMutant.js';
@@ -21,7 +22,6 @@ import {
   scenarioCombinations,
 } from '../../simulation/generateTestCase.js';
 import { candidates, type Library, requirementsOf, rules } from '../../simulation/registry.js';
-import type { Ablation } from '../../simulation/theorem.js';
 import { outsideTheorem } from '../../simulation/userTestCase.js';
 import type { TestCaseGroup } from './testCaseGroup.js';
 

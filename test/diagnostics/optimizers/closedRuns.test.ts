@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { MethodContext } from '../../../src/definitions/methodContext.js';
 import { ClosedRuns } from '../../../src/diagnostics/optimizers/closedRuns.js';
 import type { RunSegment } from '../../../src/diagnostics/optimizers/program.js';
 import { type Stream, streamsByRun } from '../../../src/numerics/random.js';
 import { fieldSpace } from '../../../src/numerics/spaces/field.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
 import type { Vector } from '../../../src/numerics/spaces/space.js';
-import type { MethodContext } from '../../../src/simulation/methodContext.js';
 
 const STEPS = 6;
 const START = [1, -2];

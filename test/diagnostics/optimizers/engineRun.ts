@@ -1,11 +1,11 @@
+import type { Method } from '../../../src/definitions/method.js';
+import type { MethodContext } from '../../../src/definitions/methodContext.js';
 import type { OpenRun, RunWeights } from '../../../src/diagnostics/optimizers/openRun.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { evaluate } from '../../../src/language/ir/formula.js';
 import { fieldSpace } from '../../../src/numerics/spaces/field.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
 import type { Scalar, Vector } from '../../../src/numerics/spaces/space.js';
-import type { Method } from '../../../src/simulation/method.js';
-import type { MethodContext } from '../../../src/simulation/methodContext.js';
 
 /**
  * Runs a method in the simulation engine on prescribed gradients.

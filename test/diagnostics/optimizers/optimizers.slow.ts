@@ -13,7 +13,7 @@ import { precisionDefects } from '../../../src/diagnostics/optimizers/robustness
 import { lineText, parseLines, shortText } from '../../../src/diagnostics/optimizers/ruleLines.js';
 import { singleEditVariants } from '../../../src/diagnostics/optimizers/singleEdits.js';
 import { seededStreams } from '../../../src/numerics/random.js';
-import { method } from '../../../src/simulation/method.js';
+import { method } from '../../../src/simulation/defineMethod.js';
 import { everyNth } from '../../support/nightly.js';
 import { engineRun } from './engineRun.js';
 

@@ -9,7 +9,7 @@ import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { assumption } from '../../../src/problems/assumption.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 import type { TestText } from '../../support/stated.js';
 
 type Spec = Partial<TestText>;

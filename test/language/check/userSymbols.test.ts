@@ -7,7 +7,7 @@ import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { counterexampleLines } from '../../../src/format/counterexample.js';
 import { explainWorstCase } from '../../../src/format/worstCase.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
 

@@ -4,9 +4,9 @@ import { directionOf } from '../../../src/problems/conditions/constants.js';
 import { sample } from '../../../src/problems/generators.js';
 import type { Problem } from '../../../src/problems/problem.js';
 import type { ProblemSetup } from '../../../src/problems/problemSetup.js';
+import { namedAssumption } from '../../../src/reader/namedAssumptions.js';
 import { allFacts } from '../../../src/simulation/registry.js';
 import { testAssumption } from '../../../src/simulation/validateScenario.js';
-import { namedAssumption } from '../../../src/theorem/namedAssumptions.js';
 import { library } from '../../support/library.js';
 
 const written = Object.entries(library.assumptions).flatMap(([name, { holds, constants = [] }]) =>

@@ -1,15 +1,15 @@
 /** Compares the exact and the sampled results of the stability experiments with closed forms. */
 import { expect, it } from 'vitest';
+import type { CaseSpec } from '../../../src/definitions/caseSpec.js';
 import { on } from '../../../src/index.js';
 import { neighbouringDatasetRuns, tabulate } from '../../../src/math.js';
 import { stochasticGradientDescent } from '../../../src/methods.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { moments } from '../../../src/numerics/sampleMoments.js';
+import { theorem } from '../../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../../src/reader/theoremSpec.js';
 import { linearLosses } from '../../../src/scenarios.js';
-import type { CaseSpec } from '../../../src/simulation/caseSpec.js';
 import { prepare, resolveDeclaredCase, theoremUnderTest } from '../../../src/simulation/experiment.js';
-import { theorem } from '../../../src/theorem/theorem.js';
-import type { Rules, TheoremSpec } from '../../../src/theorem/theoremSpec.js';
 import { nodes } from '../../../theorems/stability/nodes.js';
 import { library } from '../../support/library.js';
 

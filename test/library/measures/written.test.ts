@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sharedArena } from '../../../src/numerics/arena.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { diagonalQuadratic } from '../../../src/problems/functions/diagonalQuadratic.js';
+import { measure } from '../../../src/simulation/defineMeasure.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import { measure } from '../../../src/simulation/measure.js';
 
 const POINTS = [
   [3, -1],

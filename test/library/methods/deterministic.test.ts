@@ -5,6 +5,9 @@ import { resistingMax } from '../../../scenarios/convex/resisting-max.js';
 import { linearOnSimplex } from '../../../scenarios/online/linear-on-simplex.js';
 import { quadratic } from '../../../scenarios/strongly-convex/quadratic.js';
 import { absoluteQuadratic } from '../../../scenarios/weakly-convex/absolute-quadratic.js';
+import type { Measure } from '../../../src/definitions/measure.js';
+import type { Method } from '../../../src/definitions/method.js';
+import { bindMethod } from '../../../src/definitions/method.js';
 import { accelerationWeight } from '../../../src/library/measures/accelerationWeight.js';
 import { bestGap } from '../../../src/library/measures/gaps.js';
 import { leastGradientNormSquared } from '../../../src/library/measures/gradients.js';
@@ -18,10 +21,8 @@ import { seededStreams } from '../../../src/numerics/random.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
 import type { Scalar } from '../../../src/numerics/spaces/space.js';
 import type { Problem } from '../../../src/problems/problem.js';
+import { measure } from '../../../src/simulation/defineMeasure.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import { type Measure, measure } from '../../../src/simulation/measure.js';
-import type { Method } from '../../../src/simulation/method.js';
-import { bindMethod } from '../../../src/simulation/method.js';
 import { methodParameters, trajectory } from '../../../src/simulation/trajectory.js';
 
 /** The first coordinate of the iterate. */

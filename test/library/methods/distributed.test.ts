@@ -3,6 +3,7 @@ import { identity } from '../../../scenarios/compressors/identity.js';
 import { pulledQuadratics } from '../../../scenarios/distributed/pulled-quadratics.js';
 import { quadratics } from '../../../scenarios/distributed/quadratics.js';
 import { ring } from '../../../scenarios/networks/ring.js';
+import type { Method } from '../../../src/definitions/method.js';
 import { ef21 } from '../../../src/library/methods/compressed.js';
 import { decentralizedGradientDescent, gossipAveraging } from '../../../src/library/methods/decentralized.js';
 import { delayedGradientDescent } from '../../../src/library/methods/delayedGradientDescent.js';
@@ -17,7 +18,6 @@ import { sample } from '../../../src/problems/generators.js';
 import type { Problem } from '../../../src/problems/problem.js';
 import type { ProblemSetup } from '../../../src/problems/problemSetup.js';
 import { type Interpretation, interpretFloat } from '../../../src/simulation/interpret.js';
-import type { Method } from '../../../src/simulation/method.js';
 import { expectClose } from '../../support/expectClose.js';
 import { given } from '../../support/given.js';
 

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.js';
 import { linearNetwork } from '../../../scenarios/matrices/linear-network.js';
+import type { Method } from '../../../src/definitions/method.js';
+import { bindMethod } from '../../../src/definitions/method.js';
 import { adafactor } from '../../../src/library/methods/adafactor.js';
 import { adam } from '../../../src/library/methods/adaptive.js';
 import { signDescent, steepestDirection } from '../../../src/library/methods/directions.js';
@@ -13,8 +15,6 @@ import type { Field } from '../../../src/numerics/spaces/space.js';
 import { sample } from '../../../src/problems/generators.js';
 import type { Problem } from '../../../src/problems/problem.js';
 import { interpretField } from '../../../src/simulation/interpret.js';
-import type { Method } from '../../../src/simulation/method.js';
-import { bindMethod } from '../../../src/simulation/method.js';
 import { methodParameters } from '../../../src/simulation/trajectory.js';
 
 const A = precise as unknown as Field;

@@ -3,6 +3,8 @@ import { rotation } from '../../../scenarios/operators/nonexpansive-maps.js';
 import { normalPair, rotationField } from '../../../scenarios/operators/normal-operators.js';
 import { quadratic } from '../../../scenarios/strongly-convex/quadratic.js';
 import { separableLasso } from '../../../scenarios/strongly-convex/separable-lasso.js';
+import type { Method } from '../../../src/definitions/method.js';
+import { bindMethod } from '../../../src/definitions/method.js';
 import { distance, fixedPointResidual } from '../../../src/library/measures/distances.js';
 import { gap } from '../../../src/library/measures/gaps.js';
 import { greedyFirstOrder } from '../../../src/library/methods/greedyFirstOrder.js';
@@ -14,8 +16,6 @@ import { floatField } from '../../../src/numerics/spaces/float64.js';
 import type { Scalar } from '../../../src/numerics/spaces/space.js';
 import type { Problem } from '../../../src/problems/problem.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import type { Method } from '../../../src/simulation/method.js';
-import { bindMethod } from '../../../src/simulation/method.js';
 import { methodParameters, trajectory } from '../../../src/simulation/trajectory.js';
 
 /** What a measure reads at k = 0, ..., steps. */

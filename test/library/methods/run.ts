@@ -1,9 +1,9 @@
+import type { Method } from '../../../src/definitions/method.js';
 import { sharedArena } from '../../../src/numerics/arena.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import type { Scalar, Vector } from '../../../src/numerics/spaces/space.js';
 import type { Noise, Problem } from '../../../src/problems/problem.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import type { Method } from '../../../src/simulation/method.js';
 import { given } from '../../support/given.js';
 
 export const number = (x: number): Scalar => x as unknown as Scalar;

@@ -4,6 +4,7 @@ import { coveringQuadratics } from '../../../scenarios/finite-sum/interpolating-
 import { tiltedQuadratics } from '../../../scenarios/finite-sum/tilted-quadratics.js';
 import { gaussian } from '../../../scenarios/noise/gaussian.js';
 import { quadratic } from '../../../scenarios/strongly-convex/quadratic.js';
+import type { Method } from '../../../src/definitions/method.js';
 import { adaGradNorm } from '../../../src/library/methods/adaptive.js';
 import { signSgd } from '../../../src/library/methods/directions.js';
 import {
@@ -25,7 +26,6 @@ import {
 } from '../../../src/library/methods/momentum.js';
 import { randomReshuffling } from '../../../src/library/methods/randomReshuffling.js';
 import { looplessSvrg, page, sag, saga, spider, storm } from '../../../src/library/methods/varianceReduction.js';
-import type { Method } from '../../../src/simulation/method.js';
 import { expectClose } from '../../support/expectClose.js';
 import { number, run } from './run.js';
 

@@ -1,6 +1,7 @@
 /** Compares the methods of the survey that are written as code with their definitions. Their bounds are too loose for this. */
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
+import type { Method } from '../../../src/definitions/method.js';
 import { adjacentLeaderSgd, matcha } from '../../../src/library/methods/changingLinks.js';
 import { grawa } from '../../../src/library/methods/grawa.js';
 import { iterates } from '../../../src/library/methods/iterates.js';
@@ -8,7 +9,6 @@ import { lbfgs } from '../../../src/library/methods/lbfgs.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { fieldSpace } from '../../../src/numerics/spaces/field.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Method } from '../../../src/simulation/method.js';
 
 const close = (values: readonly number[]) => values.map((value) => expect.closeTo(value, 10));
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
 import { pose } from '../../../src/pep/formulate.js';
 import { worstCase } from '../../../src/pep/worstCase.js';
+import { theorem } from '../../../src/reader/theorem.js';
 import { theoremUnderTest } from '../../../src/simulation/experiment.js';
-import { theorem } from '../../../src/theorem/theorem.js';
 import { library } from '../../support/library.js';
 import { CASES } from '../cases.js';
 

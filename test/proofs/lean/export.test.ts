@@ -5,7 +5,7 @@ import { checkWithLean } from '../../../src/api/node/lean.js';
 import { UnsupportedError } from '../../../src/common/errors.js';
 import { leanFile, theoremText } from '../../../src/proofs/lean/file.js';
 import { leanDigest } from '../../../src/proofs/lean/records.js';
-import { theorem as define } from '../../../src/theorem/theorem.js';
+import { theorem as define } from '../../../src/reader/theorem.js';
 import { library } from '../../support/library.js';
 
 const ID = 'gd/convex-last-iterate-exact';

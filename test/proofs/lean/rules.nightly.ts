@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkWithLean, compilePrelude, findLean } from '../../../src/api/node/lean.js';
 import { leanFile, theoremText } from '../../../src/proofs/lean/file.js';
-import { theorem as define } from '../../../src/theorem/theorem.js';
+import { theorem as define } from '../../../src/reader/theorem.js';
 
 const TIMEOUT = 600_000;
 

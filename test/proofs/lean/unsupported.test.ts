@@ -4,7 +4,7 @@ import { checkProof } from '../../../src/proofs/checker/check.js';
 import { readStatement } from '../../../src/proofs/checker/statement.js';
 import { HINTS } from '../../../src/proofs/hints.js';
 import { exportClaim } from '../../../src/proofs/lean/records.js';
-import { theorem as define } from '../../../src/theorem/theorem.js';
+import { theorem as define } from '../../../src/reader/theorem.js';
 import { library } from '../../support/library.js';
 
 /** Returns why a theorem is not exported, after checking that its proof is valid. */

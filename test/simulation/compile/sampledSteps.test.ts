@@ -7,8 +7,8 @@ import { floatsOf } from '../../../src/numerics/spaces/float64.js';
 import { logistic, square } from '../../../src/problems/functions/links.js';
 import { ridges } from '../../../src/problems/functions/ridges.js';
 import type { Started } from '../../../src/simulation/compile/method.js';
+import { method } from '../../../src/simulation/defineMethod.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import { method } from '../../../src/simulation/method.js';
 
 const arena = new Arena(1 << 22, 1 << 20);
 

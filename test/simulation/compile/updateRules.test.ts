@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sharedArena } from '../../../src/numerics/arena.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { floatsOf } from '../../../src/numerics/spaces/float64.js';
+import { method } from '../../../src/simulation/defineMethod.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import { method } from '../../../src/simulation/method.js';
 import { objective, run, START } from './updateRulesFixtures.js';
 
 const gradients = [

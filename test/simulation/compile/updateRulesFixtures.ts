@@ -3,8 +3,8 @@ import { seededStreams } from '../../../src/numerics/random.js';
 import { floatsOf } from '../../../src/numerics/spaces/float64.js';
 import type { Field, Scalar, Space } from '../../../src/numerics/spaces/space.js';
 import { diagonalQuadratic } from '../../../src/problems/functions/diagonalQuadratic.js';
+import { method } from '../../../src/simulation/defineMethod.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
-import { method } from '../../../src/simulation/method.js';
 
 export const START = [2, -1];
 export const [first, second] = [diagonalQuadratic([1, 0.5], [1, 0]), diagonalQuadratic([0.4, 2], [-1, 1])];

@@ -1,5 +1,5 @@
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: the dependence on sqrt(kappa) needs acceleration. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** With steps D/G the first point is as bad as the true bound, D^2/(2 eta) + eta G^2/2. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { barzilaiBorwein } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: the method can cycle on a piecewise quadratic function of one variable. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The rate 1/k in terms of the distance needs convexity. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { nesterov } from '../../../src/library/methods/momentum.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** Accelerated methods do not descend: near the minimum they overshoot. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: the gap is at most L/2 times the squared distance, not mu/2 times. */
 export default theorem({

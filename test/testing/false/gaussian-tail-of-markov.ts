@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** Twice the mean is exceeded by a Gaussian in one dimension in 16 % of the runs. */
 export default theorem({

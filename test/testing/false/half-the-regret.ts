@@ -1,5 +1,5 @@
 import { onlineGradientDescent } from '../../../src/library/methods/online.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** Two rounds allow 1.2 sqrt(T); it takes more to see that 1.5 is needed. */
 export default theorem({

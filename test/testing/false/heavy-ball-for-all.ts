@@ -1,5 +1,5 @@
 import { heavyBall } from '../../../src/library/methods/momentum.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** Parameters tuned for quadratics make a cycle on some other functions. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The bound of the average, claimed for the last iterate: that one may be worse by log T, without noise already. */
 export default theorem({

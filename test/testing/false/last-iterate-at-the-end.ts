@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** With the step chosen for T the average of T iterates is within D G / sqrt(T), the last one only within log T times that. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The last gradient is not as small as the mean of all: without noise already. */
 export default theorem({

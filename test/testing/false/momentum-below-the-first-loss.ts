@@ -1,5 +1,5 @@
 import { heavyBall } from '../../../src/library/methods/momentum.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** True after one step and after two, where the bound is attained. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { nesterov } from '../../../src/library/methods/momentum.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: Nesterov's method does not reach L D^2/(k + 1)^2, which first shows after ten steps. */
 export default theorem({

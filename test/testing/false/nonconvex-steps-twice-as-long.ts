@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The simple form of the bound is for eta <= 1/L. */
 export default theorem({

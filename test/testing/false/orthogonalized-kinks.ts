@@ -1,5 +1,5 @@
 import { muon } from '../../../src/library/methods/muon.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: on diagonal matrices Muon is sign descent, which can fail on nonsmooth functions. */
 export default theorem({

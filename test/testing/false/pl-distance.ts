@@ -1,5 +1,5 @@
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** PL functions have the gap shrink, not the distance to a minimizer: a valley may lead around it. */
 export default theorem({

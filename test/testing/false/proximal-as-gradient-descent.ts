@@ -1,5 +1,5 @@
 import { proximalGradient } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: the tight bound of the proximal gradient method is L D^2/(4 k), not L D^2/(4 k + 2). */
 export default theorem({

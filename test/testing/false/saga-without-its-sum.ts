@@ -1,5 +1,5 @@
 import { saga } from '../../../src/library/methods/varianceReduction.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The table of gradients has to be learned first: the rate can't be better than 1 - 1/n. */
 export default theorem({

@@ -1,5 +1,5 @@
 import { signDescent } from '../../../src/library/methods/directions.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** False: sign descent can stall between two kinks that are not aligned with the axes. */
 export default theorem({

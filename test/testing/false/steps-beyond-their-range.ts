@@ -1,5 +1,5 @@
 import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** The contraction by 1 - eta mu ends at 2/(mu + L), before the stability limit 2/L. */
 export default theorem({

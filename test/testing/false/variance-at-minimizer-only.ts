@@ -1,5 +1,5 @@
 import { stochasticGradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/theorem/theorem.js';
+import { theorem } from '../../../src/reader/theorem.js';
 
 /** Away from x* the components disagree by more than there: eta <= 1/L and a floor of eta sigma^2 / mu are for bounded variance. */
 export default theorem({

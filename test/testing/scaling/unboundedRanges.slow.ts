@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { evidenceRows } from '../../../src/format/evidence.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/theorem/json.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/reader/json.js';
 
 const checkInline = (spec: TheoremJson, quick = false) => check(theoremFromJson(spec), { quick });
 const rangeLines = (spec: TheoremJson, quick = false) =>

@@ -1,6 +1,6 @@
 /** Trains and evaluates ReLU classifiers on Fashion-MNIST. */
 import { activations, mean, type Rows, randomWeights, sum, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
+import type { ObservationContext } from '../../../src/reader/demoSpec.js';
 import { type Matrix, Network, outputsOf, type Vector } from './network.js';
 
 /** The sizes that a reader may change. The other widths are multiples of `width`. */

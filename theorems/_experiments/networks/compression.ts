@@ -1,7 +1,7 @@
 /** The experiments on compressing a trained classifier: pruning, lottery tickets, quantization and distillation. */
 import { mean, type Rows, singularValues, sum, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../../src/theorem/surveyExperiment.js';
+import type { ObservationContext } from '../../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../../src/reader/surveyExperiment.js';
 import {
   applyMask,
   initialWeights,

@@ -1,7 +1,7 @@
 /** The experiments on the size of gradients: vanishing gradients, initialization and normalization. */
 import { activations, mean, type RealActivation, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../../src/theorem/surveyExperiment.js';
+import type { ObservationContext } from '../../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../../src/reader/surveyExperiment.js';
 import { initialWeights, type NetworkSize, RELU, testError, toUnitVector, train } from './classifier.js';
 import { type Matrix, Network, type Vector } from './network.js';
 

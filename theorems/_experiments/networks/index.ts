@@ -1,5 +1,5 @@
 /** The experiments of the survey on neural networks. They run on Fashion-MNIST. */
-import type { SurveyExperiment } from '../../../src/theorem/surveyExperiment.js';
+import type { SurveyExperiment } from '../../../src/reader/surveyExperiment.js';
 import type { NetworkSize } from './classifier.js';
 import { distillation, lotteryTickets, pruning, quantization, rewinding } from './compression.js';
 import { initialization, normalization, vanishingGradients } from './gradients.js';

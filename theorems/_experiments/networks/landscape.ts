@@ -15,8 +15,8 @@ import {
   tabulate,
   transpose,
 } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
-import type { SurveyExperiment } from '../../../src/theorem/surveyExperiment.js';
+import type { ObservationContext } from '../../../src/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../../src/reader/surveyExperiment.js';
 import { between, type Net, pathThrough, stopsBetween } from '../../landscape/dropoutPath.js';
 import { initialWeights, type NetworkSize, RELU, testLoss, toRows, toUnitVector, train } from './classifier.js';
 import { type Matrix, Network, outputsOf } from './network.js';

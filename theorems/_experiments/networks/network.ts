@@ -1,6 +1,6 @@
 /** A fully connected network without biases, with backpropagation through batches. All experiments on networks use it. */
 import { activations, mean, type RealActivation } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/theorem/demoSpec.js';
+import type { ObservationContext } from '../../../src/reader/demoSpec.js';
 
 export type Vector = Float64Array;
 /** A matrix by rows. A layer has one row for each unit, and a batch one for each example. */

@@ -1,0 +1,38 @@
+/** Numbers, vectors and matrices in any arithmetic, stored by coordinates. */
+
+import type { Scalar } from './spaces/space.js';
+
+/** A number, a vector of numbers, or a matrix as a list of rows. */
+export type DenseValue = Scalar | readonly DenseValue[];
+
+/** Returns [item(1), ..., item(count)]. */
+export function listOf<T>(count: number, item: (i: number) => T): T[] {
+  const all: T[] = [];
+  for (let i = 1; i <= count; i++) all.push(item(i));
+  return all;
+}
+
+export function mapEntries(value: DenseValue, operation: (entry: Scalar) => Scalar): DenseValue {
+  return Array.isArray(value) ? value.map((one) => mapEntries(one, operation)) : operation(value as Scalar);
+}
+
+/** Combines two values entry by entry. A number is combined with every entry of the other value. */
+export function zipEntries(a: DenseValue, b: DenseValue, operation: (x: Scalar, y: Scalar) => Scalar): DenseValue {
+  if (Array.isArray(a)) return a.map((one, i) => zipEntries(one, Array.isArray(b) ? b[i] : b, operation));
+  return Array.isArray(b) ? b.map((one) => zipEntries(a, one, operation)) : operation(a as Scalar, b as Scalar);
+}
+
+/** The same for any number of values. */
+export function zipAll(values: readonly DenseValue[], operation: (...entries: Scalar[]) => Scalar): DenseValue {
+  const list = values.find(Array.isArray) as readonly DenseValue[] | undefined;
+  if (!list) return operation(...(values as Scalar[]));
+  return list.map((_, i) =>
+    zipAll(
+      values.map((one) => (Array.isArray(one) ? one[i] : one)),
+      operation,
+    ),
+  );
+}
+
+/** Returns all entries, row by row. */
+export const flatEntries = (value: DenseValue): readonly Scalar[] => [value as unknown].flat(2) as Scalar[];

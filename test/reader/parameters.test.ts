@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { ruleOf } from '../../src/definitions/parameterRules.js';
+import { theorem } from '../../src/reader/theorem.js';
+
+describe('the range of a parameter', () => {
+  it.each(['[2, 1]', '(1, 1]', '5..3', '(0, -1]'])('is refused where %s is empty', (text) => {
+    expect(() => ruleOf(text, 'theorem mine')).toThrow(
+      `theorem mine: expected a range with numbers in it, got "${text}"`,
+    );
+  });
+
+  it.each(['[1, 1]', '(0, 2/L]', '3..3', '[D, D + 1)'])('may be %s', (text) => {
+    expect(ruleOf(text, 'theorem mine').kind).toBe('range');
+  });
+});
+
+describe('the horizons of a theorem', () => {
+  const planned = (T: string | number) =>
+    theorem({ method: 'x+ = x - eta*∇f(x)', parameters: { eta: '1', T }, claim: 'gap <= Delta' }).horizon;
+
+  it.each([
+    [40, [40, 40]],
+    ['1..40', [1, 40]],
+    ['1 .. 40', [1, 40]],
+    ['[1, 200]', [1, 200]],
+    ['(0, 200)', [1, 199]],
+  ])('may be %j', (T, range) => {
+    expect(planned(T)).toEqual(range);
+  });
+
+  it.each(['[1, L]', '5..3', '1.5'])('are refused as %j', (T) => {
+    expect(() => planned(T)).toThrow("parameters.T: expected a number of steps or a range such as '1..40'");
+  });
+
+  it('are rejected as a list', () => {
+    expect(() => planned([1, 200] as never)).toThrow(
+      /parameters\.T: expected a range .*, got \[1,200\]\. .*'\[1, 200\]'/,
+    );
+  });
+});

@@ -1,0 +1,97 @@
+/** Tests that an error has either suggestions that lead past it, or the nearest example. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { describeSuggestion } from '../../src/common/edits.js';
+import { BoundlabError, FormulaError, formatError } from '../../src/common/errors.js';
+import { fail, replacing, wholeSpan } from '../../src/language/syntax/source.js';
+import { applySuggestion, verifiedSuggestions } from '../../src/reader/suggest.js';
+import { theorem } from '../../src/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
+
+type Spec = TheoremSpec<Rules>;
+
+function thrownBy(action: () => unknown): BoundlabError | undefined {
+  try {
+    action();
+    return undefined;
+  } catch (error) {
+    if (error instanceof BoundlabError) return error;
+    throw error;
+  }
+}
+
+const errorOf = (spec: Spec): BoundlabError | undefined => thrownBy(() => theorem(spec));
+
+/** Statements from papers and reviews that were refused, and those from the other tests whose errors propose a text. */
+const REFUSED: Spec[] = readFileSync(new URL('./refused.jsonl', import.meta.url), 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line));
+
+const descent = (fields: Partial<Spec>): Spec => ({
+  assumes: ['convex', 'L-smooth'],
+  method: 'x_{k+1} = x_k - ∇f(x_k)/L',
+  claim: 'f(x_k) - f* <= L*D^2',
+  ...fields,
+});
+
+describe('a refused statement', () => {
+  it.each(REFUSED)('gets past its error with every suggestion: %j', (spec) => {
+    const error = errorOf(spec);
+    for (const suggestion of error?.suggestions ?? []) {
+      const edited = applySuggestion(spec, suggestion);
+      expect(edited).toBeDefined();
+      expect(errorOf(edited!)?.problem).not.toBe(error?.problem);
+    }
+    if (error instanceof FormulaError) expect(error.example === undefined).toBe(error.suggestions.length > 0);
+  });
+
+  it('often has a suggestion', () => {
+    expect(REFUSED.filter((spec) => errorOf(spec)?.suggestions.length).length).toBeGreaterThan(80);
+  });
+});
+
+describe('a suggestion', () => {
+  it.each<[Partial<Spec>, string[]]>([
+    [{ claim: 'gap < L*D^2' }, ['replace "<" with "<="']],
+    [{ claim: 'gap <= L*D^2/2k' }, ['replace "2k" with "(2k)", if it is', 'replace "2k" with "2*k", if it is not']],
+    [{ claim: 'gap <= LD^2' }, ['replace "LD" with "L*D"']],
+    [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
+    [
+      { claims: { first: { claim: 'gap <= R' } }, claim: undefined },
+      ['add "R > 0" to where, if it is any positive number'],
+    ],
+    [{ claim: '\\Pr(gap > 1) \\le 1/2' }, ['replace "\\Pr(gap > 1)" with "P[gap > 1]", for a probability']],
+    [{ method: 'x_{k+1} = x_k - ∇f(x_k)/(L*k)' }, ['add "k >= 1" to method, if your source counts from 1']],
+    [
+      { method: 'x+ = proj(x - ∇f(x)/L)', where: ['x_0 ∈ ℝ^d'] },
+      ['replace "x_0 ∈ ℝ^d" with "x_0 ∈ X", if the point is feasible'],
+    ],
+  ])('corrects %j', (fields, expected) => {
+    expect(errorOf(descent(fields))?.suggestions.map(describeSuggestion)).toEqual(expected);
+  });
+
+  it('is shown although the statement has another error', () => {
+    expect(errorOf(descent({ claim: 'gap <= LD^2 + R' }))?.suggestions).toHaveLength(1);
+  });
+
+  it.each([
+    ['leads to the same error', 'gap <= R + 0'],
+    ['has an error itself', 'gap <= ('],
+  ])('is not shown if it %s', (_, text) => {
+    const spec = descent({ claim: 'gap <= R' });
+    const span = wholeSpan({ text: 'gap <= R', where: 'claim' });
+    const error = thrownBy(() => fail(span, 'the symbol "R" is not defined', replacing(span, text)))!;
+    expect(verifiedSuggestions(spec, error, theorem)).toEqual([]);
+    expect(`${formatError(error)} ${error.message}`).not.toContain(text);
+  });
+
+  it('is in the report, in the message and in a copy of the error', () => {
+    const error = errorOf(descent({ claim: 'gap <= LD^2' }))!;
+    expect(error.message).toContain('Try: replace "LD" with "L*D".');
+    expect(formatError(new BoundlabError(structuredClone({ ...error })))).toContain(
+      '\n  try: replace "LD" with "L*D"\n',
+    );
+  });
+});
