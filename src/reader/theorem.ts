@@ -22,6 +22,7 @@ import { claimFeatureOf, systemFeatureOf } from './system/text.js';
 import {
   CLAIM_FIELDS,
   type CompleteSpec,
+  type HandbookSpec,
   NOTATION_FIELDS,
   type Rules,
   THEOREM_FIELDS,
@@ -46,7 +47,7 @@ import {
  * });
  */
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
-  spec: TheoremSpec<P, V>,
+  spec: HandbookSpec<P, V>,
 ): Theorem {
   const at = fieldNames(spec);
   checkFields(spec, THEOREM_FIELDS, at(''), 'the fields of a theorem');

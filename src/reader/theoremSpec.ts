@@ -152,18 +152,61 @@ export type AnyExperiment<V = never> = Pick<Experiment, 'observe' | 'precision'>
   but(changes: Partial<V>): AnyExperiment<V>;
 };
 
-/**
- * The definition of a theorem.
- *
- * A theorem with one claim has the fields of that claim at its top level. With several `claims`, a test case or an
- * ablation at the top level may concern any of them. The descriptive fields are optional, but the handbook requires
- * `title`, `summary`, `source` and a description of each symbol.
- */
-export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
+/** What a theorem states. The claim itself is in {@link ClaimSpec}. */
+interface StatementFields<P, V> {
+  /** A method of the library, or an update rule such as 'x+ = x - eta*∇f(x)'. */
+  readonly method?: MethodText;
+  readonly experiment?: AnyExperiment<V>;
+  /**
+   * Definitions and conditions as a paper states them, in any order: ['0 < eta <= 1/L', 'R = |x_0 - x*|', 't >= 1']. Or only
+   * definitions, by name: { a: 'eta*h + alpha', S: 'S0 = 0, S+ = S + eta^2' }.
+   */
+  readonly where?: Readonly<Record<string, string>> | readonly string[];
+  /**
+   * The hypotheses on the parameters, in the order in which they depend on each other: '(0, 2/L]', '(0, inf)', '2..inf' or a
+   * formula. T is the horizon; without it the theorem is claimed for every T >= 1.
+   */
+  readonly parameters?: P;
+  /** Conditions on constants and parameters. */
+  readonly when?: string | readonly string[];
+  readonly claims?: Readonly<Record<string, ClaimSpec<P, V>>>;
+  /** Published claims that are false, each with its source, or { source, scale, ... } as in a claim. All must be refuted. */
+  readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
+  /** Measures that the theorem defines. Those of the library are found by their symbols. */
+  readonly measures?: readonly Measure[];
+  /**
+   * The roles of symbols, if they cannot be inferred: { iterate: 'w', counter: 't', objective: 'F', horizon: 'K',
+   * first: 1 }.
+   */
+  readonly notation?: Partial<Pick<Notation, DeclaredRole>>;
+  /** Whether the theorem must state all of its hypotheses. One that needs a default is then rejected. */
+  readonly strict?: boolean;
+  /** Whether L, mu, G and beta have their usual meaning if nothing declares them, as on the command line. */
+  readonly standardSymbols?: boolean;
+}
+
+/** How a theorem is tested and demonstrated. The evidence for a claim is in {@link ClaimSpec}. */
+interface TestFields<P> {
+  /**
+   * The bounded ranges that tests draw from, within the hypotheses: { m: '2..3', T: '1..20' }. The default is the hypothesis if
+   * that is bounded, '1..40' for T, four values of an integer, and [0.01, 100] for a positive number.
+   */
+  readonly testRanges?: Rules;
+  /** Further test cases to run and to display. They need not be tight. */
+  readonly examples?: TestCases<P>;
+  /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
+  readonly demo?: DemoSpec | readonly DemoSpec[];
+}
+
+/** What readers are told about a theorem. No test depends on it, except on the units in `symbols`. */
+interface DescriptionFields {
   /** The standard name of the result, or its method, setting and kind. */
   readonly title?: string;
   /** One sentence with the hypothesis and the result. It may contain LaTeX between dollar signs. */
   readonly summary?: string;
+  readonly source?: Source | readonly Source[];
+  /** The LaTeX, description and unit of the theorem's own symbols: '$\\sigma_w^2$ variance of a weight [F/X]'. */
+  readonly symbols?: Readonly<Record<string, string>>;
   /** Notes for readers who want more. */
   readonly notes?: string;
   /** A sentence that opens the statement on the page, if no assumptions and method can. It may contain LaTeX. */
@@ -173,7 +216,22 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
    * a `proofSketch` nor a short proof.
    */
   readonly proofIdea?: string;
-  readonly source?: Source | readonly Source[];
+}
+
+/**
+ * The definition of a theorem.
+ *
+ * A theorem with one claim has the fields of that claim at its top level. With several `claims`, a test case or an
+ * ablation at the top level may concern any of them. Only a claim is required.
+ */
+export interface TheoremSpec<P, V = object>
+  extends StatementFields<P, V>,
+    Partial<ClaimSpec<P, V>>,
+    TestFields<P>,
+    DescriptionFields {}
+
+/** The definition of a theorem of the handbook, with its place in the catalog. */
+export interface HandbookSpec<P, V = object> extends TheoremSpec<P, V> {
   /** Marks a theorem of the handbook's core. The others form its supplement. */
   readonly tier?: 'core';
   /** The position of a theorem of the handbook in the tables of `boundlab survey`, or several positions. */
@@ -183,46 +241,6 @@ export interface TheoremSpec<P, V = object> extends Partial<ClaimSpec<P, V>> {
    * left side of a method that does not move. It is never run to that horizon.
    */
   readonly informativeFrom?: CaseInput;
-  /** A method of the library, or an update rule such as 'x+ = x - eta*∇f(x)'. */
-  readonly method?: MethodText;
-  readonly experiment?: AnyExperiment<V>;
-  /**
-   * The roles of symbols, if they cannot be inferred: { iterate: 'w', counter: 't', objective: 'F', horizon: 'K',
-   * first: 1 }.
-   */
-  readonly notation?: Partial<Pick<Notation, DeclaredRole>>;
-  /**
-   * The hypotheses on the parameters, in the order in which they depend on each other: '(0, 2/L]', '(0, inf)', '2..inf' or a
-   * formula. T is the horizon; without it the theorem is claimed for every T >= 1.
-   */
-  readonly parameters?: P;
-  /**
-   * The bounded ranges that tests draw from, within the hypotheses: { m: '2..3', T: '1..20' }. The default is the hypothesis if
-   * that is bounded, '1..40' for T, four values of an integer, and [0.01, 100] for a positive number.
-   */
-  readonly testRanges?: Rules;
-  /** The LaTeX, description and unit of the theorem's own symbols: '$\\sigma_w^2$ variance of a weight [F/X]'. */
-  readonly symbols?: Readonly<Record<string, string>>;
-  /**
-   * Definitions and conditions as a paper states them, in any order: ['0 < eta <= 1/L', 'R = |x_0 - x*|', 't >= 1']. Or only
-   * definitions, by name: { a: 'eta*h + alpha', S: 'S0 = 0, S+ = S + eta^2' }.
-   */
-  readonly where?: Readonly<Record<string, string>> | readonly string[];
-  /** Whether the theorem must state all of its hypotheses. One that needs a default is then rejected. */
-  readonly strict?: boolean;
-  /** Whether L, mu, G and beta have their usual meaning if nothing declares them, as on the command line. */
-  readonly standardSymbols?: boolean;
-  /** Conditions on constants and parameters. */
-  readonly when?: string | readonly string[];
-  /** Measures that the theorem defines. Those of the library are found by their symbols. */
-  readonly measures?: readonly Measure[];
-  readonly claims?: Readonly<Record<string, ClaimSpec<P, V>>>;
-  /** Published claims that are false, each with its source, or { source, scale, ... } as in a claim. All must be refuted. */
-  readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
-  /** Further test cases to run and to display. They need not be tight. */
-  readonly examples?: TestCases<P>;
-  /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
-  readonly demo?: DemoSpec | readonly DemoSpec[];
 }
 
 const formulas = recordOf(formula, 'a formula');
@@ -302,7 +320,7 @@ export const ERRATUM_FIELDS: Readonly<Record<keyof ErratumSpec, Check>> = {
   consequence: text,
 };
 
-export const THEOREM_FIELDS: Readonly<Record<keyof TheoremSpec<Rules>, Check>> = {
+export const THEOREM_FIELDS: Readonly<Record<keyof HandbookSpec<Rules>, Check>> = {
   title: text,
   source: texts,
   tier: (value) => (value === 'core' ? undefined : "'core', or no tier for the supplement"),
@@ -373,7 +391,7 @@ export interface ParsedClaim {
 }
 
 /** A parsed theorem in which everything that the author left implicit has been filled in. */
-export interface CompleteSpec extends Omit<TheoremSpec<Rules>, 'where' | 'method'> {
+export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'method'> {
   readonly method?: Method | ConfiguredMethod | RuleNode;
   /** It is set in place of `method` if that is a system of indexed equations. */
   /** A system also has the theorem as it was written, in which an ablation replaces the method. */
