@@ -2,7 +2,7 @@
 
 import type { ReportContent } from './data/report.js';
 import { type PageParts, reportHtml } from './html.js';
-import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from './packing.js';
+import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from './packing.js';
 
 interface BuiltParts extends Omit<PageParts, 'packed'> {
   readonly engine: string;
@@ -33,6 +33,6 @@ export function onePage(
     ['lean', JSON.stringify(lean ?? null)],
     ['engine', engine],
   ];
-  const packed = Object.fromEntries(texts.map(([name, text]) => [name, encodeBase91(gzip(text))]));
+  const packed = Object.fromEntries(texts.map(([name, text]) => [name, encodeBase64(gzip(text))]));
   return reportHtml(data, { script, styles, packed });
 }

@@ -1,52 +1,20 @@
 /**
  * Encodes the gzip-compressed data of the single-file handbook page.
  *
- * The compression itself is standard: zlib writes it and the browser's DecompressionStream reads it. Two steps around
- * it keep the page small. With plain JSON and base64 instead, the page of 551 theorems grows from 3.8 MB to 4.4 MB.
+ * The compression itself is standard: zlib writes it and the browser's DecompressionStream reads it. Records are stored
+ * by columns, with abbreviated MathML tags, because they then compress better.
  */
 
-/**
- * Base 91 stores 13 bits in two characters, so it adds 23% to the size where base64 adds 33%. Its alphabet omits '<',
- * so the text is safe inside a script element.
- */
-const BASE = 91;
-const BITS = 13;
-const FIRST = '#'.charCodeAt(0);
-const SKIPPED = '<'.charCodeAt(0);
+// Browsers and Node.js both have these functions, but this file is checked with the types of neither.
+declare function atob(text: string): string;
+declare function btoa(bytes: string): string;
 
-const charCode = (digit: number): number => FIRST + digit + Number(FIRST + digit >= SKIPPED);
-const digitOf = (code: number): number => code - FIRST - Number(code > SKIPPED);
+export const encodeBase64 = (bytes: Uint8Array): string =>
+  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 
-/** Encodes bytes as their count, a space, and the base-91 digits. */
-export function encodeBase91(bytes: Uint8Array): string {
-  const codes = new Uint8Array(2 * Math.ceil((8 * bytes.length) / BITS));
-  let [buffer, bits, next] = [0, 0, 0];
-  for (let i = 0; i < codes.length; i += 2) {
-    for (; bits < BITS; bits += 8) buffer |= (bytes[next++] ?? 0) << bits;
-    const value = buffer % 2 ** BITS;
-    codes[i] = charCode(value % BASE);
-    codes[i + 1] = charCode(Math.floor(value / BASE));
-    buffer >>= BITS;
-    bits -= BITS;
-  }
-  return `${bytes.length} ${Array.from(codes, (code) => String.fromCharCode(code)).join('')}`;
-}
-
-/** The inverse of {@link encodeBase91}. */
-export function decodeBase91(text: string): Uint8Array<ArrayBuffer> {
-  let next = text.indexOf(' ') + 1;
-  const bytes = new Uint8Array(Number(text.slice(0, next)));
-  let [buffer, bits] = [0, 0];
-  for (let i = 0; i < bytes.length; i++) {
-    if (bits < 8) {
-      buffer |= (digitOf(text.charCodeAt(next++)) + BASE * digitOf(text.charCodeAt(next++))) << bits;
-      bits += BITS;
-    }
-    bytes[i] = buffer;
-    buffer >>= 8;
-    bits -= 8;
-  }
-  return bytes;
+export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
+  const characters = atob(text);
+  return new Uint8Array(characters.length).map((_, i) => characters.charCodeAt(i));
 }
 
 /** The number of theorems that are compressed together. The page decompresses only the bundle that it needs. */

@@ -1,20 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeBase91, encodeBase91, fromColumns, recordAt, toColumns } from '../../src/web/packing.js';
+import { decodeBase64, encodeBase64, fromColumns, recordAt, toColumns } from '../../src/web/packing.js';
 
-describe('base-91 encoding', () => {
-  it('gives any bytes back, in signs that end no script element', () => {
+describe('base64 encoding', () => {
+  it("agrees with Node's, and gives any bytes back", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        const text = encodeBase91(bytes);
-        expect(text).toMatch(/^\d+ [#-;=-~]*$/);
-        expect(decodeBase91(text)).toEqual(bytes);
+        const text = encodeBase64(bytes);
+        expect(text).toBe(Buffer.from(bytes).toString('base64'));
+        expect(decodeBase64(text)).toEqual(bytes);
       }),
       { seed: 1 },
     );
   });
-
-  it('takes 16 signs for 13 bytes', () => expect(encodeBase91(new Uint8Array(13).fill(255))).toHaveLength(3 + 16));
 });
 
 describe('column encoding', () => {

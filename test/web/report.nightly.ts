@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { compress } from '../../src/cli/compress.js';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
 import { onePage } from '../../src/web/onePage.js';
-import { encodeBase91, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
+import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
 import { library } from '../support/library.js';
 
 const ids = Object.keys(library.theorems);
@@ -15,7 +15,7 @@ const entries = theoremEntries(input);
 it('compresses the entries of all theorems to at most 1.4 MB', () => {
   let size = 0;
   for (let i = 0; i < entries.length; i += THEOREMS_PER_BUNDLE)
-    size += encodeBase91(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE)))).length;
+    size += encodeBase64(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE)))).length;
   expect(size).toBeLessThan(1_400_000);
 });
 

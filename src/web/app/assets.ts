@@ -10,12 +10,11 @@ import type { Findable } from '../../api/catalog/findable.js';
 import { Finder } from '../../api/catalog/finder.js';
 import { toIndexEntry } from '../../api/catalog/indexed.js';
 import type { FirstData, LeanFiles, ReportData, TheoremEntry, TheoremSummary } from '../data/data.js';
-import { decodeBase91, fromColumns, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
+import { decodeBase64, fromColumns, recordAt, THEOREMS_PER_BUNDLE } from '../packing.js';
 
 /** Decodes and decompresses an embedded asset. */
-
 async function decompress(text: string): Promise<string> {
-  return new Response(new Blob([decodeBase91(text)]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
+  return new Response(new Blob([decodeBase64(text)]).stream().pipeThrough(new DecompressionStream('gzip'))).text();
 }
 
 /** The relative path to the root of a site. It is undefined in the single file. */
