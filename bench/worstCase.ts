@@ -153,7 +153,10 @@ export function worstCaseBench(filters: readonly string[]): Promise<string> {
     const [fine, rough] = [least(turns.map((turn) => turn.fine)), least(turns.map((turn) => turn.rough))];
     const theirs = turns[0].theirs && least(turns.map((turn) => turn.theirs!));
     const all = names.map((name, i) => ({
-      ...{ name, fine: fine[i], rough: rough[i], theirs: theirs?.[i] },
+      name,
+      fine: fine[i],
+      rough: rough[i],
+      theirs: theirs?.[i],
       isCertified: turns[0].fine[i].isCertified,
     }));
     const [long] = matchesAny(words, LONG.name) ? run(JSON.stringify([[LONG], false])) : [];

@@ -111,7 +111,10 @@ export function analyze(input: DataInput, options: AnalyzeOptions, control?: Con
   });
   return {
     schema: 'boundlab/analyze@1',
-    ...{ name: model.name, loss: model.lossName, ridge: model.ridge, rows },
+    name: model.name,
+    loss: model.lossName,
+    ridge: model.ridge,
+    rows,
     features: columns - Number(model.hasIntercept),
     intercept: model.hasIntercept,
     standardized: options.standardize ?? false,
@@ -130,7 +133,9 @@ export function analyze(input: DataInput, options: AnalyzeOptions, control?: Con
             curvature: lanczos(hessianAt(model, minimizer.point), columns, 20),
           }
         : minimizer,
-    ...{ quantity, target, methods },
+    quantity,
+    target,
+    methods,
     theorems: options.all ? theoremsThatApply(loaded) : undefined,
     notes: [
       ...model.notes,

@@ -222,7 +222,11 @@ function sequenceOf(
   const table: Scalar[] = [];
   const fill = (last: number): void => {
     const view: RunView = {
-      ...{ oracle: WITHHELD, streams: WITHHELD, minimizer: WITHHELD, minimum: WITHHELD, start: WITHHELD_VECTOR },
+      oracle: WITHHELD,
+      streams: WITHHELD,
+      minimizer: WITHHELD,
+      minimum: WITHHELD,
+      start: WITHHELD_VECTOR,
       space: floatSpace(1, sharedArena()),
       views: {},
       scope,

@@ -215,7 +215,11 @@ function measureFirst(
   const { demoIndex = 0, seed = 1 } = options;
   const header = (claim: Claim) => ({
     schema: 'boundlab/reproduce@2' as const,
-    ...{ id, title: theorem.title, demoIndex, demoCount: countRates(theorem), seed },
+    id,
+    title: theorem.title,
+    demoIndex,
+    demoCount: countRates(theorem),
+    seed,
     claim: theorem.asymptoticClaims.find((order) => order.claim === claim)?.text ?? claimStatement(claim),
   });
   let firstFailure: Reproduction | undefined;
@@ -237,8 +241,21 @@ type Measurement = Omit<Reproduction, 'schema' | 'id' | 'title' | 'demoIndex' | 
 
 const NOT_MEASURED: Measurement = {
   status: 'inconclusive',
-  ...{ variable: 'k', xLabel: '', yLabel: '', fitted: null, interval: null, boundSlope: null, fittedPoints: 0 },
-  ...{ points: [], initial: null, vacuous: false, controls: [], setting: [], problem: [], constants: {}, runs: 0 },
+  variable: 'k',
+  xLabel: '',
+  yLabel: '',
+  fitted: null,
+  interval: null,
+  boundSlope: null,
+  fittedPoints: 0,
+  points: [],
+  initial: null,
+  vacuous: false,
+  controls: [],
+  setting: [],
+  problem: [],
+  constants: {},
+  runs: 0,
 };
 
 function expectOwnProblem({ where }: Demo, { data, model }: DemoOptions): void {
@@ -273,7 +290,9 @@ function observe(demo: Demo, options: DemoOptions, control?: Control): Measureme
     boundSlope: slopeOf(demo, exponentOf(method.points, 'bound')),
     fittedPoints: demo.fittedPoints,
     points: method.points.map(({ x, measured, bound }, i) => ({
-      ...{ x, measured: finite(measured), bound: finite(bound) },
+      x,
+      measured: finite(measured),
+      bound: finite(bound),
       ...meanInterval(method.samples[i]),
     })),
     controls: controls.map(({ name, points }) =>

@@ -134,7 +134,13 @@ export function tabulate({ variable, measure, seed, ...heading }: Heading, all: 
     const { name, theorem, role = 'method', status = 'measured', note = null, claim = null } = curve;
     const { value, bound } = curve.points.at(-1) ?? {};
     return {
-      ...{ name, theorem, role, status, note, claim, variable },
+      name,
+      theorem,
+      role,
+      status,
+      note,
+      claim,
+      variable,
       fitted: finite(curve.fitted),
       interval: finite(curve.interval),
       boundSlope: finite(curve.boundSlope),

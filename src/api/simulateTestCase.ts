@@ -162,7 +162,11 @@ function plotTable({ underTest, testCase, runs }: Simulation, series: Series): R
     outside && `the hypotheses do not hold: ${outside}`,
   ];
   const curve = {
-    ...{ name: `measured: ${measured.estimator}`, theorem: id, claim: text, problem: scenario, runs },
+    name: `measured: ${measured.estimator}`,
+    theorem: id,
+    claim: text,
+    problem: scenario,
+    runs,
     noise: testCase.instance.noise?.scenario ?? 'none',
     note: notes.filter(Boolean).join('; ') || null,
     points: at.map((x, i) => ({

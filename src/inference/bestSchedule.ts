@@ -1,7 +1,7 @@
 /**
  * Optimizes a step-size schedule, or several parameters at once, against the worst case.
  *
- * The unknown values of all iterations form one vector x. The worst case and its gradient (`slope`) in x come from a
+ * The unknown values of all iterations form one vector x. The worst case and its gradient in x come from a
  * performance estimation problem (`steps.ts`). The function is nonconvex, so several initial guesses are tried.
  */
 
@@ -9,7 +9,7 @@ import { solve } from '../library/experiments/matrices.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { cached } from './cache.js';
 import { joinedSchedule } from './concatenatedSchedules.js';
-import { descend, type SlopedValue } from './descend.js';
+import { descend, type ValueAndGradient } from './descend.js';
 import type { Question } from './query.js';
 import { StepsOfChoice } from './steps.js';
 import type { OpenParameter } from './unknown.js';
@@ -46,13 +46,13 @@ const MIN_IMPROVEMENT = 1e-8;
 
 /** Restarts the descent until it stalls, because old cutting planes may mislead it on a nonconvex function. */
 function restartedDescent(
-  of: (x: readonly number[]) => SlopedValue,
+  objective: (x: readonly number[]) => ValueAndGradient,
   start: readonly number[],
 ): ReturnType<typeof descend> {
-  let before = descend(of, start, { radius: 0.05 });
+  let before = descend(objective, start, { radius: 0.05 });
   for (;;) {
-    const next = descend(of, before.x, { radius: 0.02 });
-    if (!(next.value < before.value * (1 - MIN_IMPROVEMENT))) return newtonRefined(of, before);
+    const next = descend(objective, before.x, { radius: 0.02 });
+    if (!(next.value < before.value * (1 - MIN_IMPROVEMENT))) return newtonRefined(objective, before);
     before = next;
   }
 }
@@ -61,21 +61,26 @@ function restartedDescent(
 const [DIFFERENCE_STEP, ROUNDING] = [1e-3, 1e-9];
 
 /** Tests whether a derivative is within rounding error of 0. */
-const isFlat = (slope: number, value: number): boolean => Math.abs(slope) < 1e-6 * value;
+const isFlat = (derivative: number, value: number): boolean => Math.abs(derivative) < 1e-6 * value;
 
 /** Takes one Newton step. At a smooth minimum the gradient locates the minimizer more accurately than the value. */
-function newtonRefined(of: (x: readonly number[]) => SlopedValue, { x, value, slope }: ReturnType<typeof descend>) {
+function newtonRefined(
+  objective: (x: readonly number[]) => ValueAndGradient,
+  { x, value, gradient }: ReturnType<typeof descend>,
+) {
   const hessian = x
-    .map((step, i) => of(x.with(i, step + DIFFERENCE_STEP)).slope.map((one, j) => (one - slope[j]) / DIFFERENCE_STEP))
+    .map((step, i) =>
+      objective(x.with(i, step + DIFFERENCE_STEP)).gradient.map((one, j) => (one - gradient[j]) / DIFFERENCE_STEP),
+    )
     // A coordinate without effect gets a unit row, so that it stays where it is.
     .map((row, i) =>
       row.every((one) => isFlat(one * DIFFERENCE_STEP, value)) ? row.map((_, j) => Number(i === j)) : row,
     );
   const isComplete = hessian.flat().length === x.length ** 2;
-  const correction = isComplete ? solve(hessian, slope) : [];
+  const correction = isComplete ? solve(hessian, gradient) : [];
   const candidate = x.map((step, i) => step - correction[i]);
-  const next = candidate.every((step, i) => Math.abs(step - x[i]) < DIFFERENCE_STEP) ? of(candidate) : undefined;
-  return next && next.value <= value * (1 + ROUNDING) ? { x: candidate, ...next } : { x, value, slope };
+  const next = candidate.every((step, i) => Math.abs(step - x[i]) < DIFFERENCE_STEP) ? objective(candidate) : undefined;
+  return next && next.value <= value * (1 + ROUNDING) ? { x: candidate, ...next } : { x, value, gradient };
 }
 
 /**
@@ -110,20 +115,20 @@ export function bestChoice(
 ): BestChoice {
   const horizon = shorter.length + 1;
   const choice = new StepsOfChoice(underTest, claim, chosen, horizon, point);
-  const evaluations = new Map<string, SlopedValue>();
-  const of = (x: readonly number[]): SlopedValue => cached(evaluations, x, () => choice.at(x));
+  const evaluations = new Map<string, ValueAndGradient>();
+  const objective = (x: readonly number[]): ValueAndGradient => cached(evaluations, x, () => choice.at(x));
   const lowest = <T extends { readonly value: number }>(all: readonly T[], count: number): T[] =>
     all.toSorted((a, b) => a.value - b.value).slice(0, count);
-  const starts = startsOf(chosen, shorter).map((x) => ({ x, ...of(x) }));
-  const first = lowest(starts, STARTS).map(({ x }) => descend(of, x, { maxEvaluations: SCREENING_EVALUATIONS }));
-  const [{ x, value, slope }] = lowest(
-    lowest(first, FINALISTS).map(({ x }) => restartedDescent(of, x)),
+  const starts = startsOf(chosen, shorter).map((x) => ({ x, ...objective(x) }));
+  const first = lowest(starts, STARTS).map(({ x }) => descend(objective, x, { maxEvaluations: SCREENING_EVALUATIONS }));
+  const [{ x, value, gradient }] = lowest(
+    lowest(first, FINALISTS).map(({ x }) => restartedDescent(objective, x)),
     1,
   );
   // A value without effect, such as the momentum of the first iteration, is reported as 0.
   const left = x.reduce<number[]>(
     (all, _, i) =>
-      isFlat(slope[i], value) && of(all.with(i, 0)).value <= value * (1 + ROUNDING) ? all.with(i, 0) : all,
+      isFlat(gradient[i], value) && objective(all.with(i, 0)).value <= value * (1 + ROUNDING) ? all.with(i, 0) : all,
     [...x],
   );
   return { values: chosen.map(({ eachStep }) => left.splice(0, eachStep ? horizon : 1)), value };

@@ -4,13 +4,13 @@ import type { Constraint, LinearForm } from '../numerics/sdp/sdp.js';
 import { solveSdp } from '../numerics/sdp/solve.js';
 
 /** A value and its gradient. */
-export interface SlopedValue {
+export interface ValueAndGradient {
   readonly value: number;
-  readonly slope: readonly number[];
+  readonly gradient: readonly number[];
 }
 
 /** A linearization at the point x. */
-interface Tangent extends SlopedValue {
+interface Tangent extends ValueAndGradient {
   readonly x: readonly number[];
 }
 
@@ -32,24 +32,24 @@ const [POOR, GOOD] = [0.1, 0.5];
  * Returns a local minimizer. Each iteration minimizes the maximum of the nearest linearizations within a trust region.
  * The convergence is quadratic if as many pieces meet at the minimizer as there are coordinates.
  *
- * @param of - A positive function, which is infinite outside its domain.
+ * @param objective - A positive function, which is infinite outside its domain.
  */
 export function descend(
-  of: (x: readonly number[]) => SlopedValue,
+  objective: (x: readonly number[]) => ValueAndGradient,
   start: readonly number[],
   { maxEvaluations = 100, radius: first = 0.5 }: DescendOptions = {},
 ): Tangent {
-  let center: Tangent = { x: start, ...of(start) };
+  let center: Tangent = { x: start, ...objective(start) };
   let tangents = [center];
   let radius = first;
   for (let evaluations = 1; evaluations < maxEvaluations && Number.isFinite(center.value); evaluations++) {
     const { x, predicted } = modelMinimum(center, tangents, radius);
     if (!(predicted > MIN_DECREASE * center.value)) break;
-    const testCase: Tangent = { x, ...of(x) };
+    const trialPoint: Tangent = { x, ...objective(x) };
     const length = distance(x, center.x);
-    const ratio = (center.value - testCase.value) / predicted;
-    if (Number.isFinite(testCase.value)) tangents.push(testCase);
-    if (ratio > 0) center = testCase;
+    const ratio = (center.value - trialPoint.value) / predicted;
+    if (Number.isFinite(trialPoint.value)) tangents.push(trialPoint);
+    if (ratio > 0) center = trialPoint;
     if (ratio > GOOD && length > 0.9 * radius) radius *= 2;
     else if (!(ratio > POOR)) radius = Math.max(length, radius / 8) / 2;
     // Distant linearizations are poor models of a nonconvex function.
@@ -75,14 +75,14 @@ function modelMinimum(
   const n = center.x.length;
   const unit = center.value;
   const linear = (free: LinearForm['free'], constant = 0): LinearForm => ({ constant, gram: [], free });
-  const below = tangents.map(({ x, value, slope }): Constraint => {
-    const here = slope.reduce((sum, one, i) => sum + one * (center.x[i] - x[i]), value);
-    const along = slope.map((one, i) => [i, (one * radius) / unit] as const);
+  const cuts = tangents.map(({ x, value, gradient }): Constraint => {
+    const atCenter = gradient.reduce((sum, one, i) => sum + one * (center.x[i] - x[i]), value);
+    const coefficients = gradient.map((one, i) => [i, (one * radius) / unit] as const);
     // A linearization that lies above the function at the center is shifted down.
-    return { form: linear([...along, [n, -1]], Math.min(0, here / unit - 1)), is: '<=' };
+    return { form: linear([...coefficients, [n, -1]], Math.min(0, atCenter / unit - 1)), is: '<=' };
   });
   const lengths = center.x.map((_, i) => n + 1 + i);
-  const within = lengths.flatMap((length, i): Constraint[] => [
+  const trustRegion = lengths.flatMap((length, i): Constraint[] => [
     ...[1, -1].map(
       (sign): Constraint => ({
         form: linear([
@@ -98,7 +98,7 @@ function modelMinimum(
     order: 0,
     free: 2 * n + 1,
     objective: linear([[n, -1], ...lengths.map((length) => [length, -FLAT * radius] as const)]),
-    constraints: [...below, ...within],
+    constraints: [...cuts, ...trustRegion],
   });
   return { x: center.x.map((one, i) => one + radius * free[i]), predicted: -free[n] * unit };
 }

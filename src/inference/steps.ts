@@ -19,7 +19,7 @@ import { type FormulatedPep, pose } from '../pep/formulate.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { formulateTerms, worstTerm } from '../pep/worstCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import type { SlopedValue } from './descend.js';
+import type { ValueAndGradient } from './descend.js';
 import type { OpenParameter } from './unknown.js';
 
 /** The range of each value, which is wide enough for any sensible step size at L = D = 1. */
@@ -60,7 +60,7 @@ export class StepsOfChoice {
   }
 
   /** Returns the worst case and its gradient. The value is infinite if the PEP cannot be solved. */
-  at(steps: readonly number[]): SlopedValue {
+  at(steps: readonly number[]): ValueAndGradient {
     const { underTest, claim, horizon } = this;
     const question = (all: readonly number[]) => ({ horizon, claim, symbols: this.symbols(all) });
     try {
@@ -69,20 +69,20 @@ export class StepsOfChoice {
         solveSdp(sdp, { gap: GAP }),
       );
       const { value, lower, upper } = solution;
-      if (!(upper - lower <= ACCEPTED_GAP * Math.abs(value))) return { value: Number.POSITIVE_INFINITY, slope: [] };
+      if (!(upper - lower <= ACCEPTED_GAP * Math.abs(value))) return { value: Number.POSITIVE_INFINITY, gradient: [] };
       // By the envelope theorem, the derivative is that of the Lagrangian at the fixed solution.
       const atSolution = lagrangian(pep, solution);
       const worst = pep.left(value);
-      const slope = steps.map((step, k) => {
+      const gradient = steps.map((step, k) => {
         const shift = SHIFT * Math.max(1, Math.abs(step));
         const shifted = lagrangian(pose(underTest, { ...question(steps.with(k, step + shift)), term }), solution);
         // For a distance, the objective of the SDP is its square.
         return (pep.left(value + shifted - atSolution) - worst) / shift;
       });
-      return { value: worst, slope };
+      return { value: worst, gradient };
     } catch (error) {
       if (error instanceof UnsupportedError || !(error instanceof BoundlabError)) throw error;
-      return { value: Number.POSITIVE_INFINITY, slope: [] };
+      return { value: Number.POSITIVE_INFINITY, gradient: [] };
     }
   }
 

@@ -82,26 +82,27 @@ export const exactEvidence: ExactEngine = (underTest, level, isThorough = false)
 function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCaseResult): WorstCaseResult {
   const { points, crossing } = searchParameterBox(underTest, claim, (draw, horizon, most) => {
     const [applicable] = applicableHorizons(underTest, claim, [horizon]);
-    const found = solvedIfSmall(underTest, { horizon: applicable, claim, draw, most });
+    const worstCase = solvedIfSmall(underTest, { horizon: applicable, claim, draw, most });
     // At a degenerate corner the solver may fail, and a relaxation may be loose. Neither is evidence against the claim.
-    const isReliable = found?.worst.status === 'solved' && !found.solution.faint && !isLoose(found.worst);
-    return isReliable && verdictOf(found.worst) !== 'inconclusive'
-      ? { found, draw, ratio: Math.max(0, ratioToBound(found)) || 0 }
+    const isReliable = worstCase?.worst.status === 'solved' && !worstCase.solution.faint && !isLoose(worstCase.worst);
+    return isReliable && verdictOf(worstCase.worst) !== 'inconclusive'
+      ? { worstCase, draw, ratio: Math.max(0, ratioToBound(worstCase)) || 0 }
       : undefined;
   });
-  const records = [...first.worst, ...points.map(({ found }) => recordOf(underTest, found))];
+  const records = [...first.worst, ...points.map(({ worstCase }) => recordOf(underTest, worstCase))];
   const worst = [
     ...new Map(records.map((record) => [JSON.stringify([record.horizon, record.symbols]), record])).values(),
   ];
   const [excess] = points
-    .filter(({ found }) => verdictOf(found.worst) === 'violated')
+    .filter(({ worstCase }) => verdictOf(worstCase.worst) === 'violated')
     .sort((a, b) => b.ratio - a.ratio);
   if (excess) {
-    const { verdict, witness } = confirmWithRun(underTest, excess.found);
-    if (verdict !== 'violated') return { verdict, worst, reason: reasonOf(underTest, excess.found, 'inconclusive') };
-    const sameSymbols = points.filter(({ draw }) => draw === excess.draw).map(({ found }) => found);
-    const earliest = earliestViolation(underTest, claim, sameSymbols, excess.found, excess.draw) ?? {
-      found: excess.found,
+    const { verdict, witness } = confirmWithRun(underTest, excess.worstCase);
+    if (verdict !== 'violated')
+      return { verdict, worst, reason: reasonOf(underTest, excess.worstCase, 'inconclusive') };
+    const sameSymbols = points.filter(({ draw }) => draw === excess.draw).map(({ worstCase }) => worstCase);
+    const earliest = earliestViolation(underTest, claim, sameSymbols, excess.worstCase, excess.draw) ?? {
+      found: excess.worstCase,
       witness,
     };
     const reason = reasonOf(underTest, earliest.found, verdict);
@@ -109,8 +110,8 @@ function acrossRanges(underTest: TheoremUnderTest, claim: number, first: WorstCa
   }
   if (!crossing) return { ...first, worst };
   const { last, horizon } = crossing;
-  const size = isDifference(last.found) ? 'is below' : `is ${Number(last.ratio.toPrecision(3))} of`;
-  const reason = `${locationOf(underTest, last.found.worst)}, the worst case ${size} the bound, and rises so fast that it may exceed it after about ${steps(horizon)}`;
+  const size = isDifference(last.worstCase) ? 'is below' : `is ${Number(last.ratio.toPrecision(3))} of`;
+  const reason = `${locationOf(underTest, last.worstCase.worst)}, the worst case ${size} the bound, and rises so fast that it may exceed it after about ${steps(horizon)}`;
   return { ...first, worst, suspicion: { ratio: last.ratio, reason } };
 }
 

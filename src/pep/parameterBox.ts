@@ -14,7 +14,7 @@ import type { SolvedWorstCase } from './worstCase.js';
 
 /** A solved PEP, with the choice of symbols that led to it. */
 export interface BoxPoint {
-  readonly found: SolvedWorstCase;
+  readonly worstCase: SolvedWorstCase;
   readonly draw: Draw;
   /** The worst case divided by the bound. For a lower bound it is the reciprocal. */
   readonly ratio: number;
@@ -23,10 +23,10 @@ export interface BoxPoint {
 /**
  * Solves the PEP at the first horizon from `horizon` on to which the claim applies.
  *
- * @param most - The largest number of interpolation conditions.
+ * @param maxConditions - The largest number of interpolation conditions.
  * @returns undefined if the symbols are not admissible, the PEP is too large, or its value is not reliable.
  */
-export type Solve = (draw: Draw, horizon: number, most: number) => BoxPoint | undefined;
+export type Solve = (draw: Draw, horizon: number, maxConditions: number) => BoxPoint | undefined;
 
 export interface BoxSearch {
   readonly points: readonly BoxPoint[];
@@ -54,9 +54,9 @@ type Positions = Readonly<Record<string, number>>;
 export function searchParameterBox(underTest: TheoremUnderTest, claim: number, solveOnce: Solve): BoxSearch {
   const points = new Map<string, BoxPoint | undefined>();
   let isViolated = false;
-  const solve: Solve = (draw, horizon, most) => {
+  const solve: Solve = (draw, horizon, maxConditions) => {
     const key = JSON.stringify([draw, horizon]);
-    if (!points.has(key) && !isViolated) points.set(key, solveOnce(draw, horizon, most));
+    if (!points.has(key) && !isViolated) points.set(key, solveOnce(draw, horizon, maxConditions));
     isViolated ||= (points.get(key)?.ratio ?? 0) > VIOLATION;
     return points.get(key);
   };
@@ -72,18 +72,18 @@ export function searchParameterBox(underTest: TheoremUnderTest, claim: number, s
       .map(({ corner }) => corner);
   const worst = highest(ratioAt).map((corner) => maximize(corner, dimensions, ratioAt));
   // Also try the corner where worst case/bound grows fastest, extrapolated from the horizons 1 and 2.
-  const gaining = highest((corner) =>
+  const fastestGrowing = highest((corner) =>
     ratioAt(corner) > ratioAt(corner, 1) ? ratioAt(corner) ** 2 / (ratioAt(corner, 1) || 1) : 0,
   );
-  const draws = [DRAWS[0], ...[...worst, ...gaining].map(drawAt)];
+  const draws = [DRAWS[0], ...[...worst, ...fastestGrowing].map(drawAt)];
   const [, longest] = claimedHorizons(underTest.theorem);
   const rays = draws.map((draw) => doubleHorizon(draw, solve));
   const [suspect] = rays.filter((ray) => crossingOf(ray) <= longest).sort((a, b) => crossingOf(a) - crossingOf(b));
   const all = (): BoxPoint[] => [...points.values()].filter((point) => point !== undefined);
   if (!suspect || isViolated) return { points: all() };
-  const { draw, found } = suspect.at(-1)!;
-  const further = solve(draw, 2 * found.worst.horizon, MAX_CONDITIONS.last);
-  const ray = further && further.found.worst.horizon > found.worst.horizon ? [...suspect, further] : suspect;
+  const { draw, worstCase } = suspect.at(-1)!;
+  const further = solve(draw, 2 * worstCase.worst.horizon, MAX_CONDITIONS.last);
+  const ray = further && further.worstCase.worst.horizon > worstCase.worst.horizon ? [...suspect, further] : suspect;
   const horizon = crossingOf(ray);
   return { points: all(), ...(!isViolated && horizon <= longest && { crossing: { last: ray.at(-1)!, horizon } }) };
 }
@@ -146,9 +146,9 @@ function maximize(
 /** Doubles the horizon while the ratio rises and the PEP stays small. */
 function doubleHorizon(draw: Draw, solve: Solve): BoxPoint[] {
   const ray: BoxPoint[] = [];
-  for (let horizon = 2; ; horizon = 2 * ray.at(-1)!.found.worst.horizon) {
+  for (let horizon = 2; ; horizon = 2 * ray.at(-1)!.worstCase.worst.horizon) {
     const [last, next] = [ray.at(-1), solve(draw, horizon, MAX_CONDITIONS.long)];
-    if (!next || (last && next.found.worst.horizon <= last.found.worst.horizon)) return ray;
+    if (!next || (last && next.worstCase.worst.horizon <= last.worstCase.worst.horizon)) return ray;
     ray.push(next);
     if (last && next.ratio <= last.ratio * (1 + 1e-6)) return ray;
   }
@@ -175,5 +175,5 @@ function crossingOf(ray: readonly BoxPoint[]): number {
   if (third - TRUST * fallAfter(MAX_DOUBLINGS) >= 1 / VIOLATION) return Number.NaN;
   let doublings = 1;
   while (third - fallAfter(doublings) >= 1) doublings++;
-  return ray.at(-1)!.found.worst.horizon * 2 ** doublings;
+  return ray.at(-1)!.worstCase.worst.horizon * 2 ** doublings;
 }

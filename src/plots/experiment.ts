@@ -149,7 +149,9 @@ function labelsOf(curves: readonly Curve[], heightOf: (y: number) => number, pix
   for (const [i, label] of [...labels.entries()].reverse())
     label.y = Math.min(label.y, i + 1 < labels.length ? labels[i + 1].y - spacing : 1);
   return labels.map(({ curve, y }) => ({
-    ...{ text: escapeContent(curve.label), font: { size: LABEL_SIZE, color: curve.color }, showarrow: false },
+    text: escapeContent(curve.label),
+    font: { size: LABEL_SIZE, color: curve.color },
+    showarrow: false,
     ...({ x: 1.01, xref: 'paper', xanchor: 'left', y, yref: 'paper', yanchor: 'middle' } as const),
   }));
 }

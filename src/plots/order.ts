@@ -40,7 +40,10 @@ export function orderFigure({ profiles }: OrderResult, options: OrderFigureOptio
       marker: { color, size: 7, symbol: points.map(({ isBeyondBox }) => (isBeyondBox ? 'circle-open' : 'circle')) },
       ...(points.some(({ low, high }) => low < high) && {
         error_y: {
-          ...{ type: 'data', symmetric: false, color, thickness: 1 },
+          type: 'data',
+          symmetric: false,
+          color,
+          thickness: 1,
           array: points.map(({ constant, high }) => high - constant),
           arrayminus: points.map(({ constant, low }) => Math.min(constant - low, 0.9 * constant)),
         },

@@ -68,8 +68,12 @@ export function overviewSvg(experiments: readonly ExperimentPlot[]): string {
   });
   const size = { width: PANEL.width * COLUMNS, height: rowHeight * Math.ceil(experiments.length / COLUMNS) };
   const root = {
-    ...{ xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox: `0 0 ${size.width} ${size.height}` },
-    ...{ 'font-family': FONT, fill: VARIABLE_COLORS.ink, role: 'img' },
+    xmlns: 'http://www.w3.org/2000/svg',
+    ...size,
+    viewBox: `0 0 ${size.width} ${size.height}`,
+    'font-family': FONT,
+    fill: VARIABLE_COLORS.ink,
+    role: 'img',
     'aria-label': experiments.map(({ headline }) => headline).join('. '),
   };
   const background = element('rect', { ...size, fill: VARIABLE_COLORS.paper });

@@ -167,8 +167,16 @@ export function readDemo(underTest: TheoremUnderTest, spec: DemoSpec, where: str
   const reduced = reduceToClaim(underTest, stated, spec.experiment);
   const declaredAt = (value: number): DeclaredCase => declaredCaseAt(spec, { underTest: reduced, swept, where }, value);
   return {
-    ...{ spec, where, swept, values, fittedPoints: values.length, settles: spec.settles },
-    ...{ original: underTest, stated, underTest: reduced, claim: reduced.theorem.claims[0] },
+    spec,
+    where,
+    swept,
+    values,
+    fittedPoints: values.length,
+    settles: spec.settles,
+    original: underTest,
+    stated,
+    underTest: reduced,
+    claim: reduced.theorem.claims[0],
     ...(spec.without !== undefined && { ablation: findAblation(underTest.theorem, spec.without, where) }),
     declaredAt,
     casesAt: (value) => [resolveDeclaredCase(reduced, declaredAt(value))],

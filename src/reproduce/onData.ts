@@ -68,7 +68,11 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
   const moved = withScenarios(underTest, [...parts.values()].flat());
   return {
     ...demo,
-    ...{ underTest: moved, swept: 'kappa', values, fittedPoints: values.length, goal: undefined },
+    underTest: moved,
+    swept: 'kappa',
+    values,
+    fittedPoints: values.length,
+    goal: undefined,
     spec: {
       stepsTo: Math.max(spec.stepsTo!, LINEAR.stepsTo),
       note: `An additional ridge term sets the condition number of the mean loss. ${end}`,

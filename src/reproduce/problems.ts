@@ -52,8 +52,13 @@ const inPlanes = (norm: number) => PLANES.map(() => ({ u: norm / 2, v: 0 }));
 /** The scenarios other than products, in the order of preference. */
 const OTHERS: Readonly<Record<string, (sizes: Sizes) => object>> = {
   'large/two-curvatures': ({ d, D, scale, flattest }) => ({
-    ...{ d, D, scale, startRatio: 1 },
-    ...{ kappa: 1 / flattest, first: 1, others: flattest },
+    d,
+    D,
+    scale,
+    startRatio: 1,
+    kappa: 1 / flattest,
+    first: 1,
+    others: flattest,
   }),
   'operators/rotation-field': (sizes) => ({ speeds: frequencies(sizes), start: inPlanes(sizes.D) }),
   'operators/strongly-monotone-field': ({ flattest, D }) => ({
@@ -75,12 +80,23 @@ const OTHERS: Readonly<Record<string, (sizes: Sizes) => object>> = {
 
 function productFields({ d, scale, flattest, D, n, noise, tilt }: Sizes, asymmetry: number): Record<string, number> {
   return {
-    ...{ d, scale, flattest, D, n },
+    d,
+    scale,
+    flattest,
+    D,
+    n,
     // All coordinates start at the same distance, beyond the concave part of the piece.
-    ...{ startRatio: 1 / (d - 1), knot: 0.7 / Math.sqrt(d), tail: 0.7, kappa: 1e16 },
+    startRatio: 1 / (d - 1),
+    knot: 0.7 / Math.sqrt(d),
+    tail: 0.7,
+    kappa: 1e16,
     // Without the asymmetry and the unequal groups, the mean of the local minimizers would be the minimizer.
-    ...{ asymmetry, share: 1 / 3, weight: 2, tilt: (tilt * noise) / scale },
-    ...{ pull: 0.1, offset: 1.1 },
+    asymmetry,
+    share: 1 / 3,
+    weight: 2,
+    tilt: (tilt * noise) / scale,
+    pull: 0.1,
+    offset: 1.1,
   };
 }
 

@@ -52,8 +52,15 @@ export function checkAsymptoticClaims(
       claim: { assumes },
     } = claim;
     return {
-      ...{ index, text, statement: text, relation: '<=', ...(assumes.length > 0 && { assumes }) },
-      ...{ verdict: OUTCOMES[order.status], expected: 'holds', tightness: null, testMethod: 'growth of the constant' },
+      index,
+      text,
+      statement: text,
+      relation: '<=',
+      ...(assumes.length > 0 && { assumes }),
+      verdict: OUTCOMES[order.status],
+      expected: 'holds',
+      tightness: null,
+      testMethod: 'growth of the constant',
       reason: reason ?? (order.growth && `the constant keeps growing along ${order.growth.direction}`),
       flags: [],
       order,

@@ -43,7 +43,7 @@ import { testHypotheses } from './hypothesisGate.js';
 import { instanceScale } from './instanceScale.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
 import { evaluateSamplingBound, hasKnownSign, type MeanQuantifier, rangeRounder } from './sampledRange.js';
-import { type Knowledge, rangeOf } from './statistics/claim.js';
+import { rangeOf, type SamplingBound } from './statistics/claim.js';
 import { Tally } from './statistics/indicators.js';
 import { SampledMean } from './statistics/sampledMean.js';
 import { monitor, type TestOutcome, testExpectation, testProbability } from './statistics/sequentialTest.js';
@@ -193,7 +193,8 @@ function sampleUntilDecided(
 
 /** Returns the number of standard errors by which a mean or a frequency violates its bound. */
 function errorsBeyond(estimate: SampledMean | Tally): number {
-  if (estimate instanceof SampledMean && 'variance' in estimate.claim.knowledge) return sampleErrorsBeyond(estimate);
+  if (estimate instanceof SampledMean && 'variance' in estimate.claim.samplingBound)
+    return sampleErrorsBeyond(estimate);
   const { mean, lower, upper } = estimate.assess(0);
   const is = estimate instanceof SampledMean ? estimate.claim.is : '<=';
   if (is === '=') return 0;
@@ -215,7 +216,7 @@ function describeExcess(all: readonly (SampledMean | Tally)[]): string | undefin
   const farthest = all.reduce((a, b) => (errorsBeyond(b) > errorsBeyond(a) ? b : a));
   if (!(errorsBeyond(farthest) > INCONCLUSIVE_FROM)) return undefined;
   const { mean, runs } = farthest.assess(0);
-  if (farthest instanceof SampledMean && 'variance' in farthest.claim.knowledge)
+  if (farthest instanceof SampledMean && 'variance' in farthest.claim.samplingBound)
     return `the estimate violates the bound in ${runs} runs, but the sampling bound allows rare values that offset it`;
   const percent = Number((100 * Math.abs(mean - 1)).toPrecision(2));
   return `the estimate exceeds the bound by ${percent} % in ${runs} runs, which is not statistically significant`;
@@ -458,15 +459,15 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
     );
     // Skip a row in which both sides are only rounding errors. Exact zeros are compared.
     const isRounding = sides.every((side) => side <= floor) && sides.some((side) => side > 0);
-    const knowledge = evaluateSamplingBound(quantifier, value, { isNonNegative, floor });
-    if ((largest > floor && isRounding) || hasOverflowed(claim, bound, knowledge)) return [];
+    const samplingBound = evaluateSamplingBound(quantifier, value, { isNonNegative, floor });
+    if ((largest > floor && isRounding) || hasOverflowed(claim, bound, samplingBound)) return [];
     const is = claim.is as '<=' | '>=' | '=';
     const tolerance = Math.max(floor, negligible);
-    const estimate = new SampledMean({ is, bound, margin, floor: is === '=' ? tolerance : floor, knowledge });
+    const estimate = new SampledMean({ is, bound, margin, floor: is === '=' ? tolerance : floor, samplingBound });
     const valueIn = quantifier.least?.isSampled
       ? termAtLeastMean(ensemble, quantifier.least, index)
       : (run: number): number => A.toNumber(test.left(scopeOf(ensemble.rows(run)[index])));
-    const add = observationAdder(estimate, { is: claim.is, bound, knowledge, floor, negligible });
+    const add = observationAdder(estimate, { is: claim.is, bound, samplingBound, floor, negligible });
     const intoRange = rangeRounder(runner, claim, { entry, index }, { ...estimate.claim, floor: tolerance });
     const addRun = (run: number): void => add(cell, run, intoRange(valueIn(run), run));
     const cell: Cell = {
@@ -500,23 +501,23 @@ function isOutsideDomain(
 }
 
 /** Tests for a bound that cannot fail, or a declared variance that says nothing, as at extreme values of the parameters. */
-function hasOverflowed({ is }: Claim, bound: number, knowledge: Knowledge): boolean {
+function hasOverflowed({ is }: Claim, bound: number, samplingBound: SamplingBound): boolean {
   const isTrivial = is !== '=' && bound === (is === '<=' ? Infinity : -Infinity);
-  return isTrivial || ('variance' in knowledge && knowledge.variance === Infinity);
+  return isTrivial || ('variance' in samplingBound && samplingBound.variance === Infinity);
 }
 
 /** One comparison of a mean with its bound. `floor` and `negligible` are estimates of the rounding error of a run. */
 interface MeanComparison {
   readonly is: Claim['is'];
   readonly bound: number;
-  readonly knowledge: Knowledge;
+  readonly samplingBound: SamplingBound;
   readonly floor: number;
   readonly negligible: number;
 }
 
 /** Returns a function that adds the value of one run to a sampled mean. */
-function observationAdder(estimate: SampledMean, { is, bound, knowledge, floor, negligible }: MeanComparison) {
-  const [least, most] = rangeOf(knowledge);
+function observationAdder(estimate: SampledMean, { is, bound, samplingBound, floor, negligible }: MeanComparison) {
+  const [least, most] = rangeOf(samplingBound);
   const favorable = is === '=' ? Number.NaN : is === '<=' ? least : most;
   return (cell: Cell, run: number, value: number): void => {
     if (Number.isNaN(value)) {

@@ -9,7 +9,7 @@ import type { Entry, TestRunner } from '../simulation/testRunner.js';
 import { FLOAT_SLACK } from '../simulation/tolerances.js';
 import { repeatRandomRun } from './confirm.js';
 import { isNeverNegative } from './sampledSign.js';
-import { type Knowledge, type MeanClaim, rangeOf } from './statistics/claim.js';
+import { type MeanClaim, rangeOf, type SamplingBound } from './statistics/claim.js';
 
 export type MeanQuantifier = Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
 
@@ -30,7 +30,7 @@ export function evaluateSamplingBound(
   { range, secondMoment, variance }: MeanQuantifier,
   evaluate: (formula: Expr) => number,
   { isNonNegative, floor }: { readonly isNonNegative: boolean; readonly floor: number },
-): Knowledge {
+): SamplingBound {
   // Next to a second moment, the only range is that of a declared sign.
   if (secondMoment && (range || isNonNegative)) return { secondMoment: evaluate(secondMoment) };
   // Whatever the sign, the second moment bounds the variance.
@@ -58,9 +58,9 @@ export function rangeRounder(
   runner: TestRunner,
   claim: Claim,
   row: { readonly entry: Entry; readonly index: number },
-  { knowledge, bound, floor }: MeanClaim,
+  { samplingBound, bound, floor }: MeanClaim,
 ): (value: number, run: number) => number {
-  const [least, most] = rangeOf(knowledge);
+  const [least, most] = rangeOf(samplingBound);
   const { range = [literal(0), literal(Infinity)] } = claim.quantifier as MeanQuantifier;
   const holdsPrecisely = (is: Claim['is'], right: Expr, run: number): boolean => {
     const inRange: Claim = { ...claim, is, right, quantifier: everyRun, nonNegative: false, tolerance: undefined };

@@ -66,7 +66,10 @@ export function* siteFiles({
       body: `<h1>Theorems of optimization, tested</h1>${plainList(data, linkedItem)}`,
     },
     ...SCREENS.map(([view, title, summary]) => ({
-      ...{ path: `${view}.html`, title: `${title}. boundlab`, summary, route: `#/${view}` },
+      path: `${view}.html`,
+      title: `${title}. boundlab`,
+      summary,
+      route: `#/${view}`,
       body: `<h1>${title}</h1><p>${summary}</p>${withoutScripts(view, data)}`,
     })),
     ...entries.map((entry) => ({

@@ -22,8 +22,12 @@ const logistic: Loss = (w, rows) => {
   return [mean((i) => Math.log1p(Math.exp(-margin(i)))), [partial(0), partial(1)]];
 };
 const declared = {
-  ...{ start: [0, 0], examples: 40, noise: { batch: 4 }, lowerBound: 0 },
-  ...{ assumes: ['smooth(L)', 'bounded-variance(sigma2)'], constants: { L: 0.2, sigma2: 0.3 } },
+  start: [0, 0],
+  examples: 40,
+  noise: { batch: 4 },
+  lowerBound: 0,
+  assumes: ['smooth(L)', 'bounded-variance(sigma2)'],
+  constants: { L: 0.2, sigma2: 0.3 },
 };
 
 describe('Problem', () => {

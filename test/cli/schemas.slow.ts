@@ -49,7 +49,13 @@ const PRINTED: readonly (readonly [schema: string, line: string])[] = [
 
 const problem = { scenario: 'convex/huber', instance: { L: 1, kink: 1, start: 2 } };
 const measurements = {
-  ...{ epsilon: 1e-16, steps: 1, stepSize: 0.5, saved: [0, 1], chords: [], bisection: [], rows: [] },
+  epsilon: 1e-16,
+  steps: 1,
+  stepSize: 0.5,
+  saved: [0, 1],
+  chords: [],
+  bisection: [],
+  rows: [],
   points: [2, 1].map((x, step) => ({ step, value: x ** 2 / 2, gradientNorm: x, norm: x })),
   pairs: [{ points: [0, 1], distance: 1, gradientDistance: 1 }],
 };

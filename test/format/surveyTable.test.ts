@@ -11,14 +11,27 @@ import { formatSurveyFooter, formatSurveyRows } from '../../src/format/surveyTex
 
 const rate = { id: 'a', variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
 const entry: SurveyEntry = {
-  ...{ schema: 'boundlab/survey@2', method: 'sam', setting: 'convex', order: '1/k', id: 'a', title: 'A' },
-  ...{ statement: '', standing: 'published', origin: 'paper', seed: 1 },
-  ...{ verdict: 'holds', proved: true, vacuous: false, tightness: 1 },
+  schema: 'boundlab/survey@2',
+  method: 'sam',
+  setting: 'convex',
+  order: '1/k',
+  id: 'a',
+  title: 'A',
+  statement: '',
+  standing: 'published',
+  origin: 'paper',
+  seed: 1,
+  verdict: 'holds',
+  proved: true,
+  vacuous: false,
+  tightness: 1,
 };
 const tableWith = (changes: object) => surveyTable(['sam'], [{ ...entry, ...changes }]);
 
 const experimentWith = (status: Reproduction['status']): ExperimentEntry => ({
-  ...{ schema: 'boundlab/survey@2', method: 'sam', seed: 1 },
+  schema: 'boundlab/survey@2',
+  method: 'sam',
+  seed: 1,
   experiment: { headline: 'It helps', id: 'a', status, reason: 'the reason' } as ExperimentResult,
 });
 

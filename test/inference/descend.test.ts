@@ -4,7 +4,7 @@ import { descend } from '../../src/inference/descend.js';
 /** The maximum of two quadratics, whose minimizer is on the kink. */
 const kinked = ([x, y]: readonly number[]) => {
   const [a, b] = [1 + x ** 2 + (y - 1) ** 2, 1 + (x - 1) ** 2 + 2 * y ** 2];
-  return a > b ? { value: a, slope: [2 * x, 2 * (y - 1)] } : { value: b, slope: [2 * (x - 1), 4 * y] };
+  return a > b ? { value: a, gradient: [2 * x, 2 * (y - 1)] } : { value: b, gradient: [2 * (x - 1), 4 * y] };
 };
 
 describe('the minimizer of a nonsmooth function', () => {
@@ -16,7 +16,7 @@ describe('the minimizer of a nonsmooth function', () => {
 
   it('stays in the domain', () => {
     const { x } = descend(
-      ([x]) => (x > 0.5 ? { value: 1 + x, slope: [1] } : { value: Number.POSITIVE_INFINITY, slope: [] }),
+      ([x]) => (x > 0.5 ? { value: 1 + x, gradient: [1] } : { value: Number.POSITIVE_INFINITY, gradient: [] }),
       [2],
     );
     expect(x[0]).toBeGreaterThan(0.5);

@@ -17,9 +17,9 @@ describe('the worst case as a function of the steps', () => {
     const { underTest } = parameterQuestion(theoremUnderTest('asked', text, library), 0, chosen);
     const choice = new StepsOfChoice(underTest, 0, chosen, 2, { L: 1, D: 1, mu: 0.1 });
     const steps = [1.2, 1.3];
-    for (const [k, slope] of choice.at(steps).slope.entries()) {
+    for (const [k, derivative] of choice.at(steps).gradient.entries()) {
       const [up, down] = [1e-4, -1e-4].map((by) => choice.at(steps.with(k, steps[k] + by)).value);
-      expect(slope / ((up - down) / 2e-4)).toBeCloseTo(1, 4);
+      expect(derivative / ((up - down) / 2e-4)).toBeCloseTo(1, 4);
     }
   });
 });

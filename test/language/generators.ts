@@ -14,7 +14,16 @@ import { theorem } from '../../src/reader/theorem.js';
  * coordinates and j of iterations, the counter k, and the objective f.
  */
 export const STANDARD = {
-  ...{ x: 'x', m: 'm', s: 's', y: 'y', a: 'a', b: 'b', i: 'i', j: 'j', k: 'k', f: 'f' },
+  x: 'x',
+  m: 'm',
+  s: 's',
+  y: 'y',
+  a: 'a',
+  b: 'b',
+  i: 'i',
+  j: 'j',
+  k: 'k',
+  f: 'f',
   first: 0,
   /** Whether x_{k+1}, x_k and x_{k-1} are written as x^{+}, x and x^{-}. */
   hasMarks: false,

@@ -29,7 +29,11 @@ const tableOf = (curves: readonly Point[][]) =>
   tabulate(
     { title: 'Any', xLabel: 'k', yLabel: 'gap', setting: [], variable: 'k', measure: 'gap', seed: 1 },
     curves.map((points, i) => ({
-      ...{ name: `curve ${i}`, theorem: 'any', problem: 'any', noise: 'none', runs: 1 },
+      name: `curve ${i}`,
+      theorem: 'any',
+      problem: 'any',
+      noise: 'none',
+      runs: 1,
       points: points.map((point, x) => ({ ...point, x })),
     })),
   );

@@ -143,7 +143,9 @@ it.each([
     demo: {
       experiment: sampled,
       on: ({ n }) => on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sampled({ n, M }), { T: 10 }),
-      ...{ sweep: { n: [2, 20] }, points: 4, runs: 3000 },
+      sweep: { n: [2, 20] },
+      points: 4,
+      runs: 3000,
     },
   });
   for (const { x, measured } of measureRate(stability).points)

@@ -25,15 +25,13 @@ function compare([left, is, right]: Sides, setting: Setting = {}): Comparison {
   const { digits, floor = 0, rounding = floor, isConstant, outside, ...fields } = setting;
   const A = digits ? preciseField : floatField;
   const claim: Claim = {
-    ...{
-      left: parseFormula('a'),
-      is,
-      right: parseFormula('b'),
-      assumes: [],
-      quantifier: everyRun,
-      expected: 'holds',
-      nonNegative: false,
-    },
+    left: parseFormula('a'),
+    is,
+    right: parseFormula('b'),
+    assumes: [],
+    quantifier: everyRun,
+    expected: 'holds',
+    nonNegative: false,
     ...fields,
   };
   const [a, b] = [left, right].map((side) => (typeof side === 'string' ? A.literal(side) : A.of(side)));

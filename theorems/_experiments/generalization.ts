@@ -113,7 +113,13 @@ export const sampleSize: SurveyExperiment = {
       label: 'Entropy-SGD',
       theorem: 'stability/entropy-sgd-convex',
       demo: againstSampleSize(methods.entropySgd({ ...STEP, M: 'K' }), {
-        ...{ eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 40 },
+        eta: 0.5,
+        gamma: 1,
+        tau: 0.2,
+        alpha: 0.75,
+        eps: 0.001,
+        K: 5,
+        T: 40,
       }),
     },
     {

@@ -66,7 +66,12 @@ export default theorem({
     'surely-bounded-gradient': {
       claim: '(G + eps)*(start + alpha*L*d*G^2/eps^2 + d*G^2/(eps*k))',
       counterexample: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
-        ...{ beta2: 0.9, beta1: 0, alpha: 'G/L', eps: 'G', T: 20, G: 0.01 },
+        beta2: 0.9,
+        beta1: 0,
+        alpha: 'G/L',
+        eps: 'G',
+        T: 20,
+        G: 0.01,
       }),
       reason: 'gradients far above the assumed bound',
     },

@@ -3,7 +3,10 @@ import { localSgd } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
 const three = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), {
-  ...{ c: 0.3, M: 3, H: 8, T: 7 },
+  c: 0.3,
+  M: 3,
+  H: 8,
+  T: 7,
 });
 
 export default theorem({

@@ -125,8 +125,18 @@ function lopsided() {
   return {
     scenario: scenarios['products/dent-tilted-free'],
     instance: {
-      ...{ d: 2, scale: 1, flattest: 1, kappa: 1e16, D: 1e-9, startRatio: 1 },
-      ...{ asymmetry: 4, knot: 0.5, tail: 0.7, n: 2, share: 0.5, tilt: 2 },
+      d: 2,
+      scale: 1,
+      flattest: 1,
+      kappa: 1e16,
+      D: 1e-9,
+      startRatio: 1,
+      asymmetry: 4,
+      knot: 0.5,
+      tail: 0.7,
+      n: 2,
+      share: 0.5,
+      tilt: 2,
     },
   };
 }

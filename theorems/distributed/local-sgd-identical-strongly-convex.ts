@@ -9,7 +9,10 @@ const stretched = (start: number[], h: number) =>
   on(quadratic({ spectrum: [1, 0.1], start }), noNoise({ sigma2: 0 }), { h, H: 1, M: 1, T: 10 });
 /** Twenty workers who talk every twentieth step, on a function that is flatter on one side. */
 const lopsided = on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
-  ...{ h: 0.25, M: 20, H: 20, T: 100 },
+  h: 0.25,
+  M: 20,
+  H: 20,
+  T: 100,
 });
 
 export default theorem({

@@ -38,7 +38,11 @@ export default theorem({
   without: {
     smooth: {
       counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), noNoise({ sigma2: 0 }), {
-        ...{ L: 1, eta: '0.5/L', T: 10, M: 1, b: 1 },
+        L: 1,
+        eta: '0.5/L',
+        T: 10,
+        M: 1,
+        b: 1,
       }),
       reason: 'on |x| the iterates oscillate around 0, and the gradient norm stays 1',
     },

@@ -17,8 +17,15 @@ export default theorem({
   tier: 'core',
 
   parameters: {
-    ...{ n: '2..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', e: '(-inf, inf)^n', lambda: '(0, inf)' },
-    ...{ a: '(-inf, inf)', w: '(-inf, inf)^d', b: '(-inf, inf)', v: '(-inf, inf)^d' },
+    n: '2..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(n x d)',
+    e: '(-inf, inf)^n',
+    lambda: '(0, inf)',
+    a: '(-inf, inf)',
+    w: '(-inf, inf)^d',
+    b: '(-inf, inf)',
+    v: '(-inf, inf)^d',
   },
   where: {
     'L(a, w, b)': '|e + a*exp(X*w + b)|^2/2 + lambda*a^2/2',

@@ -20,8 +20,12 @@ import {
  */
 const saddle = experiment({
   instance: {
-    ...{ d: '2..4', values: '[0.1, 5]^d', learned: '{0, 1}^d' },
-    ...{ r: '1..3', C: '[-2, 2]^(r x r)', heard: '[-2, 2]^(r x d)' },
+    d: '2..4',
+    values: '[0.1, 5]^d',
+    learned: '{0, 1}^d',
+    r: '1..3',
+    C: '[-2, 2]^(r x r)',
+    heard: '[-2, 2]^(r x d)',
   },
   only: {
     'as many learned as there are hidden units at most, and one left': ({ learned, C }) =>

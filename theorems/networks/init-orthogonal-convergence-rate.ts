@@ -18,8 +18,14 @@ export default theorem({
   tier: 'core',
 
   parameters: {
-    ...{ d: '1..2', Y: '(-inf, inf)^(d x d)', Z: '(-inf, inf)^(d x d)' },
-    ...{ N: '2..inf', m: '4..inf', k: '1..inf', h: '(0, 0.5]', eta: 'h/(N*m)' },
+    d: '1..2',
+    Y: '(-inf, inf)^(d x d)',
+    Z: '(-inf, inf)^(d x d)',
+    N: '2..inf',
+    m: '4..inf',
+    k: '1..inf',
+    h: '(0, 0.5]',
+    eta: 'h/(N*m)',
   },
   where: {
     'U_{i<=4,j<=d}': 'i == j',

@@ -2,8 +2,16 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
 const one = on({
-  ...{ N: 2, q: 3, x: rows('1; -0.5'), y: [1, 0], a: [0.8] },
-  ...{ eta: 0.1, lambda: 0.5, eps: 0.1, beta1: 0.9, beta2: 0.99 },
+  N: 2,
+  q: 3,
+  x: rows('1; -0.5'),
+  y: [1, 0],
+  a: [0.8],
+  eta: 0.1,
+  lambda: 0.5,
+  eps: 0.1,
+  beta1: 0.9,
+  beta2: 0.99,
 });
 
 export default theorem({

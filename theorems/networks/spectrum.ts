@@ -1,3 +1,5 @@
+/** The loss of gradient descent on a quadratic with a power-law spectrum, for the theorems on scaling laws. */
+
 import { sum, tabulate } from 'boundlab/math';
 
 /** Directions up to the one numbered `end` that have about one curvature, and their fraction of the loss. */

@@ -20,7 +20,11 @@ const epochs = experiment({
       addScaled(gradient(i, x), -2 * c * eta * Math.cos(dot(b[i], x) + p[i]) * dot(b[i], gradient(i, x)), b[i]);
     const velocity = (x: readonly number[]) => meanVector(tabulate(m, (i) => penalized(i, x))).map((v) => -v);
     return {
-      ...{ m, eta, G: Math.max(...t.map((ti, i) => norm(ti) + norm(b[i]))), L: steepest ** 2, M: steepest ** 3 },
+      m,
+      eta,
+      G: Math.max(...t.map((ti, i) => norm(ti) + norm(b[i]))),
+      L: steepest ** 2,
+      M: steepest ** 3,
       apart: norm(addScaled(end, -1, flow(velocity, start, [0, m * eta])[1])),
     };
   },

@@ -6,8 +6,12 @@ import { unequalCurvatures, uniformSampling } from 'boundlab/scenarios';
 const steepOne = (tilts: number[], start: number, h: number, T: number) =>
   on(
     unequalCurvatures({
-      ...{ h: 1, multiples: [12, 1, 1], fractions: [[1], [1], [1]] },
-      ...{ linearTerms: tilts.map((tilt) => [tilt]), minimizer: [0], start: [start] },
+      h: 1,
+      multiples: [12, 1, 1],
+      fractions: [[1], [1], [1]],
+      linearTerms: tilts.map((tilt) => [tilt]),
+      minimizer: [0],
+      start: [start],
     }),
     { h, T },
   );

@@ -14,9 +14,17 @@ export default theorem({
   tier: 'core',
 
   parameters: {
-    ...{ n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
-    ...{ m: '1..inf', W: '(-inf, inf)^(m x d)', a: '(-inf, inf)^m', c: '(0, inf)^m' },
-    ...{ p: '1..inf', U: '(-inf, inf)^(p x m x d)', v: '(-inf, inf)^(p x m)' },
+    n: '1..inf',
+    d: '1..inf',
+    X: '(-inf, inf)^(n x d)',
+    y: '(-inf, inf)^n',
+    m: '1..inf',
+    W: '(-inf, inf)^(m x d)',
+    a: '(-inf, inf)^m',
+    c: '(0, inf)^m',
+    p: '1..inf',
+    U: '(-inf, inf)^(p x m x d)',
+    v: '(-inf, inf)^(p x m)',
   },
   where: {
     'L(W, a)': "|max(X*W', 0)*a - y|^2/2",

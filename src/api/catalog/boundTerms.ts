@@ -4,9 +4,27 @@ import type { SymbolValues } from './formula.js';
 
 /** Generic values of the symbols. They are consistent: h = eta L, kappa = L/mu, and the tuning constant c is 1. */
 export const POINT: SymbolValues = {
-  ...{ L: 3.1, L0: 1.23, L1: 0.37, mu: 0.47, kappa: 3.1 / 0.47, G: 2.3, M: 1.3, D: 1.7, Delta: 1.9 },
-  ...{ k: 7, n: 11, d: 13, eta: 0.19, h: 0.19 * 3.1, c: 1, beta: 0.71, rho: 0.59, delta: 0.053, eps: 0.011 },
-  ...{ sigma: 0.83, sigma2: 0.83 ** 2 },
+  L: 3.1,
+  L0: 1.23,
+  L1: 0.37,
+  mu: 0.47,
+  kappa: 3.1 / 0.47,
+  G: 2.3,
+  M: 1.3,
+  D: 1.7,
+  Delta: 1.9,
+  k: 7,
+  n: 11,
+  d: 13,
+  eta: 0.19,
+  h: 0.19 * 3.1,
+  c: 1,
+  beta: 0.71,
+  rho: 0.59,
+  delta: 0.053,
+  eps: 0.011,
+  sigma: 0.83,
+  sigma2: 0.83 ** 2,
 };
 
 const LARGE_K = 2 ** 20;

@@ -23,7 +23,11 @@ export function findables(library: Library): (id: string) => Findable {
       theorem.survey?.map((position) => SURVEY_SOURCES['method' in position ? 'method' : 'topic']),
     );
     return {
-      ...{ id, title, summary: summary && mathText(summary), method: nameOfMethod(theorem), ...authors },
+      id,
+      title,
+      summary: summary && mathText(summary),
+      method: nameOfMethod(theorem),
+      ...authors,
       analyzes: analyzedMethods(theorem),
       surveyMethods: surveyMethods(theorem),
       kinds: kindsText(theorem),

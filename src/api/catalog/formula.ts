@@ -10,10 +10,27 @@ export type SymbolValues = Readonly<Record<string, number>>;
 
 /** For each symbol, the names that theorems and papers use for it. */
 const ALIASES: Readonly<Record<string, readonly string[]>> = {
-  ...{ L: ['L', 'l'], L0: ['L0'], L1: ['L1'], mu: ['mu', 'lambda'], kappa: ['kappa'], G: ['G', 'B'], M: ['M'] },
-  ...{ D: ['D', 'R', 'diam', 'Dinf'], Delta: ['Delta', 'gap0'], k: ['k', 't', 'T', 'K', 'N'], n: ['n'], d: ['d'] },
-  ...{ eta: ['eta', 'gamma', 'alpha'], h: ['h'], c: ['c'], beta: ['beta', 'beta1'], rho: ['rho'], delta: ['delta'] },
-  ...{ sigma: ['sigma'], sigma2: ['sigma2'], eps: ['eps', 'epsilon', 'varepsilon'] },
+  L: ['L', 'l'],
+  L0: ['L0'],
+  L1: ['L1'],
+  mu: ['mu', 'lambda'],
+  kappa: ['kappa'],
+  G: ['G', 'B'],
+  M: ['M'],
+  D: ['D', 'R', 'diam', 'Dinf'],
+  Delta: ['Delta', 'gap0'],
+  k: ['k', 't', 'T', 'K', 'N'],
+  n: ['n'],
+  d: ['d'],
+  eta: ['eta', 'gamma', 'alpha'],
+  h: ['h'],
+  c: ['c'],
+  beta: ['beta', 'beta1'],
+  rho: ['rho'],
+  delta: ['delta'],
+  sigma: ['sigma'],
+  sigma2: ['sigma2'],
+  eps: ['eps', 'epsilon', 'varepsilon'],
 };
 const canonicalSymbols: ReadonlyMap<string, string> = new Map(
   Object.entries(ALIASES).flatMap(([symbol, names]) => names.map((name) => [name, symbol] as const)),
@@ -23,11 +40,20 @@ const canonicalSymbols: ReadonlyMap<string, string> = new Map(
 export const canonicalSymbol = (name: string): string | undefined => canonicalSymbols.get(name);
 
 const FUNCTIONS: Readonly<Record<string, (x: number) => number>> = {
-  ...{ sqrt: Math.sqrt, log: Math.log, ln: Math.log, exp: Math.exp },
+  sqrt: Math.sqrt,
+  log: Math.log,
+  ln: Math.log,
+  exp: Math.exp,
 };
 
 const UNICODE_REPLACEMENTS: Readonly<Record<string, string>> = {
-  ...{ '²': '^2', '³': '^3', '√': ' sqrt ', '·': '*', '×': '*', '−': '-', '‖': '||' },
+  '²': '^2',
+  '³': '^3',
+  '√': ' sqrt ',
+  '·': '*',
+  '×': '*',
+  '−': '-',
+  '‖': '||',
   ...Object.fromEntries(Object.entries(GREEK).map(([name, symbol]) => [symbol, ` ${name} `])),
 };
 const UNICODE_CHARACTER = new RegExp(`[${Object.keys(UNICODE_REPLACEMENTS).join('')}]`, 'g');

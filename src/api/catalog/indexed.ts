@@ -5,8 +5,17 @@ import { methodKey, pairsOf, phrasesIn } from './terms.js';
 
 /** The weight of a match in each field, in descending order. */
 export const WEIGHTS = {
-  ...{ title: 4, method: 4, kinds: 3, name: 2, assumes: 2, by: 2, after: 1, bounds: 2 },
-  ...{ area: 1, summary: 1, about: 0.5 },
+  title: 4,
+  method: 4,
+  kinds: 3,
+  name: 2,
+  assumes: 2,
+  by: 2,
+  after: 1,
+  bounds: 2,
+  area: 1,
+  summary: 1,
+  about: 0.5,
 } as const;
 type TextField = keyof typeof WEIGHTS;
 

@@ -51,14 +51,12 @@ export function listEntry(id: string, library: Library): ListEntry {
   const theorem = library.theorems[id];
   const { title, summary, assumptions, claims } = theorem;
   return {
-    ...{
-      id,
-      title,
-      tier: tierOf(theorem),
-      summary: summary && mathText(summary),
-      method: nameOfMethod(theorem),
-      methodParameters: methodParameterTexts(theorem.with, theorem.notation),
-    },
+    id,
+    title,
+    tier: tierOf(theorem),
+    summary: summary && mathText(summary),
+    method: nameOfMethod(theorem),
+    methodParameters: methodParameterTexts(theorem.with, theorem.notation),
     claims: claims.map((claim) => ({
       text: claimText(claim),
       statement: selfContainedStatement(claim, theorem),

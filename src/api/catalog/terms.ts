@@ -17,7 +17,10 @@ const STOP_WORDS = new Set(
 
 /** Words for which the Porter stemmer conflates unrelated words, or separates related ones. */
 const STEM_OVERRIDES: Readonly<Record<string, string>> = {
-  ...{ stability: 'stabl', instability: 'unstabl', minima: 'minimum', noisy: 'nois' },
+  stability: 'stabl',
+  instability: 'unstabl',
+  minima: 'minimum',
+  noisy: 'nois',
   // This keeps 'layer normalization' apart from 'normalized gradient'.
   normalization: 'normalization',
 };

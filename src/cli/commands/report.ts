@@ -177,7 +177,9 @@ function readVerdicts(folder: string, { library }: Workspace, quiet: boolean): C
 /** Reads the scripts, styles and texts that the build wrote for the page. */
 function readAssets(): PageAssets {
   return {
-    ...{ script: readTextAsset('page.js'), styles: readTextAsset('page.css'), engine: readTextAsset('worker.js') },
+    script: readTextAsset('page.js'),
+    styles: readTextAsset('page.css'),
+    engine: readTextAsset('worker.js'),
     version: BOUNDLAB_VERSION,
     preview: readAsset('preview.png'),
   };

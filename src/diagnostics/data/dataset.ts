@@ -106,7 +106,11 @@ export function datasetFromArrays(name: string, { features, labels, weights }: D
         problem: `there are ${matrix.rows} rows, but ${list?.length ?? 'no'} ${field}`,
       });
   return {
-    ...{ name, matrix, locate, columnName: String, notes: [] },
+    name,
+    matrix,
+    locate,
+    columnName: String,
+    notes: [],
     labels: Array.from(labels),
     weights: weights && Array.from(weights),
   };

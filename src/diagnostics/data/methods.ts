@@ -147,8 +147,14 @@ function compare(candidate: Candidate, prescription: Prescription, setting: Comp
   const plotted = new Set(geometricSteps(iterationsRun, 1.05));
   const boundSteps = geometricSteps(iterations, 1.1).filter((step) => Number.isFinite(guarantee.bound(step)));
   return {
-    ...{ method, theorem: id, claim: claimText(claim), parameters: free, stepSize: parameters.eta },
-    ...{ measure: measure.title, stochastic, guaranteed: iterations },
+    method,
+    theorem: id,
+    claim: claimText(claim),
+    parameters: free,
+    stepSize: parameters.eta,
+    measure: measure.title,
+    stochastic,
+    guaranteed: iterations,
     passes: stochastic ? iterations / setting.certified.model.matrix.rows + Number(hasTable) : iterations,
     observed: values.at(-1)! <= setting.target ? iterationsRun : null,
     iterationsRun,

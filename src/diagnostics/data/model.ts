@@ -92,7 +92,9 @@ export function buildModel(dataset: Dataset, options: ModelOptions): LinearModel
     matrix: designMatrix(features, hasIntercept, isLogistic ? classSigns(dataset) : undefined),
     offsets: isLogistic ? new Float64Array(raw.rows) : numericLabels(dataset),
     weights: normalizedWeights(dataset),
-    ...{ ridge, hasIntercept, zeroColumns },
+    ridge,
+    hasIntercept,
+    zeroColumns,
     notes: [
       ...dataset.notes,
       ...constantNotes(dataset, [...constants.keys()], standardize, intercept && !hasIntercept),

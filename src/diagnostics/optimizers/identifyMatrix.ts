@@ -136,8 +136,8 @@ function rankVariants(id: string, observed: ObservedUpdates, given: Settings): C
 }
 
 function fitSettings(candidate: Candidate, observed: ObservedUpdates, given: Settings): Candidate {
-  const settings = minimizeResiduals(candidate.settings, freeSettings(candidate, given), (testCase) =>
-    observed.residuals({ ...candidate, settings: testCase }).flat(),
+  const settings = minimizeResiduals(candidate.settings, freeSettings(candidate, given), (trialSettings) =>
+    observed.residuals({ ...candidate, settings: trialSettings }).flat(),
   );
   return { ...candidate, settings, error: observed.error({ ...candidate, settings }) };
 }
@@ -147,10 +147,10 @@ function roundSettings(fit: Candidate, observed: ObservedUpdates, given: Setting
   let best = fit;
   for (const name of freeSettings(fit, given))
     for (const value of roundValues(fit.settings[name], MATRIX_OPTIMIZERS[fit.id].settings[name])) {
-      const testCase = { ...best, settings: { ...best.settings, [name]: value } };
-      const error = observed.error(testCase);
+      const rounded = { ...best, settings: { ...best.settings, [name]: value } };
+      const error = observed.error(rounded);
       if (error > 1.05 * fit.error + SINGLE / 10) continue;
-      best = { ...testCase, error };
+      best = { ...rounded, error };
       break;
     }
   return best;

@@ -6,8 +6,17 @@ import { namedOptimizer } from './referenceUpdateRules.js';
 type Settings = Readonly<Record<string, number>>;
 
 const DEFAULTS: Settings = {
-  ...{ lr: 0.01, beta: 0.9, beta1: 0.9, beta2: 0.999, beta3: 0.9999, eps: 1e-8, decay: 0.01 },
-  ...{ alpha: 5, power: 0.75, first: 1e-6, trust: 0.001 },
+  lr: 0.01,
+  beta: 0.9,
+  beta1: 0.9,
+  beta2: 0.999,
+  beta3: 0.9999,
+  eps: 1e-8,
+  decay: 0.01,
+  alpha: 5,
+  power: 0.75,
+  first: 1e-6,
+  trust: 0.001,
   T: PLAIN_RUNS[LONG_RUN].gradients.length,
 };
 

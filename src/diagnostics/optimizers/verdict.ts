@@ -98,7 +98,11 @@ function describe({ optimizer, as, settings: given }: OptimizerQuestion, id?: st
 /** The verdict for an optimizer that cannot be compared with anything. */
 export const untestableVerdict = (question: OptimizerQuestion): UpdateVerdict => ({
   ...describe(question),
-  ...{ verdict: 'differs', updateRule: [], changes: [], steps: 0, isFloat32: false },
+  verdict: 'differs',
+  updateRule: [],
+  changes: [],
+  steps: 0,
+  isFloat32: false,
 });
 
 export function vectorVerdict(

@@ -69,6 +69,7 @@ export type SetNode =
   | {
       readonly kind: 'named';
       readonly name: string;
+      /** The superscripts: the sizes of `ℝ^(n x d)`, or the orders of differentiability of the class `C_L^{1,1}`. */
       readonly sizes: readonly Node[];
       readonly subscripts?: readonly Node[];
       /** The arguments of `subset(n, b)`. */

@@ -49,9 +49,25 @@ const CALLIGRAPHIC = [...'𝒜ℬ𝒞𝒟ℰℱ𝒢ℋℐ𝒥𝒦ℒℳ𝒩𝒪�
 export const LETTERS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.entries(GREEK).map(([name, character]) => [character, COMMANDS.get(name)!])),
   ...Object.fromEntries([...PRECOMPOSED, ...CALLIGRAPHIC]),
-  ...{ ϵ: 'eps', ϕ: 'phi', ϑ: 'theta', ϱ: 'rho', ι: 'iota', υ: 'upsilon', Π: 'Pi', Ξ: 'Xi', ℓ: 'l' },
-  ...{ '\u00b5': 'mu', '\u2206': 'Delta', '∞': 'Infinity', '∑': 'sum', '∏': 'prod' },
-  ...{ 𝔼: 'E', ℙ: 'P', ℝ: 'Reals', ℕ: 'Naturals', ℤ: 'Integers' },
+  ϵ: 'eps',
+  ϕ: 'phi',
+  ϑ: 'theta',
+  ϱ: 'rho',
+  ι: 'iota',
+  υ: 'upsilon',
+  Π: 'Pi',
+  Ξ: 'Xi',
+  ℓ: 'l',
+  '\u00b5': 'mu',
+  '\u2206': 'Delta',
+  '∞': 'Infinity',
+  '∑': 'sum',
+  '∏': 'prod',
+  𝔼: 'E',
+  ℙ: 'P',
+  ℝ: 'Reals',
+  ℕ: 'Naturals',
+  ℤ: 'Integers',
 };
 
 const PLAIN_SIGNS =

@@ -45,13 +45,22 @@ const SIGN_SCRIPTS = {
   '+': 'plus',
 } as const;
 
+/** Consumes a script such as `_+` or `_{>0}`. Any other script, such as the size in `ℝ^d`, stays in the stream. */
 function takeSignScript(tokens: TokenStream): (typeof SIGN_SCRIPTS)[keyof typeof SIGN_SCRIPTS] | undefined {
   if (!tokens.is('_') && !tokens.is('^')) return undefined;
-  const length = tokens.is('{', 1) ? 5 - Number(tokens.is('}', 3)) : 2;
-  const texts = Array.from({ length }, (_, offset) => tokens.peek(offset)?.text);
-  const sign = ownValue(SIGN_SCRIPTS, (length > 2 ? texts.slice(2, -1) : texts.slice(1)).join(''));
-  if (sign) for (const _ of texts) tokens.next();
+  const { text, length } = peekScript(tokens);
+  const sign = ownValue(SIGN_SCRIPTS, text);
+  if (sign) for (let i = 0; i < length; i++) tokens.next();
   return sign;
+}
+
+/** Returns the text of the next script without its braces, and its number of tokens with the `_` or `^`. */
+function peekScript(tokens: TokenStream): { readonly text: string; readonly length: number } {
+  if (!tokens.is('{', 1)) return { text: tokens.peek(1)?.text ?? '', length: 2 };
+  let text = '';
+  let offset = 2;
+  for (; tokens.peek(offset) && !tokens.is('}', offset); offset++) text += tokens.peek(offset)!.text;
+  return tokens.is('}', offset) ? { text, length: offset + 1 } : { text: '', length: 0 };
 }
 
 /** Parses what follows the letter of `ℝ^d`, `ℝ_+`, `ℝ_{>0}`, `ℕ_0` or `ℤ_+`. */

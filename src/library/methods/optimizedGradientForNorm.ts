@@ -1,3 +1,5 @@
+/** The method OGM-G, and the weights of its momentum terms. */
+
 import type { MethodContext } from '../../definitions/methodContext.js';
 import { scalarFunctionOf } from '../../definitions/methodContext.js';
 import type { Scalar } from '../../numerics/spaces/space.js';

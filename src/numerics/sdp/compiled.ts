@@ -28,6 +28,7 @@ interface CompiledIterations {
   save(iterate: number): void;
   savedUnknowns(iterate: number): number;
   savedMultipliers(iterate: number): number;
+  // The next three return 1 for success and 0 for failure, as the methods of the same names below describe.
   moreDigits(iterate: number): number;
   factor(iterate: number): number;
   advance(iterate: number): number;
@@ -161,14 +162,17 @@ export class CompiledIterate {
     return viewOf(compiled, from, this.program.rows).slice();
   }
 
+  /** Switches to double-double precision. Returns false if that is already in use. */
   moreDigits(): boolean {
     return this.compiled.moreDigits(this.address) === 1;
   }
 
+  /** Factors X, S and the Newton system. Returns false if rounding has made one of them indefinite. */
   factor(): boolean {
     return this.compiled.factor(this.address) === 1;
   }
 
+  /** Takes one step, after `measure` and `factor`. Returns false if the step is too short. */
   advance(): boolean {
     return this.compiled.advance(this.address) === 1;
   }

@@ -18,14 +18,14 @@ export interface TiltedSum {
 export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedSum): Problem {
   const tilts = cancelling(linearTerms);
   const means = start.map((_, j) => curvatures.reduce((sum, row) => sum + row[j], 0) / curvatures.length);
-  const depths = tilts.map((linearTerm, i) =>
+  const componentGaps = tilts.map((linearTerm, i) =>
     linearTerm.reduce((sum, t, j) => sum + (t * t) / (2 * curvatures[i][j]), 0),
   );
   const problem = planted(
     curvatures.map((spectrum) => diagonalQuadratic(spectrum)),
     { minimizer, start, linearTerms: tilts },
     {
-      'component-minima': [roundedUp(depths.reduce((sum, depth) => sum + depth, 0) / depths.length)],
+      'component-minima': [roundedUp(componentGaps.reduce((sum, gap) => sum + gap, 0) / componentGaps.length)],
       'finite-sum': [curvatures.length],
       'strongly-convex@each': [Math.min(...curvatures.flat())],
       'smooth@each': [Math.max(...curvatures.flat())],
@@ -39,8 +39,8 @@ export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedS
     ...problem,
     componentProx(A, i, x, step, out) {
       minimizer.forEach((center, j) => {
-        const away = A.sub(A.sub(x[j], A.of(center)), A.mul(step, A.of(tilts[i][j])));
-        out[j] = A.add(A.of(center), A.div(away, A.add(A.of(1), A.mul(step, A.of(curvatures[i][j])))));
+        const displacement = A.sub(A.sub(x[j], A.of(center)), A.mul(step, A.of(tilts[i][j])));
+        out[j] = A.add(A.of(center), A.div(displacement, A.add(A.of(1), A.mul(step, A.of(curvatures[i][j])))));
       });
     },
     componentMinimum: (A, i) =>

@@ -119,13 +119,13 @@ function propertiesOfClass(
   functions: readonly string[],
 ): Property[] | undefined {
   if (set.kind !== 'named' || !set.subscripts || !bareName(left)) return undefined;
-  const { name, subscripts, sizes } = set;
+  const { name, subscripts, sizes: orders } = set;
   const names = ownValue(CLASSES, name.replace(/cal$/, '') + subscripts.length);
   // The superscripts are the number of derivatives, and the order of the one that is Lipschitz continuous.
   if (
     !names ||
-    (sizes[0]?.kind === 'number' && Number(sizes[0].digits) === 0) ||
-    (sizes[1] && offsetOf(sizes[1])?.offset !== 1) ||
+    (orders[0]?.kind === 'number' && Number(orders[0].digits) === 0) ||
+    (orders[1] && offsetOf(orders[1])?.offset !== 1) ||
     functions.some((one) => one !== bareName(left))
   )
     return fail(

@@ -123,17 +123,19 @@ export interface FrameLayout {
 export const COUNT_SLOT = 0;
 
 export const emptyLayout = (): FrameLayout => ({
-  ...{
-    isCounted: false,
-    hasZero: false,
-    vectors: 0,
-    numbers: 0,
-    indices: COUNT_SLOT + 1,
-    states: 0,
-    draws: 0,
-    schedules: 0,
-  },
-  ...{ tables: [], streams: [], formulas: [], literals: [], parameters: [] },
+  isCounted: false,
+  hasZero: false,
+  vectors: 0,
+  numbers: 0,
+  indices: COUNT_SLOT + 1,
+  states: 0,
+  draws: 0,
+  schedules: 0,
+  tables: [],
+  streams: [],
+  formulas: [],
+  literals: [],
+  parameters: [],
 });
 
 /** Combines code into a sequence. Short sequences are unrolled for speed. */

@@ -15,7 +15,10 @@ import { prepare, type TestCase, type TheoremUnderTest } from '../../simulation/
 export function measureStepSizes(underTest: TheoremUnderTest, testCase: TestCase): number[] | undefined {
   const positions: number[] = [];
   const position: Measure = {
-    ...{ title: 'position', symbol: 'position', dimension: 'X', latex: 'x' },
+    title: 'position',
+    symbol: 'position',
+    dimension: 'X',
+    latex: 'x',
     start: ({ space, start }) => ({
       each: (x, k) => {
         positions[k] = floatField.toNumber(space.dot(x, start));

@@ -41,7 +41,7 @@ export interface Assessment {
 /** A sample for one test case and iteration, with the evidence against the claim. */
 export interface SampledClaim extends Pick<EProcess, 'logE'> {
   /** The part of the claim with the most evidence against it. */
-  readonly suspect: string;
+  readonly alternative: string;
   /** Whether the claim holds to resolution rho. */
   assess(rho: number): Assessment;
 }
@@ -57,13 +57,13 @@ export interface SampledClaim extends Pick<EProcess, 'logE'> {
  */
 export function assessMean(
   sample: Float64Array,
-  { is, knowledge }: MeanClaim,
+  { is, samplingBound }: MeanClaim,
   scale: MeanScale,
   rho: number,
 ): Assessment {
   const summary = moments(sample);
   const { n: runs, mean, sd } = summary;
-  const signed = 'variance' in knowledge;
+  const signed = 'variance' in samplingBound;
   const empty = !signed && mean === 0;
   const heavy = !signed && !empty && tailIndex(sample) < MIN_TAIL_INDEX;
   const effective = signed ? runs : summary.effectiveRuns;
@@ -73,13 +73,13 @@ export function assessMean(
   const above = signed ? normal : widening * (hallUpper(summary, Z_LIMIT) - mean);
   const below = signed ? normal : widening * (mean - hallLower(summary, Z_LIMIT));
 
-  const sides = [
+  const tests = [
     { claimed: is !== '>=', excess: mean - 1, width: above, testable: true },
-    { claimed: is !== '<=', excess: 1 - mean, width: below, testable: !scale.blind },
+    { claimed: is !== '<=', excess: 1 - mean, width: below, testable: !scale.cannotRefute },
   ].filter(({ claimed }) => claimed);
-  const resolution = Math.max(...sides.map(({ excess, width }) => excess + width));
+  const resolution = Math.max(...tests.map(({ excess, width }) => excess + width));
   const allowed = scale.tolerance + rho;
-  const settled = sides.map((side) => runsToSettle(side, { runs, sd, allowed, tolerance: scale.tolerance }));
+  const settled = tests.map((side) => runsToSettle(side, { runs, sd, allowed, tolerance: scale.tolerance }));
   const enough = resolution <= -WIDE_MARGIN ? EFFECTIVE_RUNS_WITH_MARGIN : MIN_EFFECTIVE_RUNS;
   const carried = (runs * enough) / effective;
   const limits = { lower: mean - below, upper: mean + above };
@@ -89,7 +89,7 @@ export function assessMean(
     mean,
     ...limits,
     resolution,
-    flags: [...(heavy ? ['heavy tail'] : []), ...(scale.blind ? ['lower side can hold but not fail'] : [])],
+    flags: [...(heavy ? ['heavy tail'] : []), ...(scale.cannotRefute ? ['lower side can hold but not fail'] : [])],
     reason: obstacle(),
     still:
       !signed &&

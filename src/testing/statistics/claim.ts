@@ -7,7 +7,7 @@ import { FLOAT_SLACK } from '../../simulation/tolerances.js';
 import { BettingTest, type EProcess, SecondMomentTest, SpreadTest, VarianceTest } from './betting.js';
 
 /** The prior knowledge about the random variable X. Lower bounds and signed variables cannot be tested without it. */
-export type Knowledge =
+export type SamplingBound =
   /** X lies in [least, most]; `most` may be Infinity. */
   | { readonly range: readonly [number, number] }
   /** X >= 0 and E[X^2] is at most this, which is tested too. */
@@ -23,7 +23,7 @@ export interface MeanClaim {
   readonly margin: number;
   /** Rounding error that X may carry, in its own units. */
   readonly floor: number;
-  readonly knowledge: Knowledge;
+  readonly samplingBound: SamplingBound;
 }
 
 /**
@@ -37,26 +37,26 @@ export interface MeanScale {
   /** Margin and rounding, in this unit. */
   readonly tolerance: number;
   /** Whether nothing is known that could refute a lower bound. It can then hold, but never fail. */
-  readonly blind: boolean;
+  readonly cannotRefute: boolean;
 }
 
-/** The test of one part of a claim: its description, its e-process, and the transformation of X that it observes. */
-export interface Side {
-  readonly suspect: string;
+/** The test of one part of a claim: its alternative hypothesis, its e-process, and the transformation of X that it observes. */
+export interface OneSidedTest {
+  readonly alternative: string;
   readonly evidence: EProcess;
   observation(x: number): number;
 }
 
 /** Returns the least and the largest possible value of X. */
-export function rangeOf(knowledge: Knowledge): readonly [number, number] {
-  if ('range' in knowledge) return knowledge.range;
-  return ['variance' in knowledge ? -Infinity : 0, Infinity];
+export function rangeOf(samplingBound: SamplingBound): readonly [number, number] {
+  if ('range' in samplingBound) return samplingBound.range;
+  return ['variance' in samplingBound ? -Infinity : 0, Infinity];
 }
 
-export function scaleOf({ is, bound, margin, floor, knowledge }: MeanClaim): MeanScale {
-  const signed = 'variance' in knowledge;
-  const [least, most] = rangeOf(knowledge);
-  const unit = signed ? Math.sqrt(knowledge.variance) : bound - least;
+export function scaleOf({ is, bound, margin, floor, samplingBound }: MeanClaim): MeanScale {
+  const signed = 'variance' in samplingBound;
+  const [least, most] = rangeOf(samplingBound);
+  const unit = signed ? Math.sqrt(samplingBound.variance) : bound - least;
   if (!Number.isFinite(bound) || !Number.isFinite(unit) || (signed && unit === 0)) {
     throw new DefinitionError({
       where: 'claim of an expectation',
@@ -69,7 +69,7 @@ export function scaleOf({ is, bound, margin, floor, knowledge }: MeanClaim): Mea
     most,
     unit,
     tolerance: margin + FLOAT_SLACK + (unit > 0 ? floor / unit : 0),
-    blind: is !== '<=' && 'range' in knowledge && most === Infinity,
+    cannotRefute: is !== '<=' && 'range' in samplingBound && most === Infinity,
   };
 }
 
@@ -80,7 +80,10 @@ export function relativeExcess(excess: number, margin: number): number {
 }
 
 /** The tests of all parts of a claim that can be tested. Each is valid by itself; their average is the evidence. */
-export function sidesOf({ is, bound, margin, floor, knowledge }: MeanClaim, { least, most, unit }: MeanScale): Side[] {
+export function oneSidedTests(
+  { is, bound, margin, floor, samplingBound }: MeanClaim,
+  { least, most, unit }: MeanScale,
+): OneSidedTest[] {
   const slack = (margin + FLOAT_SLACK) * unit + floor;
   const high = bound + slack;
   const low = bound - slack;
@@ -88,42 +91,42 @@ export function sidesOf({ is, bound, margin, floor, knowledge }: MeanClaim, { le
   const lower = is !== '<=';
   const above = 'the mean is above the bound';
   const below = 'the mean is below the bound';
-  const sides: Side[] = [];
+  const tests: OneSidedTest[] = [];
 
-  if ('variance' in knowledge) {
-    if (upper) sides.push({ suspect: above, evidence: new VarianceTest(), observation: (x) => (x - high) / unit });
-    if (lower) sides.push({ suspect: below, evidence: new VarianceTest(), observation: (x) => (low - x) / unit });
-    const suspect = 'the variance is above the declared one';
-    sides.push({ suspect, evidence: new SpreadTest(), observation: (x) => (x - bound) / unit });
-    return sides;
+  if ('variance' in samplingBound) {
+    if (upper) tests.push({ alternative: above, evidence: new VarianceTest(), observation: (x) => (x - high) / unit });
+    if (lower) tests.push({ alternative: below, evidence: new VarianceTest(), observation: (x) => (low - x) / unit });
+    const alternative = 'the variance is above the declared one';
+    tests.push({ alternative, evidence: new SpreadTest(), observation: (x) => (x - bound) / unit });
+    return tests;
   }
   if (upper) {
-    sides.push({
-      suspect: above,
+    tests.push({
+      alternative: above,
       evidence: new BettingTest(),
       observation: (x) => relativeExcess(x - least, high - least),
     });
   }
   if (lower && most < Infinity) {
-    sides.push({
-      suspect: below,
+    tests.push({
+      alternative: below,
       evidence: new BettingTest(),
       observation: (x) => relativeExcess(most - x, most - low),
     });
   }
-  if (lower && low > 0 && 'secondMoment' in knowledge) {
-    const V = knowledge.secondMoment * (1 + FLOAT_SLACK);
+  if (lower && low > 0 && 'secondMoment' in samplingBound) {
+    const V = samplingBound.secondMoment * (1 + FLOAT_SLACK);
     const ruledOut = 'the declared second moment rules out such a mean (Jensen)';
-    sides.push({
-      suspect: V < low ** 2 ? ruledOut : below,
+    tests.push({
+      alternative: V < low ** 2 ? ruledOut : below,
       evidence: new SecondMomentTest(V / low ** 2),
       observation: (x) => x / low,
     });
-    sides.push({
-      suspect: 'the second moment is above the declared one',
+    tests.push({
+      alternative: 'the second moment is above the declared one',
       evidence: new BettingTest(),
       observation: (x) => relativeExcess(Math.max(0, x - floor) ** 2, V),
     });
   }
-  return sides;
+  return tests;
 }

@@ -19,7 +19,7 @@ function bets(delta: number): number[] {
  * This is the claim E[Y] <= 1 for Y = indicator / delta, for which the two counts are sufficient statistics.
  */
 export class Tally implements SampledClaim {
-  readonly suspect = 'the probability is above delta';
+  readonly alternative = 'the probability is above delta';
 
   /** The claimed probability, raised to the rounding error of float64: a tail bound may underflow or cancel to 0. */
   readonly delta: number;

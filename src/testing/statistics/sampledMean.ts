@@ -8,7 +8,7 @@ import { BoundlabError } from '../../common/errors.js';
 import { ALPHA_LIMIT, MARGIN_EQUALITY } from '../../simulation/samplingSchedule.js';
 import { type Assessment, assessMean, type SampledClaim } from './assessment.js';
 import { averageLogE, LARGEST } from './betting.js';
-import { type MeanClaim, type MeanScale, relativeExcess, type Side, scaleOf, sidesOf } from './claim.js';
+import { type MeanClaim, type MeanScale, type OneSidedTest, oneSidedTests, relativeExcess, scaleOf } from './claim.js';
 import { provenLower } from './limits.js';
 
 /** A value lies outside the declared range of its measure, so the test says nothing about the claim. */
@@ -21,7 +21,7 @@ export class BrokenMeasurement extends BoundlabError {}
 export class SampledMean implements SampledClaim {
   readonly claim: MeanClaim;
   private readonly scale: MeanScale;
-  private readonly sides: readonly Side[];
+  private readonly tests: readonly OneSidedTest[];
   private stored = new Float64Array(64);
   private count = 0;
 
@@ -31,11 +31,11 @@ export class SampledMean implements SampledClaim {
     bound = 1,
     margin = is === '=' ? MARGIN_EQUALITY : 0,
     floor = 0,
-    knowledge = { range: [0, Infinity] },
+    samplingBound = { range: [0, Infinity] },
   }: Partial<MeanClaim> = {}) {
-    this.claim = { is, bound, margin, floor, knowledge };
+    this.claim = { is, bound, margin, floor, samplingBound };
     this.scale = scaleOf(this.claim);
-    this.sides = sidesOf(this.claim, this.scale);
+    this.tests = oneSidedTests(this.claim, this.scale);
   }
 
   /**
@@ -60,7 +60,7 @@ export class SampledMean implements SampledClaim {
       this.stored = longer;
     }
     this.stored[this.count++] = value;
-    for (const side of this.sides) side.evidence.add(side.observation(value));
+    for (const side of this.tests) side.evidence.add(side.observation(value));
   }
 
   /** The values so far. This view is valid until the next `add`. */
@@ -77,23 +77,23 @@ export class SampledMean implements SampledClaim {
   /** The values, clipped at 1e30. The bound is 1, and the unit is its distance from the least value, or the declared deviation. */
   ratios(): Float64Array {
     const { least, unit } = this.scale;
-    const { bound, knowledge } = this.claim;
+    const { bound, samplingBound } = this.claim;
     const ratios = this.values.slice();
     for (let i = 0; i < ratios.length; i++) {
       const x = ratios[i]!;
-      const ratio = 'variance' in knowledge ? 1 + (x - bound) / unit : relativeExcess(x - least, unit);
+      const ratio = 'variance' in samplingBound ? 1 + (x - bound) / unit : relativeExcess(x - least, unit);
       ratios[i] = Math.max(-LARGEST, Math.min(ratio, LARGEST));
     }
     return ratios;
   }
 
   logE(): number {
-    return this.sides.length === 0 ? 0 : averageLogE(this.sides.map((side) => side.evidence.logE()));
+    return this.tests.length === 0 ? 0 : averageLogE(this.tests.map((side) => side.evidence.logE()));
   }
 
-  get suspect(): string {
-    const logs = this.sides.map((side) => side.evidence.logE());
-    return this.sides[logs.indexOf(Math.max(...logs))]?.suspect ?? 'nothing';
+  get alternative(): string {
+    const logs = this.tests.map((side) => side.evidence.logE());
+    return this.tests[logs.indexOf(Math.max(...logs))]?.alternative ?? 'nothing';
   }
 
   /**

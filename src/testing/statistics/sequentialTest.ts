@@ -68,7 +68,7 @@ function testCells(cells: readonly SampledClaim[], rho: number, alpha: number): 
   const { logE, cell: suspect } = monitor(cells);
   if (logE >= -Math.log(alpha)) {
     const { runsNeeded: _, ...assessment } = cells[suspect]!.assess(rho);
-    return { verdict: 'violated', logE, cell: suspect, ...assessment, reason: cells[suspect]!.suspect };
+    return { verdict: 'violated', logE, cell: suspect, ...assessment, reason: cells[suspect]!.alternative };
   }
   const assessments = cells.map((cell) => cell.assess(rho));
   const moving = assessments.some(({ reason }) => reason === undefined);

@@ -39,7 +39,10 @@ export function Slider({ label, value, min, max, step, valueLabel, ariaValue, zo
         <input
           id={id}
           type="range"
-          {...{ min, max, step, value }}
+          min={min}
+          max={max}
+          step={step}
+          value={value}
           aria-valuetext={ariaValue}
           onInput={({ currentTarget }) => set(Number(currentTarget.value))}
           onChange={rest}

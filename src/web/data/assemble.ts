@@ -24,7 +24,9 @@ export function reportData(input: ReportInput): ReportData {
   const ids = ordered(input);
   return {
     schema: REPORT_SCHEMA,
-    ...{ version, seed, level },
+    version,
+    seed,
+    level,
     areas: areasOf(ids),
     theorems: ids.map((id) => listed(id, input)),
     front: frontOf(library),

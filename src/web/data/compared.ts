@@ -45,8 +45,13 @@ const CLASS_ASSUMPTIONS = new Set([
 const GAPS = new Set(['gap', 'bestGap', 'avgGap']);
 
 const unitsAt = (kappa: number): UnitValues => ({
-  ...{ L: 1, D: 1, G: 1, Delta: 0.5, sigma2: NOISE },
-  ...{ mu: 1 / kappa, kappa },
+  L: 1,
+  D: 1,
+  G: 1,
+  Delta: 0.5,
+  sigma2: NOISE,
+  mu: 1 / kappa,
+  kappa,
 });
 
 /** Returns the first claim that bounds the gap by a formula in the normalized constants. */
@@ -168,7 +173,8 @@ export function comparisons(input: ReportInput): (id: string) => Compared | unde
     );
     if (best.length === 0) return undefined;
     const lines = [own, ...best.slice(0, OTHERS)].map((one) => ({
-      ...{ id: one.id, method: one.theorem.method!.title },
+      id: one.id,
+      method: one.theorem.method!.title,
       bounds: [curves.get(one.id)!],
     }));
     const used = new Set(lines.flatMap((line) => symbolsUsed(all.find((one) => one.id === line.id)!)));

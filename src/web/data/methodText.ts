@@ -28,7 +28,7 @@ export interface StatedMethod {
    * The values and ranges of the parameters. `name` is set for a parameter of the theorem, so that the page can link it
    * to a counterexample outside its range.
    */
-  readonly chosen: readonly { readonly latex: string; readonly name?: string }[];
+  readonly parameters: readonly { readonly latex: string; readonly name?: string }[];
 }
 
 /** The separators between the lines in the hand-written LaTeX of a method in code. */
@@ -39,14 +39,14 @@ const SEPARATORS = /;\\; |,\\;\s*|,\\quad\s*/;
  *
  * @param claimed - The claim. Variables that neither it nor the method needs are left out.
  */
-export function methodTextOf(bound: BoundMethod, theorem: Theorem, claimed: Expr): StatedMethod {
-  const { method } = bound;
+export function methodTextOf(configured: BoundMethod, theorem: Theorem, claimed: Expr): StatedMethod {
+  const { method } = configured;
   const { parameters, symbolInfo } = theorem;
   const typesetter = new Typesetter(theorem);
   const settings = Object.keys(method.parameters).map((name) => ({
     // A method in code names its parameters by words, and its LaTeX uses their default symbols.
     symbol: method.checked ? name : soleSymbol(parameterFormula({ method, with: {} }, name)),
-    formula: parameterFormula(bound, name),
+    formula: parameterFormula(configured, name),
   }));
   const needed = new Set(settings.flatMap(({ formula }) => freeSymbols(formula)));
   for (const name of needed) {
@@ -63,7 +63,7 @@ export function methodTextOf(bound: BoundMethod, theorem: Theorem, claimed: Expr
       method.checked && !method.isFlow
         ? ruleLines(method.checked, typesetter.writtenOut(claimed), typesetter.printer)
         : method.latex.split(SEPARATORS).map(withOwnSymbols),
-    chosen: [
+    parameters: [
       ...settings.flatMap(({ symbol, formula }) =>
         symbol === undefined ||
         symbol === formula.standsFor?.variable.name ||

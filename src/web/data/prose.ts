@@ -4,8 +4,20 @@ import { unicodeSymbol } from '../../common/greek.js';
 
 const SUBSCRIPTS: Readonly<Record<string, string>> = { i: 'ᵢ', j: 'ⱼ', k: 'ₖ', t: 'ₜ', 0: '₀', 1: '₁', 2: '₂' };
 const SUPERSCRIPTS: Readonly<Record<string, string>> = {
-  ...{ 0: '⁰', 1: '¹', 2: '²', 3: '³', 4: '⁴', 5: '⁵', 6: '⁶', 7: '⁷', 8: '⁸', 9: '⁹' },
-  ...{ '-': '⁻', '.': '·', k: 'ᵏ', n: 'ⁿ' },
+  0: '⁰',
+  1: '¹',
+  2: '²',
+  3: '³',
+  4: '⁴',
+  5: '⁵',
+  6: '⁶',
+  7: '⁷',
+  8: '⁸',
+  9: '⁹',
+  '-': '⁻',
+  '.': '·',
+  k: 'ᵏ',
+  n: 'ⁿ',
 };
 
 /** The brackets touch their contents, unlike the comparisons in 'if a < 1, and if a > 1'. */

@@ -67,8 +67,13 @@ const ROWS: Readonly<Record<KnownClass, Row>> = {
 };
 
 const unitsAt = (kappa: number, sigma: number): UnitValues => ({
-  ...{ L: 1, G: 1, Delta: 1, D: Math.SQRT2, sigma2: sigma ** 2 },
-  ...{ mu: 1 / kappa, kappa },
+  L: 1,
+  G: 1,
+  Delta: 1,
+  D: Math.SQRT2,
+  sigma2: sigma ** 2,
+  mu: 1 / kappa,
+  kappa,
 });
 
 /**

@@ -47,7 +47,13 @@ export function report(checked: CheckedTheorems, assets: ReportAssets, control?:
   const verdicts = new Map(checked.verdicts.map((verdict) => [verdict.id, verdict]));
   const lean = leanFiles({ ids, library, verdicts });
   const input: ReportInput = {
-    ...{ version: assets.version, seed, level, library, ids, verdicts, lean },
+    version: assets.version,
+    seed,
+    level,
+    library,
+    ids,
+    verdicts,
+    lean,
     book: handbook.book,
     progress: (id) => reporter(control)(`${id}: drawn`),
   };

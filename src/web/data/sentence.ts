@@ -190,18 +190,18 @@ const isTrivial = (condition: Expr): boolean =>
 
 /** States the update rule and its parameters. */
 function methodParts(theorem: Theorem, claim: Claim, typesetter: Typesetter): SentencePart[] {
-  const bound = theorem.method ? { method: theorem.method, with: theorem.with } : theorem.iterated;
-  if (!bound) return [];
-  const { lines, chosen } = methodTextOf(bound, theorem, claimExpression(claim));
+  const configured = theorem.method ? { method: theorem.method, with: theorem.with } : theorem.iterated;
+  if (!configured) return [];
+  const { lines, parameters } = methodTextOf(configured, theorem, claimExpression(claim));
   const limits = conditionsBeyondRanges(theorem)
     .filter((condition) => !isTrivial(condition))
     .flatMap(conjuncts)
     .map((condition) => [
       { text: `$${typesetter.formula(condition)}$`, drops: formulaText(condition, theorem.notation) },
     ]);
-  const settings = [...chosen.map(({ latex, name }) => [{ text: `$${latex}$`, drops: name }]), ...limits];
+  const settings = [...parameters.map(({ latex, name }) => [{ text: `$${latex}$`, drops: name }]), ...limits];
   // A loop contains commas, so the lines are separated by semicolons.
-  const between = bound.method.checked?.statements.some(({ kind }) => kind === 'repeat') ? '; ' : ', ';
+  const between = configured.method.checked?.statements.some(({ kind }) => kind === 'repeat') ? '; ' : ', ';
   return [
     ...joined(
       lines.map((line) => [{ text: `$${line}$` }]),

@@ -157,7 +157,10 @@ function curveOf(problem: Problem, paths: readonly (readonly number[])[][]): Cur
   const values = spread(from, to, SAMPLES).map((x) => height([x]));
   return {
     kind: 'curve',
-    ...{ from, to, values, minimizer },
+    from,
+    to,
+    values,
+    minimizer,
     runs: points.map((path) => path.map(finite)),
     heights: points[0].map((x) => (Number.isFinite(x) ? height([x]) : null)),
   };
@@ -181,7 +184,9 @@ function planeOf(problem: Problem, path: readonly (readonly number[])[]): Plane 
   });
   return {
     kind: 'plane',
-    ...{ x, y, minimizer },
+    x,
+    y,
+    minimizer,
     values: spread(...y, GRID).map((yi) => spread(...x, GRID).map((xi) => height([xi, yi]))),
     run: path.map((point) => point.map(finite)),
   };

@@ -195,7 +195,12 @@ export class Session {
       const { underTest, testCase } = testCases.open(key, seed, claim);
       const { instance, parameters: params } = testCase;
       const { ratio, violated, at, measured } = seriesOf(id, underTest.theorem, this.library, {
-        ...{ instance, params, outside: true, claim, seed, runs: FEW_RUNS },
+        instance,
+        params,
+        outside: true,
+        claim,
+        seed,
+        runs: FEW_RUNS,
       });
       const isRefuted = underTest.theorem.claims[claim]?.expected === 'violated';
       if (at.length === 0 || violated.includes(true) !== isRefuted) return undefined;

@@ -37,7 +37,9 @@ describe('boundlab analyze', () => {
   it('reproduces the table for the breast cancer data', async () => {
     const result = await json<AnalysisResult>(`analyze ${CANCER} --target 1e-4`);
     expect(result).toMatchObject({
-      ...{ rows: 569, features: 30, intercept: true },
+      rows: 569,
+      features: 30,
+      intercept: true,
       constants: {
         L: { value: expect.closeTo(3.33, 3), status: 'certified' },
         mu: { value: 0.01, status: 'certified' },

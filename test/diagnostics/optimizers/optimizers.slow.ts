@@ -98,7 +98,11 @@ describe('a training step', () => {
   ])('is identified by how it advances its schedule: %s', (here, rate) => {
     const text = { ...paperOf('adamw', { beta2: 0.95, decay: 0.1 }), rates: () => schedule.map((_, k) => rate(k)) };
     const verdict = examineRecording({
-      ...{ schema: 'boundlab/recording@1', optimizer: 'loop', as: 'adamw', settings: { lr: 0.01 }, schedule },
+      schema: 'boundlab/recording@1',
+      optimizer: 'loop',
+      as: 'adamw',
+      settings: { lr: 0.01 },
+      schedule,
       weights: seenOf(text).map(({ weights }) => weights),
       diagnostics: [],
     });

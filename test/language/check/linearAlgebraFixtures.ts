@@ -7,8 +7,13 @@ import { check as judge } from '../../../src/testing/check.js';
 import { library } from '../../support/library.js';
 
 export const parameters = {
-  ...{ n: '1..3', d: '1..3', k: '0..2000' },
-  ...{ A: '[-9, 9]^(n x n)', X: '[-9, 9]^(n x d)', y: '[-9, 9]^n', w: '[-9, 9]^d' },
+  n: '1..3',
+  d: '1..3',
+  k: '0..2000',
+  A: '[-9, 9]^(n x n)',
+  X: '[-9, 9]^(n x d)',
+  y: '[-9, 9]^n',
+  w: '[-9, 9]^d',
 } as const;
 export const A = [
   [2, 1],

@@ -23,14 +23,25 @@ function read(is: string, dimension?: string): number[] {
   const arena = sharedArena();
   return arena.during(() => {
     const objective = {
-      ...{ dim: 2, start: POINTS[0], minimizer: STAR, minimum: 0, facts: {} },
+      dim: 2,
+      start: POINTS[0],
+      minimizer: STAR,
+      minimum: 0,
+      facts: {},
       objective: diagonalQuadratic([1, 2], STAR),
     };
     const { space, oracle, vectorFrom: place } = interpretFloat({ objective } as never, arena);
     const made = measure({ title: 'test', symbol: 'q', is, ...(dimension && { dimension }) });
     const started = made.start({
-      ...{ space, oracle, start: place(POINTS[0]), streams: seededStreams('test'), views: {}, parameters: {} },
-      ...{ minimizer: () => place(STAR), minimum: () => 0 as never, scope: { c: 3 as never } },
+      space,
+      oracle,
+      start: place(POINTS[0]),
+      streams: seededStreams('test'),
+      views: {},
+      parameters: {},
+      minimizer: () => place(STAR),
+      minimum: () => 0 as never,
+      scope: { c: 3 as never },
     });
     const { each, read } = typeof started === 'function' ? { each: undefined, read: started } : started;
     return POINTS.map((point, k) => {

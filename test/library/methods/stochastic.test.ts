@@ -103,7 +103,10 @@ describe('onlineAdam', () => {
     const problem = reddiLosses.build({ C, slope: 1, radius: 1 });
     const [alpha, beta1, beta2, eps] = [0.1, 0.9, 0.99, 1e-3];
     const parameters = {
-      ...{ alpha: number(alpha), beta1: number(beta1), beta2: number(beta2), eps: number(eps) },
+      alpha: number(alpha),
+      beta1: number(beta1),
+      beta2: number(beta2),
+      eps: number(eps),
       c1: (k: number) => number(1 - beta1 ** (k + 1)),
       c2: (k: number) => number(1 - beta2 ** (k + 1)),
     };

@@ -15,8 +15,14 @@ export const proximal = {
   },
 };
 export const objective = {
-  ...{ dim: 2, start: START, minimizer: [1, 0], minimum: 0, facts: {} },
-  ...{ objective: first, components: [first, second], proximal },
+  dim: 2,
+  start: START,
+  minimizer: [1, 0],
+  minimum: 0,
+  facts: {},
+  objective: first,
+  components: [first, second],
+  proximal,
 };
 
 /** Returns the iterates of an update rule on f(x, y) = ((x - 1)^2 + y^2/2)/2, whose gradient is (x - 1, y/2). */

@@ -49,7 +49,7 @@ describe('SampledMean', () => {
   it('does not depend on the unit of a bounded measure', () => {
     const bounded = (shift: number, scale: number) =>
       filled(
-        { is: '=', bound: shift + scale / 2, knowledge: { range: [shift, shift + scale] } },
+        { is: '=', bound: shift + scale / 2, samplingBound: { range: [shift, shift + scale] } },
         (rng) => shift + scale * rng.uniform(),
       );
     expect(bounded(-1, 2).logE()).toBeCloseTo(bounded(0, 1).logE(), 9);
@@ -58,8 +58,8 @@ describe('SampledMean', () => {
 
   it('gives a claim and its mirror image the same evidence', () => {
     const draw = (rng: Stream) => 0.9 * rng.uniform();
-    const claim = { bound: 0.4, knowledge: { range: [0, 1] } } as const;
-    const mirror = { bound: 0.6, knowledge: { range: [0, 1] } } as const;
+    const claim = { bound: 0.4, samplingBound: { range: [0, 1] } } as const;
+    const mirror = { bound: 0.6, samplingBound: { range: [0, 1] } } as const;
     const at = filled({ ...claim, is: '<=' }, draw);
     const mirrored = filled({ ...mirror, is: '>=' }, (rng) => 1 - draw(rng));
     // Up to the rounding slack of 1e-9 of a bound.
@@ -69,24 +69,24 @@ describe('SampledMean', () => {
   it.each([
     ['NaN', Number.NaN, {}],
     ['a negative value below the rounding floor', -1e-9, { floor: 1e-12 }],
-    ['a value above its declared range', 1.01, { knowledge: { range: [0, 1] } }],
+    ['a value above its declared range', 1.01, { samplingBound: { range: [0, 1] } }],
   ] satisfies [string, number, Partial<MeanClaim>][])('is broken by %s', (_name, x, claim) => {
     expect(() => new SampledMean(claim).add(x)).toThrow('is outside the declared range');
   });
 
   it('clamps values that rounding puts outside the range', () => {
-    const cell = new SampledMean({ floor: 1e-12, knowledge: { range: [0, 1] } });
+    const cell = new SampledMean({ floor: 1e-12, samplingBound: { range: [0, 1] } });
     cell.add(-1e-13);
     cell.add(1 + 1e-13);
     expect([...cell.values]).toEqual([0, 1]);
   });
 
   it('refuses a measure that is unbounded on both sides and of unknown variance', () => {
-    expect(() => new SampledMean({ knowledge: { range: [-Infinity, Infinity] } })).toThrow('needs a lower bound');
+    expect(() => new SampledMean({ samplingBound: { range: [-Infinity, Infinity] } })).toThrow('needs a lower bound');
   });
 
   it('finds proven limits on both sides of the mean when the measure is bounded', () => {
-    const cell = filled({ bound: 0.5, knowledge: { range: [0, 1] } }, (rng) => rng.uniform());
+    const cell = filled({ bound: 0.5, samplingBound: { range: [0, 1] } }, (rng) => rng.uniform());
     const { lower, upper } = cell.provenLimits();
     expect(lower).toBeGreaterThan(0.85);
     expect(lower).toBeLessThan(1);
@@ -104,8 +104,8 @@ describe('an inequality from below', () => {
 
   it('is refuted by a range or a second moment', () => {
     const below = { verdict: 'violated', reason: 'the mean is below the bound' };
-    expect(verdict({ is: '>=', knowledge: { secondMoment: 2 } }, draw)).toMatchObject(below);
-    expect(verdict({ is: '>=', knowledge: { range: [0, 1] } }, (rng) => 0.8 * rng.uniform())).toMatchObject(below);
+    expect(verdict({ is: '>=', samplingBound: { secondMoment: 2 } }, draw)).toMatchObject(below);
+    expect(verdict({ is: '>=', samplingBound: { range: [0, 1] } }, (rng) => 0.8 * rng.uniform())).toMatchObject(below);
   });
 
   it('is never refuted without an assumption, however clear the sample', () => {
@@ -120,10 +120,10 @@ describe('an inequality from below', () => {
   });
 
   it('is refuted at once when its bound lies beyond the range, or beyond the second moment', () => {
-    expect(filled({ is: '>=', bound: 2, knowledge: { range: [0, 1] } }, () => 1, 1).logE()).toBeGreaterThan(
+    expect(filled({ is: '>=', bound: 2, samplingBound: { range: [0, 1] } }, () => 1, 1).logE()).toBeGreaterThan(
       Math.log(1e10),
     );
-    const judgement = verdict({ is: '>=', bound: 2, knowledge: { secondMoment: 3.9 } }, laws.exponential);
+    const judgement = verdict({ is: '>=', bound: 2, samplingBound: { secondMoment: 3.9 } }, laws.exponential);
     expect(judgement).toMatchObject({ verdict: 'violated', logE: Infinity });
     expect(judgement.reason).toContain('Jensen');
   });
@@ -137,17 +137,17 @@ describe('an equality', () => {
   ];
 
   it.each(secondMoments)('holds for %s, from above and below', (name, secondMoment) => {
-    expect(verdict({ is: '=', knowledge: { secondMoment } }, laws[name])).toMatchObject({ verdict: 'holds' });
+    expect(verdict({ is: '=', samplingBound: { secondMoment } }, laws[name])).toMatchObject({ verdict: 'holds' });
   });
 
   it.each(secondMoments)('is refuted for %s by a bound 1.2 times too large or too small', (name, secondMoment) => {
-    const refuted = (bound: number) => verdict({ is: '=', bound, knowledge: { secondMoment } }, laws[name]);
+    const refuted = (bound: number) => verdict({ is: '=', bound, samplingBound: { secondMoment } }, laws[name]);
     expect(refuted(1.2)).toMatchObject({ verdict: 'violated', reason: 'the mean is below the bound' });
     expect(refuted(1 / 1.2)).toMatchObject({ verdict: 'violated', reason: 'the mean is above the bound' });
   });
 
   it('is refuted when its declared second moment is too small', () => {
-    const judgement = verdict({ is: '=', knowledge: { secondMoment: 1.5 } }, laws.exponential);
+    const judgement = verdict({ is: '=', samplingBound: { secondMoment: 1.5 } }, laws.exponential);
     expect(judgement).toMatchObject({ verdict: 'violated', reason: 'the second moment is above the declared one' });
   });
 
@@ -157,12 +157,12 @@ describe('an equality', () => {
   });
 
   it('tolerates a mean within its margin', () => {
-    const knowledge = { range: [0, 2] } as const;
-    expect(verdict({ is: '=', knowledge: knowledge }, (rng) => 1.015 * 2 * rng.uniform() * 0.98).verdict).toBe('holds');
+    const samplingBound = { range: [0, 2] } as const;
+    expect(verdict({ is: '=', samplingBound }, (rng) => 1.015 * 2 * rng.uniform() * 0.98).verdict).toBe('holds');
   });
 
   it('of a signed measure needs a variance, and is refuted on either side', () => {
-    const claim = { is: '=', bound: 0, knowledge: { variance: 4 } } as const;
+    const claim = { is: '=', bound: 0, samplingBound: { variance: 4 } } as const;
     const draw = (mean: number) => (rng: Stream) => mean + 2 * rng.normal();
     expect(verdict(claim, draw(0)).verdict).toBe('holds');
     expect(verdict(claim, draw(0.5))).toMatchObject({ verdict: 'violated', reason: 'the mean is above the bound' });
@@ -171,7 +171,7 @@ describe('an equality', () => {
   });
 
   it('of a signed bounded measure is refuted on either side', () => {
-    const claim = { is: '=', bound: 0, knowledge: { range: [-1, 1] } } as const;
+    const claim = { is: '=', bound: 0, samplingBound: { range: [-1, 1] } } as const;
     const draw = (chance: number) => (rng: Stream) => (rng.uniform() < chance ? 1 : -1);
     expect(verdict(claim, draw(0.5)).verdict).toBe('holds');
     expect(verdict(claim, draw(0.6)).reason).toBe('the mean is above the bound');
@@ -179,7 +179,7 @@ describe('an equality', () => {
   });
 
   it('of a deterministic measure holds exactly', () => {
-    const claim = { is: '=', bound: 0.1, margin: 0, knowledge: { secondMoment: 0.1 ** 2 } } as const;
+    const claim = { is: '=', bound: 0.1, margin: 0, samplingBound: { secondMoment: 0.1 ** 2 } } as const;
     expect(verdict(claim, () => 0.1)).toMatchObject({ verdict: 'holds', runs: 256, resolution: 0 });
   });
 });

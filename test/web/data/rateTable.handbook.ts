@@ -13,7 +13,12 @@ it('selects the smallest bound for each function class, with and without noise',
     ],
   ];
   const { steps, conditions, noises, rows, bounds } = guaranteeTable({
-    ...{ ids, library, verdicts: new Map(), version: '0', seed: 1, level: 'default' },
+    ids,
+    library,
+    verdicts: new Map(),
+    version: '0',
+    seed: 1,
+    level: 'default',
   });
   const [k, c, s] = [steps.indexOf(1000), conditions.indexOf(100), noises.indexOf(0.1)];
   const best = Object.fromEntries(

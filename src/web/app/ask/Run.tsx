@@ -40,7 +40,7 @@ export function Run({ form, statement, update }: Props) {
       </div>
       {busy && finished.length > 0 && <p class="small finished">{finished.join('; ')}</p>}
       {error && <ErrorMessage error={error} />}
-      {found && <Inferred found={found} run={state} use={(claim) => update({ claim })} />}
+      {found && <Inferred answer={found} run={state} use={(claim) => update({ claim })} />}
       {!busy && !stopped && (
         <div class="tools">
           {checked?.hasBound && !found && !error && (

@@ -9,15 +9,15 @@ import { Formula } from '../Math.js';
 import { stepsText } from '../phrases.js';
 
 interface Props {
-  readonly found: AskFound;
+  readonly answer: AskFound;
   readonly run: RunState;
   /** Replaces the claim. */
   readonly use: (claim: string) => void;
 }
 
 /** Shows the answer, its evidence, and the worst case at each iteration. */
-export function Inferred({ found, run, use }: Props) {
-  const { summary, claim, formulas, symbols, relaxation } = found;
+export function Inferred({ answer, run, use }: Props) {
+  const { summary, claim, formulas, symbols, relaxation } = answer;
   const isCorrection = claim !== undefined && summary !== 'bound' && summary !== 'sharp';
   return (
     <section class="result-of" aria-label="Answer" data-says={summary}>
@@ -28,14 +28,14 @@ export function Inferred({ found, run, use }: Props) {
           </h2>
         </div>
         <p>
-          {meaningOf(found)} {isCorrection && 'The inferred bound is:'}
+          {meaningOf(answer)} {isCorrection && 'The inferred bound is:'}
         </p>
         <div class="inferred">
           {formulas.map((html) => (
             <Formula key={html} text={html} />
           ))}
         </div>
-        <p class="small" dangerouslySetInnerHTML={{ __html: found.glossary }} />
+        <p class="small" dangerouslySetInnerHTML={{ __html: answer.glossary }} />
         {Object.entries(symbols).map(([symbol, definition]) => (
           <p key={symbol} class="small">
             {symbol}: {definition}
@@ -46,20 +46,20 @@ export function Inferred({ found, run, use }: Props) {
             Use this
           </button>
         )}
-        <Evidence found={found} run={run} />
+        <Evidence answer={answer} run={run} />
       </div>
-      {found.worst.length > 1 && (
+      {answer.worst.length > 1 && (
         <div>
-          <Worst found={found} />
+          <Worst answer={answer} />
           <p class="small">
-            {found.attaining && `The worst-case function for ${stepsText(found.attaining.k)}, and the`}
-            {found.attaining ? '' : 'The'} {relaxation ? 'upper bound on the' : 'exact'} worst case after each number of
-            steps
-            {found.parameters && `, for ${found.parameters}`}.
+            {answer.attaining && `The worst-case function for ${stepsText(answer.attaining.k)}, and the`}
+            {answer.attaining ? '' : 'The'} {relaxation ? 'upper bound on the' : 'exact'} worst case after each number
+            of steps
+            {answer.parameters && `, for ${answer.parameters}`}.
           </p>
         </div>
       )}
-      {found.best && <Best found={found} />}
+      {answer.best && <Best answer={answer} />}
     </section>
   );
 }
@@ -94,7 +94,7 @@ function meaningOf({ summary, failsAt, slack, why, best, relaxation }: AskFound)
 }
 
 /** Lists the evidence for the formula, and what is still unproved. */
-function Evidence({ found: { points, tests, claim, only, relaxation }, run }: Omit<Props, 'use'>) {
+function Evidence({ answer: { points, tests, claim, only, relaxation }, run }: Omit<Props, 'use'>) {
   if (!claim) return null;
   return (
     <ul class="stages evidence">
@@ -119,7 +119,7 @@ function proofLine({ region, unproved, busy }: RunState) {
 }
 
 /** Lists the optimal value of a parameter for each horizon. */
-function Best({ found: { best, parameters } }: { readonly found: AskFound }) {
+function Best({ answer: { best, parameters } }: { readonly answer: AskFound }) {
   return (
     <div>
       <dl class="best">
@@ -136,7 +136,7 @@ function Best({ found: { best, parameters } }: { readonly found: AskFound }) {
 }
 
 /** Plots the worst case and the queried bound against the iterations. */
-function Worst({ found: { worst, summary, attaining } }: { readonly found: AskFound }) {
+function Worst({ answer: { worst, summary, attaining } }: { readonly answer: AskFound }) {
   const highlighted = worst.findIndex(({ k }) => k === attaining?.k);
   const bound = worst.map((one) => one.bound ?? one.value);
   const sides: PlottedSides = {
@@ -148,14 +148,14 @@ function Worst({ found: { worst, summary, attaining } }: { readonly found: AskFo
     is: '<=',
     index: 'steps k',
     isIndexLog: false,
-    never: summary === 'false' ? undefined : 'excluded by the bound',
+    regionLabel: summary === 'false' ? undefined : 'excluded by the bound',
   };
   return (
     <Figure
       sides={sides}
       isGap={false}
       picture={highlighted < 0 ? undefined : attaining?.picture}
-      ball={highlighted < 0 ? worst.length - 1 : highlighted}
+      markerIndex={highlighted < 0 ? worst.length - 1 : highlighted}
       summary={`The worst case after ${worst.map(({ k, value }) => `${k} steps: ${numberText(value)}`).join(', ')}`}
     />
   );

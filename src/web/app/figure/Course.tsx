@@ -17,7 +17,7 @@ interface Props {
   readonly x: AxisScale;
   readonly y: AxisScale;
   /** The position of the marker as an index into `sides.at`. It is fractional during an animation. */
-  readonly ball: number;
+  readonly markerIndex: number;
   /** Whether to dim the points that the marker has not reached yet. A plot against a parameter dims nothing. */
   readonly dimsLaterPoints: boolean;
   /** Whether all violations lie outside the theorem's hypotheses. */
@@ -32,9 +32,9 @@ const MAX_DOTS = 60;
 const TOUCHING = 6;
 
 /** Draws the course of a run as dots, and its bound as a dashed line. */
-export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly, em, clip }: Props) {
+export function Course({ box, sides, x, y, markerIndex, dimsLaterPoints, isOutsideOnly, em, clip }: Props) {
   // `quantiles` enclose most of the runs, whereas `band` is the confidence band of their mean.
-  const { at, measured, bound, violated, runs, most: quantiles, band, never: excludedLabel, is: relation } = sides;
+  const { at, measured, bound, violated, runs, most: quantiles, band, regionLabel, is: relation } = sides;
   const toPixels = (values: readonly (number | null)[]): PixelPoint[] =>
     at.map((one, i) => [x(one), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
   const [seen, limit] = [toPixels(measured), toPixels(bound)];
@@ -42,7 +42,7 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
   // The bound is not smoothed for an equality, or if the run touches it, since the run would seem to cross a curve.
   const isStraight = relation === '=' || seen.some(([, py], i) => i > 0 && Math.abs(py - limit[i][1]) < TOUCHING);
   const dash = relation === '<=>' ? stepsThrough(visible) : isStraight ? lineThrough(visible) : smoothThrough(visible);
-  const here = seen[Math.min(at.length - 1, Math.round(ball))];
+  const here = seen[Math.min(at.length - 1, Math.round(markerIndex))];
   const first = violated.indexOf(true);
   /** A violation by an infinite value is marked at the upper edge. */
   const crossed = ([px, py]: PixelPoint): PixelPoint => [px, finite(py) ? py : box.y];
@@ -52,7 +52,7 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
     <g>
       <Axes box={box} x={x} y={y} index={sides.index} em={em} nameOf={relation === '<=>' ? truthText : numberText} />
       <g clip-path={`url(#${clip})`}>
-        {excludedLabel && visible.length > 1 && (
+        {regionLabel && visible.length > 1 && (
           <path class="never" d={`${dash}V${relation === '>=' ? box.y + 3 * box.h : box.y - 2 * box.h}H${box.x}Z`} />
         )}
         {quantiles && (
@@ -70,7 +70,7 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
             ? crosses.has(i) && (
                 <path
                   key={i}
-                  class={dimsLaterPoints && i > ball ? 'cross later' : 'cross'}
+                  class={dimsLaterPoints && i > markerIndex ? 'cross later' : 'cross'}
                   d={crossAt(crossed(point), 5)}
                 />
               )
@@ -78,7 +78,7 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
               finite(point[1]) && (
                 <circle
                   key={i}
-                  class={dimsLaterPoints && i > ball ? 'dot later' : 'dot'}
+                  class={dimsLaterPoints && i > markerIndex ? 'dot later' : 'dot'}
                   cx={point[0]}
                   cy={point[1]}
                   r={at.length > 24 ? 3 : 4.5}
@@ -87,9 +87,9 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
         )}
         {here && finite(here[1]) && (
           <circle
-            class={violated[Math.round(ball)] ? 'ball bad' : 'ball'}
-            cx={between(seen, ball, 0)}
-            cy={between(seen, ball, 1)}
+            class={violated[Math.round(markerIndex)] ? 'ball bad' : 'ball'}
+            cx={between(seen, markerIndex, 0)}
+            cy={between(seen, markerIndex, 1)}
             r={7 * em}
           />
         )}
@@ -109,10 +109,10 @@ export function Course({ box, sides, x, y, ball, dimsLaterPoints, isOutsideOnly,
                 : 'both sides differ'}
         </text>
       ) : (
-        excludedLabel &&
+        regionLabel &&
         free && (
           <text class="strong halo" x={free[0]} y={free[1]} text-anchor={free[2]}>
-            {excludedLabel}
+            {regionLabel}
           </text>
         )
       )}

@@ -23,11 +23,11 @@ interface Props {
    * For a claim that compares only one pair of numbers: both sides for each value of a slider, the slider's current
    * value, and whether all violations lie outside the hypotheses.
    */
-  readonly along?: { readonly sides: PlottedSides; readonly at: number; readonly isOutsideOnly: boolean };
+  readonly parameterSweep?: { readonly sides: PlottedSides; readonly at: number; readonly isOutsideOnly: boolean };
   /** Whether the measured quantity is the gap f(x) - f*. Both panels then share their vertical axis. */
   readonly isGap: boolean;
   /** The position of the marker, as an index into `sides.at`. `pick` moves the marker to the pointer. */
-  readonly ball: number;
+  readonly markerIndex: number;
   readonly pick?: (position: number) => void;
   /** A description for screen readers. */
   readonly summary: string;
@@ -46,14 +46,24 @@ const MAX_SCREEN_FRACTION = 0.42;
 const PANEL_HEIGHT = 330;
 
 /** Draws the problem on the left, and the measured quantity with its bound on the right. */
-export function Figure({ sides, picture, along, isGap, ball, pick, summary, top, small = [150, 180] }: Props) {
+export function Figure({
+  sides,
+  picture,
+  parameterSweep,
+  isGap,
+  markerIndex,
+  pick,
+  summary,
+  top,
+  small = [150, 180],
+}: Props) {
   const [host, width] = useWidth();
   const id = useId();
   const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
   const isSingle = sides.at.length <= 1;
   const isWide = width >= SIDE_BY_SIDE_WIDTH;
   // A single pair of numbers is plotted against the slider's parameter, if there is a slider.
-  const sweep = isSingle ? along : undefined;
+  const sweep = isSingle ? parameterSweep : undefined;
   const hasRight = !isSingle || sweep !== undefined;
   // A single number needs no panel of its own, but several runs do, to show their spread.
   const isSpread = isSingle && sides.runs.length > 1;
@@ -70,7 +80,7 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
   const leftScale = isWide ? y : scaleOf(range, [left.y + left.h, left.y], 3);
   const { at } = plotted;
   const x = horizontalScale(plotted, right, isWide ? 10 : 5);
-  const position = sweep ? nearest(at, sweep.at) : Math.min(ball, at.length - 1);
+  const position = sweep ? nearest(at, sweep.at) : Math.min(markerIndex, at.length - 1);
   const row = Math.floor(position);
   const step = isSingle ? 0 : at[row] + (position - row) * ((at[row + 1] ?? at[row]) - at[row]);
   const isViolated = plotted.violated[Math.round(position)] ?? false;
@@ -115,7 +125,7 @@ export function Figure({ sides, picture, along, isGap, ball, pick, summary, top,
               sides={plotted}
               x={x}
               y={y}
-              ball={position}
+              markerIndex={position}
               dimsLaterPoints={!isSingle}
               isOutsideOnly={sweep?.isOutsideOnly}
               em={em}

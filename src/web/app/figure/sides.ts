@@ -24,7 +24,7 @@ export interface PlottedSides {
   readonly index: string;
   readonly isIndexLog: boolean;
   /** The label of the region that the bound excludes. */
-  readonly never?: string;
+  readonly regionLabel?: string;
 }
 
 /** The horizontal axis is logarithmic if its ends differ by more than this factor. */
@@ -38,7 +38,10 @@ export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | '
   const hasOwnBounds =
     quantifier === 'every-run' && is === '<=' && runs[1]?.some((high, i) => !violated[i] && high > bound[i]);
   return {
-    ...{ at, bound, violated, is },
+    at,
+    bound,
+    violated,
+    is,
     // If there is only one position, `runs` has each run's value. Otherwise it has the two quantiles of the runs.
     runs: at.length > 1 ? [] : runs,
     ...(at.length > 1 && runs.length === 2 && !hasOwnBounds && { most: [runs[0], runs[1]] as const }),
@@ -46,7 +49,7 @@ export function sidesOf({ series, axis, dropped }: Pick<LiveAnswer, 'series' | '
     ...(measured.lower && measured.upper && { band: [measured.lower, measured.upper] as const }),
     index: axis,
     isIndexLog: at.length > 1 && at[0] > 0 && at[at.length - 1] > LOG_AXIS_RATIO * at[0],
-    never: isDirected && dropped.length === 0 ? EXCLUDED_LABELS[quantifier] : undefined,
+    regionLabel: isDirected && dropped.length === 0 ? EXCLUDED_LABELS[quantifier] : undefined,
   };
 }
 
@@ -65,7 +68,7 @@ export function sweptSides(
   label: string,
   isLog: boolean,
 ): PlottedSides {
-  return { ...{ at, measured, bound, violated, is }, runs: [], index: label, isIndexLog: isLog };
+  return { at, measured, bound, violated, is, runs: [], index: label, isIndexLog: isLog };
 }
 
 /** A logarithmic axis does not extend to values below this fraction of their bound. */

@@ -37,7 +37,7 @@ export function Hero({ front, heading: Heading, h: remembered, keep }: Props) {
   const nearest = (h: number): Frame => frames.reduce((a, b) => (Math.abs(b.h - h) < Math.abs(a.h - h) ? b : a));
   const [target, setTarget] = useState(() => nearest(remembered ?? START));
   const [displayed, setDisplayed] = useState<Frame>(target);
-  const [ball, setBall] = useState(() => (isStill() ? worstStep(target) : 0));
+  const [markerIndex, setMarkerIndex] = useState(() => (isStill() ? worstStep(target) : 0));
   const motion = useMotion();
   const current = useRef(displayed);
   current.current = displayed;
@@ -45,19 +45,19 @@ export function Hero({ front, heading: Heading, h: remembered, keep }: Props) {
   const playIterations = (frame: Frame): void => {
     const end = worstStep(frame);
     if (isStill()) {
-      setBall(end);
+      setMarkerIndex(end);
       return;
     }
     motion.run((elapsed) => {
       const k = Math.min(end, elapsed / stepTime(10));
-      setBall(k);
+      setMarkerIndex(k);
       return k < end;
     });
   };
   /** Morphs the function into the worst-case function for a step size. */
   const morphTo = (frame: Frame, then?: () => void): void => {
     setTarget(frame);
-    setBall(worstStep(frame));
+    setMarkerIndex(worstStep(frame));
     if (isStill()) {
       setDisplayed(frame);
       return;
@@ -81,7 +81,7 @@ export function Hero({ front, heading: Heading, h: remembered, keep }: Props) {
       const part = Math.min(1, elapsed / SLIDE_TIME);
       const frame = nearest(from + (h - from) * part * part * (3 - 2 * part));
       setTarget(frame);
-      setBall(worstStep(frame));
+      setMarkerIndex(worstStep(frame));
       setDisplayed(blended(current.current, frame, 0.3));
       if (part === 1) morphTo(end, () => playIterations(end));
       return part < 1;
@@ -118,11 +118,11 @@ export function Hero({ front, heading: Heading, h: remembered, keep }: Props) {
         sides={sidesOf(displayed, isViolated)}
         picture={displayed.picture}
         isGap
-        ball={ball}
+        markerIndex={markerIndex}
         pick={(k) => {
           motion.stop();
           setDisplayed(target);
-          setBall(k);
+          setMarkerIndex(k);
         }}
         summary={summary}
         small={[112, 148]}
@@ -181,7 +181,7 @@ function sidesOf({ gaps, bounds }: Frame, isViolated: boolean): PlottedSides {
     is: '<=',
     index: 'steps k',
     isIndexLog: false,
-    never: isViolated ? undefined : 'excluded by the bound',
+    regionLabel: isViolated ? undefined : 'excluded by the bound',
   };
 }
 

@@ -36,7 +36,9 @@ export function KnownPage({ data, query }: { readonly data: ReportData; readonly
     const next = { ...selection, ...some };
     setSelection(next);
     remember('known', '', {
-      ...{ k: String(steps[next.k]), c: String(conditions[next.c]), s: String(noises[next.s]) },
+      k: String(steps[next.k]),
+      c: String(conditions[next.c]),
+      s: String(noises[next.s]),
     });
   };
   const slider = (name: keyof Selection, values: readonly number[], label: ComponentChildren, ariaValue: string) => (

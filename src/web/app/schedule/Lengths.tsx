@@ -33,7 +33,8 @@ export function Lengths({ lengths: { steps, warmup, cooldown }, name, set }: Pro
       {label}
       <input
         type="number"
-        {...{ min, max }}
+        min={min}
+        max={max}
         value={value === undefined ? '' : Math.round(value)}
         disabled={value === undefined}
         onChange={({ currentTarget }) => take(Math.max(min, Math.min(max, Math.round(Number(currentTarget.value)))))}

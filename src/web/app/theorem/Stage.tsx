@@ -81,7 +81,9 @@ export function Stage({ theorem, state, update }: Props) {
         <p class="waiting">{failure ? `This can’t be run: ${failure.message}` : 'Starting the engine…'}</p>
       </section>
     );
-  return <LiveFigure {...{ theorem, state, update, answer, main }} error={failure?.message} />;
+  return (
+    <LiveFigure theorem={theorem} state={state} update={update} answer={answer} main={main} error={failure?.message} />
+  );
 }
 
 /** Tests whether the reader has changed nothing, so that the precomputed figure applies. */
@@ -121,7 +123,7 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
   const steps = answer.controls.find(({ key }) => key === 'parameters.T');
   const others = answer.controls.filter((control) => control !== main && control !== steps);
   const isGap = answer.series.text.startsWith('gap ') && answer.series.quantifier === 'every-run';
-  const along =
+  const parameterSweep =
     main && sweep && sweep.at.length > 1
       ? {
           sides: sweptSides(sweep, answer.series.is, axisLabel(main), main.scale === 'log'),
@@ -135,8 +137,8 @@ function LiveFigure({ theorem, state, update, answer, main, error }: LiveFigureP
         sides={sides}
         picture={answer.picture}
         isGap={isGap}
-        ball={marker}
-        along={along}
+        markerIndex={marker}
+        parameterSweep={parameterSweep}
         pick={(k) => {
           motion.stop();
           setMarker(k);
