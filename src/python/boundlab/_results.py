@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import functools
 import math
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar
 
 from . import _generated, _plot
 from ._errors import UnsupportedError
@@ -15,14 +16,25 @@ from ._table import Row, Table, Tabular, html_table, text_table
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-    from ._theorem import Theorem
+
+class _Subject(Protocol):
+    """What a result needs from its `Theorem` to compute a plot."""
+
+    def _call(self, method: str, /, **params: Any) -> dict[str, Any]: ...
+
+    def _run_test_case(self, instance: Any, parameters: Mapping[str, float], **options: Any) -> Results: ...
+
+    def worst_case(self, steps: Iterable[int], *, claim: int | None = ...) -> WorstCases[Self]: ...
+
+
+Subject = TypeVar("Subject", bound=_Subject)
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Report(_generated.Record, Tabular):
+class Report(_generated.Record, Tabular, Generic[Subject]):
     """A result that prints the report of the command line."""
 
-    theorem: Theorem
+    theorem: Subject
     """The theorem that the result is about."""
     text: str
     """The report."""
@@ -30,7 +42,7 @@ class Report(_generated.Record, Tabular):
     """Its formulas in LaTeX."""
 
     @classmethod
-    def _from_response(cls, theorem: Theorem, response: dict[str, Any], **others: Any) -> Self:
+    def _from_response(cls, theorem: Subject, response: dict[str, Any], **others: Any) -> Self:
         return cls._decode(response["data"], theorem=theorem, text=response["text"], latex=response["latex"], **others)
 
     def __repr__(self) -> str:
@@ -53,7 +65,7 @@ def display_math(lines: list[str]) -> str:
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Verdict(Report, _generated.Verdict):
+class Verdict(Report[Subject], _generated.Verdict):
     """The result of `Theorem.check`. It is true if the theorem passed. `to_pandas()` has one row for each claim.
 
     Attributes
@@ -90,7 +102,7 @@ class Verdict(Report, _generated.Verdict):
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Replay(Report, _generated.Replay):
+class Replay(Report[Subject], _generated.Replay):
     """The result of `Theorem.replay`. `to_pandas()` has both sides of the claim in each arithmetic.
 
     Attributes
@@ -110,7 +122,7 @@ class Replay(Report, _generated.Replay):
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class WorstCase(Report, _generated.WorstCaseOutput):
+class WorstCase(Report[Subject], _generated.WorstCaseOutput):
     """The result of `Theorem.worst_case` for one horizon.
 
     Attributes
@@ -150,7 +162,7 @@ class WorstCase(Report, _generated.WorstCaseOutput):
         return WorstCases([self]).plot(ax)
 
 
-class WorstCases(list[WorstCase], Tabular):
+class WorstCases(list[WorstCase[Subject]], Tabular):
     """The result of `Theorem.worst_case` for several horizons: a list of `WorstCase`, with one row for each."""
 
     def _rows(self) -> list[Row]:
@@ -180,7 +192,7 @@ class WorstCases(list[WorstCase], Tabular):
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Answer(Report, _generated.AskResult):
+class Answer(Report[Subject], _generated.AskResult):
     """The result of `Theorem.ask`. `to_pandas()` has the worst cases to which the formula was fitted.
 
     Attributes
@@ -213,7 +225,7 @@ class Answer(Report, _generated.AskResult):
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Proof(Report, _generated.ProveResult):
+class Proof(Report[Subject], _generated.ProveResult):
     """The result of `Theorem.prove`. It is true if the claim was proved. `to_pandas()` has the coefficients of the proof.
 
     Attributes

@@ -114,7 +114,7 @@ class Theorem:
 
     def check(
         self, *, seed: int = 1, level: Level = "default", quick: bool = False, budget: float | None = None
-    ) -> Verdict:
+    ) -> Verdict[Theorem]:
         """Search for a counterexample, as `boundlab check` does. A violated claim is a result, not an exception.
 
         Parameters
@@ -136,7 +136,7 @@ class Theorem:
         response = self._call("check", seed=seed, level=level, quick=quick, budget=budget)
         return Verdict._from_response(self, response, passed=response["passed"])
 
-    def replay(self, counterexample: _generated.Counterexample | Mapping[str, Any]) -> Replay:
+    def replay(self, counterexample: _generated.Counterexample | Mapping[str, Any]) -> Replay[Theorem]:
         """Recompute a counterexample, with 60 digits if possible.
 
         Parameters
@@ -150,16 +150,16 @@ class Theorem:
     @overload
     def worst_case(
         self, steps: int, *, claim: int | None = ..., certify: bool = ..., **symbols: float
-    ) -> WorstCase: ...
+    ) -> WorstCase[Theorem]: ...
 
     @overload
     def worst_case(
         self, steps: Iterable[int], *, claim: int | None = ..., certify: bool = ..., **symbols: float
-    ) -> WorstCases: ...
+    ) -> WorstCases[Theorem]: ...
 
     def worst_case(
         self, steps: int | Iterable[int], *, claim: int | None = None, certify: bool = False, **symbols: float
-    ) -> WorstCase | WorstCases:
+    ) -> WorstCase[Theorem] | WorstCases[Theorem]:
         """Compute the worst case over the function class by solving a performance estimation problem (PEP).
 
         The bound may be `?`. The initial condition is ``|x0 - x*| <= D``, or ``f(x0) - f* <= Delta`` if the bound uses that.
@@ -196,7 +196,7 @@ class Theorem:
 
     def ask(
         self, *, claim: int | None = None, steps: int | None = None, proof: bool = True, **symbols: float | Literal["?"]
-    ) -> Answer:
+    ) -> Answer[Theorem]:
         """Infer the tight formula for each `?`, from the worst cases at several points, and try to prove it.
 
         Parameters
@@ -218,7 +218,7 @@ class Theorem:
         parts = [_generated.AskResult._decode(part) for part in response["data"]]
         return Answer._from_response(self, {**response, "data": parts[-1].raw}, parts=parts)
 
-    def prove(self, *, claim: int = 0, latex: bool = False, lean: bool = False) -> Proof:
+    def prove(self, *, claim: int = 0, latex: bool = False, lean: bool = False) -> Proof[Theorem]:
         """Search for a Lyapunov function that proves a claim for every k, and check it in exact arithmetic.
 
         Parameters
