@@ -18,7 +18,7 @@ export type ErrorFacts = {
   readonly candidates?: readonly Suggestion[];
   /** The candidates with which the statement gets past this error. */
   readonly suggestions?: readonly Suggestion[];
-  /** The nearest complete statement, if there is no suggestion. */
+  /** The nearest complete statement, unless a suggestion replaces a text. */
   readonly example?: StatementExample;
   /** The section of the documentation that describes this input. */
   readonly reference?: string;

@@ -3,7 +3,7 @@
 import type { StatementExample } from '../common/edits.js';
 import { BoundlabError } from '../common/errors.js';
 import { flattened, nodesOfStatement, offsetOf, scriptsOf, targetNodes } from '../language/check/targets.js';
-import { allNodes, type Node, type StatementNode } from '../language/syntax/ast.js';
+import { allNodes, bareName, type Node, type StatementNode } from '../language/syntax/ast.js';
 import { parseClaim } from '../language/syntax/parser.js';
 import { parseStatements } from '../language/syntax/statements.js';
 import { isRandomQuantity } from './complete/relations.js';
@@ -40,8 +40,31 @@ const isMixing = (node: Node): boolean =>
 const isProximal = (node: Node): boolean =>
   calls(node, ['prox', 'proj']) || (node.kind === 'reduce' && node.operator === 'argmin');
 
-function kindOfMethod(lines: readonly StatementNode[], isRandom: boolean): ExampleName {
+const nameOf = (node: Node): string | undefined => scriptsOf(node)?.head.name;
+
+/** Tests for a worker's oracle at its own copy, such as g_i(x_i). */
+function isAtOwnCopy(node: Node): boolean {
+  if (node.kind !== 'call' && node.kind !== 'derivative') return false;
+  const [worker] = node.callee.subscripts.map(bareName);
+  return worker !== undefined && node.args.length > 0 && scriptsIn(node.args[0]).map(bareName).includes(worker);
+}
+
+/** Counts the variables whose line has a gradient at that same variable. Each is one run of a method. */
+function countRuns(lines: readonly StatementNode[]): number {
+  const updated = lines.flatMap((line) => {
+    const points = nodesOfStatement(line).flatMap((node) => (node.kind === 'derivative' ? node.args.slice(0, 1) : []));
+    return targetNodes(line).flatMap((target) => (points.map(nameOf).includes(nameOf(target)) ? [nameOf(target)] : []));
+  });
+  return new Set(updated).size;
+}
+
+/** Tests for x - x', the distance to the run on another training set. */
+const hasPrimedTerm = (node: Node): boolean =>
+  node.kind === 'binary' && node.operator === '-' && node.right.kind === 'prime';
+
+function kindOfMethod(lines: readonly StatementNode[], claims: readonly Node[]): ExampleName {
   const nodes = lines.flatMap(nodesOfStatement);
+  const isRandom = claims.some(isRandomQuantity);
   const gradients = nodes.filter((node) => node.kind === 'derivative');
   const examples = gradients.flatMap(({ args }) => args.slice(1)).filter(hasComputedIndex);
   const hasCopies = lines.flatMap(targetNodes).some((target) => scriptsIn(target).length > 1);
@@ -49,10 +72,10 @@ function kindOfMethod(lines: readonly StatementNode[], isRandom: boolean): Examp
     node.kind === 'power' && node.exponent.kind === 'number' && allNodes(node.base).some(isGradientOrNorm);
   const isGradientOrNorm = ({ kind }: Node): boolean => kind === 'derivative' || kind === 'bars';
   if (nodes.some(isMixing)) return 'decentralized';
-  if (examples.length > 1) return 'stability';
+  if (examples.length > 1 || countRuns(lines) > 1 || claims.some(hasPrimedTerm)) return 'stability';
   if (gradients.some(({ args }) => hasComputedIndex(args[0]))) return 'delayed';
   if (nodes.some(usesGradientSize) && !nodes.some(({ kind }) => kind === 'reduce')) return 'adaptive';
-  if (hasCopies) return 'federated';
+  if (hasCopies || nodes.some(isAtOwnCopy)) return 'federated';
   if (nodes.some(isProximal)) return 'proximal';
   return isRandom || gradients.some(({ args }) => args.length > 1) ? 'stochastic' : 'deterministic';
 }
@@ -62,8 +85,14 @@ export function nearestExample({ method, assumes = [], claim, claims = {} }: The
   const lines = flattened(parsed(method, parseStatements));
   const texts = [claim, ...Object.values(claims).map((named) => named.claim)];
   const ofClaims = parsed(texts, (source) => [parseClaim(source).statement ?? []].flat());
-  const isRandom = ofClaims.flatMap((node) => allNodes(node)).some(isRandomQuantity);
   const hasGradient = lines.flatMap(nodesOfStatement).some(({ kind }) => kind === 'derivative');
   const isAboutNumbers = assumes.length === 0 && !hasGradient && (!method || lines.length > 0);
-  return exampleNamed(isAboutNumbers ? 'sequence' : kindOfMethod(lines, isRandom));
+  return exampleNamed(
+    isAboutNumbers
+      ? 'sequence'
+      : kindOfMethod(
+          lines,
+          ofClaims.flatMap((node) => allNodes(node)),
+        ),
+  );
 }

@@ -123,7 +123,6 @@ function violationOf(
     throw new DefinitionError({
       where,
       problem: `unknown assumption "${property}"`,
-
       advice: suggestKnown(property, Object.keys(library.assumptions)),
     });
   if (constants.some(Number.isNaN)) return 'a constant that is not a number';

@@ -65,3 +65,11 @@ it.each([
   const assumes = ['convex', 'L-smooth', assumption];
   expect(() => define(method, assumes, CLOSER, name === 'h' ? [] : [`F = f + ${name}`])).toThrow('only a convex term');
 });
+
+it.each(['h', 'r'])('reads convex@%s as a composite problem, which the scenarios can test', (name) => {
+  const theorem = define(`x+ = prox(${name}/L, x - ∇f(x)/L)`, ['convex', 'L-smooth', `convex@${name}`], CLOSER, [
+    `F = f + ${name}`,
+  ]);
+  expect(theorem.assumptions).toEqual(['convex', 'smooth(L)', 'composite']);
+  expect(theorem.inferred ?? []).toEqual([]);
+});

@@ -36,6 +36,13 @@ const descent = (fields: Partial<Spec>): Spec => ({
   ...fields,
 });
 
+const localSteps = (gradient: string): Partial<Spec> => ({
+  assumes: ['finite-sum(n)', 'smooth(L)@each', 'unbiased'],
+  method: ['y_{i,r,0} = x_r', `y_{i,r,j+1} = y_{i,r,j} - ${gradient}/L`, 'x_{r+1} = 1/n*sum_{i=1}^n y_{i,r,H}'],
+  where: ['H ∈ ℕ'],
+  claim: 'E[f(x_r)] >= f*',
+});
+
 describe('a refused statement', () => {
   it.each(REFUSED)('gets past its error with every suggestion: %j', (spec) => {
     const error = errorOf(spec);
@@ -44,7 +51,22 @@ describe('a refused statement', () => {
       expect(edited).toBeDefined();
       expect(errorOf(edited!)?.problem).not.toBe(error?.problem);
     }
-    if (error instanceof FormulaError) expect(error.example === undefined).toBe(error.suggestions.length > 0);
+    const isReplaced = error?.suggestions.some(({ edits }) => edits.some(({ kind }) => kind === 'replace'));
+    if (error instanceof FormulaError) expect(error.example === undefined).toBe(isReplaced);
+  });
+
+  it.each<[string, Partial<Spec>]>([
+    ['stability', { claim: "|x - x'| <= D" }],
+    ['stability', { method: ['w+ = w - ∇f(w)/L', 'v+ = v - ∇f(v)/L'], claim: '|w - v| <= )' }],
+    ['federated', { method: ['y_i = x_i - g_i(x_i)/L', 'x_i+ = if k = 0 then 0 else y_i'] }],
+    ['adaptive', { method: ['v+ = v + |∇f(x)|^2', 'x+ = proj(x - ∇f(x)/sqrt(v+))'], claim: 'gap <= R' }],
+  ])('shows the example %s for %j', (name, fields) => {
+    expect(errorOf(descent(fields))?.example?.name).toBe(name);
+  });
+
+  it('names a symbol as it is written, although the reader renames it', () => {
+    const error = errorOf(descent({ method: 'x_{k+1} = x_k - ∇f(x_{k - tau_k})/L', where: ['0 <= tau_k <= tau'] }));
+    expect(error?.problem).toBe('the symbol "tau" is not defined');
   });
 
   it('often has a suggestion', () => {
@@ -60,7 +82,23 @@ describe('a suggestion', () => {
     [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
     [
       { claims: { first: { claim: 'gap <= R' } }, claim: undefined },
-      ['add "R > 0" to where, if it is any positive number'],
+      ['add "R > 0" to where, only if the claim holds for every positive R'],
+    ],
+    [
+      {
+        assumes: ['convex', 'L-smooth', 'unbiased', 'bounded-variance(sigma2)'],
+        method: 'x+ = x - g(x)/L',
+        claim: 'E[gap] <= L*D^2 + sigma^2/L',
+      },
+      ['add "sigma = sqrt(sigma2)" to where, if sigma2 is its square'],
+    ],
+    [localSteps('∇f_i(y_{i,r,j}; ξ_i)'), ['replace "ξ_i" with "ξ_{i,r,j}", if it is drawn again in every step']],
+    [
+      localSteps('g_i(y_{i,r,j})'),
+      [
+        'replace "g_i(y_{i,r,j})" with "∇f_{i}(y_{i,r,j}; ξ_{i,r,j})", for the gradient of a component',
+        'replace "g_i(y_{i,r,j})" with "∇f(y_{i,r,j}; ξ_{i,r,j})", for the gradient of the mean',
+      ],
     ],
     [{ claim: '\\Pr(gap > 1) \\le 1/2' }, ['replace "\\Pr(gap > 1)" with "P[gap > 1]", for a probability']],
     [{ method: 'x_{k+1} = x_k - ∇f(x_k)/(L*k)' }, ['add "k >= 1" to method, if your source counts from 1']],

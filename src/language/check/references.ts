@@ -1,5 +1,6 @@
 /** Resolves a name, and assigns each of its subscripts to an iteration, a component or a coordinate. */
 
+import type { Suggestion } from '../../common/edits.js';
 import { GREEK } from '../../common/greek.js';
 import { correctionsOfName, ownValue } from '../../common/suggestions.js';
 import { COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
@@ -156,19 +157,31 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
   const isExplained = of || Object.hasOwn(scope.context.suggestions ?? {}, name);
   const hint =
     ownValue(scope.context.suggestions ?? {}, name) ??
-    (of ? 'The value of a function needs an argument.' : 'Define it under `where`, or state its range there.');
+    (of ? 'The value of a function needs an argument.' : UNDEFINED_SYMBOL_HINT);
+  // The reader may have renamed the symbol, to tell it from a sequence with the same letter.
+  const problem = `the symbol "${name.startsWith(text) ? text : name}" is not defined`;
+  if (of) return fail(node.span, problem, hint, replacing(node.span, `${text}(x)`, 'for its value'));
+  // To replace sigma by the similar name sigma2 would turn sigma^2 into its square.
+  const square = `${name}2`;
+  if (declaredNames.includes(square))
+    return fail(node.span, problem, hint, adding('where', `${name} = sqrt(${square})`, `if ${square} is its square`));
   const nameSpan = { ...node.span, to: node.span.from + name.length };
   const corrections = spanText(nameSpan) === name ? correctionsOfName(name, declaredNames) : [];
   return fail(
     node.span,
-    `the symbol "${name}" is not defined`,
+    problem,
     hint,
-    ...(of
-      ? [replacing(node.span, `${text}(x)`, 'for its value')]
-      : corrections.map((other) => replacing(nameSpan, other))),
-    isExplained || corrections.length > 0 ? undefined : adding('where', `${text} > 0`, 'if it is any positive number'),
+    ...corrections.map((other) => replacing(nameSpan, other)),
+    isExplained || corrections.length > 0 ? undefined : declaringPositive(text),
   );
 }
+
+export const UNDEFINED_SYMBOL_HINT =
+  'A constant of the problem, such as a diameter, needs an assumption that names it. Define any other symbol under `where`, or state its range there.';
+
+/** Suggests a free parameter. Nothing ties it to the problem, which the condition must say. */
+export const declaringPositive = (symbol: string): Suggestion =>
+  adding('where', `${symbol} > 0`, `only if the claim holds for every positive ${symbol}`);
 
 function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript?: Expr): Expr {
   const { binding, subscripts, mark, suffix } = resolved;
@@ -291,7 +304,7 @@ function familyReference(of: Variable, indices: readonly Expr[], span: Span): Ex
     return fail(
       span,
       `${of.name} needs ${of.axes.length === 1 ? 'a subscript' : `${of.axes.length} subscripts`}`,
-      `To use it as a vector, give its size in the definition, as in ${of.name}_{i<=n}.`,
+      `Write its iteration or index. To use all members as one vector, give the size in the definition, as in ${of.name}_{i<=n}.`,
     );
   const index = variable('i', 'index', { isInteger: true, sort: 'component' });
   const body = familyReference(of, [...indices, reference(index)], span);

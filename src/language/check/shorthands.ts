@@ -215,12 +215,13 @@ function withIndex({ span, subscripts }: NameNode, index: string): string {
   return `${head}_{${[...subscripts.map((subscript) => spanText(subscript.span)), index].join(',')}}`;
 }
 
-export const rejectFixedSample = (sample: NameNode, counter: string, span: Span): never =>
+/** @param indices - The indices that the sample lacks: the counter, and those of an inner loop. */
+export const rejectFixedSample = (sample: NameNode, indices: string, span: Span): never =>
   fail(
     span,
     'a sample that stays the same in all iterations, or belongs to an earlier one, is not supported',
     'A sample that is drawn in every iteration has the counter among its indices.',
-    replacing(sample.span, withIndex(sample, counter), 'if it is drawn again in every iteration'),
+    replacing(sample.span, withIndex(sample, indices), 'if it is drawn again in every step'),
   );
 
 /** Rewrites the stochastic gradients of a rule. */
@@ -377,7 +378,7 @@ class Samples {
       fail(
         sample.span,
         `"${spanText(sample.span)}" is a second sample, or the sample of another iteration`,
-        'Number the samples of one iteration, as in ξ_{1,t} and ξ_{2,t}. Keep an earlier gradient in a variable.',
+        'Number the samples of one iteration, as in ξ_{1,t} and ξ_{2,t}. Keep an earlier gradient in a variable. For two training sets, see the example stability.',
       );
     return scripts.filter((script) => script !== time).map(ungrouped);
   }

@@ -162,7 +162,7 @@ class RuleChecker {
         `no line updates the iterate${setting.notation?.iterate ? ` ${name}` : ''}`,
         this.all.some((one) => one.kind === 'assign' && one.value.kind === 'reduce' && one.value.operator === 'argmin')
           ? `A minimizer of a sum of losses, as in ERM or follow the leader, is not supported. Write a step from ${name}_k to ${name}_{k+1}.`
-          : `The iterate is one vector, with a line ${name}+ = ... or ${name}_{k+1} = ... Updating only coordinates or copies of it is not supported.`,
+          : `The iterate is one vector, with a line ${name}+ = ... or ${name}_{k+1} = ... Copies on workers have the iteration as a further index, as in ${name}_{i,k+1}.`,
       );
   }
 

@@ -42,7 +42,8 @@ export function tokenize(source: Source, isMultiline = false): readonly Token[] 
   const plain = isMultiline ? source.text : source.text.replaceAll('\n', ' ');
   const tokens = (lexed(plain).tokens ??= tokensOf(plain, (expected, { from, to }) => {
     const text = source.text.slice(from, to);
-    const hint = 'boundlab reads a subset of LaTeX, and expands macros only in `check paper.tex`.';
+    const hint =
+      'boundlab reads a subset of LaTeX. A macro of your own needs its definition in the paper that you check.';
     if (expected === 'a command')
       return fail({ source, from, to }, `the command ${text} is not supported`, ownValue(INSTEAD, text) ?? hint);
     const problem = expected === 'a character' ? 'part of the formula language' : expected;
@@ -156,7 +157,7 @@ export class TokenStream {
   }
 
   /** Rejects the next token. */
-  unexpected(expected: string, hint = this.markHint()): never {
+  unexpected(expected: string, hint = this.casesHint() ?? this.markHint()): never {
     const token = this.peek();
     const { length } = this.source.text;
     const span = token ? this.spanOf(token) : { source: this.source, from: length, to: length };
@@ -309,5 +310,10 @@ export class TokenStream {
       return undefined;
     const [iteration, operation] = sign.text === '+' ? ['next', 'add'] : ['previous', 'subtract'];
     return `"${name.text}${sign.text}" is ${name.text} in the ${iteration} iteration. Put a space before the ${sign.text} to ${operation}.`;
+  }
+
+  /** Explains the conditionals of other languages, `if c then a else b` and `c ? a : b`. */
+  private casesHint(): string | undefined {
+    return this.is('if') || this.is('?') ? 'Two cases are written A if CONDITION else B.' : undefined;
   }
 }

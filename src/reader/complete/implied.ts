@@ -94,8 +94,18 @@ export interface Usage {
 export function withImplied(given: readonly (Property | string)[], usage: Usage): (Property | string)[] {
   const properties = given.filter((one) => typeof one !== 'string');
   const completed = impliedBy(properties, usage);
-  if (consequencesOf(completed).has('composite') && !properties.some(({ name }) => name === 'composite'))
-    expectConvexRegularizer(given, usage);
+  const isComposite = consequencesOf(completed).has('composite');
+  const isNamed = properties.some(({ name }) => name === 'composite');
+  // The library's name for a convex term with a proximal step is `composite`.
+  const convexTerm = properties.find(({ name, target }) => name === 'convex' && isRegularizer(target, usage));
+  if (isComposite && convexTerm) {
+    const named = isNamed ? [] : [plain('composite')];
+    return withImplied(
+      given.flatMap((one) => (one === convexTerm ? named : [one])),
+      usage,
+    );
+  }
+  if (isComposite && !isNamed) expectConvexRegularizer(given, usage);
   if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
     rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
   if (usage.rule) expectClearSamples(partsOf(usage.rule), new Set([...consequencesOf(completed), ...usage.ofClaims]));
@@ -107,6 +117,9 @@ export function withImplied(given: readonly (Property | string)[], usage: Usage)
     ...completed.slice(properties.length),
   ];
 }
+
+const isRegularizer = (symbol: string | undefined, { rule }: Usage): boolean =>
+  symbol !== undefined && [rule?.notation.regularizer, 'h'].includes(symbol);
 
 /** Adds a property by one of the defaults. Only a capability needs none. */
 type Add = (name: string, id: DefaultId | undefined, target?: string) => void;
@@ -220,18 +233,18 @@ function solutionOf(
 }
 
 /** The nonsmooth term is convex by default. The default must not replace another class that the text gives it. */
-function expectConvexRegularizer(given: readonly (Property | string)[], { rule, span, ofClaims }: Usage): void {
+function expectConvexRegularizer(given: readonly (Property | string)[], usage: Usage): void {
+  const { rule, span, ofClaims } = usage;
   const name = rule?.notation.regularizer ?? 'h';
-  const isRegularizer = (symbol?: string): boolean => symbol === name || symbol === 'h';
   const classesIn = (assumption: Property | string): string[] => {
-    if (typeof assumption !== 'string') return isRegularizer(assumption.target) ? [assumption.name] : [];
+    if (typeof assumption !== 'string') return isRegularizer(assumption.target, usage) ? [assumption.name] : [];
     const { property, target } = requirement(assumption);
     const conditions = isCondition(assumption) ? conditionAssumption(assumption).holds! : [];
     const isMentioned = conditions
       .flatMap(({ holds }) => subexpressions(holds))
-      .some((part) => part.op === 'oracle' && isRegularizer(part.of?.name));
+      .some((part) => part.op === 'oracle' && isRegularizer(part.of?.name, usage));
     if (isMentioned) return [assumption];
-    return isRegularizer(target) ? [property] : [];
+    return isRegularizer(target, usage) ? [property] : [];
   };
   const isConvex = (property: string): boolean => consequencesOf([plain(property)]).has('convex');
   if (given.flatMap(classesIn).some(isConvex)) return;

@@ -9,6 +9,7 @@ import {
   type MethodText,
   parameterFormula,
 } from '../../definitions/method.js';
+import { declaringPositive, UNDEFINED_SYMBOL_HINT } from '../../language/check/references.js';
 import type { Scope } from '../../language/check/scope.js';
 import type { RuleSetting } from '../../language/check/updateRule.js';
 import { NOW, POINT, reference, variable } from '../../language/ir/build.js';
@@ -19,7 +20,7 @@ import { allStatements, expressionsOf, references, rewrite } from '../../languag
 import { latexOf } from '../../language/print/latex.js';
 import { nameLatex } from '../../language/print/latexLayout.js';
 import type { RuleNode } from '../../language/syntax/ast.js';
-import { adding, fail } from '../../language/syntax/source.js';
+import { fail } from '../../language/syntax/source.js';
 import { parseRule } from '../../language/syntax/statements.js';
 import { methodOfRule } from '../../simulation/defineMethod.js';
 import { sourcesOf } from '../complete/trees.js';
@@ -128,12 +129,7 @@ export function checkParameter(
   const text = overrides[name] ?? method.parameters[name][1];
   const undeclared = text === name && method.checked && undeclaredUse(method, name, scope);
   if (undeclared)
-    fail(
-      undeclared.span,
-      `the symbol "${name}" is not defined`,
-      'State its range or its value under `where`.',
-      adding('where', `${name} > 0`, 'if it is any positive number'),
-    );
+    fail(undeclared.span, `the symbol "${name}" is not defined`, UNDEFINED_SYMBOL_HINT, declaringPositive(name));
   // The default formula of a parameter of a library method counts the iterations by k from 0.
   if (overrides[name] === undefined && userName(name) !== 'k') scope.declare('k', { value: NOW });
   return checkScalar({ scope, prepare: (expr) => expr }, { text, where: run.spec.at(`method, parameter ${name}`) });

@@ -23,7 +23,7 @@ import {
   structureOf,
   UNNAMED_SAMPLE,
 } from '../../language/syntax/ast.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { fail, replacing, spanText } from '../../language/syntax/source.js';
 import { type Relation, statementOf } from '../complete/relations.js';
 import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
 import { callNode, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from './trees.js';
@@ -112,15 +112,10 @@ class Samples {
 
   /** Reads `g(x)`, `g_i(x)` and `g(x; ξ)`. */
   private estimate(node: NodeOf<'call'>, place: Place): Node {
-    const { callee, args, span } = node;
+    const { callee, args } = node;
     const sample = this.sampleIn(node);
     if (args.length > 1 && !sample) return node;
-    if (callee.subscripts.length > 0 && (this.setting.isSum || sample))
-      fail(
-        span,
-        `it is not clear which gradient ${spanText(span)} estimates`,
-        'Write ∇f_i(x; ξ_i) for component i, or ∇f(x; ξ_i) for the mean.',
-      );
+    if (callee.subscripts.length > 0 && (this.setting.isSum || sample)) rejectUnclearEstimate(node);
     return this.sampled(node, sample ?? callee, place);
   }
 
@@ -169,7 +164,10 @@ class Samples {
     const isOfIteration = target.some((script) => indexSymbol(script) === counter);
     if (isOfIteration && !namesCounter) return [...subscripts, nameNode(counter, span)];
     const isInitial = !isOfIteration && [target, subscripts].every((scripts) => scripts.some(isNumeral));
-    return isInitial ? subscripts : rejectFixedSample(sample, counter, span);
+    if (isInitial) return subscripts;
+    const symbolsOf = (scripts: readonly Node[]) => scripts.flatMap((script) => offsetOf(script)?.symbol ?? []);
+    const missing = [...symbolsOf(target), counter].filter((symbol) => !symbolsOf(subscripts).includes(symbol));
+    return rejectFixedSample(sample, [...new Set(missing)].join(','), span);
   }
 
   /** Each call of an oracle without a named sample draws anew, unless its subscripts have the counter. */
@@ -214,3 +212,17 @@ function shapeOf(node: Node): string {
 /** If y_{k,i-1} is the point of a gradient, y_{k,i} is a point too, and i is not one of its coordinates. */
 const isSameFamily = (point: Node, { name, subscripts }: NameNode): boolean =>
   point.kind === 'name' && point.name === name && point.subscripts.length === subscripts.length;
+
+/** Rejects `g_i(x)`, where the subscript may select a component or only a sample. */
+function rejectUnclearEstimate({ callee, args: [point, sample], span }: NodeOf<'call'>): never {
+  const listed = (scripts: readonly Node[]): string => scripts.map((script) => spanText(script.span)).join(',');
+  const ownSample = sample ? spanText(sample.span) : `ξ_{${listed(scriptsOf(point)?.scripts ?? callee.subscripts)}}`;
+  const args = `(${spanText(point.span)}; ${ownSample})`;
+  return fail(
+    span,
+    `it is not clear which gradient ${spanText(span)} estimates`,
+    'A stochastic gradient names its function and its sample.',
+    replacing(span, `∇f_{${listed(callee.subscripts)}}${args}`, 'for the gradient of a component'),
+    replacing(span, `∇f${args}`, 'for the gradient of the mean'),
+  );
+}

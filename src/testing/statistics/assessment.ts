@@ -100,7 +100,8 @@ export function assessMean(
 
   function obstacle(): string | undefined {
     if (runs < MIN_RUNS) return tooFew(runs);
-    if (empty) return `the measure is always ${scale.least}`;
+    if (empty)
+      return `the measure is ${scale.least} in all ${runs} runs of one instance, which does not rule out rare larger values`;
     if (effective < enough) {
       return `the mean rests on ${rounded(effective)} effective runs of ${runs}, fewer than ${enough}`;
     }

@@ -120,7 +120,10 @@ describe('judgeExpectation', () => {
     const cell = new SampledMean();
     for (let i = 0; i < 4096; i++) cell.add(0);
     const judgement = testExpectation([cell]);
-    expect(judgement).toMatchObject({ verdict: 'inconclusive', reason: 'the measure is always 0' });
+    expect(judgement).toMatchObject({
+      verdict: 'inconclusive',
+      reason: expect.stringContaining('the measure is 0 in all'),
+    });
     expect(judgement.runsNeeded).toBeUndefined();
 
     const other = new SampledMean();
