@@ -78,6 +78,10 @@ describe('a suggestion', () => {
   it.each<[Partial<Spec>, string[]]>([
     [{ claim: 'gap < L*D^2' }, ['replace "<" with "<="']],
     [{ claim: 'gap <= L*D^2/2k' }, ['replace "2k" with "(2k)", if it is', 'replace "2k" with "2*k", if it is not']],
+    [
+      { claim: 'gap <= L*D^2*sum_{i<=5} i' },
+      ['replace "sum_{i<=5}" with "sum_{i=0}^{5}"', 'replace "sum_{i<=5}" with "sum_{i=1}^{5}"'],
+    ],
     [{ claim: 'gap <= LD^2' }, ['replace "LD" with "L*D"']],
     [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
     [

@@ -341,11 +341,16 @@ const rejectSuperscript = (base: NodeOf<'name'>, exponent: Node, span: Span): ne
 
 /** Rejects `x^2` if it may also mean the value of x in iteration 2. */
 function expectPower(base: NodeOf<'name'>, digits: string, of: Variable, time: Time, span: Span): void {
-  const hint = `Write ${base.name}_${digits} for an iteration, or (${base.name}^${time.counter})^${digits} for a power.`;
   // The subscript of α_i^2 is its iteration.
   const isTimed = time.hasSuperscripts && (base.subscripts.length === 0 || of.role !== 'definition');
   if (isTimed || (base.subscripts.length === 0 && of.type.kind === 'vector' && hasIterationAbove(base, time.counter)))
-    fail(span, `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`, hint);
+    fail(
+      span,
+      `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`,
+      'An iteration is a subscript, and the base of a power needs parentheses.',
+      replacing(span, `${spanText(base.span)}_{${digits}}`, 'for the value in an iteration'),
+      replacing(span, `(${spanText(base.span)}^{${time.counter}})^{${digits}}`, 'for a power'),
+    );
 }
 
 /** Tests whether a formula also writes x^0 or x^k. */

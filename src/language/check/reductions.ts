@@ -103,7 +103,7 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): Expr {
       index.sort === 'iteration'
         ? firstWithValues(body, index, time!.first)
         : upper
-          ? impliedLower(node, index, body, upper)
+          ? impliedLower(node, index, body)
           : 1,
     );
   // Sums over iterations start at 0, so that sum_{j=1}^{k} x_j and sum_{j<k} x_{j+1} are the same.
@@ -219,7 +219,7 @@ function expectLinearInPartials(body: Expr, index: Variable): void {
     fail(
       nonlinear.span,
       'it is not clear whether this partial derivative is a number or a multiple of a unit vector',
-      `For the number, write |∇_${index.name} f(x)| or ∇f(x)[${index.name}].`,
+      'An entry of the gradient, as in ∇f(x)[i], is a number.',
       ...nonlinear.args
         .filter(isPartial)
         .map(({ span }) => replacing(span, `|${spanText(span)}|`, 'for its absolute value')),
@@ -247,7 +247,19 @@ function sortOf(lower: Expr | undefined, upper: Expr | undefined): Variable['sor
     : undefined;
 }
 
-function impliedLast({ operator, binder, span }: NodeOf<'reduce'>, index: Variable, body: Expr, scope: Scope): Expr {
+/** Suggests both limits for a sum, a minimum or a similar reduction. */
+function withLimits(
+  { operator, binder, body, span }: NodeOf<'reduce'>,
+  first: number,
+  last: string,
+  condition?: string,
+) {
+  const head = { ...span, to: body.span.from };
+  return replacing(head, `${operator}_{${spanText(binder.variable.span)}=${first}}^{${last}} `, condition);
+}
+
+function impliedLast(node: NodeOf<'reduce'>, index: Variable, body: Expr, scope: Scope): Expr {
+  const { binder, span } = node;
   const { name } = binder.variable;
   const uses = usesOf(index, [body]);
   const sizes = impliedSizes(uses);
@@ -256,17 +268,21 @@ function impliedLast({ operator, binder, span }: NodeOf<'reduce'>, index: Variab
   if (sizes.length === 0 && scope.context.point && uses.length > 0 && mentions(body, index)) return reference(COUNT);
   const problem =
     sizes.length > 1 ? `${name} selects from objects of different sizes` : `the range of ${name} cannot be inferred`;
-  return fail(span, problem, `Write ${operator}_{${name}=1}^{n}.`);
+  return fail(span, problem, 'Give the first and the last index.', withLimits(node, 1, 'n', 'if there are n terms'));
 }
 
-function impliedLower({ operator, binder, span }: NodeOf<'reduce'>, index: Variable, body: Expr, upper: Expr): number {
-  const { name } = binder.variable;
-  const [fromZero, fromOne] = [0, 1].map(
-    (first) => `${operator}_{${name}=${first}}^{${spanText(upper.span)}${binder.upper!.isStrict ? ' - 1' : ''}}`,
-  );
+function impliedLower(node: NodeOf<'reduce'>, index: Variable, body: Expr): number {
+  const { binder, span } = node;
+  const last = `${spanText(binder.upper!.value.span)}${binder.upper!.isStrict ? ' - 1' : ''}`;
   return (
     impliedFirst(usesOf(index, [body])) ??
-    fail(span, `it is not clear whether ${name} starts at 0 or at 1`, `Write ${fromZero} or ${fromOne}.`)
+    fail(
+      span,
+      `it is not clear whether ${binder.variable.name} starts at 0 or at 1`,
+      'Give the first and the last index.',
+      withLimits(node, 0, last),
+      withLimits(node, 1, last),
+    )
   );
 }
 

@@ -138,7 +138,11 @@ function expectOneSpelling({ lines, claims, formulas, declared }: SortedTheorem[
     const symbol = COMMANDS.get(word)!;
     const use = uses.find(({ name }) => name === symbol) ?? uses.find(({ name }) => name === word);
     if (use && symbol !== word && names.includes(symbol))
-      fail(use.span, `${word} and ${GREEK[word]} would be two symbols`, `Write ${symbol} instead of ${word}.`);
+      fail(
+        use.span,
+        `${word} and ${GREEK[word]} would be two symbols`,
+        `The letter ${GREEK[word]} is spelled ${symbol}.`,
+      );
   }
 }
 

@@ -16,7 +16,7 @@ import {
   type NodeOf,
   structureOf,
 } from '../../language/syntax/ast.js';
-import { fail, spanText } from '../../language/syntax/source.js';
+import { fail, replacing, spanText } from '../../language/syntax/source.js';
 import { sidesOf } from '../complete/relations.js';
 import { claimNodes } from '../complete/trees.js';
 import { RANDOM_ORACLES } from './samples.js';
@@ -93,12 +93,7 @@ class Conditions {
       allNodes(operand).map(bareName).includes(over.name)
     )
       return { ...node, times: [] };
-    if (!times)
-      fail(
-        span,
-        'this condition is not the run up to some step',
-        `Write E_${this.counter}[...] for the expectation given the whole run up to iteration ${this.counter}.`,
-      );
+    if (!times) fail(span, 'this condition is not the run up to some step', ...givenRun(node, this.counter));
     if (node.given && !isFiltration(node)) this.expectMarkov(node, node.given);
     this.expectDrawsOfSteps(node, times.length > 1);
     const last = offsetOf(times.at(-1)!)!;
@@ -206,7 +201,8 @@ class Conditions {
   }
 
   /** `E[X | x_k]` is `E_k[X]` only if X depends on the past through x_k alone. */
-  private expectMarkov({ operand, span }: Mean, given: NameNode): void {
+  private expectMarkov(node: Mean, given: NameNode): void {
+    const { operand, span } = node;
     const [script] = given.subscripts;
     const { symbol, offset } = offsetOf(script)!;
     const now = new Map(symbol ? [[symbol, -offset]] : []);
@@ -223,7 +219,7 @@ class Conditions {
       fail(
         span,
         `this expectation is conditional on ${spanText(given.span)} alone, which is not all that the past determines`,
-        `Write E_${this.counter}[...] for the expectation given the whole run up to iteration ${this.counter}.`,
+        ...givenRun(node, this.counter),
       );
   }
 
@@ -295,7 +291,7 @@ function offsetOfFiltration(reaches: readonly Reach[], counter: string): number 
   return fail(
     reaches[0].mean.span,
     `it is not clear whether ${spanText(reaches[0].mean.given!.span)} includes the sample with its index`,
-    `Write E_${counter}[...] for the expectation given the whole run up to x_${counter}.`,
+    ...givenRun(reaches[0].mean, counter),
   );
 }
 
@@ -309,3 +305,9 @@ function expectOwnConvention(reaches: readonly Reach[]): void {
       'Its subscript is the index of the last iterate that is known. Raise it by 1, or move these terms inside.',
     );
 }
+
+/** Returns the hint and the suggestion for a condition that is not supported. */
+const givenRun = ({ operand, span }: NodeOf<'conditionalMean'>, counter: string) => [
+  `The supported condition is the whole run up to iteration ${counter}.`,
+  replacing(span, `E_${counter}[${spanText(operand.span)}]`, 'if that is meant'),
+];

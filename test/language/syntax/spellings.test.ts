@@ -54,7 +54,7 @@ describe('a symbol', () => {
 
   it('is refused if the word epsilon stands beside ε, which is eps', () => {
     const text = { assumes: ['smooth(L)'], method: 'x+ = x - ε*∇f(x)', claim: 'f(x_k) <= f(x_0)' };
-    expect(() => stated({ ...text, where: ['epsilon <= 1/L'] })).toThrow('Write eps instead of epsilon');
-    expect(() => stated({ ...text, parameters: { epsilon: '(0, 1/L]' } })).toThrow('Write eps instead of epsilon');
+    expect(() => stated({ ...text, where: ['epsilon <= 1/L'] })).toThrow('The letter ε is spelled eps');
+    expect(() => stated({ ...text, parameters: { epsilon: '(0, 1/L]' } })).toThrow('The letter ε is spelled eps');
   });
 });
