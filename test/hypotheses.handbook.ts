@@ -167,7 +167,12 @@ const EXTREMES: [string, Record<string, string>][] = [
   ['distributed/scaffold-nonconvex', { H: '100' }],
   ['momentum/heavy-ball-cycles', { kappa: '[10000, 1000000]' }],
   ['momentum/two-point-least-squares', { kappa: '{4, 100000}', beta: '{0, 0.999}' }],
-  ['stability/sgd-nonconvex-decaying-step', { q: '{0.0001, 100}', b: '{0.0001, 10000}' }],
+  ...['0.0001/L', '100/L'].flatMap((c) =>
+    ['0.0001*G^2/L', '10000*G^2/L'].map((B): [string, Record<string, string>] => [
+      'stability/sgd-nonconvex-decaying-step',
+      { c: `[${c}, 1.001*${c}]`, B: `[${B}, 1.001*${B}]` },
+    ]),
+  ),
 ];
 
 test.each(EXTREMES)('no claim of %s is violated at %j', (id, testRanges) => {

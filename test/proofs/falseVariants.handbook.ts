@@ -36,7 +36,7 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Edits>>>> = {
   'distributed/local-sgd-pl': { 'noise of order 1/M^2': { '1/M +': '1/M^2 +' } },
   'distributed/local-sgd-identical-convex#sharp': {
     'no client drift': { 'drift = L': 'drift = 0*L' },
-    'a period that is not an integer': { '"H":"1..inf"': '"H":"[1, inf)"' },
+    'a period that is not an integer': { '"where":["H ∈ ℕ",': '"parameters":{"H":"[1, inf)"},"where":[' },
   },
   'distributed/local-sgd-identical-nonconvex#published': { 'no client drift': { 'sigma2*(H - 1)': '0' } },
   'distributed/local-sgd-heterogeneous-nonconvex#rate': { 'no heterogeneity term': { '(H - 1)*zeta2': '0*zeta2' } },

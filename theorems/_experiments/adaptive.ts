@@ -81,7 +81,7 @@ export const amsGrad: SurveyExperiment = {
   ablation: 'no maximum',
   demo: {
     without: 'the running maximum of the second moment',
-    on: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { alpha: 0.5, q: 0, beta2: 0.1 }),
+    on: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { alpha: 0.5, beta1: 0, beta2: 0.1 }),
     sweep: { k: [300, 3e5] },
     points: 7,
     xLabel: 'iterations',

@@ -31,8 +31,8 @@ export const sgd: SurveyExperiment = {
   demo: {
     without: 'the decay',
     on: on(spectralQuadratic({ d: 16, spread: 2, start: 0.25 }), coordinateSigns({ size: 0.25 }), {
-      c: 2,
-      s: 'c*L/mu - 1',
+      beta: '2/mu',
+      gamma: 'beta*L - 1',
     }),
     sweep: { k: [10, 1e4] },
     runs: 8,

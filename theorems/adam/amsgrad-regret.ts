@@ -1,10 +1,11 @@
 import { on, theorem } from 'boundlab';
 import { linearOnBox, reddiLosses } from 'boundlab/scenarios';
 
-const amsGrad = (kept: string) => [
+/** The update rule, given the second moment that scales the step. Adam uses s+ itself. */
+const amsGrad = (secondMoment: string) => [
   'm+ = beta1*m + (1 - beta1)*∇l(x)',
   's+ = beta2*s + (1 - beta2)*∇l(x)^2',
-  `v+ = ${kept}`,
+  `v+ = ${secondMoment}`,
   'x+ = proj(x - alpha/sqrt(k + 1)*m+/sqrt(v+))',
 ];
 
@@ -13,36 +14,30 @@ export default theorem({
   summary:
     'For convex losses with bounded gradients on a box, AMSGrad with step sizes $\\alpha/\\sqrt{t}$ and a constant ' +
     '$\\beta_1 < \\sqrt{\\beta_2}$ has regret $O(\\sqrt{k \\log k})$',
-  notes:
-    'Q is the sum over the coordinates of the Euclidean norms of their gradient histories. The original analysis ' +
-    'of Reddi et al. needs a momentum that decreases to 0.',
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
-  tier: 'core',
-  survey: { method: 'adam', setting: 'convex', order: 'regret √(T log T)', note: 'AMSGrad, since Adam can diverge' },
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: amsGrad('max(v, s+)'),
-  parameters: { beta2: '(0, 1)', q: '[0, 1)', beta1: 'sqrt(q*beta2)' },
-  where: ['alpha > 0'],
+  where: ['0 < beta2 < 1', '0 <= beta1 < sqrt(beta2)', 'gamma = beta1^2/beta2', 'alpha > 0'],
   symbols: {
-    q: '$\\gamma$ the ratio beta1^2/beta2',
+    gamma: '$\\gamma$ the ratio beta1^2/beta2, which is below 1',
   },
   claims: {
     momentum: {
       claim:
-        'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q when k >= 1 and Q > 0',
+        'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q when k >= 1 and Q > 0',
       standing: 'alacaoglu2020, Theorem 1',
       tightness: { 0.7: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
-        'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the second term',
-        'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - q)))*Q': 'omits the first term',
+        'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the term proportional to the step size alpha',
+        'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q': 'omits the term of the diameter Dinf',
       },
       without: {
         'the running maximum of the second moment': {
           method: amsGrad('s+'),
           counterexample: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), {
             alpha: '0.45*Dinf*sqrt(1 - beta2)',
-            q: 0,
+            beta1: 0,
             beta2: 0.1,
             T: 1500,
           }),
@@ -56,26 +51,33 @@ export default theorem({
     },
     plain: {
       claim:
-        'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and q == 0',
+        'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and beta1 == 0',
       summary: 'without momentum, half of the second term suffices',
       standing: 'conjectured',
       attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
     },
   },
+
   proofIdea:
     'Write each gradient as a difference of two successive momenta: up to terms that telescope, the regret is that ' +
     'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
     'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
     'under a square root, which gives the logarithm.',
-
   testRanges: {
     T: '1..60',
     beta2: '{0.75, 0.1, 0.99}',
-    q: '[0, 0.9]',
+    beta1: '[0, sqrt(0.9*beta2)]',
     alpha: '[0.05*Dinf*sqrt(1 - beta2), 20*Dinf*sqrt(1 - beta2)]',
   },
+
+  notes:
+    'Q is the sum over the coordinates of the Euclidean norms of their gradient histories. The original analysis ' +
+    'of Reddi et al. needs a momentum that decreases to 0.',
+  tier: 'core',
+  survey: { method: 'adam', setting: 'convex', order: 'regret √(T log T)', note: 'AMSGrad, since Adam can diverge' },
 });
 
+/** One round with the loss x on [-1, 1], started at the worst point. */
 function corner() {
-  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1, q: 0 });
+  return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1, beta1: 0 });
 }

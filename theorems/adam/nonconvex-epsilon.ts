@@ -8,21 +8,7 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, Adam with any $\\beta_2$, and with $1 - \\beta_1$ and ' +
     '$\\eta$ of order $1/\\sqrt{T}$, has a mean squared gradient norm of $O(1/\\sqrt{T})$ in expectation',
-  notes:
-    'Guo et al. prove this rate for every method whose coordinate-wise step sizes lie between two constants, here ' +
-    'eta/(Ginf + eps) and eta/eps. The bound follows their argument, with constants of our own and step sizes up ' +
-    'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the ' +
-    'usual eps = 1e-8, the admissible steps are so short that the bound says little.',
   source: ['guo2021', 'li2023adam'],
-  tier: 'core',
-  survey: {
-    method: 'adam',
-    setting: 'non-convex',
-    order: '1/√T',
-    claim: 'euclidean',
-    after: 'guo2021',
-    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
-  },
 
   assumes: [
     'smooth(L)',
@@ -33,9 +19,7 @@ export default theorem({
     'surely-bounded-gradient(G)',
   ],
   method: ['m+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)', ...ADAPTIVE_STEP],
-  parameters: { beta1: '[0, 1)', beta2: '[0, 1)' },
-  where: ['eps > 0', '0 < eta <= (1 - beta1)*eps/L'],
-  when: 'G > 0',
+  where: ['G > 0', '0 <= beta1 < 1', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= (1 - beta1)*eps/L'],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     eps: '$\\varepsilon$ constant added to the denominator [F/X]',
@@ -46,20 +30,20 @@ export default theorem({
       claim:
         'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#adam-with-a-fixed-epsilon',
-      tightness: { 0.98: on(exact(), { beta1: 0, T: 1 }) },
+      tightness: { 0.98: on(noiseless(), { beta1: 0, T: 1 }) },
       mutants: {
         '(Ginf + eps)*(2*Delta/(eta*k) + sigma2/(2*eps)*(1 - beta1 + 1/((1 - beta1)*k)))': {
-          counterexample: on(parabola(0.01), rademacher({ B: 0.3 }), {
+          counterexample: on(huberFrom(0.01), rademacher({ B: 0.3 }), {
             beta1: 0,
             beta2: 0.5,
             eps: '100*G',
             eta: '(1 - beta1)*eps/L',
             T: 10,
           }),
-          reason: 'half the noise term',
+          reason: 'halves the term of the noise variance sigma2',
         },
         '2*eps*Delta/(eta*k) + sigma2*(1 - beta1 + 1/((1 - beta1)*k))': {
-          counterexample: on(exact(), { eps: '0.01*G', beta1: 0, T: 20 }),
+          counterexample: on(noiseless(), { eps: '0.01*G', beta1: 0, T: 20 }),
           reason: 'replaces the denominator Ginf + eps by eps',
         },
       },
@@ -91,45 +75,67 @@ export default theorem({
       },
       mutants: {
         '(G + eps)*(Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k)))': {
-          counterexample: on(exact(), { beta1: 0, T: 1 }),
-          reason: 'half the first term',
+          counterexample: on(noiseless(), { beta1: 0, T: 1 }),
+          reason: 'halves the term of the initial gap',
         },
       },
     },
   },
+
   proofIdea:
     'Each coordinate has a step size between $\\eta/(G + \\epsilon)$ and $\\eta/\\epsilon$. So the descent lemma ' +
-    'gains the squared gradient over $G + \\epsilon$ and a multiple of the squared step, and loses the squared ' +
-    'error of the momentum over $\\epsilon$. That error shrinks by $\\beta_1$ a step, and grows by noise and by ' +
-    'lag. For such steps the squared step pays for the lag.',
-
-  testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
-  examples: on(parabola(2), noNoise({ sigma2: 0 }), {
+    'gives a decrease of the squared gradient over $G + \\epsilon$ and of a multiple of the squared step, up to the ' +
+    'squared error of the momentum over $\\epsilon$. That error contracts by $\\beta_1$ in each iteration, and ' +
+    'grows with the noise and the change of the gradient. For these step sizes, the decrease by the squared step ' +
+    'absorbs the change of the gradient.',
+  without: {
+    eta: {
+      counterexample: on(noiseless(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
+      reason: 'the step size is three times the largest admissible one',
+    },
+    momentum: {
+      method: ['m+ = g(x)', ...ADAPTIVE_STEP],
+      counterexample: on(huber({ L: 1, kink: 0.7, start: 0 }), spike({ m: 3, sigma2: 2 }), {
+        beta1: 0.988,
+        beta2: 0,
+        eps: 0.5,
+        eta: '(1 - beta1)*eps/L',
+        T: 7000,
+      }),
+      reason: 'the denominator damps the rare large gradients, which biases the steps',
+    },
+  },
+  examples: on(huberFrom(2), noNoise({ sigma2: 0 }), {
     beta1: 0.5,
     beta2: 0.9,
     eps: 'G',
     eta: '(1 - beta1)*eps/L',
     T: 40,
   }),
-  without: {
-    eta: {
-      counterexample: on(exact(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),
-      reason: 'the step size is three times the largest admissible one',
-    },
-    momentum: {
-      method: ['m+ = g(x)', ...ADAPTIVE_STEP],
-      counterexample: on(huber({ L: 1, kink: 0.7, start: 0 }), spike({ m: 3, sigma2: 2 }), {
-        ...{ beta1: 0.988, beta2: 0, eps: 0.5, eta: '(1 - beta1)*eps/L', T: 7000 },
-      }),
-      reason: 'the denominator damps the rare large gradients, which biases the steps',
-    },
+  testRanges: { T: '1..20', beta1: '[0, 0.99]', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
+
+  notes:
+    'Guo et al. prove this rate for every method whose coordinate-wise step sizes lie between two constants, here ' +
+    'eta/(Ginf + eps) and eta/eps. The bound follows their argument, with constants of our own and step sizes up ' +
+    'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the ' +
+    'usual eps = 1e-8, the admissible steps are so short that the bound says little.',
+  tier: 'core',
+  survey: {
+    method: 'adam',
+    setting: 'non-convex',
+    order: '1/√T',
+    claim: 'euclidean',
+    after: 'guo2021',
+    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
   },
 });
 
-function parabola(start: number) {
+/** The Huber function that equals x^2/2 on [-1, 1]. */
+function huberFrom(start: number) {
   return huber({ L: 1, kink: 1, start });
 }
 
-function exact() {
-  return on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps: '100*G', eta: '(1 - beta1)*eps/L' });
+/** Exact gradients, a large eps and the largest admissible step size. */
+function noiseless() {
+  return on(huberFrom(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps: '100*G', eta: '(1 - beta1)*eps/L' });
 }

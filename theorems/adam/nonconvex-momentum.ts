@@ -6,14 +6,7 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, Adam with $\\beta_2 = 1 - 1/T$ and $\\alpha \\propto ' +
     '1/\\sqrt{T}$ has an expected squared gradient norm of $O(d \\log T/\\sqrt{T})$ at a random iterate',
-  notes:
-    'As in the source, the first moment has no bias correction and epsilon is under the square root. The left side ' +
-    'is the expectation at a random iterate, where the last iterates are less likely. For fixed betas the bound ' +
-    'does not tend to 0: with 0.9 and 0.999 its limit exceeds the trivial bound d Ginf^2, so it says nothing for ' +
-    'any T. Even with tuned parameters it needs about 10^5 iterations to be informative.',
   source: 'defossez2022, Theorem 4',
-  tier: 'core',
-  survey: { method: 'adam', setting: 'non-convex', order: 'log T/√T' },
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: [
@@ -21,8 +14,10 @@ export default theorem({
     'v+ = beta2*v + g(x)^2',
     'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*m+/sqrt(eps + v+)',
   ],
-  parameters: { beta2: '(0, 1)', beta1: '[0, 1)' },
   where: [
+    'G > 0',
+    '0 < beta2 < 1',
+    '0 <= beta1 < beta2',
     'alpha > 0',
     'eps > 0',
     'R = Ginf + sqrt(eps)',
@@ -35,7 +30,6 @@ export default theorem({
     'S = G + sqrt(eps)',
     'K = (alpha*S*L*(1 - beta1) + 12*S^2*sqrt((1 - beta1)*(1 - beta2)/(1 - beta1/beta2)) + 2*alpha^2*L^2*beta1/sqrt(1 - beta2))/((1 - beta1/beta2)*(1 - beta2))',
   ],
-  when: ['G > 0', 'beta1 < beta2'],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -47,7 +41,7 @@ export default theorem({
     start: 'term of the initial gap',
     N: 'sum of the weights of the iterates',
     C: 'logarithmic factor',
-    S: 'R for the Euclidean norm',
+    S: 'bound on the Euclidean norm of the gradient plus the square root of epsilon',
     K: 'factor of the logarithm for the Euclidean norm',
   },
   claims: {
@@ -56,7 +50,7 @@ export default theorem({
         'E[(sum_{j<k} (1 - beta1^(T - j))*|∇f(x_j)|^2)/N] <= (start + steps + noise + lag)/(T - beta1/(1 - beta1)) when k == T and T > beta1/(1 - beta1)',
       standing: 'defossez2022, Theorem 4',
       tightness: {
-        0.1: on(slope(), noNoise({ sigma2: 0 }), {
+        0.1: on(farHuber(), noNoise({ sigma2: 0 }), {
           beta2: 0.99,
           beta1: 0.495,
           alpha: '0.09*G/L',
@@ -64,7 +58,9 @@ export default theorem({
           T: 1000,
         }),
       },
-      mutants: { '(start + steps + noise + lag)/(10*T)': 'a tenth of the bound' },
+      mutants: {
+        '(start + steps + noise + lag)/(10*T)': 'divides the four terms by 10*T instead of T - beta1/(1 - beta1)',
+      },
     },
     euclidean: {
       claim:
@@ -80,38 +76,36 @@ export default theorem({
             eps: '(0.1*G)^2',
             T: 20,
           }),
-          reason: 'omits the error floor',
+          reason: 'keeps only the term of the initial gap',
         },
       },
       without: {
         'surely-bounded-gradient': {
           counterexample: on(huber({ L: 1, kink: 10, start: 10 }), noNoise({ sigma2: 0 }), {
-            ...{ beta2: 0.9, beta1: 0, alpha: 'G/L', eps: '(0.1*G)^2', T: 20, G: 0.01 },
+            beta2: 0.9,
+            beta1: 0,
+            alpha: 'G/L',
+            eps: '(0.1*G)^2',
+            T: 20,
+            G: 0.01,
           }),
-          reason: 'gradients far above the assumed bound',
+          reason: 'the gradients are up to 1000 times the assumed bound G',
         },
       },
     },
   },
-  proofIdea:
-    'Replace the scale of a step by one that does not depend on the newest gradients, so that the mean step goes ' +
-    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$. Such sums grow only like $\\log v$, ' +
-    'plus $-\\log \\beta_2$ for each step.',
 
+  proofIdea:
+    'Replace the denominator by one that does not depend on the newest gradients, so that the expected step is a ' +
+    'descent direction. The error of this replacement and the curvature term are sums of $g^2/v$. Such sums grow ' +
+    'only like $\\log v$, plus $-\\log \\beta_2$ for each iteration.',
   testRanges: {
     T: '1..20',
     beta2: '{0.9, 0.5, 0.999}',
-    beta1: '[0, 0.99]',
+    beta1: '[0, 0.999*beta2]',
     alpha: '[0.01*G/L, 10*G/L]',
     eps: '[(0.001*G)^2, G^2]',
   },
-  informativeFrom: on(slope(), noNoise({ sigma2: 0 }), {
-    beta2: 0.99999,
-    beta1: 0,
-    alpha: '0.05*G/L',
-    eps: '(0.1*G)^2',
-    T: 187925,
-  }),
   demo: {
     on: ({ T }) =>
       on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
@@ -124,9 +118,24 @@ export default theorem({
     runs: 3,
     yLabel: 'weighted average squared gradient norm',
   },
+
+  notes:
+    'As in the source, the first moment has no bias correction and epsilon is under the square root. The left side ' +
+    'is the expectation at a random iterate, where the last iterates are less likely. For fixed betas the bound ' +
+    'does not tend to 0: with 0.9 and 0.999 its limit exceeds the trivial bound d Ginf^2, so it says nothing for ' +
+    'any T. Even with tuned parameters it needs about 10^5 iterations to be informative.',
+  tier: 'core',
+  survey: { method: 'adam', setting: 'non-convex', order: 'log T/√T' },
+  informativeFrom: on(farHuber(), noNoise({ sigma2: 0 }), {
+    beta2: 0.99999,
+    beta1: 0,
+    alpha: '0.05*G/L',
+    eps: '(0.1*G)^2',
+    T: 187925,
+  }),
 });
 
 /** A Huber function, started far out on its linear part, where the gradient norm is largest. */
-function slope() {
+function farHuber() {
   return huber({ L: 1, kink: 0.1, start: 10 });
 }

@@ -6,15 +6,11 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, AdaGrad with any step size has a mean squared gradient ' +
     'norm of $O(d \\log k/\\sqrt{k})$ in expectation',
-  notes: 'The constants are those of the source. They are large, so the bound is informative only for long runs.',
   source: 'defossez2022, Theorem 1',
-  tier: 'core',
-  survey: { method: 'adagrad', setting: 'non-convex', order: 'log T/√T' },
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: ['v+ = v + g(x)^2', 'x+ = x - alpha*g(x)/sqrt(eps + v+)'],
-  where: ['alpha > 0', 'eps > 0', 'R = Ginf + sqrt(eps)'],
-  when: 'G > 0',
+  where: ['G > 0', 'alpha > 0', 'eps > 0', 'R = Ginf + sqrt(eps)'],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -23,17 +19,11 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= (2*R*Delta/alpha + (4*d*R^2 + alpha*d*R*L)*log(1 + k*R^2/eps))/sqrt(k) when k >= 1',
   standing: 'defossez2022, Theorem 1',
-  proofIdea:
-    'Replace the scale of a step by one that does not depend on the newest gradient, so that the mean step goes ' +
-    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$, which grow only like $\\log v$. No ' +
-    'scale is smaller than $1/(R\\sqrt{k})$.',
 
-  testRanges: { T: '1..20', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
-  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }), {
-    alpha: '0.3*G/L',
-    eps: '(0.1*G)^2',
-    T: 5300,
-  }),
+  proofIdea:
+    'Replace the denominator by one that does not depend on the newest gradient, so that the expected step is a ' +
+    'descent direction. The error of this replacement and the curvature term are sums of $g^2/v$, which grow only ' +
+    'like $\\log v$. No denominator exceeds $R\\sqrt{k}$.',
   tightness: {
     0.02: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] }), noNoise({ sigma2: 0 }), {
       alpha: '0.01*G/L',
@@ -41,7 +31,7 @@ export default theorem({
       T: 400,
     }),
   },
-  mutants: { '2*R*Delta/(100*alpha*sqrt(k))': 'a hundredth of the first term' },
+  mutants: { '2*R*Delta/(100*alpha*sqrt(k))': 'keeps only the term of the initial gap, divided by 100' },
   without: {
     'surely-bounded-gradient': {
       claim: '(4*G*Delta/alpha + (16*d*G^2 + 2*alpha*d*G*L)*log(1 + 4*k*G^2/eps))/sqrt(k)',
@@ -51,7 +41,17 @@ export default theorem({
         T: 20,
         G: 0.01,
       }),
-      reason: 'gradients far above the assumed bound',
+      reason: 'the gradients are up to 1000 times the assumed bound G',
     },
   },
+  testRanges: { T: '1..20', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
+
+  notes: 'The constants are those of the source. They are large, so the bound is informative only for long runs.',
+  tier: 'core',
+  survey: { method: 'adagrad', setting: 'non-convex', order: 'log T/√T' },
+  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }), {
+    alpha: '0.3*G/L',
+    eps: '(0.1*G)^2',
+    T: 5300,
+  }),
 });

@@ -7,31 +7,20 @@ export default theorem({
   summary:
     'With exact gradients and any $\\eta$ and $b_0$, the mean squared gradient of AdaGrad-Norm is at most ' +
     '$(b_0 + \\frac{2\\Delta}{\\eta} + \\frac{\\eta^2L^2}{2b_0})^2/k$',
-  notes:
-    'The bound is ours. It pays for a small b0 with 1/b0, where Ward et al. and adaptive/adagrad-norm-nonconvex have a ' +
-    'logarithm.',
   source: 'ward2019, for the method',
-  tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'non-convex',
-    order: '1/k',
-    note: 'AdaGrad-Norm with exact gradients',
-  },
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: adaGradNorm,
   where: ['eta > 0', 'b0 > 0', 'K = b0 + 2*Delta/eta + (eta*L)^2/(2*b0)'],
   symbols: {
     eta: 'step size [X]',
-    b0: '$b_0$ root of the initial sum [F/X]',
-    K: 'bound on the root of the sum s [F/X]',
+    b0: '$b_0$ square root of the initial sum [F/X]',
+    K: 'bound on sqrt(s), where s is b0^2 plus the sum of the squared gradient norms [F/X]',
   },
   claim: 'meanGradSquared <= K^2/k when k >= 1',
   standing:
     'derived: By the descent lemma, 2 gap/eta + sqrt(s) + (eta L)^2/(2 sqrt(s)) does not increase. So sqrt(s) <= K, and s is at least the sum of the squared gradients.',
 
-  testRanges: { eta: '[0.1, 10]', b0: '[0.001*eta*L, 100*eta*L]' },
   proof: {
     state: ['s > 0'],
     lemmas: { total: { invariant: 'sum_{j<k} |∇f(x_j)|^2 <= s', step: { condition: '1' } } },
@@ -51,13 +40,28 @@ export default theorem({
       Delta: '2*(K + sqrt(s))/eta',
     },
   },
-  examples: parabola(1, 'eta*L', 40),
   mutants: {
     '(b0 + 2*Delta/eta)^2/k': {
       counterexample: parabola(10, '0.01*eta*L', 4),
-      reason: 'omits the price of long first steps',
+      reason: 'omits the term (eta*L)^2/(2*b0) of K, which covers long first steps',
     },
-    '(b0 + (eta*L)^2/(2*b0))^2/k': { counterexample: parabola(0.1, 'eta*L', 4), reason: 'omits the initial gap' },
+    '(b0 + (eta*L)^2/(2*b0))^2/k': {
+      counterexample: parabola(0.1, 'eta*L', 4),
+      reason: 'omits the term 2*Delta/eta of K',
+    },
+  },
+  examples: parabola(1, 'eta*L', 40),
+  testRanges: { eta: '[0.1, 10]', b0: '[0.001*eta*L, 100*eta*L]' },
+
+  notes:
+    'The bound is ours. It grows like 1/b0^2 for a small b0, where Ward et al. and adaptive/adagrad-norm-nonconvex ' +
+    'have a logarithm.',
+  tier: 'core',
+  survey: {
+    method: 'adagrad',
+    setting: 'non-convex',
+    order: '1/k',
+    note: 'AdaGrad-Norm with exact gradients',
   },
 });
 

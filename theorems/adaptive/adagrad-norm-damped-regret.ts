@@ -7,28 +7,16 @@ export default theorem({
   summary:
     'For convex losses on a set of diameter $R$ and any $\\eta$, the regret is at most ' +
     '$(\\frac{R^2}{2\\eta} + \\eta)\\sqrt{b_0^2 + \\sum_t \\|g_t\\|^2}$',
-  notes:
-    'All coordinates share one step size. This is the argument of adaptive/adagrad-norm-regret, for any eta and for a ' +
-    'sum that starts at b0^2 > 0.',
   source: 'streeter2010',
-  tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'convex',
-    order: 'regret √T',
-    after: 'streeter2010',
-    note: 'AdaGrad-Norm, with one step size for all coordinates',
-  },
 
   assumes: ['online-losses', 'bounded-set(R)'],
   method: onlineAdaGradNorm,
   where: ['eta > 0', 'b0 > 0'],
-  symbols: { R: 'diameter of the set [X]', eta: 'step size [X]', b0: '$b_0$ root of the initial sum [F/X]' },
+  symbols: { R: 'diameter of the set [X]', eta: 'step size [X]', b0: '$b_0$ square root of the initial sum [F/X]' },
   claim: 'regret <= (R^2/(2*eta) + eta)*sqrt(s)',
   standing:
     'derived: The steps eta/sqrt(s+) do not increase, so the distances telescope to at most R^2 sqrt(s)/(2 eta). The sum of |g|^2/sqrt(s+) is at most 2 sqrt(s).',
 
-  testRanges: { eta: '[0.1*R, 10*R]', b0: '[0.01, 10]' },
   proof: {
     feasible: ['x'],
     state: ['s > 0'],
@@ -42,10 +30,29 @@ export default theorem({
       'nonnegative((sqrt(s+) - sqrt(s))^2)': 'eta/(2*sqrt(s+))',
     },
   },
-  examples: corner('R/sqrt(2)', 40),
   mutants: {
-    'R^2/(2*eta)*sqrt(s)': { counterexample: corner('R', 1), reason: 'omits the term eta, which long steps cost' },
-    'eta*sqrt(s)': { counterexample: corner('0.1*R', 1), reason: 'omits the term of the diameter' },
+    'R^2/(2*eta)*sqrt(s)': {
+      counterexample: corner('R', 1),
+      reason: 'omits the term eta*sqrt(s), which dominates for large step sizes',
+    },
+    'eta*sqrt(s)': {
+      counterexample: corner('0.1*R', 1),
+      reason: 'omits the term of the diameter R, which dominates for small step sizes',
+    },
+  },
+  examples: corner('R/sqrt(2)', 40),
+  testRanges: { eta: '[0.1*R, 10*R]', b0: '[0.01, 10]' },
+
+  notes:
+    'All coordinates share one step size. This is the argument of adaptive/adagrad-norm-regret, for any eta and for a ' +
+    'sum that starts at b0^2 > 0.',
+  tier: 'core',
+  survey: {
+    method: 'adagrad',
+    setting: 'convex',
+    order: 'regret √T',
+    after: 'streeter2010',
+    note: 'AdaGrad-Norm, with one step size for all coordinates',
   },
 });
 

@@ -7,12 +7,7 @@ export default theorem({
   summary:
     'For convex losses with bounded gradients on a box, RMSProp with $1 - 1/t \\le \\beta_t \\le 1 - c/t$ and ' +
     'step sizes $\\alpha/\\sqrt{t}$ has regret $O(\\sqrt{T})$',
-  notes:
-    'Round t is iteration k + 1. For c = 1 the method is AdaGrad. The theorem does not cover a constant beta, ' +
-    'for which the regret can be linear: see adam/reddi-online-counterexample.',
   source: 'mukkamala2017, Theorem 4.1',
-  tier: 'core',
-  survey: { method: 'rmsprop', setting: 'convex', order: 'regret √T', claim: 'regret', note: 'β tends to 1; on a box' },
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: ['v+ = beta_k*v + (1 - beta_k)*∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))'],
@@ -31,23 +26,30 @@ export default theorem({
       mutants: {
         'Dinf^2/(2*alpha)*sum_i (sqrt(k*v[i]) + delta)': {
           counterexample: alternating(),
-          reason: 'omits the term that dominates for large step sizes',
+          reason: 'omits the term proportional to alpha, which dominates for large step sizes',
         },
         '(Dinf^2/(2*alpha) + alpha*(2 - c)/c)*sum_i sqrt(k*v[i])': {
           counterexample: damped(),
-          reason: 'omits the damping, which slows the method',
+          reason: 'omits the damping delta, although a large damping slows the method',
         },
       },
     },
   },
+
   proofIdea:
     'Since $\\beta_t \\ge 1 - 1/t$, the denominator $\\sqrt{t v_t} + \\delta$ never decreases, and the distances ' +
     'telescope as for AdaGrad. Since $\\beta_t \\le 1 - c/t$, each squared gradient enters $t v_t$ with a weight of ' +
     'at least $c$. This bounds the sum of $g_t^2/\\sqrt{t v_t}$ by a multiple of the last denominator.',
-
   testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
+
+  notes:
+    'Round t is iteration k + 1. For c = 1 the method is AdaGrad. The theorem does not cover a constant beta, ' +
+    'for which the regret can be linear: see adam/reddi-online-counterexample.',
+  tier: 'core',
+  survey: { method: 'rmsprop', setting: 'convex', order: 'regret √T', claim: 'regret', note: 'β tends to 1; on a box' },
 });
 
+/** The losses x and -x in turn, with a large step size. */
 function alternating() {
   return on(linearOnBox({ radius: 1, slopes: [[1], [-1]], start: [1] }), largestSequence('beta'), {
     c: 1,
@@ -57,6 +59,7 @@ function alternating() {
   });
 }
 
+/** The constant loss x, with a damping of 100 times the gradient. */
 function damped() {
   return on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), largestSequence('beta'), {
     c: 1,

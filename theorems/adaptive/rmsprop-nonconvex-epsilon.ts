@@ -6,18 +6,7 @@ export default theorem({
   summary:
     'If $\\|g\\| \\le G$ almost surely and $\\eta \\le \\varepsilon/L$, RMSProp with any $\\beta_2$ has an expected mean ' +
     'squared gradient of at most $(G + \\varepsilon)(\\frac{2\\Delta}{\\eta k} + \\frac{\\sigma^2}{\\varepsilon})$',
-  notes:
-    'The bound is ours, and uses only that the denominator lies between eps and G + eps. Its floor falls with the ' +
-    'batch size, but not with the step size. For the usual eps = 1e-8, the admissible steps are so short that the ' +
-    'bound says little.',
   source: 'guo2021, for the argument',
-  tier: 'core',
-  survey: {
-    method: 'rmsprop',
-    setting: 'non-convex',
-    order: '1/k + floor',
-    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
-  },
 
   assumes: [
     'smooth(L)',
@@ -28,38 +17,51 @@ export default theorem({
     'surely-bounded-gradient(G)',
   ],
   method: ['v+ = beta2*v + (1 - beta2)*g(x)^2', 'x+ = x - eta*g(x)/(sqrt(v+) + eps)'],
-  where: ['0 <= beta2 < 1', 'eps > 0', '0 < eta <= eps/L'],
-  when: 'G > 0',
+  where: ['G > 0', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= eps/L'],
   symbols: { eps: '$\\varepsilon$ constant added to the denominator [F/X]', eta: 'step size [X]' },
   claim: 'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps) when k >= 1',
   standing:
     'derived: Each entry of the step is that of g divided by a number between eps and G + eps. With the descent lemma, E f(x+) <= f(x) - eta/2 (|∇f(x)|^2/(G + eps) - sigma^2/eps). Sum over the iterations.',
 
-  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
   proof: {
     secondMoments: ['v'],
     invariant: '2*gap/eta + 1/(G + eps)*sum_{j<k} |∇f(x_j)|^2 <= 2*Delta/eta + k*sigma2/eps',
     step: { 'descent(x, x+)': '2/eta', preconditioned: '2/(G*eta^2)', 'bounded-variance': '1/eps' },
     conclusion: { scale: 'k/(G + eps)', 'bounded-below(x)': '2/eta' },
   },
-  tightness: { 0.98: exact('100*G', 1) },
-  examples: exact('G', 40),
+  tightness: { 0.98: noiseless('100*G', 1) },
   mutants: {
     '(G + eps)*(2*Delta/(eta*k) + sigma2/(2*eps))': {
-      counterexample: on(parabola(0.01), rademacher({ B: 0.3 }), { beta2: 0.5, eps: '100*G', eta: 'eps/L', T: 10 }),
-      reason: 'half the noise term',
+      counterexample: on(huberFrom(0.01), rademacher({ B: 0.3 }), { beta2: 0.5, eps: '100*G', eta: 'eps/L', T: 10 }),
+      reason: 'halves the noise term sigma2/eps',
     },
     '2*eps*Delta/(eta*k) + sigma2': {
-      counterexample: exact('0.01*G', 20),
+      counterexample: noiseless('0.01*G', 20),
       reason: 'replaces the denominator G + eps by eps',
     },
   },
+  examples: noiseless('G', 40),
+  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
+
+  notes:
+    'The bound is ours, and uses only that the denominator lies between eps and G + eps. Its floor falls with the ' +
+    'batch size, but not with the step size. For the usual eps = 1e-8, the admissible steps are so short that the ' +
+    'bound says little.',
+  tier: 'core',
+  survey: {
+    method: 'rmsprop',
+    setting: 'non-convex',
+    order: '1/k + floor',
+    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
+  },
 });
 
-function parabola(start: number) {
+/** The Huber function that equals x^2/2 on [-1, 1]. */
+function huberFrom(start: number) {
   return huber({ L: 1, kink: 1, start });
 }
 
-function exact(eps: string, T: number) {
-  return on(parabola(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps, eta: 'eps/L', T });
+/** Exact gradients and the largest admissible step size. */
+function noiseless(eps: string, T: number) {
+  return on(huberFrom(1), noNoise({ sigma2: 0 }), { beta2: 0.5, eps, eta: 'eps/L', T });
 }

@@ -6,19 +6,18 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, RMSProp with $\\beta_2 = 1 - 1/T$ and $\\alpha \\propto ' +
     '1/\\sqrt{T}$ has a mean squared gradient norm of $O(d \\log T/\\sqrt{T})$ in expectation',
-  notes:
-    'This is Adam without momentum, with the bias correction of the second moment. For a fixed beta2 the bound ' +
-    'tends to a positive constant. The constants are those of the source; the bound is informative only for long ' +
-    'runs.',
   source: 'defossez2022, Theorem 2',
-  tier: 'core',
-  survey: { method: 'rmsprop', setting: 'non-convex', order: 'log T/√T' },
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: ['v+ = beta2*v + g(x)^2', 'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*g(x)/sqrt(eps + v+)'],
-  parameters: { beta2: '(0, 1)' },
-  where: ['alpha > 0', 'eps > 0', 'R = Ginf + sqrt(eps)', 'C = 4*d*R^2/sqrt(1 - beta2) + alpha*d*R*L/(1 - beta2)'],
-  when: 'G > 0',
+  where: [
+    'G > 0',
+    '0 < beta2 < 1',
+    'alpha > 0',
+    'eps > 0',
+    'R = Ginf + sqrt(eps)',
+    'C = 4*d*R^2/sqrt(1 - beta2) + alpha*d*R*L/(1 - beta2)',
+  ],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
@@ -28,40 +27,50 @@ export default theorem({
   },
   claim: 'E[meanGradSquared] <= 2*R*Delta/(alpha*k) + C*(log(1 + R^2/((1 - beta2)*eps))/k - log(beta2)) when k >= 1',
   standing: 'defossez2022, Theorem 2',
-  proofIdea:
-    'Replace the scale of a step by one that does not depend on the newest gradient, so that the mean step goes ' +
-    'downhill. What that costs, and what curvature costs, are sums of $g^2/v$. They grow like $\\log v$, plus ' +
-    '$-\\log \\beta_2$ for each step: that is the floor.',
 
-  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
-  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), exact(), {
-    beta2: 0.999,
-    alpha: '0.1*G/L',
-    eps: '(0.1*G)^2',
-    T: 4194,
-  }),
-  tightness: { 0.02: on(hills(), exact(), { beta2: 0.5, alpha: '2*G/L', eps: '(0.1*G)^2', T: 400 }) },
-  mutants: { '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k': 'omits the error floor' },
+  proofIdea:
+    'Replace the denominator by one that does not depend on the newest gradient, so that the expected step is a ' +
+    'descent direction. The error of this replacement and the curvature term are sums of $g^2/v$. They grow like ' +
+    '$\\log v$, plus $-\\log \\beta_2$ for each iteration, which causes the error floor.',
+  tightness: { 0.02: on(cosine(), exactGradients(), { beta2: 0.5, alpha: '2*G/L', eps: '(0.1*G)^2', T: 400 }) },
+  mutants: {
+    '2*R*Delta/(alpha*k) + C*log(1 + R^2/((1 - beta2)*eps))/k':
+      'omits the term -C*log(beta2), which does not decrease with k',
+  },
   without: {
     'surely-bounded-gradient': {
       claim:
         '4*G*Delta/(alpha*k) + 2*d*G*(8*G + alpha*L)/(1 - beta2)*(log(1 + 4*G^2/((1 - beta2)*eps))/k - log(beta2))',
-      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exact(), {
+      counterexample: on(huber({ L: 1, kink: 10, start: 10 }), exactGradients(), {
         beta2: 0.9,
         alpha: 'G/L',
         eps: '(0.1*G)^2',
         T: 20,
         G: 0.01,
       }),
-      reason: 'gradients far above the assumed bound',
+      reason: 'the gradients are up to 1000 times the assumed bound G',
     },
   },
+  testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', alpha: '[0.01*G/L, 10*G/L]', eps: '[(0.001*G)^2, G^2]' },
+
+  notes:
+    'This is Adam without momentum, with the bias correction of the second moment. For a fixed beta2 the bound ' +
+    'tends to a positive constant. The constants are those of the source; the bound is informative only for long ' +
+    'runs.',
+  tier: 'core',
+  survey: { method: 'rmsprop', setting: 'non-convex', order: 'log T/√T' },
+  informativeFrom: on(huber({ L: 1, kink: 1, start: 1 }), exactGradients(), {
+    beta2: 0.999,
+    alpha: '0.1*G/L',
+    eps: '(0.1*G)^2',
+    T: 4194,
+  }),
 });
 
-function hills() {
+function cosine() {
   return sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [2] });
 }
 
-function exact() {
+function exactGradients() {
   return noNoise({ sigma2: 0 });
 }

@@ -6,18 +6,7 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex losses on a box and $\\alpha \\ge G_\\infty^2/\\mu$, AdaGrad without the ' +
     'square root has regret $O(\\log T)$',
-  notes:
-    'The source defines strong convexity without the factor 1/2, so its constant is mu/2. It also allows ' +
-    'other convex sets, and one constant for each coordinate.',
   source: 'mukkamala2017, Theorem 3.1',
-  tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'strongly-convex',
-    order: 'regret log T',
-    claim: 'regret',
-    note: 'the variant SC-Adagrad, on a box',
-  },
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
   method: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(v+ + delta))'],
@@ -44,29 +33,43 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'The denominator grows by $g^2$ in each round, and strong convexity offsets this growth if ' +
     '$\\alpha \\ge G_\\infty^2/\\mu$. So only the initial distance remains. Each term $g^2/(v + \\delta)$ is at ' +
     'most the increment of $\\log(v + \\delta)$.',
-
-  testRanges: { alpha: '[Ginf^2/mu, 10*Ginf^2/mu]', delta: '[0.01*Ginf^2, 10*Ginf^2]' },
   without: {
     alpha: {
-      counterexample: on(squared([-1]), { alpha: 0.1, delta: 0.01, T: 10 }),
+      counterexample: on(squaredLosses([-1]), { alpha: 0.1, delta: 0.01, T: 10 }),
       reason: 'with 1/40 of the smallest admissible step size, the iterates stay far from the minimizer',
     },
+  },
+  testRanges: { alpha: '[Ginf^2/mu, 10*Ginf^2/mu]', delta: '[0.01*Ginf^2, 10*Ginf^2]' },
+
+  notes:
+    'The source defines strong convexity without the factor 1/2, so its constant is mu/2. It also allows ' +
+    'other convex sets, and one constant for each coordinate.',
+  tier: 'core',
+  survey: {
+    method: 'adagrad',
+    setting: 'strongly-convex',
+    order: 'regret log T',
+    claim: 'regret',
+    note: 'the variant SC-Adagrad, on a box',
   },
 });
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */
-function squared(targets: number[]) {
+function squaredLosses(targets: number[]) {
   return squaredOnInterval({ mu: 1, radius: 1, targets, start: 1 });
 }
 
+/** One fixed loss, with a damping of 25 times the largest squared gradient. */
 function damped() {
-  return on(squared([-1]), { alpha: 'Ginf^2/mu', delta: 100, T: 200 });
+  return on(squaredLosses([-1]), { alpha: 'Ginf^2/mu', delta: 100, T: 200 });
 }
 
+/** The targets -1 and 1 in turn, so that the gradients stay large. */
 function alternating() {
-  return on(squared([-1, 1]), { alpha: 'Ginf^2/mu', delta: 1, T: 200 });
+  return on(squaredLosses([-1, 1]), { alpha: 'Ginf^2/mu', delta: 1, T: 200 });
 }

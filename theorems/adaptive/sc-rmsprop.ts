@@ -7,20 +7,7 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex losses on a box, $1 - 1/t \\le \\beta_t \\le 1 - c/t$ and $\\alpha \\ge (2 - ' +
     'c)G_\\infty^2/\\mu$, RMSProp without the square root has regret $O(\\log T)$',
-  notes:
-    'Round t is iteration k + 1, and the damping is constant. The variable u is the smallest value of t v_t ' +
-    'so far, which only the bound uses. The source defines strong convexity without the factor 1/2, so its ' +
-    'constant is mu/2. ' +
-    'The condition delta <= 1 and the last term depend on the scale of the losses, which causes a warning on units.',
   source: 'mukkamala2017, Theorem 4.2',
-  tier: 'core',
-  survey: {
-    method: 'rmsprop',
-    setting: 'strongly-convex',
-    order: 'regret log T',
-    claim: 'regret',
-    note: 'the variant SC-RMSProp, on a box',
-  },
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
   method: [
@@ -42,6 +29,7 @@ export default theorem({
     delta: 'damping [F^2/X^2]',
     beta: 'decay factor of the second moment',
     c: 'lower bound on (k + 1)(1 - beta)',
+    logarithms: 'sum of the logarithmic terms over the coordinates',
   },
   claims: {
     regret: {
@@ -54,20 +42,35 @@ export default theorem({
           reason: 'omits the term of the initial distance, although a large damping slows the method',
         },
         'd*delta*Dinf^2/(2*alpha) + alpha/(4*c)*logarithms': {
-          counterexample: squared(1, [-1, 1]),
+          counterexample: squaredLosses(1, [-1, 1]),
           reason: 'halves the logarithmic terms',
         },
       },
     },
   },
+
   proofIdea:
     'Strong convexity offsets the growth of the denominator $t v_t + \\delta$, as for SC-Adagrad. Each squared ' +
     'gradient raises the denominator by at least $c g_t^2$. So the terms $g_t^2/(t v_t + \\delta)$ sum to at most ' +
     '$1/c$ times a logarithm.',
+
+  notes:
+    'Round t is iteration k + 1, and the damping is constant. The variable u is the smallest value of t v_t ' +
+    'so far, which only the bound uses. The source defines strong convexity without the factor 1/2, so its ' +
+    'constant is mu/2. ' +
+    'The condition delta <= 1 and the last term depend on the scale of the losses, which causes a warning on units.',
+  tier: 'core',
+  survey: {
+    method: 'rmsprop',
+    setting: 'strongly-convex',
+    order: 'regret log T',
+    claim: 'regret',
+    note: 'the variant SC-RMSProp, on a box',
+  },
 });
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */
-function squared(mu: number, targets: number[]) {
+function squaredLosses(mu: number, targets: number[]) {
   return on(squaredOnInterval({ mu, radius: 1, targets, start: 1 }), largestSequence('beta'), {
     c: 1,
     alpha: 'Ginf^2/mu',
@@ -78,5 +81,5 @@ function squared(mu: number, targets: number[]) {
 
 /** The damping is 25 times the largest squared gradient. */
 function damped() {
-  return squared(0.1, [-1]);
+  return squaredLosses(0.1, [-1]);
 }

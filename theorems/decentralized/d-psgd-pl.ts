@@ -7,10 +7,7 @@ export default theorem({
   summary:
     'For $\\eta \\le \\frac{1 - \\rho}{2L}$, the expected gap falls like $(1 - \\eta\\mu)^k$ to $\\frac{\\eta' +
     ' L\\sigma^2}{2\\mu n}$ plus network terms of order $\\eta^2$',
-  notes: 'The bound is ours. Only the mean of the local losses must satisfy the PL inequality.',
   source: 'lian2017, for the method',
-  tier: 'core',
-  survey: { method: 'd-psgd', setting: 'pl', order: 'linear + floor' },
 
   assumes: [
     'finite-sum(n)',
@@ -39,7 +36,6 @@ export default theorem({
   standing:
     'derived: The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
 
-  testRanges: { T: '1..8' },
   proof: {
     assuming: ['mu <= L'],
     state: ['x = mean_i x_i'],
@@ -66,30 +62,41 @@ export default theorem({
     },
   },
   mutants: {
-    '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
-    '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': { counterexample: descending(), reason: 'three times the rate' },
+    '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor B/(2*mu)' },
+    '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': {
+      counterexample: noiseless(),
+      reason: 'claims the contraction factor (1 - eta*mu)^3',
+    },
   },
-  examples: descending(),
   without: {
     gossip: {
       method: ['x_i+ = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'],
-      counterexample: on(descending(), tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 }), { eta: 0.05, T: 150 }),
+      counterexample: on(noiseless(), tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 }), { eta: 0.05, T: 150 }),
       reason: 'each node finds its own minimizer, and their mean is not the common one',
     },
   },
+  examples: noiseless(),
+  testRanges: { T: '1..8' },
+
+  notes: 'The bound is ours. Only the mean of the local losses must satisfy the PL inequality.',
+  tier: 'core',
+  survey: { method: 'd-psgd', setting: 'pl', order: 'linear + floor' },
 });
 
-function two(start: number) {
+/** Two nodes with the loss x^2/2. */
+function twoNodes(start: number) {
   return on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }), {
     eta: 0.25,
     T: 4,
   });
 }
 
-function descending() {
-  return on(two(3), noNoise({ sigma2: 0 }));
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
+  return on(twoNodes(3), noNoise({ sigma2: 0 }));
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
-  return on(two(0), rademacher({ B: 1 }));
+  return on(twoNodes(0), rademacher({ B: 1 }));
 }

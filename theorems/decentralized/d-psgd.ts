@@ -9,16 +9,7 @@ export default theorem({
   summary:
     'With bounded variance and heterogeneity, the mean squared gradient is $O(\\frac{\\Delta}{\\eta k} + ' +
     '\\frac{\\eta L\\sigma^2}{n})$, plus network terms of order $\\eta^2$',
-  notes:
-    'A step size of order sqrt(n/T) gives the rate O(1/sqrt(n T)) of centralized mini-batch SGD once T is ' +
-    'large. Here rho is the second largest absolute eigenvalue of W; the source writes rho for its square. ' +
-    'The limit on eta in the first claim is equivalent to D2 > 0 and D1 >= 0. For D1 < 0 its left side has no lower ' +
-    'bound, and its mean cannot be tested by sampling. ' +
-    'The other two claims allow step sizes that are longer by a factor of order sqrt(n), and their network ' +
-    'terms have no factor n.',
   source: 'lian2017, Theorem 1',
-  tier: 'core',
-  survey: { method: 'd-psgd', setting: 'non-convex', order: '1/√(nT)', rateCaveat: NETWORK_TERM },
 
   assumes: [
     'finite-sum(n)',
@@ -32,17 +23,17 @@ export default theorem({
   ],
   method: decentralizedSgd,
   where: [
+    'rho < 1',
     '0 < eta < (1 - rho)/L',
     'R = eta*(sqrt(sigma2*(1 - rho)/(1 + rho)) + sqrt(zeta2))/(1 - rho - eta*L)',
     'D2 = 1 - 18*n*(eta*L/(1 - rho))^2',
     'D1 = 1/2 - 9*n*(eta*L/(1 - rho))^2/D2',
   ],
-  when: 'rho < 1',
   symbols: {
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     R: 'bound on the root mean square consensus error [X]',
-    D1: '$D_1$ constant of the source',
-    D2: '$D_2$ constant of the source',
+    D1: '$D_1$ weight of the squared gradient norm in the bound of the source',
+    D2: '$D_2$ denominator of the network term in the bound of the source',
   },
   claims: {
     published: {
@@ -106,11 +97,11 @@ export default theorem({
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/(1 - rho^2) + zeta2/(1 - rho)^2)': {
           counterexample: noiseless(),
-          reason: 'a quarter of the first term',
+          reason: 'divides the term of the initial gap by 4',
         },
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
           counterexample: heterogeneous(0.5),
-          reason: 'no heterogeneity term',
+          reason: 'omits the network term of order eta^2, which contains the heterogeneity',
         },
       },
     },
@@ -122,30 +113,40 @@ export default theorem({
       attainedAt: noiseless(),
       tightness: { 0.3: heterogeneous(0.5) },
       mutants: {
-        'Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2': 'half of the first term',
+        'Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2': 'halves the term of the initial gap',
         '2*Delta/(eta*k^2) + eta*L*sigma2/n + (L*R)^2': 'claims the rate O(1/k^2)',
         '2*Delta/(eta*k) + eta*L*sigma2/(2*n) + (L*R)^2': {
           counterexample: on(identicalNodes(0, 0.1, 100), gaussian({ sigma2: 1 })),
-          reason: 'half the noise term',
+          reason: 'halves the noise term eta*L*sigma2/n',
         },
       },
     },
   },
-  proofIdea:
-    'The mean model takes steps along the mean of the nodes’ gradients, which is off its own gradient by at most ' +
-    '$L$ times their disagreement. Gossip shrinks that by $\\rho$ a round, and each step adds noise and the ' +
-    'difference of the data. Put its bound into the descent lemma.',
 
-  testRanges: { T: '1..12' },
+  proofIdea:
+    'The average iterate steps along the mean of the local gradients, which differs from its own gradient by at ' +
+    'most $L$ times the consensus error. Gossip contracts that error by $\\rho$ in each round, and each step adds ' +
+    'noise and heterogeneity to it. Insert the resulting bound into the descent lemma.',
   without: {
     mixing: {
       counterexample: on(heterogeneous(0.1), { rho: 0 }),
       reason: 'assumes rho = 0 for a network that mixes slowly',
     },
   },
+  testRanges: { T: '1..12' },
+
+  notes:
+    'A step size of order sqrt(n/T) gives the rate O(1/sqrt(n T)) of centralized mini-batch SGD once T is ' +
+    'large. Here rho is the second largest absolute eigenvalue of W; the source writes rho for its square. ' +
+    'The limit on eta in the first claim is equivalent to D2 > 0 and D1 >= 0. For D1 < 0 its left side has no lower ' +
+    'bound, and its mean cannot be tested by sampling. ' +
+    'The other two claims allow step sizes that are longer by a factor of order sqrt(n), and their network ' +
+    'terms have no factor n.',
+  tier: 'core',
+  survey: { method: 'd-psgd', setting: 'non-convex', order: '1/√(nT)', rateCaveat: NETWORK_TERM },
 });
 
-/** Two nodes with the same quadratic, which average exactly in every round. */
+/** Two nodes with the same quadratic, which average exactly in every round. The step size is a times its limit. */
 function identicalNodes(start: number, a: number, T: number) {
   return on(
     tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: tabulate(2, () => [0]) }),

@@ -6,13 +6,7 @@ export default theorem({
   title: 'Decentralized SGD, convex and strongly convex',
   summary:
     'On smooth convex losses and for $\\eta \\le \\frac{p}{12L}$, the expected mean gap is at most $\\frac{D^2}{\\eta k} + \\frac{\\eta\\sigma^2}{n} + 4\\eta^2L(\\frac{\\sigma^2}{p} + \\frac{6\\zeta_*^2}{p^2})$, where $p = 1 - \\rho^2$',
-  notes:
-    'This is the bound of the source for a fixed network, with explicit constants. Tuning the step size gives its ' +
-    'rates, whose leading terms sigma D/sqrt(n T) and, up to a logarithm, sigma^2/(mu n T) do not depend on the ' +
-    'network. Heterogeneity is measured only at the minimizer.',
   source: 'koloskova2020',
-  tier: 'core',
-  survey: { method: 'd-psgd', setting: 'convex', order: '1/√(nT)', after: 'koloskova2020', rateCaveat: NETWORK_TERM },
 
   assumes: [
     'finite-sum(n)',
@@ -26,8 +20,12 @@ export default theorem({
     'mixing(rho)',
   ],
   method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
-  where: ['0 < eta <= p/(12*L)', 'p = 1 - rho^2', 'floor = eta*sigma2/n + 4*eta^2*L*(sigma2/p + 6*zeta2/p^2)'],
-  when: 'rho < 1',
+  where: [
+    'rho < 1',
+    'p = 1 - rho^2',
+    '0 < eta <= p/(12*L)',
+    'floor = eta*sigma2/n + 4*eta^2*L*(sigma2/p + 6*zeta2/p^2)',
+  ],
   symbols: {
     p: 'fraction of the squared consensus error that a round removes',
     zeta2: '$\\zeta_*^2$ mean squared gradient of the nodes at x* [F^2/X^2]',
@@ -52,8 +50,14 @@ export default theorem({
       },
       tightness: { 0.25: noiseless() },
       mutants: {
-        'D^2/(5*eta*k) + floor': { counterexample: noiseless(), reason: 'a fifth of the first term' },
-        'D^2/(eta*k) + eta*sigma2/n': { counterexample: heterogeneous(), reason: 'no network term' },
+        'D^2/(5*eta*k) + floor': {
+          counterexample: noiseless(),
+          reason: 'divides the term of the initial distance by 5',
+        },
+        'D^2/(eta*k) + eta*sigma2/n': {
+          counterexample: heterogeneous(),
+          reason: 'omits the network term of order eta^2',
+        },
       },
     },
     'strongly convex': {
@@ -62,20 +66,31 @@ export default theorem({
       summary: 'a linear rate to the same floor',
       standing: 'derived: docs/explanation/derivations.md#convex-losses-on-a-network',
       mutants: {
-        '(1 - eta*mu)^(3*k)*D^2 + floor/mu': { counterexample: noiseless(), reason: 'three times the rate' },
-        '(1 - eta*mu)^k*D^2': { counterexample: noisy(), reason: 'omits the error floor' },
+        '(1 - eta*mu)^(3*k)*D^2 + floor/mu': {
+          counterexample: noiseless(),
+          reason: 'claims the contraction factor (1 - eta*mu)^3',
+        },
+        '(1 - eta*mu)^k*D^2': { counterexample: noisy(), reason: 'omits the error from noise and heterogeneity' },
       },
     },
   },
+
   proofIdea:
     'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +
     'and noise and heterogeneity increase it by $O(\\eta^2)$. A weighted sum of the squared distance and the ' +
     'consensus error is a Lyapunov function.',
-
   testRanges: { T: '1..6' },
+
+  notes:
+    'This is the bound of the source for a fixed network, with explicit constants. Tuning the step size gives its ' +
+    'rates, whose leading terms sigma D/sqrt(n T) and, up to a logarithm, sigma^2/(mu n T) do not depend on the ' +
+    'network. Heterogeneity is measured only at the minimizer.',
+  tier: 'core',
+  survey: { method: 'd-psgd', setting: 'convex', order: '1/√(nT)', after: 'koloskova2020', rateCaveat: NETWORK_TERM },
 });
 
-function identical(start: number) {
+/** Two nodes with the loss x^2/2. */
+function identicalNodes(start: number) {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] }),
     pair({ weight: 0.5 }),
@@ -83,11 +98,11 @@ function identical(start: number) {
 }
 
 function noiseless() {
-  return on(identical(1), noNoise({ sigma2: 0 }), { eta: 'p/(12*L)', T: 40 });
+  return on(identicalNodes(1), noNoise({ sigma2: 0 }), { eta: 'p/(12*L)', T: 40 });
 }
 
 function noisy() {
-  return on(identical(0), rademacher({ B: 1 }), { eta: 'p/(12*L)', T: 3 });
+  return on(identicalNodes(0), rademacher({ B: 1 }), { eta: 'p/(12*L)', T: 3 });
 }
 
 /** Two quadratics with different curvatures and minimizers, started at the optimum. */

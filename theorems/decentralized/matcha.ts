@@ -9,31 +9,7 @@ export default theorem({
     'If the matchings are active with a mean probability of $1/m$, the expected mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n}$ plus a network term of order $\\eta^2m^2/(1 - ' +
     '\\rho)^2$',
-  notes:
-    'The bounds are ours. The communication budget 1/m enters only the term of second order in the step size.' +
-    ' Each matching has its own probability, optimized for connectivity as in the source. The bounds use only ' +
-    'that this mixes at least as well as equal probabilities; decentralized/gossip-matcha has the exact contraction.',
   source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
-  tier: 'core',
-  survey: [
-    {
-      method: 'matcha',
-      setting: 'non-convex',
-      order: '1/√(nT)',
-      claim: 'nonconvex',
-      after: 'koloskova2020',
-      rateCaveat: NETWORK_TERM,
-    },
-    {
-      method: 'matcha',
-      setting: 'convex',
-      order: '1/√(nT)',
-      claim: 'convex',
-      after: 'koloskova2020',
-      rateCaveat: NETWORK_TERM,
-    },
-    { method: 'matcha', setting: 'pl', order: 'linear + floor', claim: 'pl' },
-  ],
 
   assumes: [
     'finite-sum(n)',
@@ -66,8 +42,11 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#random-matchings',
       mutants: {
-        '2*Delta/(eta*k) + eta*L*sigma2/n': { counterexample: heterogeneous(), reason: 'no network term' },
-        'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
+        '2*Delta/(eta*k) + eta*L*sigma2/n': {
+          counterexample: heterogeneous(),
+          reason: 'omits the network term of order eta^2',
+        },
+        'Delta/(eta*k) + B': { counterexample: noiseless(), reason: 'halves the term of the initial gap' },
       },
     },
     convex: {
@@ -76,7 +55,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/explanation/derivations.md#random-matchings',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor B/(2*L)' },
       },
     },
     pl: {
@@ -85,37 +64,65 @@ export default theorem({
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       standing: 'derived: docs/explanation/derivations.md#random-matchings',
       mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
+        '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor B/(2*mu)' },
       },
     },
   },
+
   proofIdea:
     'Each round keeps the mean of the nodes, and removes the fraction $p$ of their squared disagreement in ' +
     'expectation. So the nodes stay close, and their mean follows mini-batch SGD with a small bias.',
-
+  examples: noiseless(),
   testRanges: { T: '1..6', m: '1..3' },
-  examples: descending(),
+
+  notes:
+    'The bounds are ours. The communication budget 1/m enters only the term of second order in the step size.' +
+    ' Each matching has its own probability, optimized for connectivity as in the source. The bounds use only ' +
+    'that this mixes at least as well as equal probabilities; decentralized/gossip-matcha has the exact contraction.',
+  tier: 'core',
+  survey: [
+    {
+      method: 'matcha',
+      setting: 'non-convex',
+      order: '1/√(nT)',
+      claim: 'nonconvex',
+      after: 'koloskova2020',
+      rateCaveat: NETWORK_TERM,
+    },
+    {
+      method: 'matcha',
+      setting: 'convex',
+      order: '1/√(nT)',
+      claim: 'convex',
+      after: 'koloskova2020',
+      rateCaveat: NETWORK_TERM,
+    },
+    { method: 'matcha', setting: 'pl', order: 'linear + floor', claim: 'pl' },
+  ],
 });
 
 /** Two nodes with the loss x^2/2. */
-function two(start: number) {
+function twoNodes(start: number) {
   return on(shiftedQuadratics({ spectrum: [1], shifts: [[0]], start: [start] }), pair({ weight: 0.5 }));
 }
 
-function exact() {
+function exactGradients() {
   return noNoise({ sigma2: 0 });
 }
 
-function links() {
+/** Parameters for which every matching is always active. */
+function fullCommunication() {
   return { alpha: 0.5, m: 1, eta: 0.12 };
 }
 
-function descending() {
-  return on(two(3), exact(), links(), { T: 30 });
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
+  return on(twoNodes(3), exactGradients(), fullCommunication(), { T: 30 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
-  return on(two(0), rademacher({ B: 1 }), links(), { T: 4 });
+  return on(twoNodes(0), rademacher({ B: 1 }), fullCommunication(), { T: 4 });
 }
 
 /** Cosine losses on which the local gradients cancel once the nodes have moved apart. */
@@ -128,8 +135,8 @@ function heterogeneous() {
       linearTerms: [[Math.PI / 2], [-Math.PI / 2]],
     }),
     pair({ weight: 0.5 }),
-    exact(),
-    links(),
+    exactGradients(),
+    fullCommunication(),
     { eta: 1, T: 200 },
   );
 }

@@ -8,24 +8,11 @@ export default theorem({
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(\\sqrt{2}\\tau + 1)}$, the expected gap of the ' +
     'averaged iterate is at most $\\frac{D^2}{\\eta(k + 1)} + (1 + \\sqrt{2})\\eta\\sigma^2$',
-  notes:
-    'The variables z hold the last tau + 1 iterates. The source allows any delays up to tau; here they are ' +
-    'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
-    'threshold, which is tau here.',
   source: 'feyzmahdavian2023, Theorem 14',
-  tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'convex',
-    order: '1/√T + τ/T',
-    claim: 'rate',
-    note: 'periodic delays up to τ',
-  },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
-  parameters: { tau: '0..inf', o: '[0, 1)' },
-  where: ['0 < eta <= 1/(L*(sqrt(2)*tau + 1))'],
+  where: ['tau ∈ ℕ_0', '0 <= o < 1', '0 < eta <= 1/(L*(sqrt(2)*tau + 1))'],
   symbols: { tau: '$\\tau$ longest delay in iterations', o: 'the delays, encoded in its digits in base tau + 1' },
   claims: {
     rate: {
@@ -40,18 +27,31 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'Expand the squared distance to the minimizer. Convexity at the delayed iterate gives the decrease of SGD, up ' +
     'to an error that depends on the last $\\tau$ steps. In the sum over the iterations each step occurs at most ' +
     '$\\tau$ times, so a step size of order $1/(L\\tau)$ absorbs these errors.',
-
-  testRanges: { T: '1..8', tau: '0..3' },
-  examples: delayed(),
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),
       reason: 'the step size 1/L diverges with the delay 3',
     },
+  },
+  examples: delayed(),
+  testRanges: { T: '1..8', tau: '0..3' },
+
+  notes:
+    'The variables z hold the last tau + 1 iterates. The source allows any delays up to tau; here they are ' +
+    'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
+    'threshold, which is tau here.',
+  tier: 'core',
+  survey: {
+    method: 'downpour',
+    setting: 'convex',
+    order: '1/√T + τ/T',
+    claim: 'rate',
+    note: 'periodic delays up to τ',
   },
 });
 
@@ -66,6 +66,7 @@ function parabola(start: number, B: number, at: { tau: number; T: number }) {
   );
 }
 
+/** A delay of 8 iterations and exact gradients. */
 function delayed() {
   return parabola(1, 0, { tau: 8, T: 40 });
 }

@@ -8,20 +8,7 @@ export default theorem({
     'If a step sums $M$ gradients with delays up to $\\tau$, and $LM\\eta + 2(LM\\tau\\eta)^2 \\le 1$, the ' +
     'expected mean squared gradient is at most $\\frac{2\\Delta}{M\\eta k} + \\eta L\\sigma^2(1 + ' +
     '2LM\\tau\\eta)$',
-  notes:
-    'Each gradient has its own delay. The variables z hold the last tau + 1 iterates. The source allows any ' +
-    'delays up to tau; here they are chosen before the run, and repeat after 11 gradients. The source also ' +
-    'allows varying step sizes. The limit on eta solves the condition of the summary, and the best step size ' +
-    'gives O(1/sqrt(M T) + tau/T).',
   source: 'lian2015, Theorem 1',
-  tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'non-convex',
-    order: '1/√(MT) + τ/T',
-    claim: 'rate',
-    note: 'M gradients per step; constant step size; periodic delays up to τ',
-  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
@@ -30,8 +17,7 @@ export default theorem({
     `x+ = x - eta*sum_j g_j(z_{${delayIndex('k*M + j')}})`,
     'z_i+ = x+ if i = 1 else z_{i-1}',
   ],
-  parameters: { M: '1..inf', tau: '0..inf', o: '[0, 1)' },
-  where: ['0 < eta <= 2/(L*M*(1 + sqrt(1 + 8*tau^2)))'],
+  where: ['M ∈ ℕ', 'tau ∈ ℕ_0', '0 <= o < 1', '0 < eta <= 2/(L*M*(1 + sqrt(1 + 8*tau^2)))'],
   symbols: {
     M: 'number of gradients in a step',
     tau: '$\\tau$ longest delay in iterations',
@@ -50,19 +36,19 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'A delayed gradient differs from the current gradient by at most $L$ times the length of the last $\\tau$ ' +
     'steps. The noise of these steps adds the term in $\\eta^2\\tau$. The condition on the step size lets the ' +
     'descent lemma absorb their means.',
-
-  testRanges: { T: '1..6', tau: '0..3', M: '1..2' },
-  examples: parabola(1, 0, { tau: 3, M: 2, T: 40 }),
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, M: 1, T: 60 }), { eta: '1/L' }),
       reason: 'the step size 1/L diverges with the delay 3',
     },
   },
+  examples: parabola(1, 0, { tau: 3, M: 2, T: 40 }),
+  testRanges: { T: '1..6', tau: '0..3', M: '1..2' },
   demo: {
     on: on(spectralDented({ d: 8, spread: 4, start: 1 }), noNoise({ sigma2: 0 }), {
       M: 2,
@@ -73,6 +59,20 @@ export default theorem({
     sweep: { tau: [1, 100] },
     xLabel: 'tau (delay)',
     note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
+  },
+
+  notes:
+    'Each gradient has its own delay. The variables z hold the last tau + 1 iterates. The source allows any ' +
+    'delays up to tau; here they are chosen before the run, and repeat after 11 gradients. The source also ' +
+    'allows varying step sizes. The limit on eta solves the condition of the summary, and the best step size ' +
+    'gives O(1/sqrt(M T) + tau/T).',
+  tier: 'core',
+  survey: {
+    method: 'downpour',
+    setting: 'non-convex',
+    order: '1/√(MT) + τ/T',
+    claim: 'rate',
+    note: 'M gradients per step; constant step size; periodic delays up to τ',
   },
 });
 

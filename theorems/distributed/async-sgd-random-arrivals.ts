@@ -9,16 +9,7 @@ export default theorem({
   summary:
     'If a uniformly random one of $M$ workers arrives and $\\eta \\le \\frac{1}{4ML}$, the expected mean squared ' +
     'gradient is at most $\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2(1 + 2\\eta LM)$',
-  notes:
-    'The bounds are ours. z_m is the model that worker m last received. The delays are random, with mean M - 1 and ' +
-    'no upper bound. The bounds have the same order as those for a maximum delay, but do not imply them.',
   source: 'dean2012, for the method',
-  tier: 'core',
-  survey: [
-    { method: 'downpour', setting: 'non-convex', order: '1/√T + M/T', claim: 'nonconvex', note },
-    { method: 'downpour', setting: 'convex', order: '1/√T + M/T', claim: 'convex', note },
-    { method: 'downpour', setting: 'pl', order: 'linear + floor', claim: 'pl', note },
-  ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: asynchronousSgd,
@@ -42,7 +33,7 @@ export default theorem({
       mutants: {
         '2*Delta/(eta*k)': { counterexample: noisy(), reason: 'omits the noise term' },
         '2*L*Delta/k + eta*L*sigma2*(1 + 2*eta*L*M)': {
-          counterexample: descending(),
+          counterexample: noiseless(),
           reason: 'claims the rate of the step size 1/L, for any number of workers',
         },
       },
@@ -83,25 +74,37 @@ export default theorem({
       mutants: {
         '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the noise floor' },
         '(1 - mu/L)^k*Delta + eta*L*sigma2*(1 + 4*eta*L*M)/(2*mu)': {
-          counterexample: descending(),
+          counterexample: noiseless(),
           reason: 'claims the rate of the step size 1/L, for any number of workers',
         },
       },
     },
   },
 
+  examples: noiseless(),
   testRanges: { T: '1..8', M: '1..3' },
-  examples: descending(),
+
+  notes:
+    'The bounds are ours. z_m is the model that worker m last received. The delays are random, with mean M - 1 and ' +
+    'no upper bound. The bounds have the same order as those for a maximum delay, but do not imply them.',
+  tier: 'core',
+  survey: [
+    { method: 'downpour', setting: 'non-convex', order: '1/√T + M/T', claim: 'nonconvex', note },
+    { method: 'downpour', setting: 'convex', order: '1/√T + M/T', claim: 'convex', note },
+    { method: 'downpour', setting: 'pl', order: 'linear + floor', claim: 'pl', note },
+  ],
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function descending() {
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { M: 2, eta: '1/(4*M*L)', T: 40 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { M: 2, eta: '1/(4*M*L)', T: 4 });
 }

@@ -8,24 +8,11 @@ export default theorem({
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(2\\tau + 1)}$, the expected squared distance to ' +
     'the minimizer is at most $e^{-\\eta\\mu k/2} D^2 + \\frac{2\\eta\\sigma^2}{\\mu}$',
-  notes:
-    'The variables z hold the last tau + 1 iterates. The source allows any delays up to tau; here they are ' +
-    'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
-    'threshold, which is tau here.',
   source: 'feyzmahdavian2023, Theorem 14',
-  tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'strongly-convex',
-    order: 'q^(k/τ)+floor',
-    claim: 'rate',
-    note: 'periodic delays up to τ; q < 1 depends on L/μ',
-  },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
-  parameters: { tau: '0..inf', o: '[0, 1)' },
-  where: ['0 < eta <= 1/(L*(2*tau + 1))'],
+  where: ['tau ∈ ℕ_0', '0 <= o < 1', '0 < eta <= 1/(L*(2*tau + 1))'],
   symbols: { tau: '$\\tau$ longest delay in iterations', o: 'the delays, encoded in its digits in base tau + 1' },
   claims: {
     rate: {
@@ -43,18 +30,31 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'Strong convexity contracts the squared distance to the minimizer, up to the noise and an error that depends on ' +
     'the last $\\tau$ steps. Sum with geometric weights, which vary only by a constant factor over $\\tau$ ' +
     'iterations. A step size of order $1/(L\\tau)$ then absorbs the errors.',
-
-  testRanges: { T: '1..8', tau: '0..3' },
-  examples: delayed(),
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),
       reason: 'the step size 1/L diverges with the delay 3',
     },
+  },
+  examples: delayed(),
+  testRanges: { T: '1..8', tau: '0..3' },
+
+  notes:
+    'The variables z hold the last tau + 1 iterates. The source allows any delays up to tau; here they are ' +
+    'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
+    'threshold, which is tau here.',
+  tier: 'core',
+  survey: {
+    method: 'downpour',
+    setting: 'strongly-convex',
+    order: 'q^(k/τ)+floor',
+    claim: 'rate',
+    note: 'periodic delays up to τ; q < 1 depends on L/μ',
   },
 });
 
@@ -64,6 +64,7 @@ function parabola(start: number, B: number, at: { tau: number; T: number }) {
   return on(quadratic({ spectrum: [1], start: [start] }), noise, { o: LONGEST_DELAYS, eta: '1/(L*(2*tau + 1))' }, at);
 }
 
+/** A delay of 8 iterations and exact gradients. */
 function delayed() {
   return parabola(1, 0, { tau: 8, T: 40 });
 }

@@ -7,10 +7,7 @@ export default theorem({
   summary:
     'For $\\eta \\le (1 - \\alpha)/L$, the expected mean gap of the center is at most $\\frac{(1 + ' +
     '\\alpha/\\beta)D^2}{2\\eta k} + \\frac{\\Delta}{\\beta k} + \\frac{\\eta\\sigma^2}{2}$',
-  notes: 'The bound is ours, and shows no gain from several workers.',
   source: 'zhang2015, for the method',
-  tier: 'core',
-  survey: { method: 'easgd', setting: 'convex', order: '1/√T', baseline: 'SGD’s bound + penalty' },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -23,12 +20,11 @@ export default theorem({
   claim: 'E[meanGap] <= (1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2 when k >= 1',
   standing:
     'derived: A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
+
   proofIdea:
     'The elastic force does not increase a weighted sum of the squared distances of the workers and the center to ' +
     'the minimizer. The gradient steps lower that sum as in SGD. The center is a moving average of the workers, so ' +
     'convexity bounds its gap by theirs.',
-
-  testRanges: { T: '1..10', p: '1..3' },
   proof: {
     invariant:
       'mean_i |x_i - x*|^2 + alpha/beta*|x - x*|^2 + 2*eta/beta*gap + 2*eta*sum_{j<k} (f(x_j) - f*) <= (1 + alpha/beta)*D^2 + 2*eta/beta*Delta + k*eta^2*sigma2',
@@ -42,25 +38,32 @@ export default theorem({
   },
   mutants: {
     'D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2': {
-      counterexample: on(descending(), { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),
+      counterexample: on(noiseless(), { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),
       reason: 'omits the slowdown 1 + alpha/beta that the center causes',
     },
     '(1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/4': {
       counterexample: noisy(),
-      reason: 'half the floor',
+      reason: 'halves the noise floor eta*sigma2/2',
     },
   },
-  examples: descending(),
+  examples: noiseless(),
+  testRanges: { T: '1..10', p: '1..3' },
+
+  notes: 'The bound is ours, and shows no gain from several workers.',
+  tier: 'core',
+  survey: { method: 'easgd', setting: 'convex', order: '1/√T', baseline: 'SGD’s bound + penalty' },
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function descending() {
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 12 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { alpha: 0.125, beta: 1, eta: 0.875, p: 1, T: 8 });
 }

@@ -5,12 +5,7 @@ export default theorem({
   title: 'Elastic averaging SGD (EASGD), non-convex',
   summary:
     'The average of the $p$ workers and the center has a mean squared gradient of at most $\\frac{2\\Delta}{\\tilde\\eta k} + \\frac{\\tilde\\eta L\\sigma^2}{p} + \\frac{2\\eta^2L^2\\sigma^2\\zeta^2}{1 - \\zeta^2}$, where $\\tilde\\eta = \\frac{p}{p + 1}\\eta$',
-  notes:
-    'This is the bound for cooperative SGD with one auxiliary variable, the center z. As in that framework, the ' +
-    'elastic step follows the gradient step. The moving rate alpha = 2/(p + 2) minimizes zeta, and hence the bound.',
   source: ['wang2021cooperative', 'zhang2015, for the method'],
-  tier: 'core',
-  survey: { method: 'easgd', setting: 'non-convex', order: '1/√(nT)' },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
@@ -21,14 +16,14 @@ export default theorem({
     'z+ = z + alpha*sum_i (y_i - z)',
     'x+ = (sum_i x_i+ + z+)/(p + 1)',
   ],
-  parameters: { p: '1..inf' },
   where: [
+    'p ∈ ℕ',
     '0 < alpha < 2/(p + 1)',
-    '0 < eta < (1 - zeta)/L',
     'zeta = max(abs(1 - alpha), abs(1 - (p + 1)*alpha))',
+    '0 < eta < (1 - zeta)/L',
     'etaEff = p/(p + 1)*eta',
+    'etaEff*L + 5*(eta*L/(1 - zeta))^2 <= 1',
   ],
-  when: 'etaEff*L + 5*(eta*L/(1 - zeta))^2 <= 1',
   symbols: {
     p: 'number of workers',
     alpha: '$\\alpha$ moving rate [1]',
@@ -38,25 +33,34 @@ export default theorem({
   claim:
     'E[meanGradSquared] <= 2*Delta/(etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2) when k >= 1',
   standing: 'wang2021cooperative, Theorem 1',
+
   proofIdea:
     'The elastic step is a gossip step on a star whose hub takes no gradient steps. It preserves the average of all ' +
     '$p + 1$ variables, which follows SGD with the effective step size. The deviations from the average contract by ' +
     '$\\zeta$, and add a term of order $\\eta^2$.',
-
+  tightness: { 0.45: noiseless() },
+  mutants: {
+    'Delta/(2*etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2)': {
+      counterexample: noiseless(),
+      reason: 'divides the term of the initial gap by 4',
+    },
+    '2*Delta/(etaEff*k)': {
+      counterexample: on(parabola(0, 3), rademacher({ B: 1 })),
+      reason: 'omits both noise terms',
+    },
+  },
   testRanges: {
     T: '1..6',
     p: '1..3',
     alpha: '[2*0.05/(p + 1), 2*0.95/(p + 1)]',
     eta: '[0.01*(1 - zeta)/L, 0.4*(1 - zeta)/L]',
   },
-  tightness: { 0.45: noiseless() },
-  mutants: {
-    'Delta/(2*etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2)': {
-      counterexample: noiseless(),
-      reason: 'a quarter of the first term',
-    },
-    '2*Delta/(etaEff*k)': { counterexample: on(parabola(0, 3), rademacher({ B: 1 })), reason: 'no noise floor' },
-  },
+
+  notes:
+    'This is the bound for cooperative SGD with one auxiliary variable, the center z. As in that framework, the ' +
+    'elastic step follows the gradient step. The moving rate alpha = 2/(p + 2) minimizes zeta, and hence the bound.',
+  tier: 'core',
+  survey: { method: 'easgd', setting: 'non-convex', order: '1/√(nT)' },
 });
 
 function parabola(start: number, T: number) {

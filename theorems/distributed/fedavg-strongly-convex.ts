@@ -5,13 +5,7 @@ export default theorem({
   title: 'FedAvg, strongly convex: O(1/T) rate',
   summary:
     'With $H$ local steps and step sizes $\\frac{2}{\\mu(\\gamma + k)}$, FedAvg on heterogeneous data satisfies $\\mathbb{E}[f(x_k)] - f^* \\le \\frac{\\kappa}{\\gamma + k}(\\frac{2B}{\\mu} + \\frac{\\mu\\gamma}{2}D^2)$',
-  notes:
-    'All workers take part, with equal weights. The source assumes a bound G^2 on the second moment of the ' +
-    'stochastic gradients. No strongly convex function has a global one, so G^2 is measured along the run here. With ' +
-    'a constant step size FedAvg stops at a biased point: see distributed/fedavg-fixed-point.',
   source: 'li2020fedavg',
-  tier: 'core',
-  survey: { method: 'local-sgd', setting: 'strongly-convex', order: '1/k' },
 
   assumes: [
     'finite-sum(n)',
@@ -27,11 +21,12 @@ export default theorem({
     'x+ = mean_i y_i',
     'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
   ],
-  parameters: { H: '1..inf', gamma: 'max(8*kappa, H)' },
-  where: {
-    G2: 'sigma2 + max_{j<=k} max_i |∇f_i(x_{i,j})|^2',
-    B: 'sigma2/n + 6*L*Gamma + 8*(H - 1)^2*G2',
-  },
+  where: [
+    'H ∈ ℕ',
+    'gamma = max(8*kappa, H)',
+    'G2 = sigma2 + max_{j<=k} max_i |∇f_i(x_{i,j})|^2',
+    'B = sigma2/n + 6*L*Gamma + 8*(H - 1)^2*G2',
+  ],
   symbols: {
     H: 'number of local steps per round',
     gamma: '$\\gamma$ offset of the step size schedule',
@@ -41,28 +36,39 @@ export default theorem({
   },
   claim: 'E[gap] <= kappa/(gamma + k)*(2*E[B]/mu + mu*gamma/2*D^2)',
   standing: 'li2020fedavg',
+
   proofIdea:
     'The average of the workers takes SGD steps, perturbed by their dispersion. Within a round the dispersion is at ' +
     'most $4\\eta_k^2(H - 1)^2G^2$. So the squared distance $r$ satisfies ' +
     '$r^+ \\le (1 - \\eta_k\\mu) r + \\eta_k^2 B$, and induction gives the rate $1/k$.',
-
-  testRanges: { T: '1..6', H: '1..4' },
   attainedAt: noiseless(),
   mutants: {
-    'kappa/(gamma + k)*mu*gamma/2*D^2': { counterexample: heterogeneous(), reason: 'no client drift' },
+    'kappa/(gamma + k)*mu*gamma/2*D^2': {
+      counterexample: heterogeneous(),
+      reason: 'omits the term of B: noise, heterogeneity and client drift',
+    },
     'kappa/(gamma + k)*(12*L*Gamma/mu + mu*gamma/2*D^2)': {
-      counterexample: on(identical(0), rademacher({ B: 1 }), { H: 1, T: 3 }),
-      reason: 'no noise term',
+      counterexample: on(identicalWorkers(0), rademacher({ B: 1 }), { H: 1, T: 3 }),
+      reason: 'keeps only the heterogeneity in B, and omits the noise and the client drift',
     },
   },
+  testRanges: { T: '1..6', H: '1..4' },
+
+  notes:
+    'All workers take part, with equal weights. The source assumes a bound G^2 on the second moment of the ' +
+    'stochastic gradients. No strongly convex function has a global one, so G^2 is measured along the run here. With ' +
+    'a constant step size FedAvg stops at a biased point: see distributed/fedavg-fixed-point.',
+  tier: 'core',
+  survey: { method: 'local-sgd', setting: 'strongly-convex', order: '1/k' },
 });
 
-function identical(start: number) {
+/** Two workers with the loss x^2/2. */
+function identicalWorkers(start: number) {
   return tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [start] });
 }
 
 function noiseless() {
-  return on(identical(1), noNoise({ sigma2: 0 }), { H: 1, T: 8 });
+  return on(identicalWorkers(1), noNoise({ sigma2: 0 }), { H: 1, T: 8 });
 }
 
 /** Two quadratics with different curvatures and minimizers, started at the optimum. */

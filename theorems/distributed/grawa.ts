@@ -15,13 +15,100 @@ export default theorem({
   summary:
     'With $p$ workers and a pull $2\\eta L \\le \\alpha \\le 1$, the expected mean squared gradient at the ' +
     'mean of the workers is $\\frac{2\\Delta}{\\eta k} + O(\\alpha p\\sigma^2)$',
+  source: 'dimlioglu2024, for the method',
+
+  assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
+  method: grawa,
+  where: [
+    '0 < alpha <= 1',
+    '0 < eta <= alpha/(2*L)',
+    'p ∈ ℕ',
+    'r = 2*eta*sqrt(sigma2/(3*alpha))',
+    'shift = alpha*sqrt(p - 1)*r',
+    'B = eta*L*sigma2/p + (L*r + shift/eta)^2',
+  ],
+  symbols: {
+    p: 'number of workers',
+    alpha: '$\\alpha$ pull toward the center [1]',
+    r: 'bound on the root mean square distance of the workers from their mean',
+    shift: '$s$ bound on how far the pull moves the mean of the workers in one iteration',
+    B: 'floor of the squared gradient norm',
+  },
+  claims: {
+    nonconvex: {
+      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
+      mutants: {
+        '2*Delta/(eta*k)': {
+          counterexample: noisy(),
+          reason: 'keeps only the term of the initial point, and omits the noise floor',
+        },
+        'Delta/(eta*k) + B': { counterexample: noiseless(), reason: 'halves the term of the initial gap' },
+      },
+    },
+    convex: {
+      claim: 'E[meanGap] <= (sqrt(D^2 + k*eta*(eta*sigma2/p + L*r^2)) + k*shift)^2/(2*eta*k) when k >= 1',
+      assumes: ['convex', 'minimizer'],
+      summary: 'the mean gap on convex losses',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
+      mutants: {
+        'D^2/(2*eta*k)': {
+          counterexample: noisy(),
+          reason: 'keeps only the term of the initial point, and omits the noise floor',
+        },
+      },
+    },
+    pl: {
+      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
+      assumes: ['pl(mu)'],
+      summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
+      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
+      mutants: {
+        '(1 - eta*mu)^k*Delta': {
+          counterexample: noisy(),
+          reason: 'keeps only the term of the initial point, and omits the noise floor',
+        },
+      },
+    },
+  },
+
+  proofIdea:
+    'All workers are pulled toward the same center, so their differences contract whatever the weights are. The ' +
+    'center lies among the workers, and therefore close to their mean. That mean follows SGD with a small bias.',
+  examples: noiseless(),
+  testRanges: { T: '1..6', p: '1..3' },
+  demo: [
+    {
+      claim: 'pl',
+      on: ({ eta }) =>
+        on(spectralQuadratic({ d: 300, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
+          p: 3,
+          alpha: 4 * eta,
+          T: Math.ceil(3 / eta),
+        }),
+      sweep: { eta: [0.2, 0.002] },
+      runs: 8,
+      points: 5,
+    },
+    {
+      claim: 'convex',
+      on: ({ T }) =>
+        on(spectralSoftAbsolute({ d: 20, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), {
+          p: 3,
+          eta: 0.5 / Math.sqrt(T),
+          alpha: 1 / Math.sqrt(T),
+        }),
+      sweep: { T: [50, 5e4] },
+      points: 5,
+    },
+  ],
+
   notes:
     'The bounds are ours; the source has its own for convex and non-convex losses. With a pull proportional ' +
     'to the step size, the rates are 1/sqrt(T) and, for the convex gap, T^(-1/3). The argument works for any ' +
     'weights of the center, so it shows no gain from those of GRAWA, and its floor grows with the number of ' +
     'workers. The method of the source communicates periodically and asynchronously. Here the workers ' +
     'communicate in every iteration, and the weights use exact gradient norms.',
-  source: 'dimlioglu2024, for the method',
   tier: 'core',
   survey: [
     {
@@ -50,97 +137,22 @@ export default theorem({
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
     },
   ],
-
-  assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: grawa,
-  where: [
-    '0 < alpha <= 1',
-    '0 < eta <= alpha/(2*L)',
-    'p ∈ ℕ',
-    'r = 2*eta*sqrt(sigma2/(3*alpha))',
-    'shift = alpha*sqrt(p - 1)*r',
-    'B = eta*L*sigma2/p + (L*r + shift/eta)^2',
-  ],
-  symbols: {
-    p: 'number of workers',
-    alpha: '$\\alpha$ pull toward the center [1]',
-    r: 'bound on the spread of the workers',
-    shift: '$s$ bound on how far the pull moves their mean',
-    B: 'floor of the squared gradient norm',
-  },
-  claims: {
-    nonconvex: {
-      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
-      mutants: {
-        '2*Delta/(eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
-        'Delta/(eta*k) + B': { counterexample: descending(), reason: 'half the first term' },
-      },
-    },
-    convex: {
-      claim: 'E[meanGap] <= (sqrt(D^2 + k*eta*(eta*sigma2/p + L*r^2)) + k*shift)^2/(2*eta*k) when k >= 1',
-      assumes: ['convex', 'minimizer'],
-      summary: 'the mean gap on convex losses',
-      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
-      mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
-      },
-    },
-    pl: {
-      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
-      assumes: ['pl(mu)'],
-      summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
-      mutants: {
-        '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor' },
-      },
-    },
-  },
-  proofIdea:
-    'All workers are pulled toward the same center, so their differences contract whatever the weights are. The ' +
-    'center lies among the workers, and therefore close to their mean. That mean follows SGD with a small bias.',
-
-  testRanges: { T: '1..6', p: '1..3' },
-  examples: descending(),
-  demo: [
-    {
-      claim: 'pl',
-      on: ({ eta }) =>
-        on(spectralQuadratic({ d: 300, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
-          p: 3,
-          alpha: 4 * eta,
-          T: Math.ceil(3 / eta),
-        }),
-      sweep: { eta: [0.2, 0.002] },
-      runs: 8,
-      points: 5,
-    },
-    {
-      claim: 'convex',
-      on: ({ T }) =>
-        on(spectralSoftAbsolute({ d: 20, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), {
-          p: 3,
-          eta: 0.5 / Math.sqrt(T),
-          alpha: 1 / Math.sqrt(T),
-        }),
-      sweep: { T: [50, 5e4] },
-      points: 5,
-    },
-  ],
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function exact() {
+function exactGradients() {
   return noNoise({ sigma2: 0 });
 }
 
-function descending() {
-  return on(parabola(1), exact(), { eta: 0.5, alpha: 1, p: 3, T: 8 });
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
+  return on(parabola(1), exactGradients(), { eta: 0.5, alpha: 1, p: 3, T: 8 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { eta: 0.25, alpha: 0.5, p: 2, T: 4 });
 }

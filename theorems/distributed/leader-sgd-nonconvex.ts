@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { gaussian, noNoise, quadratic, sumOfCosines } from 'boundlab/scenarios';
 
+/** Each worker takes an SGD step, and is pulled toward the leader x. */
 const WORKERS = ['i = 1..p', 'x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - x))'];
 
 export default theorem({
@@ -8,19 +9,7 @@ export default theorem({
   summary:
     'For $\\eta \\le 1/L$ and any pull $\\lambda$, the mean squared gradient of the leader is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2$',
-  notes:
-    'The leader x is the worker with the smallest loss. The source shows that the gradients of the leaders ' +
-    'have a subsequence that tends to 0; this is the quantitative form with noise. ' +
-    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019',
-  tier: 'core',
-  survey: {
-    method: 'leader-sgd',
-    setting: 'non-convex',
-    order: '1/√T',
-    baseline: 'SGD’s bound',
-    note: 'the exact loss selects the leader in every step',
-  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
@@ -29,8 +18,7 @@ export default theorem({
     'm = min_i (i if f(x_i+) = b else p)',
     'x+ = sum_i (x_i+ if i = m else 0*x_i+)',
   ],
-  parameters: { p: '1..inf' },
-  where: ['0 < eta <= 1/L', 'lambda >= 0'],
+  where: ['p ∈ ℕ', '0 < eta <= 1/L', 'lambda >= 0'],
   symbols: {
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -38,31 +26,42 @@ export default theorem({
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2 when k >= 1',
   standing:
     'derived: The leader feels no pull, so it takes a plain SGD step, and the next leader is at least as good. Hence E f(x+) <= f(x) - eta/2 |∇f(x)|^2 + eta^2 L sigma^2/2. Sum over the iterations.',
-  proofIdea:
-    'The leader feels no pull, so it takes a plain step of SGD. The next leader is at least as good as the result. ' +
-    'So the least loss obeys the descent lemma of SGD.',
 
-  testRanges: { T: '1..20', p: '1..4', lambda: '[0, 3*L]' },
+  proofIdea:
+    'The pull vanishes at the leader, so it takes a plain SGD step. The next leader is at least as good as the ' +
+    'result. So the smallest loss satisfies the descent inequality of SGD.',
   attainedAt: on(parabola(1), noNoise({ sigma2: 0 }), { p: 3, eta: '1/L', lambda: 'L', T: 1 }),
   mutants: {
     '2*Delta/(eta*k)': {
       counterexample: on(parabola(0), gaussian({ sigma2: 1 }), { p: 2, eta: '1/L', lambda: 0, T: 20 }),
-      reason: 'omits the error floor',
+      reason: 'omits the noise floor eta*L*sigma2',
     },
   },
-  examples: on(parabola(1), noNoise({ sigma2: 0 }), { p: 2, eta: '0.5/L', lambda: 'L', T: 8 }),
   without: {
     'a leader': {
       method: [...WORKERS, 'x+ = mean_i x_i+'],
       counterexample: on(
         sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [Math.PI] }),
         gaussian({ sigma2: 0.01 }),
-        {
-          ...{ p: 3, eta: 0.5, lambda: 0.1, T: 100 },
-        },
+        { p: 3, eta: 0.5, lambda: 0.1, T: 100 },
       ),
       reason: 'the workers settle in different valleys, and their mean lies on a slope',
     },
+  },
+  examples: on(parabola(1), noNoise({ sigma2: 0 }), { p: 2, eta: '0.5/L', lambda: 'L', T: 8 }),
+  testRanges: { T: '1..20', p: '1..4', lambda: '[0, 3*L]' },
+
+  notes:
+    'The leader x is the worker with the smallest loss. The source shows that the gradients of the leaders ' +
+    'have a subsequence that tends to 0; this is the quantitative form with noise. ' +
+    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
+  tier: 'core',
+  survey: {
+    method: 'leader-sgd',
+    setting: 'non-convex',
+    order: '1/√T',
+    baseline: 'SGD’s bound',
+    note: 'the exact loss selects the leader in every step',
   },
 });
 

@@ -7,24 +7,11 @@ export default theorem({
     'For $\\eta \\le \\frac{1}{2L}$ and $\\eta\\lambda \\le \\frac{\\mu}{2L}$, a step toward a leader $z$ satisfies ' +
     '$\\mathbb{E}[f(x^+)] - f^* \\le (1 - \\eta\\mu)(f(x) - f^*) - \\eta\\lambda(f(x) - f(z)) + ' +
     '\\frac{\\eta^2L\\sigma^2}{2}$',
-  notes:
-    'The inequality holds for any point z; the tests place it on the line through the first gradient. Two ' +
-    'leaders, as on a network, act like one leader at their weighted mean. The bound was compared with the ' +
-    'poster of the authors, which omits the limits on the step size.',
   source: ['teng2019', 'he2024, for two leaders'],
-  tier: 'core',
-  survey: {
-    method: 'leader-sgd',
-    setting: 'strongly-convex',
-    order: 'linear + floor',
-    claim: 'step',
-    note: 'one step toward a given leader',
-  },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0 - b/L*∇f(x0)', 'z+ = z', 'x+ = x - eta*(g(x) + lambda*(x - z))'],
-  parameters: { b: '(-inf, inf)' },
-  where: ['0 < eta <= 1/(2*L)', '0 <= lambda <= mu/(2*L*eta)', 'q = 1 - eta*(mu + lambda)'],
+  where: ['b ∈ ℝ', '0 < eta <= 1/(2*L)', '0 <= lambda <= mu/(2*L*eta)', 'q = 1 - eta*(mu + lambda)'],
   symbols: {
     b: 'position of the leader, in gradient steps from the initial point',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
@@ -58,25 +45,40 @@ export default theorem({
         },
         'q^k*Delta + (1 - q^k)*lambda*(f(z) - f*)/(mu + lambda)': {
           counterexample: on(parabola(1, 1, 1), rademacher({ B: 3 })),
-          reason: 'no noise floor',
+          reason: 'omits the noise term eta*L*sigma2/2 from the floor',
         },
       },
     },
   },
-  proofIdea:
-    'Put the step into the descent lemma. By strong convexity the directional derivative toward the leader is at ' +
-    'most minus its lead, less a squared distance that pays for the square of the pull. So a step leaves $q$ of the ' +
-    'gap, and adds $\\eta\\lambda$ times the leader’s and $\\eta^2L\\sigma^2/2$: a geometric series.',
 
-  testRanges: { T: '1..4', b: '[-2, 4]' },
+  proofIdea:
+    'Insert the step into the descent lemma. By strong convexity, the directional derivative toward the leader is ' +
+    'at most $f(z) - f(x)$ minus a squared distance, which absorbs the square of the pull. So a step multiplies the ' +
+    'gap by $q$, and adds $\\eta\\lambda$ times the gap of the leader and $\\eta^2L\\sigma^2/2$. Sum the geometric ' +
+    'series.',
   without: {
     lambda: {
       counterexample: parabola(1, 0.2, 4),
       reason: 'the pull is four times its limit, so the worker overshoots the leader',
     },
   },
+  testRanges: { T: '1..4', b: '[-2, 4]' },
+
+  notes:
+    'The inequality holds for any point z; the tests place it on the line through the first gradient. Two ' +
+    'leaders, as on a network, act like one leader at their weighted mean. The bound was compared with the ' +
+    'poster of the authors, which omits the limits on the step size.',
+  tier: 'core',
+  survey: {
+    method: 'leader-sgd',
+    setting: 'strongly-convex',
+    order: 'linear + floor',
+    claim: 'step',
+    note: 'one step toward a given leader',
+  },
 });
 
+/** The function x^2/2 with exact gradients. The step size is h times its limit, and the pull c times its limit. */
 function parabola(b: number, h: number, c: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
     b,

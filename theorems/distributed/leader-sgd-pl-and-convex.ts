@@ -14,30 +14,7 @@ export default theorem({
   summary:
     'Under the PL inequality, for $\\eta \\le 1/L$ and any pull, the expected gap of the leader is at most ' +
     '$(1 - \\eta\\mu)^k\\Delta + \\frac{\\eta L\\sigma^2}{2\\mu}$',
-  notes:
-    'The bounds are ours. The leader x is the worker with the smallest loss. For a fixed pull and the best ' +
-    'step size, the convex bound is of order T^(-1/3). ' +
-    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019, for the method',
-  tier: 'core',
-  survey: [
-    {
-      method: 'leader-sgd',
-      setting: 'pl',
-      order: 'linear + floor',
-      baseline: 'SGD’s bound',
-      note: 'the exact loss selects the leader in every step',
-    },
-    {
-      method: 'leader-sgd',
-      setting: 'convex',
-      order: '1/T^(1/3)',
-      claim: 'convex',
-      baseline: 'SGD’s bound + penalty',
-      note: 'the exact loss selects the leader in every step',
-      rateCaveat: LARGER_STEP,
-    },
-  ],
 
   assumes: ['smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: [
@@ -47,12 +24,11 @@ export default theorem({
     'm = min_i (i if f(x_i+) = b else p)',
     'x+ = sum_i (x_i+ if i = m else 0*x_i+)',
   ],
-  parameters: { p: '1..inf', eta: '(0, 1/L]', lambda: '(0, inf)' },
-  where: { r: 'sqrt(eta*sigma2/lambda)' },
+  where: ['p ∈ ℕ', '0 < eta <= 1/L', 'lambda > 0', 'r = sqrt(eta*sigma2/lambda)'],
   symbols: {
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
-    r: 'bound on the spread of the workers',
+    r: 'bound on the root mean square distance of the workers from their mean',
   },
   claims: {
     pl: {
@@ -75,16 +51,19 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/explanation/derivations.md#a-pull-toward-a-center',
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': {
+          counterexample: noisy(),
+          reason: 'keeps only the term of the initial distance, and omits the noise floor',
+        },
       },
     },
   },
+
   proofIdea:
     'The leader takes a plain SGD step, and the next leader is at least as good. So the recursion of SGD for the ' +
     'gap holds.',
-
+  examples: noiseless(),
   testRanges: { T: '1..8', p: '1..3', lambda: '[0.01*L, 3*L]' },
-  examples: descending(),
   demo: [
     {
       on: ({ eta }) =>
@@ -109,16 +88,42 @@ export default theorem({
       points: 5,
     },
   ],
+
+  notes:
+    'The bounds are ours. The leader x is the worker with the smallest loss. For a fixed pull and the best ' +
+    'step size, the convex bound is of order T^(-1/3). ' +
+    'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
+  tier: 'core',
+  survey: [
+    {
+      method: 'leader-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound',
+      note: 'the exact loss selects the leader in every step',
+    },
+    {
+      method: 'leader-sgd',
+      setting: 'convex',
+      order: '1/T^(1/3)',
+      claim: 'convex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'the exact loss selects the leader in every step',
+      rateCaveat: LARGER_STEP,
+    },
+  ],
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function descending() {
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { eta: 0.5, lambda: 1, p: 2, T: 12 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { eta: 0.5, lambda: 1, p: 2, T: 4 });
 }

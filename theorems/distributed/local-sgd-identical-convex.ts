@@ -35,17 +35,11 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{4L}$, $\\mathbb{E}[f(\\bar x_T)] - f^* \\le ' +
     '\\frac{2D^2}{\\eta T} + \\frac{2\\eta\\sigma^2}{M} + 4\\eta^2L\\sigma^2(H - 1)$',
-  notes:
-    'Local steps cost only a term of second order in the step size. So H of order sqrt(T)/M^(3/2) keeps the ' +
-    'rate O(1/sqrt(M T)) of mini-batch SGD.',
   source: 'khaled2020',
-  tier: 'core',
-  survey: { method: 'local-sgd', setting: 'convex', order: '1/√(nT)', note: 'identical data' },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { H: '1..inf', M: '1..inf' },
-  where: ['0 < eta <= 1/L', 'drift = L*eta^2*(H - 1)*(1 - 1/M)*sigma2/4'],
+  where: ['H ∈ ℕ', 'M ∈ ℕ', '0 < eta <= 1/L', 'drift = L*eta^2*(H - 1)*(1 - 1/M)*sigma2/4'],
   symbols: { M: 'number of workers', H: 'number of local steps per round', drift: 'client drift term [F]' },
   claims: {
     published: {
@@ -62,7 +56,7 @@ export default theorem({
         step: STEP,
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j=1}^{k} x_j)': '2*eta*k', 'descent(x*, x)': '2*eta' },
       },
-      mutants: { '2*D^2/(eta*k)': { counterexample: parabola(0, 0.25, 4, 1), reason: 'no noise term' } },
+      mutants: { '2*D^2/(eta*k)': { counterexample: parabola(0, 0.25, 4, 1), reason: 'omits both noise terms' } },
     },
     sharp: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
@@ -83,31 +77,35 @@ export default theorem({
       mutants: {
         'D^2/(2*eta*k) + eta*sigma2/(2*M)': {
           counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
-            ...{ eta: '0.25/L', M: 20, H: 20, T: 150 },
+            eta: '0.25/L',
+            M: 20,
+            H: 20,
+            T: 150,
           }),
-          reason: 'no client drift',
+          reason: 'omits the client drift, which the local steps cause',
         },
-        'D^2/(4*eta*k) + eta*sigma2/(2*M) + drift': 'half of the first term',
-        'D^2/(2*eta*k) + eta*sigma2/(4*M) + drift': 'half of the noise',
+        'D^2/(4*eta*k) + eta*sigma2/(2*M) + drift': 'halves the term of the initial distance',
+        'D^2/(2*eta*k) + eta*sigma2/(4*M) + drift': 'halves the noise term eta*sigma2/(2*M)',
       },
       without: {
         synchronization: {
           method: ['i = 1..M', 'x_i+ = x_i - eta*g_i(x_i)', 'x+ = mean_i x_i+'],
           counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
-            ...{ eta: '0.25/L', M: 20, H: 1, T: 100 },
+            eta: '0.25/L',
+            M: 20,
+            H: 1,
+            T: 100,
           }),
           reason: 'noise moves every worker to the flat side, and their mean keeps this bias',
         },
       },
     },
   },
-  proofIdea:
-    'The mean model takes steps of SGD with an $M$-th of the variance, which lose $L$ times the squared distance of ' +
-    'the workers from it. Short gradient steps on a convex loss never part them. So only the noise since the last ' +
-    'round does.',
 
-  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
-  examples: parabola(10, 0.25, 30, 0.001),
+  proofIdea:
+    'The average iterate takes SGD steps with the variance $\\sigma^2/M$, up to an error of $L$ times the mean ' +
+    'squared distance of the workers from it. Short gradient steps on a convex loss are nonexpansive. So only the ' +
+    'noise since the last synchronization separates the workers.',
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', H: 1, M: 1, T: 400 }),
@@ -118,6 +116,8 @@ export default theorem({
       reason: 'a step size above 1/L makes the bound smaller than the initial gap',
     },
   },
+  examples: parabola(10, 0.25, 30, 0.001),
+  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
   demo: {
     on: on(spectralSoftAbsolute({ d: 32, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
       eta: '0.01/L',
@@ -130,8 +130,15 @@ export default theorem({
     yLabel: 'noise floor of the optimality gap',
     note: 'The runs start at the minimizer, so they measure only the noise floor.',
   },
+
+  notes:
+    'Local steps cost only a term of second order in the step size. So H of order sqrt(T)/M^(3/2) keeps the ' +
+    'rate O(1/sqrt(M T)) of mini-batch SGD.',
+  tier: 'core',
+  survey: { method: 'local-sgd', setting: 'convex', order: '1/√(nT)', note: 'identical data' },
 });
 
+/** Two workers on x^2/2 with Gaussian noise and the step size h/L, which synchronize in every iteration. */
 function parabola(start: number, h: number, T: number, sigma2: number) {
   return on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, H: 1, M: 2, T });
 }

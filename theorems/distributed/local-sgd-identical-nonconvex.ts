@@ -4,8 +4,9 @@ import { coordinateSigns, hilltop, huber, noNoise, quadratic, rademacher, spectr
 
 /** The iterations that remain in the round. */
 const LEFT = '(H - mod(k, H))';
-/** What the workers' spread can cost during these iterations, relative to its cost in one. */
+/** The weight of the dispersion of the workers in the Lyapunov function, which covers these iterations. */
 const WEIGHT = `${LEFT}/(1 - ${LEFT}*(${LEFT} - 1)/(2*H^2))`;
+/** The right side of both invariants. */
 const BUDGET = 'Delta + k*eta/2*(eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1))';
 const DESCENT = { 'descent(x, x+)': '1', 'smooth(query(k, 1), x)': 'eta/2' };
 
@@ -14,17 +15,11 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{LH}$, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{M} + \\eta^2L^2\\sigma^2(H - 1)$',
-  notes:
-    'The step size condition of the source, eta L + (eta L)^2 H (H - 1) <= 1, is equivalent to eta L H <= 1. ' +
-    'With a step size of order sqrt(M/T), up to sqrt(T)/M^(3/2) local steps keep the rate O(1/sqrt(M T)).',
   source: ['wang2021cooperative', 'yu2019'],
-  tier: 'core',
-  survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√(nT)', note: 'identical data' },
 
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
-  parameters: { H: '1..inf', M: '1..inf' },
-  where: ['0 < eta <= 1/(L*H)', 'drift = (eta*L)^2*(H - 1)*(1 - 1/M)*sigma2', 'q = (1 + eta*L)^2'],
+  where: ['H ∈ ℕ', 'M ∈ ℕ', '0 < eta <= 1/(L*H)', 'drift = (eta*L)^2*(H - 1)*(1 - 1/M)*sigma2', 'q = (1 + eta*L)^2'],
   symbols: {
     M: 'number of workers',
     H: 'number of local steps per round',
@@ -67,8 +62,8 @@ export default theorem({
         0.74: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 1, M: 2, T: 4 }),
       },
       mutants: {
-        'Delta/(2*eta*k) + eta*L*sigma2/M + drift': 'a quarter of the first term',
-        '2*Delta/(eta*k) + eta*L*sigma2/(4*M) + drift': 'a quarter of the noise',
+        'Delta/(2*eta*k) + eta*L*sigma2/M + drift': 'divides the term of the initial gap by 4',
+        '2*Delta/(eta*k) + eta*L*sigma2/(4*M) + drift': 'divides the noise term eta*L*sigma2/M by 4',
       },
       without: {
         smooth: {
@@ -88,20 +83,20 @@ export default theorem({
       summary: 'the dispersion of the workers within a round',
       standing:
         'derived: A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
-      attainedAt: hill(),
+      attainedAt: atMaximum(),
       mutants: {
         '(1 - 1/M)*eta^2*sigma2*mod(k, H)': {
-          counterexample: hill(),
+          counterexample: atMaximum(),
           reason: 'claims the linear growth that holds for convex losses',
         },
       },
     },
   },
-  proofIdea:
-    'The mean model takes steps of SGD, with an error of $L$ times the distance of the workers from it. A step ' +
-    'stretches that distance by $1 + \\eta L$ at most, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. For ' +
-    'steps so short, the mean of that over a round is at most $H - 1$ such parts.',
 
+  proofIdea:
+    'The average iterate takes SGD steps, with a gradient error of $L$ times the distance of the workers from it. A ' +
+    'step multiplies that distance by at most $1 + \\eta L$, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. ' +
+    'For $\\eta L H \\le 1$, the mean of the square over a round is at most $H - 1$ times this increment.',
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
   demo: {
     on: on(spectralDented({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 0.1 }), {
@@ -114,8 +109,15 @@ export default theorem({
     yLabel: 'noise floor of the squared gradient norm',
     note: 'With H = 1 this is minibatch SGD. The runs start at the minimizer, so they measure only the noise floor.',
   },
+
+  notes:
+    'The step size condition of the source, eta L + (eta L)^2 H (H - 1) <= 1, is equivalent to eta L H <= 1. ' +
+    'With a step size of order sqrt(M/T), up to sqrt(T)/M^(3/2) local steps keep the rate O(1/sqrt(M T)).',
+  tier: 'core',
+  survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√(nT)', note: 'identical data' },
 });
 
-function hill() {
+/** A start at a local maximum, where gradient steps separate the workers fastest. */
+function atMaximum() {
   return on(hilltop({ curvature: 1, start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 4, M: 2, T: 3 });
 }

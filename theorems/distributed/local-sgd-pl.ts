@@ -8,10 +8,7 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{2LH}$, the expected gap falls like $(1 - ' +
     '\\eta\\mu)^k$ to at most $\\frac{\\eta L\\sigma^2}{2\\mu}(\\frac{1}{M} + 3\\eta L(H - 1))$',
-  notes: 'The bound is ours. The local steps enter only the term of second order in the step size.',
   source: 'khaled2020, for the method',
-  tier: 'core',
-  survey: { method: 'local-sgd', setting: 'pl', order: 'linear + floor', note: 'identical data' },
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
@@ -20,11 +17,10 @@ export default theorem({
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))',
   standing:
     'derived: The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
+
   proofIdea:
     'Within a round, noise separates the workers by $O(\\eta\\sigma\\sqrt{H})$. Their mean therefore follows ' +
     'mini-batch SGD with a small bias, and the PL inequality turns its descent into a contraction.',
-
-  testRanges: { T: '1..8', H: '1..4', M: '1..3' },
   proof: {
     assuming: ['mu <= L'],
     each: ['mod(k, H)'],
@@ -55,11 +51,12 @@ export default theorem({
       reason: 'claims a noise term of order 1/M^2 instead of 1/M',
     },
     '(1 - eta*mu)^(3*k)*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))': {
-      counterexample: descending(),
-      reason: 'three times the rate',
+      counterexample: noiseless(),
+      reason: 'claims the contraction factor (1 - eta*mu)^3',
     },
   },
-  examples: descending(),
+  examples: noiseless(),
+  testRanges: { T: '1..8', H: '1..4', M: '1..3' },
   demo: {
     on: ({ eta }) =>
       on(spectralQuadratic({ d: 100, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
@@ -71,16 +68,22 @@ export default theorem({
     runs: 8,
     points: 5,
   },
+
+  notes: 'The bound is ours. The local steps enter only the term of second order in the step size.',
+  tier: 'core',
+  survey: { method: 'local-sgd', setting: 'pl', order: 'linear + floor', note: 'identical data' },
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function descending() {
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { H: 2, M: 2, eta: 0.25, T: 12 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { H: 2, M: 2, eta: 0.25, T: 4 });
 }

@@ -7,10 +7,7 @@ export default theorem({
   summary:
     'On an $L$-smooth function that is bounded below, step size $1/L$ gives $\\min_{j \\le k} \\|\\nabla ' +
     'f(x_j)\\|^2 \\le \\frac{2 L \\Delta}{k + 1}$',
-  notes: 'The first claim needs smoothness only on the initial sublevel set, which the iterates never leave.',
   source: ['nesterov2018, Section 1.2.3', 'abbaszadehpeivasti2022'],
-  tier: 'core',
-  survey: { method: 'gd', setting: 'non-convex', order: '1/k' },
 
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
   method: gradientDescent,
@@ -35,13 +32,13 @@ export default theorem({
         },
       },
       mutants: {
-        'Delta / (eta*(2 - eta*L)*(k + 1))': 'omits the factor 2',
+        'Delta / (eta*(2 - eta*L)*(k + 1))': 'omits the factor 2 of the numerator',
         '2*L*Delta / (k + 1)': 'uses the constant for eta = 1/L at every step size',
       },
       without: {
-        'bounded-below': { counterexample: endless(), reason: 'on f(x) = -x the gradient norm is always 1' },
+        'bounded-below': { counterexample: unboundedBelow(), reason: 'on f(x) = -x the gradient norm is always 1' },
         'sublevel-smooth': {
-          counterexample: on(bowl(), { eta: '1.1/L', T: 10, L: 0.5 }),
+          counterexample: on(parabola(), { eta: '1.1/L', T: 10, L: 0.5 }),
           reason: 'the curvature is twice the assumed L',
         },
       },
@@ -65,10 +62,14 @@ export default theorem({
           'minimum(leastGradSquared, k)': '2',
         },
       },
-      attainedAt: teeth(),
+      attainedAt: sawtoothCases(),
       mutants: {
-        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
-        'when k >= 0': { counterexample: on(bowl(), { eta: '1.9/L', T: 1 }), reason: 'omits the condition eta <= 1/L' },
+        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)':
+          'has 3 in place of 2 in the denominator, which is below the worst case',
+        'when k >= 0': {
+          counterexample: on(parabola(), { eta: '1.9/L', T: 1 }),
+          reason: 'omits the condition eta <= 1/L',
+        },
       },
     },
     exact: {
@@ -76,38 +77,45 @@ export default theorem({
       assumes: ['smooth(L)'],
       summary: 'an extension to step sizes up to sqrt(3)/L, which is tight up to 1/L',
       standing: 'abbaszadehpeivasti2022',
-      attainedAt: teeth(),
+      attainedAt: sawtoothCases(),
       mutants: {
-        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)': 'slightly below the tight bound',
+        '4*L*Delta / (eta*L*(4 - eta*L)*k + 3)':
+          'has 3 in place of 2 in the denominator, which is below the worst case',
         '4*L*Delta / (4*eta*L*k + 2)': 'uses the denominator of the bound for convex functions',
         '2*L*Delta / (k + 1)^2': 'claims the rate O(1/k^2)',
         'when k >= 0': {
-          counterexample: on(bowl(), { eta: '1.9/L', T: 1 }),
+          counterexample: on(parabola(), { eta: '1.9/L', T: 1 }),
           reason: 'omits the condition eta <= sqrt(3)/L',
         },
       },
     },
   },
 
-  examples: on(bowl(), { eta: '0.5/L', T: 10 }),
+  examples: on(parabola(), { eta: '0.5/L', T: 10 }),
   demo: {
     on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { eta: '1/L' }),
     claim: 'exact',
     sweep: { k: [10, 1e4] },
     note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
   },
+
+  notes: 'The first claim needs smoothness only on the initial sublevel set, which the iterates never leave.',
+  tier: 'core',
+  survey: { method: 'gd', setting: 'non-convex', order: '1/k' },
 });
 
-function bowl() {
+/** The function x^2/2, started at 1. */
+function parabola() {
   return quadratic({ spectrum: [1], start: [1] });
 }
 
-function endless() {
+/** The linear function f(x) = -x. */
+function unboundedBelow() {
   return on(slope({ slope: [-1], L: 1, start: [0] }), { eta: '1/L', T: 10, Delta: 1 });
 }
 
 /** Functions with a sawtooth derivative, on which every iterate has the gradient 1. */
-function teeth() {
+function sawtoothCases() {
   return [on({ eta: 1, T: 1 }), on({ eta: 1, T: 30 }), on({ eta: 0.5, T: 10 }), on({ eta: 0.2, T: 10 })].map((at) =>
     on(at, sawtooth({ L: 1, u: 1, h: at.values.eta, teeth: at.values.T, start: at.values.T * at.values.eta })),
   );

@@ -38,30 +38,20 @@ export default theorem({
   summary:
     'If Gaussian noise on the $k$ weights does not decrease the risk, then with probability $1 - \\delta$ the risk is at most ' +
     'the largest training error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\log(1 + \\|w\\|^2/\\rho^2))/n})$',
+  source: 'foret2021, Theorem 2',
+
   setting:
     'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Assume that Gaussian ' +
     'noise on the weights does not decrease its risk.',
-  notes:
-    'The maximum is the objective of SAM, but the bound holds for all weights, however they were trained. It is the ' +
-    'statement in Appendix A.1 of arXiv version 3, for losses in [0, 1]. The term 8 log(6n + 3k) is unspecified in ' +
-    'the theorem, and explicit at the end of its proof. The tests use linear classifiers that can memorize random ' +
-    'labels. For these, the assumption on the noise does not depend on its variance.',
-  source: 'foret2021, Theorem 2',
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'generalization',
-    order: '√(d/n)',
-    claim: 'risk',
-    note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
-  },
-
   experiment: majorityVotes,
-  parameters: { n: '2..inf', k: '1..inf', rho: '(0, inf)', delta: '(0, 1)' },
-  where: {
-    C: 'k*log(1 + length^2/rho^2*(1 + sqrt(log(n)/k))^2)',
-    U: '4*log(n/delta) + 8*log(6*n + 3*k)',
-  },
+  where: [
+    'n ∈ {2, 3, ...}',
+    'k ∈ ℕ',
+    'rho > 0',
+    '0 < delta < 1',
+    'C = k*log(1 + length^2/rho^2*(1 + sqrt(log(n)/k))^2)',
+    'U = 4*log(n/delta) + 8*log(6*n + 3*k)',
+  ],
   symbols: {
     n: 'number of examples',
     k: 'number of weights',
@@ -94,14 +84,29 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'Apply a PAC-Bayes bound to a Gaussian posterior centered at $w$. A union bound over the variance of the prior ' +
     'makes the KL divergence logarithmic in $\\|w\\|$. The noise rarely leaves the ball of radius $\\rho$, in which ' +
     'the training error is at most its maximum.',
-
   testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
+
+  notes:
+    'The maximum is the objective of SAM, but the bound holds for all weights, however they were trained. It is the ' +
+    'statement in Appendix A.1 of arXiv version 3, for losses in [0, 1]. The term 8 log(6n + 3k) is unspecified in ' +
+    'the theorem, and explicit at the end of its proof. The tests use linear classifiers that can memorize random ' +
+    'labels. For these, the assumption on the noise does not depend on its variance.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'generalization',
+    order: '√(d/n)',
+    claim: 'risk',
+    note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+  },
 });
 
+/** Random labels and more weights than examples, so that the classifier memorizes its sample. */
 function randomLabels() {
   return on(majorityVotes({ p: 0.5 }), { n: 1500, k: 2000, rho: 1, delta: 0.05 });
 }

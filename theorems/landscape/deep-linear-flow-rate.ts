@@ -69,22 +69,15 @@ export default theorem({
   summary:
     'From balanced layers with a deficiency margin $c > 0$, the loss of an $N$-layer linear network decreases ' +
     'like $\\exp(-2Nc^{2 - 2/N}t)$',
+  source: 'arora2019linear, Theorem 1',
+
   setting:
     'Let gradient flow train $N$ square linear layers from a balanced start, on half the squared distance of their ' +
     'product from a target. Let $c$ be the least singular value of the target, less that initial distance.',
-  notes:
-    'The layers are square, the data are whitened, and the target is invertible. This is the continuous-time ' +
-    'form of the theorem of the source, which treats gradient descent with small steps from approximately ' +
-    'balanced layers.',
-  source: 'arora2019linear, Theorem 1',
-  tier: 'core',
-  survey: { topic: 'landscape', after: 'arora2019linear' },
-
   experiment: network,
   symbols: {
     t: 'time',
     N: 'number of layers',
-
     loss: '$\\ell$ half the squared distance of the network from the target',
     start: '$\\ell_0$ initial loss',
     c: 'deficiency margin: the smallest singular value of the target minus the initial distance to it',
@@ -92,26 +85,34 @@ export default theorem({
   claim: 'loss <= start*exp(-2*N*c^(2 - 2/N)*t) when c > 0',
   standing:
     'derived: Gradient flow preserves balancedness, so each layer has the singular values of the product W to the power 1/N. The loss therefore decreases at least at the rate 2 N sigma_min(W)^(2 - 2/N). Since it decreases, sigma_min(W) stays above c.',
-  proofIdea:
-    'Balanced layers stay balanced, and then the loss decreases at a rate of at least $2N$ times the least singular ' +
-    'value of their product to the power $2 - 2/N$. As the loss decreases, the product stays as near the target as ' +
-    'it began. So that value never drops below $c$.',
 
-  tightness: { 0.9: even(3, 0.99) },
+  proofIdea:
+    'Gradient flow keeps the layers balanced. The loss then decreases at a rate of at least $2N$ times the smallest ' +
+    'singular value of their product to the power $2 - 2/N$. Since the loss decreases, the product never moves ' +
+    'further from the target than it starts. So its smallest singular value stays above $c$.',
+  tightness: { 0.9: identityTarget(3, 0.99) },
   mutants: {
-    'start*exp(-4*N*c^(2 - 2/N)*t)': 'twice the rate',
-    'start*exp(-2*N*t)': { counterexample: even(3, 0.7), reason: 'replaces the deficiency margin c by 1' },
+    'start*exp(-4*N*c^(2 - 2/N)*t)': 'doubles the exponent of the decay',
+    'start*exp(-2*N*t)': { counterexample: identityTarget(3, 0.7), reason: 'replaces the deficiency margin c by 1' },
   },
   without: {
     'balanced layers': {
       variant: { skew: 0.3 },
-      counterexample: even(2, 1, 0.2),
+      counterexample: identityTarget(2, 1, 0.2),
       reason: 'with unbalanced layers, some directions converge more slowly',
     },
   },
+
+  notes:
+    'The layers are square, the data are whitened, and the target is invertible. This is the continuous-time ' +
+    'form of the theorem of the source, which treats gradient descent with small steps from approximately ' +
+    'balanced layers.',
+  tier: 'core',
+  survey: { topic: 'landscape', after: 'arora2019linear' },
 });
 
-function even(N: number, gain: number, turn = 0) {
+/** The target I in two dimensions. The initial product is `gain` times a rotation, whose angle grows with `turn`. */
+function identityTarget(N: number, gain: number, turn = 0) {
   return network({
     N,
     values: [1, 1],

@@ -12,8 +12,8 @@ const networks = experiment({
     half: '1..2',
     weights: '[-1, 1]^(2 x 48)',
   },
-  variant: { careless: false },
-  run({ data, n, depth, half, weights }, { variant: { careless } }) {
+  variant: { straight: false },
+  run({ data, n, depth, half, weights }, { variant: { straight } }) {
     const { rows, targets } = loadDataset(data, 'regression', n, 3);
     const units = [...tabulate(depth, () => activations.relu), activations.linear];
     const loss = (net: Net): number =>
@@ -25,7 +25,7 @@ const networks = experiment({
     const highest = (way: readonly Net[]): number =>
       Math.max(...way.slice(1).flatMap((to, j) => [0, 1 / 2].map((s) => loss(between(to, way[j], s)))), loss(way[0]));
     return {
-      path: highest(careless ? stops : pathThrough(stops)),
+      path: highest(straight ? stops : pathThrough(stops)),
       halves: Math.max(...stops.map(loss)),
       ends: Math.max(loss(A), loss(B)),
     };
@@ -37,17 +37,11 @@ export default theorem({
   summary:
     'Two $\\epsilon$-dropout-stable ReLU networks are connected by a piecewise linear path on which the loss ' +
     'exceeds the larger of their losses by at most $\\epsilon$',
+  source: 'kuditipudi2019, Theorem 1',
+
   setting:
     'Let two networks $A$ and $B$ have a convex loss of their outputs, and let $A_i$ and $B_i$ be these with half ' +
     'of the units dropped from layer $i$ on, or none. There is a path $\\theta_t$ from one to the other as follows.',
-  notes:
-    'The result holds for any depth and width, and any loss that is convex in the output. A network is ' +
-    'dropout stable if dropping half of the units in all hidden layers from any layer on, and doubling the ' +
-    'others, raises the loss by at most epsilon.',
-  source: 'kuditipudi2019, Theorem 1',
-  tier: 'core',
-  survey: { topic: 'mode-connectivity' },
-
   experiment: networks,
   symbols: {
     n: 'number of examples',
@@ -60,20 +54,27 @@ export default theorem({
   },
   claim: 'path <= halves',
   standing: 'kuditipudi2019, Theorem 1',
+
   proofIdea:
     'The loss is convex in the output weights, and does not depend on units whose outputs are unused. So the next ' +
-    'network can be written into the unused half, and the output moved over to it. That frees half of one more ' +
-    'layer each time, and at last lets one halved network hand over to the other.',
-
-  attainedAt: at(),
+    'network can be copied into the unused half of the units, and the output weights can then be interpolated to ' +
+    'it. Each such move frees half of one more layer. Finally, the same move connects the two halved networks.',
+  attainedAt: zeroNetworks(),
   mutants: { ends: 'claims that dropout does not increase the loss' },
   without: {
     'a path that changes only unused hidden weights': {
-      variant: { careless: true },
-      counterexample: at(),
+      variant: { straight: true },
+      counterexample: zeroNetworks(),
       reason: 'the straight line between consecutive dropout networks crosses a loss barrier',
     },
   },
+
+  notes:
+    'The result holds for any depth and width, and any loss that is convex in the output. A network is ' +
+    'dropout stable if dropping half of the units in all hidden layers from any layer on, and doubling the ' +
+    'others, raises the loss by at most epsilon.',
+  tier: 'core',
+  survey: { topic: 'mode-connectivity' },
 });
 
 /** Both networks output 0: one has zero output weights, the other zero input weights. */
@@ -81,6 +82,6 @@ function weights() {
   return [tabulate(48, (j) => Number(j < 6)), tabulate(48, (j) => (j < 6 ? 0 : 1))];
 }
 
-function at() {
+function zeroNetworks() {
   return networks({ data: 'penguins', n: 5, depth: 1, half: 1, weights: weights() });
 }

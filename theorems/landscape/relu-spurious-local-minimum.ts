@@ -6,33 +6,32 @@ export default theorem({
   summary:
     'If no affine function fits the data, the squared loss of a one-hidden-layer ReLU network with at least ' +
     'two units has a local minimum that is not global',
-  setting:
-    'Let a ReLU network with one hidden layer be the best affine fit of $n$ examples, with the errors $e$, and let ' +
-    'each of its units be on for all of them by a margin of 1. Let it predict $p$ after any change that moves no ' +
-    'unit’s sum by more than 1.',
-  notes:
-    'The local minimum is the least-squares affine fit, represented by units that are active on all examples. ' +
-    'The tests use inputs with distinct first coordinates.',
   source: 'yun2019, Theorem 1',
-  tier: 'core',
-  survey: { topic: 'landscape', after: 'yun2019' },
 
-  parameters: {
-    ...{ n: '3..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', y: '(-inf, inf)^n' },
-    ...{ m: '2..inf', U: '(-inf, inf)^(m x d)', v: '(-inf, inf)^m', a: '(-inf, inf)^m', c: '(-inf, inf)' },
-  },
-  where: {
-    C: '(I - 1_{n,n}/n)*X',
-    w: 'pinv(C)*y',
-    e: 'y - C*w - mean_i y_i',
-    b: '1 - min_i <X_i, w>',
-    p: 'c + sum_j a_j*max(X*(w + U_j) + b + v_j, 0)',
-    x_i: 'X_{i,1}',
-    s: 'sort(x)',
-    delta: 'min_{i<n} (s_{i+1} - s_i)',
-    q_j: 'min((x - s_1)/(s_j - s_1), (s_n - x)/(s_n - s_j))',
-  },
-  when: 'delta > 0',
+  setting:
+    'Let a ReLU network with one hidden layer represent the best affine fit of $n$ examples, with the residuals ' +
+    '$e$, and let all its preactivations be at least 1. Let $p$ be its predictions after any perturbation that ' +
+    'changes no preactivation by more than 1.',
+  where: [
+    'n ∈ {3, 4, ...}',
+    'd ∈ ℕ',
+    'X ∈ ℝ^(n x d)',
+    'y ∈ ℝ^n',
+    'm ∈ {2, 3, ...}',
+    'U ∈ ℝ^(m x d)',
+    'v, a ∈ ℝ^m',
+    'c ∈ ℝ',
+    'C = (I - 1_{n,n}/n)*X',
+    'w = pinv(C)*y',
+    'e = y - C*w - mean_i y_i',
+    'b = 1 - min_i <X_i, w>',
+    'p = c + sum_j a_j*max(X*(w + U_j) + b + v_j, 0)',
+    'x_i = X_{i,1}',
+    's = sort(x)',
+    'delta = min_{i<n} (s_{i+1} - s_i)',
+    'q_j = min((x - s_1)/(s_j - s_1), (s_n - x)/(s_n - s_j))',
+    'delta > 0',
+  ],
   symbols: {
     n: 'number of examples',
     X: 'inputs',
@@ -57,10 +56,10 @@ export default theorem({
       summary: 'the affine fit is a local minimum',
       standing:
         'derived: Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
-      attainedAt: bent(),
+      attainedAt: nonAffineData(),
       mutants: {
         'when m >= 2': {
-          counterexample: on(bent(), { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
+          counterexample: on(nonAffineData(), { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),
           reason: 'allows perturbations of any size, which claims a global minimum',
         },
       },
@@ -72,19 +71,19 @@ export default theorem({
         'derived: The left side is the largest <e, q_j>^2/|q_j|^2, and |q_j|^2 <= n. The hat function of one example has kinks of total size at most 4/delta, and each tent has one of at least 4/(s_n - s_1). So the hat is an affine function plus tents with total weight at most (s_n - s_1)/delta. As e is orthogonal to affine functions, some |<e, q_j>| is at least delta |e|_inf/(s_n - s_1).',
       mutants: {
         '|e|_inf^2': {
-          counterexample: on(bent(), { y: [1, -1, 1, -1] }),
+          counterexample: on(nonAffineData(), { y: [1, -1, 1, -1] }),
           reason: 'claims that one tent function removes the largest residual',
         },
       },
     },
   },
   scale: '1',
+
   proofIdea:
     'Nearby all units stay on, so the network is affine, and no affine fit is better. But the slope of ' +
     '$\\sum_i e_i\\max(x_i - t, 0)$ in $t$ jumps by $e_i$ at $x_i$, so at some input this sum is at least ' +
     '$\\delta\\|e\\|_\\infty/4$ in size. A kink there, less its chord, is a tent of height at most $(s_n - s_1)/4$. ' +
     'Fitting it gains the square of that sum over the squared norm of the tent.',
-
   testRanges: {
     m: '2..4',
     X: '[-1, 1]^(n x d)',
@@ -96,9 +95,15 @@ export default theorem({
     n: '4..6',
     d: '1..2',
   },
+
+  notes:
+    'The local minimum is the least-squares affine fit, represented by units that are active on all examples. ' +
+    'The tests use inputs with distinct first coordinates.',
+  tier: 'core',
+  survey: { topic: 'landscape', after: 'yun2019' },
 });
 
 /** Data that no line fits, and a second unit with output weight 0. */
-function bent() {
+function nonAffineData() {
   return on({ X: rows('-1; -0.3; 0.3; 1'), y: [1, 0, 0, 1], U: rows('0; 0'), v: [0, 0], a: [1, 0], c: -0.5 });
 }

@@ -6,26 +6,19 @@ export default theorem({
   summary:
     'From weights of size at most $M < 1$, gradient descent on $(\\prod_i x_i - y)^2/2$ with $d \\ge 3$ layers ' +
     'needs at least $\\frac{M^{2 - d} - 1}{\\eta y(d - 2)}$ iterations until a weight reaches 1',
-  notes:
-    'The number of iterations is exponential in the depth. The source shows this for random initializations ' +
-    'such as Xavier’s; the claim is a deterministic form with an explicit constant.',
   source: 'shamir2019',
-  tier: 'core',
-  survey: { topic: 'vanishing-gradients', after: 'shamir2019' },
 
   method: 'x+ = x - eta*∇f(x)',
-  parameters: { d: '3..inf', y: '(0, inf)', x0: '[-1, 1]', eta: '(0, 1]' },
-  where: { 'f(x)': '(prod_i x_i - y)^2/2' },
-  when: '|x0|_inf > 0.1',
+  parameters: { d: '3..inf', x0: '[-1, 1]' },
+  where: ['f(x) = (prod_i x_i - y)^2/2', 'y > 0', '0 < eta <= 1', '|x0|_inf > 0.1'],
   symbols: { d: 'number of layers', y: 'target' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
   standing:
     'derived: While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
+
   proofIdea:
     'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +
     '$M$. By convexity that lowers $M^{2 - d}$ by at most $\\eta y(d - 2)$.',
-
-  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
   tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {
     '|x0|_inf^(2 - d)': 'omits the term of the current iterate',
@@ -34,4 +27,11 @@ export default theorem({
       reason: 'claims that the time grows only linearly with the depth',
     },
   },
+  testRanges: { T: '200', d: '3..8', y: '[0.1, 10]', eta: '[0.01, 1]', x0: '[-0.9, 0.9]' },
+
+  notes:
+    'The number of iterations is exponential in the depth. The source shows this for random initializations ' +
+    'such as Xavier’s; the claim is a deterministic form with an explicit constant.',
+  tier: 'core',
+  survey: { topic: 'vanishing-gradients', after: 'shamir2019' },
 });

@@ -6,39 +6,31 @@ export default theorem({
   summary:
     'From 0, gradient descent on soft labels converges linearly to the projection of a linear teacher onto ' +
     'the span of the inputs',
+  source: 'phuong2019',
+
   setting:
     'Let a logistic student $w$ take steps of the size 4 from 0, on its cross-entropy to a logistic teacher $v$. ' +
     'The inputs, the rows of $X$, have length 1; $X^+X$ projects on their span.',
-  notes:
-    'The loss is the cross-entropy to the teacher’s probabilities; the source has the limit of gradient flow. ' +
-    'The transfer risk is the probability that the teacher and its projection onto m random inputs predict different ' +
-    'labels for a new input.',
-  source: 'phuong2019',
-  survey: { topic: 'distillation' },
-
-  parameters: {
-    n: '1..inf',
-    d: '2..inf',
-    U: '(-inf, inf)^(n x d)',
-    v: '(-inf, inf)^d',
-    k: '0..inf',
-    m: '1..inf',
-    beta: '[0, 1.57]',
-  },
-  testRanges: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3' },
-  where: {
-    X_i: 'U_i/|U_i|',
-    's(a)': '1/(1 + exp(-a))',
-    y_i: 's(<X_i, v>)',
-    w_0: '0_d',
-    'w_{t+1}': 'w_t - 4*mean_{i<=n} (s(<X_i, w_t>) - y_i)*X_i',
-    mu: 'sigma_{rank(X)}(X)^2/n',
-    j_l: '~ 1..n',
-    'Z_{l<=m}': 'U_{j_l}',
-    u: 'pinv(Z)*Z*v',
-    'p(a)': 'mean_{i<=n} (1 if |<U_i, v>| <= cos(a)*|U_i|*|v| else 0)',
-  },
-  when: 'min_i |U_i| > 0.0001',
+  where: [
+    'n ∈ ℕ',
+    'd ∈ {2, 3, ...}',
+    'U ∈ ℝ^(n x d)',
+    'v ∈ ℝ^d',
+    'k ∈ ℕ_0',
+    'm ∈ ℕ',
+    '0 <= beta <= 1.57',
+    'X_i = U_i/|U_i|',
+    's(a) = 1/(1 + exp(-a))',
+    'y_i = s(<X_i, v>)',
+    'w_0 = 0_d',
+    'w_{t+1} = w_t - 4*mean_{i<=n} (s(<X_i, w_t>) - y_i)*X_i',
+    'mu = sigma_{rank(X)}(X)^2/n',
+    'j_l ~ 1..n',
+    'Z_{l<=m} = U_{j_l}',
+    'u = pinv(Z)*Z*v',
+    'p(a) = mean_{i<=n} (1 if |<U_i, v>| <= cos(a)*|U_i|*|v| else 0)',
+    'min_i |U_i| > 0.0001',
+  ],
   symbols: {
     n: 'number of inputs',
     d: 'dimension',
@@ -63,11 +55,16 @@ export default theorem({
       standing: 'conjectured: the rate',
       scale: '1',
       tightness: { 0.8: symmetric() },
-      mutants: { '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'twice the rate' },
+      mutants: {
+        '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'claims the contraction factor with 2*mu in place of mu',
+      },
       without: {
-        'soft labels': { where: { y_i: '1 if <X_i, v> > 0 else 0' }, reason: 'with hard labels the weights diverge' },
+        'soft labels': {
+          where: { 'y_{i}': '1 if <X_i, v> > 0 else 0' },
+          reason: 'with hard labels the weights diverge',
+        },
         'the initial point 0': {
-          where: { w_0: '1_d' },
+          where: { 'w_{0}': '1_d' },
           reason: 'the component orthogonal to the inputs never changes',
         },
       },
@@ -78,13 +75,21 @@ export default theorem({
       summary: 'the transfer risk after m examples',
       standing: 'phuong2019',
       tightness: { 0.49: symmetric() },
-      mutants: { 'p(beta)*p(pi/2 - beta)^m': 'the product of the two probabilities instead of their sum' },
+      mutants: { 'p(beta)*p(pi/2 - beta)^m': 'multiplies the two probabilities instead of adding them' },
     },
   },
+
   proofIdea:
-    'From 0 the student moves only within the span of its inputs, where only the projection answers as the teacher ' +
-    'does. No step leads away from it, so no logit exceeds $2\\|v\\|$. There the curvature is between ' +
-    '$\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
+    'From 0 the student stays in the span of the inputs, where only the projection of the teacher reproduces the ' +
+    'soft labels. No step increases the distance to that projection, so no logit exceeds $2\\|v\\|$. In this region ' +
+    'the curvature is between $\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
+  testRanges: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3' },
+
+  notes:
+    'The loss is the cross-entropy to the teacher’s probabilities; the source has the limit of gradient flow. ' +
+    'The transfer risk is the probability that the teacher and its projection onto m random inputs predict different ' +
+    'labels for a new input.',
+  survey: { topic: 'distillation' },
 });
 
 /** Two inputs at almost 50 degrees on either side of the teacher. */

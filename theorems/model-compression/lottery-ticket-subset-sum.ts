@@ -32,16 +32,13 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the subset sums of $O(\\log\\frac{1}{\\epsilon\\delta})$ uniform numbers in ' +
     '$[-1, 1]$ come within $\\epsilon$ of every target in $[-1/2, 1/2]$',
+  source: ['lueker1998', 'pensia2020'],
+
   setting:
     'Let numbers be drawn uniformly from $[-1, 1]$, until the sums of their subsets come within $\\epsilon$ of ' +
     'every target in $[-1/2, 1/2]$.',
-  notes: 'The sources leave the constant of the logarithm open. The one here is about three times what the tests need.',
-  source: ['lueker1998', 'pensia2020'],
-  tier: 'core',
-  survey: { topic: 'lottery-tickets', after: 'lueker1998' },
-
   experiment: sampling,
-  parameters: { eps: '(0, 0.25]', delta: '(0, 1)' },
+  where: ['0 < eps <= 0.25', '0 < delta < 1'],
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',
     m: 'count of the numbers that are fixed instead of random',
@@ -52,11 +49,16 @@ export default theorem({
       claim: 'P[needed <= ceil(log(2/(eps^2*delta))/log(4/3))] >= 1 - delta when m == 0',
       standing:
         'derived: Let v be the fraction of the targets within eps/2 of a subset sum. A new number covers each other target with probability at least v/2, and we count at most v of new coverage. So the odds (1 - v)/v, initially below 1/eps, shrink by 3/4 in expectation. A target that is missed by eps keeps them above eps/2; apply Markov’s inequality.',
-      mutants: { 'log(2/(eps^2*delta))/log(4/3)/4': { counterexample: random(), reason: 'a quarter of the bound' } },
+      mutants: {
+        'log(2/(eps^2*delta))/log(4/3)/4': {
+          counterexample: allRandom(),
+          reason: 'claims that a quarter as many random numbers suffice',
+        },
+      },
       without: {
         'continuous samples': {
           variant: { draw: () => 0.5 },
-          counterexample: random(),
+          counterexample: allRandom(),
           reason: 'if all samples equal 1/2, no subset sum is negative',
         },
       },
@@ -69,17 +71,22 @@ export default theorem({
       mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },
   },
+
   proofIdea:
     'Let $v$ be the fraction of the targets within $\\epsilon/2$ of a sum. A new number reaches each of the others ' +
     'with probability at least $v/2$, and at most doubles $v$ if only these are moved. So the odds $(1 - v)/v$, at ' +
     'first below $1/\\epsilon$, shrink by $3/4$ on average. A target that is missed by $\\epsilon$ keeps them above ' +
     '$\\epsilon/2$, and Markov’s inequality bounds that probability.',
-
+  examples: allRandom(),
   testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
-  examples: random(),
+
+  notes: 'The sources leave the constant of the logarithm open. The one here is about three times what the tests need.',
+  tier: 'core',
+  survey: { topic: 'lottery-tickets', after: 'lueker1998' },
 });
 
-function random() {
+/** No number is fixed. */
+function allRandom() {
   return on(sampling({ given: [] }), { eps: 0.01, delta: 0.1 });
 }
 

@@ -6,29 +6,21 @@ export default theorem({
   summary:
     'Relative errors $e_l$ in the spectral norms of the layers change the output by at most $(\\prod_l (1 + ' +
     'e_l) - 1)\\|x\\|\\prod_l \\|W_l\\|$',
+  source: 'neyshabur2018, Lemma 2',
+
   setting:
     'Let each layer $W_l$ of a ReLU network without biases be changed by any $U_l$, and compare its outputs for an ' +
     'input $x$.',
-  notes:
-    'With e_l = |U_l|/|W_l| in spectral norms, and in units of |x| times the product of the |W_l|. The change U_l may come from pruning, from rounding, or from anything else.',
-  source: 'neyshabur2018, Lemma 2',
-  survey: { topic: 'pruning', after: 'neyshabur2018' },
-
-  parameters: {
-    k: '1..inf',
-    d: '1..inf',
-    x: '(-inf, inf)^d',
-    W: '(-inf, inf)^(k x d x d)',
-    U: '(-inf, inf)^(k x d x d)',
-  },
-  testRanges: { k: '1..4', d: '1..3', x: '[-3, 3]^d', W: '[-2, 2]^(k x d x d)', U: '[-1, 1]^(k x d x d)' },
-  where: {
-    'phi(v)': 'max(v, 0)',
-    y_1: 'W_1*x',
-    'y_{l+1}': 'W_{l+1}*phi(y_l)',
-    z_1: '(W_1 + U_1)*x',
-    'z_{l+1}': '(W_{l+1} + U_{l+1})*phi(z_l)',
-  },
+  where: [
+    'k, d ∈ ℕ',
+    'x ∈ ℝ^d',
+    'W, U ∈ ℝ^(k x d x d)',
+    'phi(v) = max(v, 0)',
+    'y_1 = W_1*x',
+    'y_{l+1} = W_{l+1}*phi(y_l)',
+    'z_1 = (W_1 + U_1)*x',
+    'z_{l+1} = (W_{l+1} + U_{l+1})*phi(z_l)',
+  ],
   symbols: {
     k: 'number of layers',
     d: 'largest width; narrower layers are padded with zeros',
@@ -42,10 +34,10 @@ export default theorem({
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
   standing:
     'derived: ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
-  proofIdea:
-    'Change one layer at a time. Each change is passed on by at most the norms of the layers behind it, and the sum ' +
-    'telescopes to the difference of the products.',
 
+  proofIdea:
+    'Perturb one layer at a time. The later layers amplify each change by at most the product of their norms, and ' +
+    'the sum telescopes to the difference of the two products.',
   attainedAt: [chain(1, 0.5), chain(4, 0.3)],
   mutants: {
     '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)':
@@ -62,6 +54,12 @@ export default theorem({
       reason: 'a 4-Lipschitz activation amplifies the error in each layer',
     },
   },
+  testRanges: { k: '1..4', d: '1..3', x: '[-3, 3]^d', W: '[-2, 2]^(k x d x d)', U: '[-1, 1]^(k x d x d)' },
+
+  notes:
+    'The relative error of layer l is e_l = |U_l|/|W_l| in spectral norms. The perturbation U_l is arbitrary, so ' +
+    'the bound covers both pruning and rounding.',
+  survey: { topic: 'pruning', after: 'neyshabur2018' },
 });
 
 /** k identity layers, each multiplied by 1 + share. */

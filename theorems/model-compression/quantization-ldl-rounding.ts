@@ -4,6 +4,7 @@ import { rows } from 'boundlab/math';
 /** Two weights with strongly correlated inputs, where tr(H) is about twice tr(D). */
 const correlated = on({ w: [0.5, 0.5], N: 4, c: [0.01, 3], A: rows('0 1; 0 0') });
 const firstDominates = on(correlated, { c: [3, 0.01] });
+/** One weight midway between two integers. */
 const half = on({ w: [0.5], N: 2, c: [1], A: [[0]] });
 
 export default theorem({
@@ -11,28 +12,26 @@ export default theorem({
   summary:
     'For $H = (U + I)D(U + I)^\\top$, sequential rounding with error feedback and without clipping has a ' +
     'squared error of at most $\\mathrm{tr}(D)/4$, and of about $\\mathrm{tr}(D)/12$ on average over uniform weights',
+  source: 'chee2023, Theorem 1 and Lemma 3',
+
   setting:
     'Let the weights of a neuron be rounded to integers one after the other, each with the earlier errors fed back ' +
     'through the strictly upper triangular $U$.',
-  notes:
-    'The error is the mean squared error of a neuron’s output. Every positive definite H has such a factorization, ' +
-    'and for strongly correlated inputs tr(D) can be far below tr(H). The random weights are independent and uniform ' +
-    'on N equally spaced points between two integers. As N grows, this tends to the uniform distribution of the source.',
-  source: 'chee2023, Theorem 1 and Lemma 3',
-  survey: { topic: 'quantization' },
-
-  parameters: { n: '1..inf', w: '(-inf, inf)^n', N: '2..inf', c: '(0, inf)^n', A: '(-inf, inf)^(n x n)' },
-  testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
-  where: {
-    U_ij: 'A_ij if i < j else 0',
-    D: 'diag(c)',
-    H: "(U + I)*D*(U + I)'",
-    q_j: 'floor(w_j + 1/2 + sum_{i<j} U_ij*(w_i - q_i))',
-    z_l: '~ 1..N',
-    'v_{j<=n}': '(z_j - 1/2)/N',
-    r_j: 'floor(v_j + 1/2 + sum_{i<j} U_ij*(v_i - r_i))',
-    p_j: 'floor(v_j + 1/2)',
-  },
+  where: [
+    'n ∈ ℕ',
+    'w ∈ ℝ^n',
+    'N ∈ {2, 3, ...}',
+    'c ∈ ℝ_{++}^n',
+    'A ∈ ℝ^(n x n)',
+    'U_ij = A_ij if i < j else 0',
+    'D = diag(c)',
+    "H = (U + I)*D*(U + I)'",
+    'q_j = floor(w_j + 1/2 + sum_{i<j} U_ij*(w_i - q_i))',
+    'z_l ~ 1..N',
+    'v_{j<=n} = (z_j - 1/2)/N',
+    'r_j = floor(v_j + 1/2 + sum_{i<j} U_ij*(v_i - r_i))',
+    'p_j = floor(v_j + 1/2)',
+  ],
   symbols: {
     w: 'arbitrary weights',
     q: 'the weights w, rounded with error feedback',
@@ -52,10 +51,12 @@ export default theorem({
       claim: "(w - q)'*H*(w - q) <= tr(D)/4",
       standing: 'chee2023',
       attainedAt: half,
-      mutants: { 'tr(D)/12': { counterexample: half, reason: 'the mean over uniform weights' } },
+      mutants: {
+        'tr(D)/12': { counterexample: half, reason: 'claims the average error tr(D)/12 for the worst weights' },
+      },
       without: {
         feedback: {
-          where: { q_j: 'floor(w_j + 1/2)' },
+          where: { 'q_{j}': 'floor(w_j + 1/2)' },
           counterexample: correlated,
           reason: 'rounding each weight to the nearest integer does not compensate for earlier errors',
         },
@@ -65,19 +66,26 @@ export default theorem({
       claim: 'tr(D) <= tr(H)',
       standing: 'chee2023',
       attainedAt: half,
-      mutants: { 'tr(D) >= tr(H)': { counterexample: correlated, reason: 'no gain from feedback' } },
+      mutants: {
+        'tr(D) >= tr(H)': { counterexample: correlated, reason: 'claims that feedback never lowers the trace' },
+      },
     },
     meanAbove: {
       claim: "E[(v - r)'*H*(v - r)] <= (1 + 2/N^2)*tr(D)/12",
+      summary: 'the average error with feedback',
       standing:
         'derived: The error is the sum of D_jj e_j^2, where e_j is the error of the j-th rounding. Given the earlier weights, e_j is uniform on N points with spacing 1/N. So its variance is (1 - 1/N^2)/12, and its mean is at most 1/(2N) in absolute value.',
-      summary: 'the average error with feedback',
       scale: 'tr(H)',
       tightness: { 0.99: correlated },
-      mutants: { 'tr(D)/12': { counterexample: correlated, reason: 'the value for continuous weights' } },
+      mutants: {
+        'tr(D)/12': {
+          counterexample: correlated,
+          reason: 'omits the factor 1 + 2/N^2, which corrects for the finite grid',
+        },
+      },
       without: {
         feedback: {
-          where: { r_j: 'floor(v_j + 1/2)' },
+          where: { 'r_{j}': 'floor(v_j + 1/2)' },
           counterexample: correlated,
           reason: 'rounding each weight to the nearest integer does not compensate for earlier errors',
         },
@@ -89,17 +97,35 @@ export default theorem({
         'derived: In the derivation of the claim `meanAbove`, the second moment of e_j is at least its variance.',
       scale: 'tr(H)',
       tightness: { 0.99: firstDominates },
-      mutants: { '(1 - 1/N^2)*tr(H)/12': { counterexample: correlated, reason: 'no gain from feedback' } },
+      mutants: {
+        '(1 - 1/N^2)*tr(H)/12': {
+          counterexample: correlated,
+          reason: 'claims that the average error with feedback is at least that of rounding to nearest',
+        },
+      },
     },
     nearest: {
       claim: "E[(v - p)'*H*(v - p)] = (1 - 1/N^2)*tr(H)/12 when mod(N, 2) = 0",
-      standing: 'derived: For even N the rounding errors are independent, with mean 0 and variance (1 - 1/N^2)/12.',
       summary: 'the average error of rounding to nearest',
+      standing: 'derived: For even N the rounding errors are independent, with mean 0 and variance (1 - 1/N^2)/12.',
       scale: 'tr(H)',
-      mutants: { '(1 - 1/N^2)*tr(D)/12': { counterexample: correlated, reason: 'the error with feedback' } },
+      mutants: {
+        '(1 - 1/N^2)*tr(D)/12': {
+          counterexample: correlated,
+          reason: 'claims that rounding to nearest has the smaller error of rounding with feedback',
+        },
+      },
     },
   },
+
   proofIdea:
-    'Each weight is rounded after the earlier errors were added to it. So $(U + I)^T$ times the error is what the ' +
-    'roundings themselves leave, at most $1/2$ in each entry.',
+    'Each weight is rounded after the earlier errors have been added to it. So $(U + I)^T$ times the total error is ' +
+    'the vector of the single rounding errors, each of which is at most $1/2$ in absolute value.',
+  testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
+
+  notes:
+    'The error is the mean squared error of a neuron’s output. Every positive definite H has such a factorization, ' +
+    'and for strongly correlated inputs tr(D) can be far below tr(H). The random weights are independent and uniform ' +
+    'on N equally spaced points between two integers. As N grows, this tends to the uniform distribution of the source.',
+  survey: { topic: 'quantization' },
 });

@@ -25,55 +25,58 @@ export default theorem({
   summary:
     'On convex Lipschitz losses, stochastic rounding to a grid of spacing $q$ adds $\\sqrt{d}\\,qG/2$ to the ' +
     'bound of the subgradient method, for every step size',
+  source: 'li2017',
+
   setting:
     'Let gradient descent start on a grid of spacing $q$, and round each weight up or down after each step, at ' +
     'random and without bias.',
-  notes:
-    'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
-    'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
-    'however far that is from the minimizer.',
-  source: 'li2017',
-  survey: { topic: 'quantization', after: 'li2017' },
-
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   experiment: rounded,
-  parameters: { s: '[0.01, 2]', q: 's*D', c: '[0.01, 2]', eta: 'c*D/G' },
+  where: ['0.01*D <= q <= 2*D', '0.01*D/G <= eta <= 2*D/G'],
   // The experiment enumerates all reachable grid points, so the dimension must be small.
   when: ['d <= 3', 'D > 0'],
   symbols: {
     q: 'spacing of the grid [X]',
-    s: 'spacing of the grid in units of D',
-    c: 'step size in units of D/G',
     excess: '$\\mathbb{E}[\\frac{1}{k} \\sum_{j < k} f(x_j)] - f^\\star$ mean gap of the first k points [F]',
   },
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
   standing:
     'derived: From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
-  proofIdea:
-    'Rounding keeps the mean step. From a point of the grid it adds a variance of at most $q$ times the length of ' +
-    'the step in each weight, $q\\eta\\sqrt{d}\\,G$ in all. In the usual proof for SGD that is divided by $2\\eta$, ' +
-    'and the step size drops out.',
 
-  testRanges: { T: '1..6' },
-  tightness: { 0.98: between() },
+  proofIdea:
+    'Stochastic rounding does not change the expected step. From a grid point it adds a variance of at most $q$ ' +
+    'times the length of the step in each coordinate, and so at most $q\\eta\\sqrt{d}\\,G$ in total. The usual ' +
+    'proof for SGD divides this term by $2\\eta$, so the step size cancels.',
+  tightness: { 0.98: offGrid() },
   mutants: {
-    'D^2/(2*eta*k) + eta*G^2/2': { counterexample: between(), reason: 'the bound without rounding' },
-    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': { counterexample: between(), reason: 'half the floor' },
+    'D^2/(2*eta*k) + eta*G^2/2': { counterexample: offGrid(), reason: 'omits the rounding term sqrt(d)*q*G/2' },
+    'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': {
+      counterexample: offGrid(),
+      reason: 'halves the rounding term sqrt(d)*q*G/2',
+    },
   },
   without: {
     'stochastic rounding': {
       variant: { nearest: true },
-      counterexample: kink(0.3, 0.1, 20),
+      counterexample: absoluteValue(0.3, 0.1, 20),
       reason: 'rounding to the nearest grid point cancels every step below q/2',
     },
   },
+  testRanges: { T: '1..6' },
+
+  notes:
+    'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
+    'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
+    'however far that is from the minimizer.',
+  survey: { topic: 'quantization', after: 'li2017' },
 });
 
-function kink(s: number, c: number, T: number) {
-  return on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s, c, T });
+/** The function |x| from 1, with the grid spacing s*D and the step size c*D/G. */
+function absoluteValue(s: number, c: number, T: number) {
+  return on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: `${s}*D`, eta: `${c}*D/G`, T });
 }
 
 /** The minimizer lies midway between two grid points. */
-function between() {
-  return kink(2, 0.02, 5000);
+function offGrid() {
+  return absoluteValue(2, 0.02, 5000);
 }

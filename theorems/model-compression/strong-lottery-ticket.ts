@@ -47,16 +47,11 @@ export default theorem({
   summary:
     'With high probability, a random ReLU network with twice the depth and $O(\\log\\frac{dN}{\\epsilon\\delta})$ ' +
     'times the width contains a subnetwork that approximates a target network to within $\\epsilon$',
-  setting:
-    'Let a ReLU network of width $d$ with $N$ layers of norm 1 answer $y$. Let one of twice the depth, with $2n$ ' +
-    'random weights for each of these, answer $\\hat y$ after it is pruned.',
-  notes:
-    'Weights are only removed, never changed. The target has layers of spectral norm at most 1, and inputs ' +
-    'have norm at most 1. Here the added layers have the weights 1 and -1; in the source they are random too.',
   source: 'pensia2020, Theorem 1',
-  tier: 'core',
-  survey: { topic: 'lottery-tickets', after: 'pensia2020' },
 
+  setting:
+    'Let a ReLU network of width $d$ with $N$ layers of norm 1 have the output $y$. Let a network of twice the ' +
+    'depth, with $2n$ random weights for each weight of the first, have the output $\\hat y$ after pruning.',
   experiment: networks,
   parameters: {
     d: '1..inf',
@@ -75,17 +70,23 @@ export default theorem({
   claim: 'P[error <= eps] >= 1 - delta',
   standing:
     'derived: By model-compression/lottery-ticket-subset-sum and a union bound, all 2 d^2 N subset sums approximate their weights to within eps/(2 d N). Each layer then has an error of at most eps/(2 N) times the norm of its input, and (1 + eps/(2 N))^N - 1 <= eps.',
+
   proofIdea:
     'Pruning chooses which random weights add up to replace a given one. With $n$ of them for each, all $2d^2N$ ' +
     'sums are likely within $\\epsilon/(2dN)$ of their targets. A layer is then off by $\\epsilon/(2N)$ of the ' +
     'length of its input, and all together by $e^{\\epsilon/2} - 1$.',
-
-  testRanges: { d: '1..2', depth: '1..3', eps: '[0.2, 1]', delta: '{0.2, 0.1}' },
-  examples: at(),
-  mutants: { 'eps/10': 'a tenth of the error bound' },
+  mutants: { 'eps/10': 'claims the accuracy eps/10 at the same width' },
   without: { n: { parameters: { n: '2' }, reason: 'two random weights per target weight have too few subset sums' } },
+  examples: oneLayer(),
+  testRanges: { d: '1..2', depth: '1..3', eps: '[0.2, 1]', delta: '{0.2, 0.1}' },
+
+  notes:
+    'Weights are only removed, never changed. The target has layers of spectral norm at most 1, and inputs ' +
+    'have norm at most 1. Here the added layers have the weights 1 and -1; in the source they are random too.',
+  tier: 'core',
+  survey: { topic: 'lottery-tickets', after: 'pensia2020' },
 });
 
-function at() {
+function oneLayer() {
   return on(networks({ angle: 1 }), { d: 2, depth: 1, eps: 0.2, delta: 0.1 });
 }

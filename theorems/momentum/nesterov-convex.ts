@@ -8,8 +8,6 @@ export default theorem({
     'On an $L$-smooth convex function, Nesterov’s method with step size $1/L$ satisfies $f(x_k) - f^* \\le ' +
     '\\frac{2 L D^2}{(k + 1)^2}$',
   source: ['nesterov1983', 'beck2009, Theorem 4.4'],
-  tier: 'core',
-  survey: { method: 'momentum', setting: 'convex', order: '1/k²', note: 'exact gradients' },
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: nesterov,
@@ -34,12 +32,6 @@ export default theorem({
         },
         { statement: 'f(x) - f* <= L*D^2/(2*t_k^2)', reason: 'from $V_k \\le V_0$; finally use $t_k \\ge (k + 1)/2$' },
       ],
-      mutants: {
-        'L*D^2 / (k + 1)^2': 'half the constant, which requires the optimized gradient method',
-        '2*L*D^2 / (k + 1)^3': 'claims the rate O(1/k^3)',
-        '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
-        'gap <= gap_{k-1} when k >= 2': 'claims that the gap decreases monotonically',
-      },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -48,12 +40,16 @@ export default theorem({
         step: { 'interpolation(y, x*)': '2*t', 'interpolation(y, x)': '2*tk^2', 'interpolation(x+, y)': '2*t^2' },
         conclusion: { scale: '(k + 1)^2/2', 'bounded-below(x)': '2*tk^2 - (k + 1)^2/2' },
       },
+      mutants: {
+        'L*D^2 / (k + 1)^2': 'halves the constant, which requires the optimized gradient method',
+        '2*L*D^2 / (k + 1)^3': 'claims the rate O(1/k^3)',
+        '2*L*D^2 / (k + 4)^2': 'claims at iteration k the bound of iteration k + 3',
+        'gap <= gap_{k-1} when k >= 2': 'claims that the gap decreases monotonically',
+      },
     },
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
       summary: 'a sharper bound in terms of the momentum sequence t_k >= (k + 1)/2',
-      tightness: { 0.96: slowest(40) },
-      mutants: { 'L*D^2 / (2*tk^2 + 2*tk)': 'adds a lower-order term to the denominator' },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -62,6 +58,8 @@ export default theorem({
         step: { 'interpolation(y, x*)': '2*t', 'interpolation(y, x)': '2*tk^2', 'interpolation(x+, y)': '2*t^2' },
         conclusion: { scale: '2*tk^2' },
       },
+      tightness: { 0.96: worstHuber(40) },
+      mutants: { 'L*D^2 / (2*tk^2 + 2*tk)': 'adds the lower-order term 2*tk to the denominator' },
     },
   },
 
@@ -76,13 +74,16 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
+
+  tier: 'core',
+  survey: { method: 'momentum', setting: 'convex', order: '1/k²', note: 'exact gradients' },
 });
 
 /**
  * The worst Huber function for T iterations. Its threshold is 1/(2 s_T + 1), and the iterates move s_T times that far
  * along its linear part.
  */
-function slowest(T: number) {
+function worstHuber(T: number) {
   let [t, before, travelled] = [1, 0, 1];
   for (let k = 1; k < T; k++) {
     const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;

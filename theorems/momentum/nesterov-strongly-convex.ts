@@ -8,14 +8,12 @@ export default theorem({
     'With step size $1/L$ and momentum $\\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}$, $f(x_k) - f^* \\le (1 - ' +
     '1/\\sqrt{\\kappa})^k (\\Delta + \\frac{\\mu}{2} D^2)$',
   source: ['nesterov2018, Section 2.2.1', 'daspremont2021, Corollary 4.15'],
-  tier: 'core',
-  survey: { method: 'momentum', setting: 'strongly-convex', order: 'linear, √κ', note: 'exact gradients' },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: nesterovWithMomentum({ beta: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)' }),
   parameters: { eta: '1/L' },
-  where: { E: 'Delta + mu/2*D^2' },
-  symbols: { E: 'initial value of the potential function, at most twice the initial gap' },
+  where: ['E = Delta + mu/2*D^2'],
+  symbols: { E: 'initial value of the Lyapunov function, at most twice the initial gap' },
   claim: 'gap <= (1 - 1/sqrt(kappa))^k * E',
   standing: 'daspremont2021, Corollary 4.15',
 
@@ -33,7 +31,7 @@ export default theorem({
   tightness: { 0.9: on(quadratic({ spectrum: [0.15, 1], start: [1, 0] }), { T: 1, mu: 0.01 }) },
   mutants: {
     '(1 - 1/sqrt(kappa))^(2*k) * E': { counterexample: flat(0.05, 20), reason: 'squares the contraction factor' },
-    '(1 - 2/sqrt(kappa))^k * E': 'twice the rate',
+    '(1 - 2/sqrt(kappa))^k * E': 'claims the contraction factor 1 - 2/sqrt(kappa)',
   },
   without: {
     'strongly-convex': {
@@ -50,8 +48,12 @@ export default theorem({
       reason: 'gradient descent does not attain the accelerated rate',
     },
   },
+
+  tier: 'core',
+  survey: { method: 'momentum', setting: 'strongly-convex', order: 'linear, √κ', note: 'exact gradients' },
 });
 
+/** A quadratic with eigenvalues mu and 1, started along the eigenvector of mu. */
 function flat(mu: number, T: number) {
   return on(quadratic({ spectrum: [mu, 1], start: [1, 0] }), { T });
 }

@@ -6,12 +6,7 @@ export default theorem({
   summary:
     'Under the PL inequality and for $\\alpha \\le \\frac{1 - \\beta}{2L}$, the expected gap is at most $2(1 ' +
     '- \\alpha\\mu)^k\\Delta + \\frac{2\\alpha L\\sigma^2}{\\mu}$',
-  notes:
-    'The source treats strongly convex losses; the constants and the extension to PL are ours. The rate and ' +
-    'the floor are those of SGD up to constants, so the bound shows no acceleration.',
   source: 'liu2020momentum',
-  tier: 'core',
-  survey: { method: 'momentum', setting: 'pl', order: 'linear + floor', baseline: 'SGD’s bound' },
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - alpha*m+'],
@@ -21,7 +16,6 @@ export default theorem({
   standing:
     'derived: See the proof. The point x - alpha beta m/(1 - beta) takes plain SGD steps with the gradients at x.',
 
-  testRanges: { T: '1..12' },
   proof: {
     assuming: ['mu <= L'],
     invariant:
@@ -40,13 +34,17 @@ export default theorem({
     },
   },
   mutants: {
-    '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': { counterexample: noisy(), reason: 'a sixteenth of the floor' },
+    '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': {
+      counterexample: noisy(),
+      reason: 'divides the noise floor 2*alpha*L*sigma2/mu by 16',
+    },
     '(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu': {
-      counterexample: descending(),
-      reason: 'omits the factor 2, which covers the delay while the momentum builds up',
+      counterexample: noiseless(),
+      reason: 'omits the factor 2 of the initial gap, which covers the delay while the momentum builds up',
     },
   },
-  examples: descending(),
+  examples: noiseless(),
+  testRanges: { T: '1..12' },
   demo: {
     on: ({ alpha }) =>
       on(spectralQuadratic({ d: 150, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
@@ -57,16 +55,24 @@ export default theorem({
     runs: 8,
     points: 5,
   },
+
+  notes:
+    'The source treats strongly convex losses; the constants and the extension to PL are ours. The rate and ' +
+    'the floor are those of SGD up to constants, so the bound shows no acceleration.',
+  tier: 'core',
+  survey: { method: 'momentum', setting: 'pl', order: 'linear + floor', baseline: 'SGD’s bound' },
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function descending() {
+/** Exact gradients, which isolate the term of the initial gap. */
+function noiseless() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { beta: 0.5, alpha: 0.25, T: 12 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { beta: 0.5, alpha: 0.25, T: 6 });
 }

@@ -6,16 +6,18 @@ export default theorem({
     'Through batch normalization of $m$ inputs with standard deviation $\\sigma$, a gradient $g$ has the ' +
     'squared norm $\\frac{1}{\\sigma^2}(\\|g\\|^2 - \\frac{1}{m}\\langle 1, g\\rangle^2 - \\frac{1}{m}\\langle g, ' +
     'z\\rangle^2)$',
-  setting: 'Let one unit be normalized over a batch of $m$ examples.',
-  notes:
-    'The source states this as an upper bound, with the factor gamma^2 of the learned scale, which is part of g here.',
   source: 'santurkar2018, Theorem 4.1',
-  tier: 'core',
-  survey: { topic: 'normalization', after: 'santurkar2018' },
 
-  parameters: { m: '2..inf', x: '(-inf, inf)^m', g: '(-inf, inf)^m' },
-  where: { 'mu(u)': 'mean_i u_i', 's(u)': '|u - mu(u)|/sqrt(m)', 'z(u)': '(u - mu(u))/s(u)', 'f(u)': '<g, z(u)>' },
-  when: 's(x) > 0.1',
+  setting: 'Let one unit be normalized over a batch of $m$ examples.',
+  where: [
+    'm ∈ {2, 3, ...}',
+    'x, g ∈ ℝ^m',
+    'mu(u) = mean_i u_i',
+    's(u) = |u - mu(u)|/sqrt(m)',
+    'z(u) = (u - mu(u))/s(u)',
+    'f(u) = <g, z(u)>',
+    's(x) > 0.1',
+  ],
   symbols: {
     x: 'inputs of one unit in a batch',
     mu: '$\\mu$ batch mean',
@@ -43,10 +45,15 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The outputs do not change if the inputs are shifted or scaled. So the gradient is $g$ without its parts along ' +
-    'these two orthogonal directions, over the standard deviation.',
 
-  testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
+  proofIdea:
+    'The outputs do not change if the inputs are shifted or scaled. So the gradient is $g$ without its components ' +
+    'along these two orthogonal directions, divided by the standard deviation.',
   examples: on({ g: [1, 2, -1], x: [0, 1, 3] }),
+  testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },
+
+  notes:
+    'The source states this as an upper bound, with the factor gamma^2 of the learned scale, which is part of g here.',
+  tier: 'core',
+  survey: { topic: 'normalization', after: 'santurkar2018' },
 });

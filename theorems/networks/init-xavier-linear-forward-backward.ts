@@ -5,14 +5,10 @@ export default theorem({
   summary:
     'A linear layer with $n$ inputs, $m$ outputs and weight variance $s^2$ multiplies the activation variance ' +
     'by $ns^2$ and the gradient variance by $ms^2$',
-  setting: 'Let a signal pass one linear layer with independent weights of mean 0 and variance $s^2$.',
-  notes: 'Both factors equal 1 only if n = m. The compromise s^2 = 2/(n + m) of the source makes their mean 1.',
   source: 'glorot2010, Section 4.2',
-  tier: 'core',
-  survey: { topic: 'initialization' },
 
-  parameters: { n: '1..inf', m: '1..inf', x: '(-inf, inf)^n', g: '(-inf, inf)^m', s: '(0, inf)' },
-  where: { S: '~ signs^(m x n)', W: 's*S', y: 'W*x' },
+  setting: 'Let a signal pass one linear layer with independent weights of mean 0 and variance $s^2$.',
+  where: ['n, m ∈ ℕ', 'x ∈ ℝ^n', 'g ∈ ℝ^m', 's > 0', 'S ~ signs^(m x n)', 'W = s*S', 'y = W*x'],
   symbols: {
     n: 'fan-in',
     m: 'fan-out',
@@ -31,17 +27,17 @@ export default theorem({
       without: {
         'linear units': {
           where: { y: 'max(W*x, 0)' },
-          counterexample: two(),
+          counterexample: twoInputs(),
           reason: 'a ReLU halves the second moment',
         },
         'independent weights': {
           where: { W: 's*S_{1,1}*1_{m,n}' },
-          counterexample: two(),
+          counterexample: twoInputs(),
           reason: 'if all weights are equal, the cross terms do not cancel',
         },
         'weights of mean zero': {
           where: { W: 's*(sqrt(3)*S + 1_{m,n})/2' },
-          counterexample: two(),
+          counterexample: twoInputs(),
           reason: 'weights with the mean s/2 and the same second moment amplify a positive input',
         },
       },
@@ -52,13 +48,17 @@ export default theorem({
       mutants: { 'n*s^2*mean_i g_i^2': 'uses the fan-in in place of the fan-out' },
     },
   },
+
   proofIdea:
     'An output is a sum over the inputs, a gradient a sum over the outputs. Independent weights of mean 0 make the ' +
     'mean squares add up in both.',
-
   testRanges: { n: '1..3', m: '1..3', s: '[0.1, 2]', x: '[-1, 1]^n', g: '[-1, 1]^m' },
+
+  notes: 'Both factors equal 1 only if n = m. The compromise s^2 = 2/(n + m) of the source makes their mean 1.',
+  tier: 'core',
+  survey: { topic: 'initialization' },
 });
 
-function two() {
+function twoInputs() {
   return on({ x: [1, 1], g: [1], s: 1 });
 }

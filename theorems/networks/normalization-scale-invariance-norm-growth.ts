@@ -7,8 +7,6 @@ export default theorem({
     'On a scale-invariant loss the gradient is orthogonal to the weights, so each SGD step adds its squared ' +
     'length to $\\|x\\|^2$',
   source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
-  tier: 'core',
-  survey: { topic: 'normalization', claim: 'lengths' },
 
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
@@ -29,12 +27,12 @@ export default theorem({
       },
       without: {
         'scale-invariant': {
-          counterexample: guarded(),
+          counterexample: withEpsilon(),
           reason: 'with a constant added to the variance, the gradient has a radial component',
         },
         'gradient steps': {
           method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x) + 0.9*(x - x-)'],
-          counterexample: run(),
+          counterexample: normalized(),
           reason: 'the momentum term is not orthogonal to the weights',
         },
       },
@@ -46,7 +44,7 @@ export default theorem({
       scale: 'spread',
       without: {
         'scale-invariant': {
-          counterexample: guarded(),
+          counterexample: withEpsilon(),
           reason: 'with a constant added to the variance, the gradient has a radial component',
         },
       },
@@ -62,21 +60,26 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The loss is constant along each ray from the origin, so each gradient is orthogonal to the weights. By ' +
-    'Pythagoras a step adds its own square to theirs.',
 
+  proofIdea:
+    'The loss is constant along each ray from the origin, so each gradient is orthogonal to the weights. By the ' +
+    'Pythagorean theorem, a step adds its squared length to their squared norm.',
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
+
+  tier: 'core',
+  survey: { topic: 'normalization', claim: 'lengths' },
 });
 
 function data() {
   return { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
 }
 
-function run() {
+/** Linear units with exact normalization. */
+function normalized() {
   return on(normalizedLinearUnits(data()), { eta: 0.5, c: 3, T: 4 });
 }
 
-function guarded() {
+/** The same units with a constant added to the variance, which breaks the scale invariance. */
+function withEpsilon() {
   return on(guardedLinearUnits(data()), { eta: 0.5, c: 3, T: 4 });
 }

@@ -5,28 +5,23 @@ export default theorem({
   summary:
     'On least squares, early stopping has at most 1.69 times the risk of ridge regression with the ' +
     'corresponding penalty',
+  source: 'ali2019, Theorem 1',
+
   setting:
     'Let gradient flow on least squares start at 0 and stop at the time $t$, and let ridge regression have the ' +
     'penalty $1/t$. The labels are linear in the inputs, with uncorrelated noise of one variance.',
-  source: 'ali2019, Theorem 1',
-  survey: { topic: 'early-stopping' },
-
-  parameters: {
-    n: '1..inf',
-    d: '1..inf',
-    X: '(-inf, inf)^(n x d)',
-    b: '(-inf, inf)^d',
-    s: '[0, inf)',
-    t: '(0, inf)',
-    lambda: '1/t',
-  },
-  testRanges: { n: '1..4', d: '1..4', X: '[-3, 3]^(n x d)', b: '[-2, 2]^d', s: '[0, 2]', t: '[0.01, 100]' },
-  where: {
-    F: "pinv(X)*(I - expm(-t*X*X'/n))",
-    G: "(X'*X + n*lambda*I)^-1*X'",
-    'R(A)': '|A*X*b - b|^2 + s^2*|A|_F^2',
-    'S(A)': '|X*(A*X*b - b)|^2 + s^2*|X*A|_F^2',
-  },
+  where: [
+    'n, d ∈ ℕ',
+    'X ∈ ℝ^(n x d)',
+    'b ∈ ℝ^d',
+    's >= 0',
+    't > 0',
+    'lambda = 1/t',
+    "F = pinv(X)*(I - expm(-t*X*X'/n))",
+    "G = (X'*X + n*lambda*I)^-1*X'",
+    'R(A) = |A*X*b - b|^2 + s^2*|A|_F^2',
+    'S(A) = |X*(A*X*b - b)|^2 + s^2*|X*A|_F^2',
+  ],
   symbols: {
     X: 'inputs',
     b: 'true weights',
@@ -43,10 +38,10 @@ export default theorem({
       claim: 'R(F) <= 1.6862*R(G)',
       summary: 'the estimation risk, for any true weights',
       standing: 'ali2019, Theorem 1',
-      attainedAt: worst(),
+      attainedAt: worstRatio(),
       mutants: {
-        '1.6858*R(G)': 'just below the maximum 1.68591 of the ratio',
-        '1.2986*R(G)': 'the square root of the constant',
+        '1.6858*R(G)': 'claims a ratio of the risks just below its maximum 1.68591',
+        '1.2986*R(G)': 'replaces the constant 1.6862 by its square root',
         'R(G)': 'claims that early stopping is never worse than ridge regression',
       },
     },
@@ -54,38 +49,41 @@ export default theorem({
       claim: 'S(F) <= 1.6862*S(G)',
       summary: 'the prediction risk on the training inputs',
       standing: 'ali2019, Theorem 1',
-      attainedAt: worst(),
+      attainedAt: worstRatio(),
     },
     bias: {
       claim: '|F*X*b - b| <= |G*X*b - b|',
       summary: 'the bias alone is never larger',
       standing: 'conjectured',
       scale: '|b|',
-      mutants: { '|F*X*b - b| >= |G*X*b - b|': 'reverses the inequality' },
+      mutants: { '|F*X*b - b| >= |G*X*b - b|': 'claims that early stopping has at least the bias of ridge regression' },
     },
   },
+
   proofIdea:
     'Along each singular direction both risks are a squared bias plus a variance. As $e^{-u} \\le 1/(1 + u)$, the ' +
     'flow has less bias. As $1 - e^{-u} \\le 1.2985\\,u/(1 + u)$, its variance is at most $1.2985^2$ times that of ' +
     'ridge.',
-
   without: {
     lambda: [
       {
-        parameters: { lambda: '2/t' },
-        counterexample: worst(),
+        where: { lambda: '2/t' },
+        counterexample: worstRatio(),
         reason: 'the penalty 2/t lowers the variance of ridge regression, so the ratio exceeds the constant',
       },
       {
-        parameters: { lambda: '1/t^2' },
-        counterexample: on(worst(), { t: 0.1 }),
+        where: { lambda: '1/t^2' },
+        counterexample: on(worstRatio(), { t: 0.1 }),
         reason: 'for small t, the penalty 1/t^2 gives ridge regression a much smaller variance',
       },
     ],
   },
+  testRanges: { n: '1..4', d: '1..4', X: '[-3, 3]^(n x d)', b: '[-2, 2]^d', s: '[0, 2]', t: '[0.01, 100]' },
+
+  survey: { topic: 'early-stopping' },
 });
 
 /** No signal, one eigenvalue 1, and the t that maximizes (1 - exp(-t)) (1 + t)/t. */
-function worst() {
+function worstRatio() {
   return on({ X: [[1]], b: [0], s: 1, t: 1.7932821 });
 }

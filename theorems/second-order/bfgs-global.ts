@@ -2,18 +2,39 @@ import { on, theorem } from 'boundlab';
 import { exactBfgs } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-// Proof idea: let L = 1, B = H^-1 and m = s'y/|s|^2, and let cos be the cosine of the angle between gradient and step.
-// The potential tr(B) - log det(B) is at least d, and grows by at most log(cos^2/m) per iteration. So the product of
-// all cos^2/m is at least 1. Each step reduces the gap by the fraction 2*cos^2/(m*kappa*(1 + sqrt(kappa))).
 export default theorem({
   title: 'BFGS with exact line search: global linear rate',
   summary:
     'On smooth strongly convex functions and from $H_0 = I/L$, $f(x_k) - f^* \\le (1 - \\frac{2}{\\kappa(1 + ' +
     '\\sqrt{\\kappa})})^k \\Delta$',
+  source: 'jin2024',
+
+  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+  method: exactBfgs,
+  claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
+  standing: 'jin2024',
+
+  proofIdea:
+    'Let $L = 1$, $B = H^{-1}$ and $m = \\langle s, y\\rangle/\\|s\\|^2$, and let $\\theta$ be the angle between ' +
+    'the negative gradient and the step. The potential $\\operatorname{tr} B - \\log\\det B$ is at least its ' +
+    'initial value $d$, and grows by at most $\\log(\\cos^2\\theta/m)$ in each iteration. So the product of all ' +
+    '$\\cos^2\\theta/m$ is at least 1. Each step reduces the gap by the fraction $2\\cos^2\\theta/(m\\kappa(1 + ' +
+    '\\sqrt{\\kappa}))$.',
+  tightness: { 0.9: valley() },
+  mutants: {
+    '(1 - 1/sqrt(kappa))^(2*k)*Delta': {
+      counterexample: valley(),
+      reason: 'claims the accelerated contraction factor (1 - 1/sqrt(kappa))^2',
+    },
+  },
+  without: {
+    'strongly-convex': { counterexample: on(valley(), { mu: 2.5 }), reason: 'the assumed mu is 25 times the true one' },
+  },
+  testRanges: { T: '1..6' },
+
   notes:
     'This is the part of the global rate of the source that needs no Lipschitz Hessian. With a Lipschitz ' +
     'Hessian, the source also shows a later superlinear phase.',
-  source: 'jin2024',
   tier: 'core',
   survey: {
     method: 'bfgs',
@@ -21,22 +42,6 @@ export default theorem({
     order: 'linear',
     note: 'exact line search',
     rateCaveat: 'on this quadratic BFGS terminates after about d iterations, so the exponent is no rate',
-  },
-
-  assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
-  method: exactBfgs,
-  claim: 'gap <= (1 - 2/(kappa*(1 + sqrt(kappa))))^k*Delta',
-  standing: 'jin2024',
-  proofIdea:
-    'With exact line search a step gains according to its angle to the gradient. The trace less the logarithm of ' +
-    'the determinant of the matrix stays positive, and decreases where that angle is bad. So it cannot be bad on ' +
-    'average.',
-
-  testRanges: { T: '1..6' },
-  tightness: { 0.9: valley() },
-  mutants: { '(1 - 1/sqrt(kappa))^(2*k)*Delta': { counterexample: valley(), reason: 'an accelerated rate' } },
-  without: {
-    'strongly-convex': { counterexample: on(valley(), { mu: 2.5 }), reason: 'the assumed mu is 25 times the true one' },
   },
 });
 

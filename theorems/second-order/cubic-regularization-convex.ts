@@ -8,25 +8,21 @@ export default theorem({
     'On convex functions with an $M$-Lipschitz Hessian, $f(x_k) - f^* \\le \\frac{9MR^3}{(k + 4)^2}$, where $R$ ' +
     'is the radius of the initial sublevel set',
   source: ['nesterov2008, Theorem 1', 'nesterov2006, Theorem 4'],
-  tier: 'core',
-  survey: { method: 'newton', setting: 'convex', order: '1/k²', note: 'cubic regularization' },
 
   assumes: ['convex', 'hessian-lipschitz(M)', 'regularizable', 'sublevel-radius(R)', 'minimizer'],
   method: cubicNewton,
   symbols: { R: 'radius of the initial sublevel set [X]' },
   claim: 'gap <= 9*M*R^3 / (k + 4)^2 when k >= 1',
   standing: 'nesterov2008, Theorem 1',
-  proofIdea:
-    'The cubic model lies above the loss, and within a multiple of the cubed step of it. So a step does as well as ' +
-    'any point on the way to the minimizer, up to that cube. The best such point gives a recursion that decreases ' +
-    'like $1/k^2$.',
 
-  testRanges: { T: '1..20' },
+  proofIdea:
+    'The cubic model is an upper bound on $f$, and exceeds it by at most a multiple of the cubed step length. So a ' +
+    'step is as good as any point on the segment to the minimizer, up to that term. The best such point gives a ' +
+    'recursion for the gap, whose solution decreases like $1/k^2$.',
   mutants: {
-    'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic(), reason: 'an eighteenth of the bound' },
+    'M*R^3 / (2*(k + 4)^2)': { counterexample: cubic(), reason: 'has the constant 1/2 in place of 9' },
     '9*M*R^3 / (k + 4)^6': { counterexample: on(cubic(), { T: 10 }), reason: 'claims the rate O(1/k^6)' },
   },
-  examples: on(cubic(), { T: 10 }),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 5 }), { T: 100 }),
@@ -41,8 +37,14 @@ export default theorem({
       reason: 'the Lipschitz constant of the Hessian is 20 times the assumed M',
     },
   },
+  examples: on(cubic(), { T: 10 }),
+  testRanges: { T: '1..20' },
+
+  tier: 'core',
+  survey: { method: 'newton', setting: 'convex', order: '1/k²', note: 'cubic regularization' },
 });
 
+/** A convex function of one variable that is dominated by its cubic term. */
 function cubic() {
   return on(cubicBowl({ curvatures: [0.1], M: 10, start: [2] }), { T: 1 });
 }

@@ -7,17 +7,7 @@ export default theorem({
   summary:
     'With a Lipschitz Hessian, $k$ iterations find a point with gradient norm $O(k^{-2/3})$ and smallest ' +
     'Hessian eigenvalue at least $-O(k^{-1/3})$',
-  notes:
-    'The source also allows a line search for the regularization parameter. Its bound includes the smallest ' +
-    'eigenvalue of the Hessian, which the last two claims cover together.',
   source: 'nesterov2006, Theorem 1',
-  survey: {
-    method: 'newton',
-    setting: 'non-convex',
-    order: '1/k^(4/3)',
-    claim: 'published',
-    note: 'cubic regularization with the fixed parameter M',
-  },
 
   assumes: ['hessian-lipschitz(M)', 'regularizable', 'minimizer'],
   method: cubicNewton,
@@ -32,14 +22,14 @@ export default theorem({
       claim: 'min_{j<=k} |∇f(x_j)| <= M*(12*Delta/(M*k))^(2/3) when k >= 1',
       summary: 'the same bound with 2 in place of 8/3',
       standing: 'derived: Apply the last claim at the end of the shortest step, whose length the next claim bounds.',
-      mutants: { 'M*(Delta/(20*M*k))^(2/3)': '1/20 in place of 12' },
+      mutants: { 'M*(Delta/(20*M*k))^(2/3)': 'has the constant 1/20 in place of 12' },
     },
     short: {
       claim: 'min_{j<k} |x_{j+1} - x_j| <= (12*Delta/(M*k))^(1/3) when k >= 1',
       summary: 'one of the steps is short',
       standing:
         'derived: The cubic model is an upper bound on f, so a step of length r lowers f by at least M r^3/12. These decreases sum to at most Delta.',
-      tightness: { 0.38: top() },
+      tightness: { 0.38: nearMaximum() },
     },
     stationary: {
       claim: 'max(sqrt(gradNorm/M), -2*lowest/(3*M)) <= moved when k >= 1',
@@ -55,17 +45,29 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The cubic model lies above the loss, so a step of length $s$ gains at least $Ms^3/12$. Hence one of $k$ steps ' +
-    'is short. At its end the gradient of the model is 0, and the true one at most $Ms^2$. Where it began no ' +
-    'curvature was below $-Ms/2$, and on the way it changed by $Ms$ at most.',
 
-  testRanges: { T: '1..10' },
+  proofIdea:
+    'The cubic model is an upper bound on $f$, so a step of length $s$ lowers $f$ by at least $Ms^3/12$. Hence one ' +
+    'of $k$ steps is short. At its end the gradient of the model is 0, so the true gradient has a norm of at most ' +
+    '$Ms^2$. At its start no eigenvalue of the Hessian is below $-Ms/2$, and the step changes the eigenvalues by at ' +
+    'most $Ms$.',
   without: {
     'hessian-lipschitz': {
       counterexample: on(bowl(), { M: 0.5 }),
       reason: 'the Lipschitz constant of the Hessian is twice the assumed M',
     },
+  },
+  testRanges: { T: '1..10' },
+
+  notes:
+    'The source also allows a line search for the regularization parameter. Its bound includes the smallest ' +
+    'eigenvalue of the Hessian, which the last two claims cover together.',
+  survey: {
+    method: 'newton',
+    setting: 'non-convex',
+    order: '1/k^(4/3)',
+    claim: 'published',
+    note: 'cubic regularization with the fixed parameter M',
   },
 });
 
@@ -75,6 +77,6 @@ function bowl() {
 }
 
 /** From near a maximum, the step is decided by the cubic term alone. */
-function top() {
+function nearMaximum() {
   return on(cosineWaves({ weights: [1], start: [3.14] }), { T: 1 });
 }

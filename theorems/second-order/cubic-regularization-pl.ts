@@ -7,17 +7,7 @@ export default theorem({
   summary:
     'With an $M$-Lipschitz Hessian and the PL inequality, the gap decreases linearly until it is below ' +
     '$\\frac{\\mu^3}{2592 M^2}$',
-  notes:
-    'From then on the convergence is superlinear. The source calls such functions gradient dominated, and ' +
-    'also allows a line search for the regularization parameter, which equals M here.',
   source: 'nesterov2006, Theorem 7',
-  survey: {
-    method: 'newton',
-    setting: 'pl',
-    order: 'linear',
-    claim: 'linear',
-    note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
-  },
 
   assumes: ['pl(mu)', 'hessian-lipschitz(M)', 'regularizable', 'minimizer'],
   method: cubicNewton,
@@ -38,19 +28,32 @@ export default theorem({
       mutants: { 'w*(gap/w)^3': { counterexample: near(), reason: 'claims convergence of order 3' } },
     },
   },
+
   proofIdea:
     'A step lowers $f$ by a multiple of $\\|\\nabla f\\|^{3/2}$ at the new iterate. By the PL inequality, the ' +
     'decrease is at least $w^{1/4}$ times the new gap to the power $3/4$. No gap exceeds $\\Delta$, so each step ' +
     'removes a fixed fraction of the gap.',
-
-  testRanges: { T: '1..10' },
   examples: [far(), near()],
+  testRanges: { T: '1..10' },
+
+  notes:
+    'From then on the convergence is superlinear. The source calls such functions gradient dominated, and ' +
+    'also allows a line search for the regularization parameter, which equals M here.',
+  survey: {
+    method: 'newton',
+    setting: 'pl',
+    order: 'linear',
+    claim: 'linear',
+    note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
+  },
 });
 
+/** A start in the linear phase. */
 function far() {
   return on(wavySquares({ weights: [1], start: [10] }), { T: 10 });
 }
 
+/** A start in the superlinear phase. */
 function near() {
   return on(cubicBowl({ curvatures: [1], M: 1, start: [0.001] }), { T: 2 });
 }

@@ -8,26 +8,14 @@ export default theorem({
     'With matrices $aI \\preceq H_k \\preceq bI$, a second moment of at most $\\sigma^2 + B\\|\\nabla f\\|^2$ ' +
     'and $\\eta < \\frac{a}{b^2 BL}$, the expected mean squared gradient is at most $\\frac{\\eta ' +
     'b^2\\sigma^2 L}{a} + \\frac{2\\Delta}{\\eta a k}$',
-  notes:
-    'By Lemma 3.3 of the source, such a and b exist for L-BFGS if it skips pairs of small curvature. The ' +
-    'bound uses no other property of the matrices. The tests use the matrices with the eigenvalue b along the ' +
-    'last step and a on its complement. For runs of L-BFGS itself, see second-order/lbfgs-nonconvex.',
   source: 'berahas2016, Theorem 3.4',
-  survey: {
-    method: 'l-bfgs',
-    setting: 'non-convex',
-    order: '1/k + floor',
-    claim: 'rate',
-    note: 'stochastic gradients; tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
-  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'second-moment-growth(0, B, sigma2)'],
   method: boundedMatrixStep('eta', 'g(x)'),
-  parameters: { a: '(0, inf)', b: '[a, inf)' },
-  where: ['0 < eta < a/(b^2*B*L)'],
+  where: ['0 < a <= b', '0 < eta < a/(b^2*B*L)'],
   symbols: {
-    a: 'lower bound on the eigenvalues [1]',
-    b: 'upper bound on the eigenvalues [1]',
+    a: 'lower bound on the eigenvalues of the matrices H_k [1]',
+    b: 'upper bound on the eigenvalues of the matrices H_k [1]',
     B: 'growth of the second moment with the squared gradient [1]',
   },
   claims: {
@@ -47,14 +35,27 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'The matrix is known before the sample, so the linear term of the descent lemma gains at least ' +
     '$\\eta a\\|\\nabla f\\|^2$ in expectation. The quadratic term costs at most half of this gain, plus ' +
     '$\\eta^2 b^2 L\\sigma^2/2$. Sum over the iterations.',
+  testRanges: { T: '1..5', b: '[0.2, 5]', a: '[b/5, b]' },
 
-  testRanges: { T: '1..5', a: '[0.2, 1]', b: '[a, 5*a]' },
+  notes:
+    'By Lemma 3.3 of the source, such a and b exist for L-BFGS if it skips pairs of small curvature. The ' +
+    'bound uses no other property of the matrices. The tests use the matrices with the eigenvalue b along the ' +
+    'last step and a on its complement. For runs of L-BFGS itself, see second-order/lbfgs-nonconvex.',
+  survey: {
+    method: 'l-bfgs',
+    setting: 'non-convex',
+    order: '1/k + floor',
+    claim: 'rate',
+    note: 'stochastic gradients; tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
+  },
 });
 
+/** SGD on x^2/2 with a constant variance and almost the largest admissible step size. */
 function parabola(start: number, variance: 0 | 1) {
   const noise = growingVariance({ gap: 1, gradient: 1, constant: 1, hasGap: 0, hasGradient: 0, hasConstant: variance });
   return on(quadratic({ spectrum: [1], start: [start] }), noise, { a: 1, b: 1, eta: 0.99, T: 5 });

@@ -7,10 +7,66 @@ export default theorem({
   summary:
     'If L-BFGS stores only pairs with $\\langle s, y\\rangle > \\epsilon\\|s\\|^2$ and takes Armijo steps, ' +
     'its smallest squared gradient on a smooth function is $O(1/k)$',
+  source: 'liu1989, for the method',
+
+  assumes: ['smooth(L)', 'bounded-below'],
+  method: lbfgs,
+  where: ['m ∈ ℕ', '0 < c < 1', '0 < eps <= L', 'q = (L/eps)^2', 'K = (m + 1)^2*q^(m + 1)'],
+  symbols: {
+    eps: '$\\epsilon$ smallest curvature of a stored pair [F/X^2]',
+    m: 'memory',
+    c: 'constant of the Armijo condition',
+    q: 'bound on the growth of the inverse Hessian estimate in one update',
+    K: 'bound on the condition number of the inverse Hessian estimate',
+  },
+  claims: {
+    nonconvex: {
+      claim: 'min_{j<k} |∇f(x_j)|^2 <= K*L*Delta/(c*(1 - c)*k) when k >= 1',
+      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+      mutants: {
+        'K*L*Delta/(c*k)': {
+          counterexample: on(wellConditioned(), { c: 0.99 }),
+          reason: 'omits the factor 1 - c, although c near 1 forces small steps',
+        },
+      },
+    },
+    pl: {
+      claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
+      assumes: ['pl(mu)'],
+      summary: 'a linear rate under the PL inequality',
+      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+      mutants: {
+        '(1 - sqrt(mu/L))^k*Delta': {
+          counterexample: valley(),
+          reason: 'claims the accelerated contraction factor from the first iteration on',
+        },
+      },
+    },
+  },
+
+  proofIdea:
+    'The threshold on the curvature of the stored pairs bounds the condition number of the matrix. An Armijo step ' +
+    'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
+  examples: [wellConditioned(), on(wellConditioned(), { eps: 1, T: 12 })],
+  testRanges: { T: '1..12', m: '1..5' },
+  demo: [
+    {
+      on: on(spectralDented({ d: 200, spread: 1e6, start: 2 }), { m: 1, c: 0.25, eps: 0.001 }),
+      sweep: { k: [1, 1000] },
+      yLabel: 'smallest squared gradient norm',
+      note: 'The threshold is small, as in practice. The threshold that minimizes the bound would give gradient descent.',
+    },
+    {
+      claim: 'pl',
+      on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 1, c: 0.25, eps: 0.02 }),
+      sweep: { kappa: [4, 400] },
+      stepsTo: 1e-6,
+    },
+  ],
+
   notes:
     'The bounds are ours. Their constant grows like (L/eps)^(2 m + 2), so for the usual small thresholds they' +
     ' show convergence, but no useful number of iterations.',
-  source: 'liu1989, for the method',
   tier: 'core',
   survey: [
     {
@@ -27,61 +83,9 @@ export default theorem({
       note: 'cautious updates; constant exponential in the memory',
     },
   ],
-
-  assumes: ['smooth(L)', 'bounded-below'],
-  method: lbfgs,
-  where: ['m ∈ ℕ', '0 < c < 1', '0 < eps <= L', 'q = (L/eps)^2', 'K = (m + 1)^2*q^(m + 1)'],
-  symbols: {
-    eps: '$\\epsilon$ smallest curvature of a stored pair [F/X^2]',
-    m: 'memory',
-    c: 'constant of the Armijo condition',
-    q: 'bound on the growth of the matrix in one update',
-    K: 'bound on the condition number of the matrix',
-  },
-  claims: {
-    nonconvex: {
-      claim: 'min_{j<k} |∇f(x_j)|^2 <= K*L*Delta/(c*(1 - c)*k) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
-      mutants: {
-        'K*L*Delta/(c*k)': {
-          counterexample: on(descending(), { c: 0.99 }),
-          reason: 'omits the factor 1 - c, although c near 1 forces small steps',
-        },
-      },
-    },
-    pl: {
-      claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
-      assumes: ['pl(mu)'],
-      summary: 'a linear rate under the PL inequality',
-      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
-      mutants: {
-        '(1 - sqrt(mu/L))^k*Delta': { counterexample: valley(), reason: 'an accelerated rate from the first step' },
-      },
-    },
-  },
-  proofIdea:
-    'The threshold on the curvature of the stored pairs bounds the condition number of the matrix. An Armijo step ' +
-    'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
-
-  testRanges: { T: '1..12', m: '1..5' },
-  examples: [descending(), on(descending(), { eps: 1, T: 12 })],
-  demo: [
-    {
-      on: on(spectralDented({ d: 200, spread: 1e6, start: 2 }), { m: 1, c: 0.25, eps: 0.001 }),
-      sweep: { k: [1, 1000] },
-      yLabel: 'smallest squared gradient norm',
-      note: 'The threshold is small, as in practice. The threshold that minimizes the bound would give gradient descent.',
-    },
-    {
-      claim: 'pl',
-      on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 1, c: 0.25, eps: 0.02 }),
-      sweep: { kappa: [4, 400] },
-      stepsTo: 1e-6,
-    },
-  ],
 });
 
-function descending() {
+function wellConditioned() {
   return on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, eps: 0.8, T: 30 });
 }
 

@@ -7,26 +7,12 @@ export default theorem({
   summary:
     'For smooth strongly convex components, a small step size and long enough epochs, L-BFGS with the ' +
     'gradients of SVRG converges linearly in expectation',
-  notes:
-    'The source computes its pairs from Hessian-vector products. Here they are differences of gradients, ' +
-    'which is the same on quadratics, and the first matrix is I/L. The condition needs N > 4 (b L/(a mu))^2, ' +
-    'which is 64 for d = m = kappa = 1, and 2916 for d = 2. So only well-conditioned problems in one ' +
-    'dimension test the first claim. For shorter epochs the factor exceeds 1, and the second claim is a weak ' +
-    'test.',
   source: 'moritz2016, Lemma 4 and Theorem 7',
-  tier: 'core',
-  survey: {
-    method: 'l-bfgs',
-    setting: 'strongly-convex',
-    order: 'linear',
-    claim: 'rate',
-    note: 'SVRG gradients; pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
-  },
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: svrgLbfgs,
-  parameters: { N: '1..inf', m: '1..inf', B: '1..inf', P: '1..inf' },
   where: [
+    'N, m, B, P ∈ ℕ',
     'a = 1/((d + m)*L)',
     'b = ((d + m)*L/mu)^(d + m - 1)/mu',
     '0 < eta < a*mu/(2*b^2*L^2)',
@@ -37,10 +23,10 @@ export default theorem({
     N: 'steps in an epoch',
     m: 'memory',
     B: 'batch size',
-    P: 'steps between two pairs',
-    a: 'lower bound on the eigenvalues of the matrix',
-    b: 'upper bound on the eigenvalues of the matrix',
-    q: 'factor of one epoch',
+    P: 'steps between two curvature pairs',
+    a: 'lower bound on the eigenvalues of the inverse Hessian estimate',
+    b: 'upper bound on the eigenvalues of the inverse Hessian estimate',
+    q: 'contraction factor of one epoch',
   },
   claims: {
     rate: {
@@ -51,7 +37,10 @@ export default theorem({
           counterexample: parabolas([1], 0.01, 130),
           reason: 'omits the term of the epoch length',
         },
-        '(q/3)^k*Delta': { counterexample: parabolas([1], 0.01, 130), reason: 'divides the factor of an epoch by 3' },
+        '(q/3)^k*Delta': {
+          counterexample: parabolas([1], 0.01, 130),
+          reason: 'divides the contraction factor of an epoch by 3',
+        },
       },
     },
     anyLength: {
@@ -61,13 +50,28 @@ export default theorem({
         'derived: The gradient estimate at y has a second moment of at most 4 L (f(y) - f* + f(x) - f*). By Lemma 4 of the source and the descent lemma, an inner step lowers E f(y) by at least 2 eta (a mu - eta b^2 L^2)(f(y) - f*) - 2 eta^2 b^2 L^2 (f(x) - f*). Sum over the epoch.',
     },
   },
+
   proofIdea:
     'The trace and the determinant bound the eigenvalues of the matrix by $a$ and $b$. An inner step then lowers ' +
     'the expected gap by the fraction $2\\eta a\\mu$, up to the second moment of the direction. As for SVRG, the ' +
     'gaps of the inner iterate and of the snapshot bound this moment. Sum over the epoch.',
-
-  testRanges: { T: '1', N: '1..4', m: '1..2', B: '1..2', P: '1..2' },
   examples: [parabolas([1], 0.01, 130), parabolas([1, 0.9], 0.015, 200)],
+  testRanges: { T: '1', N: '1..4', m: '1..2', B: '1..2', P: '1..2' },
+
+  notes:
+    'The source computes its pairs from Hessian-vector products. Here they are differences of gradients, ' +
+    'which is the same on quadratics, and the first matrix is I/L. The condition needs N > 4 (b L/(a mu))^2, ' +
+    'which is 64 for d = m = kappa = 1, and 2916 for d = 2. So only well-conditioned problems in one ' +
+    'dimension test the first claim. For shorter epochs the factor exceeds 1, and the second claim is a weak ' +
+    'test.',
+  tier: 'core',
+  survey: {
+    method: 'l-bfgs',
+    setting: 'strongly-convex',
+    order: 'linear',
+    claim: 'rate',
+    note: 'SVRG gradients; pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
+  },
 });
 
 /** One epoch on parabolas with the minimizer 0, from x = 1. */

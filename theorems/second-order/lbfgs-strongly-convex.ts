@@ -7,13 +7,7 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, L-BFGS with memory $m$ and Armijo steps converges linearly, at a ' +
     'rate that does not depend on the dimension',
-  notes:
-    'Liu and Nocedal prove a linear rate for Wolfe steps; the constants here are ours. The bound is worse ' +
-    'than that of gradient descent, and worsens exponentially with the memory, although the method is usually' +
-    ' much faster.',
   source: 'liu1989',
-  tier: 'core',
-  survey: { method: 'l-bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact gradients and a line search' },
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),
@@ -21,33 +15,43 @@ export default theorem({
   symbols: {
     m: 'memory',
     c: 'constant of the Armijo condition',
-    q: 'bound on the growth of the matrix in one update',
-    K: 'bound on the condition number of the matrix',
+    q: 'bound on the growth of the inverse Hessian estimate in one update',
+    K: 'bound on the condition number of the inverse Hessian estimate',
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
   standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+
   proofIdea:
     'The matrix results from at most $m$ updates, so its condition number is bounded. An Armijo step then gains a ' +
     'fixed multiple of the squared gradient norm, which strong convexity compares with the gap.',
-
-  testRanges: { T: '1..12', m: '1..5' },
   mutants: {
-    '(1 - 1/sqrt(kappa))^k*Delta': { counterexample: valley(), reason: 'an accelerated rate from the first step' },
+    '(1 - 1/sqrt(kappa))^k*Delta': {
+      counterexample: valley(),
+      reason: 'claims the accelerated contraction factor from the first iteration on',
+    },
     '(1 - 2/(kappa*K))^k*Delta': {
-      counterexample: on(descending(), { c: 0.99 }),
+      counterexample: on(wellConditioned(), { c: 0.99 }),
       reason: 'omits the factor c (1 - c), although c near 1 forces small steps',
     },
   },
-  examples: descending(),
+  examples: wellConditioned(),
+  testRanges: { T: '1..12', m: '1..5' },
   demo: {
     on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 2, c: 0.25 }),
     sweep: { kappa: [4, 400] },
     stepsTo: 1e-10,
     note: 'The measured growth, about the square root of kappa, is an observation that the theorem does not explain.',
   },
+
+  notes:
+    'Liu and Nocedal prove a linear rate for Wolfe steps; the constants here are ours. The bound is worse ' +
+    'than that of gradient descent, and worsens exponentially with the memory, although the method is usually' +
+    ' much faster.',
+  tier: 'core',
+  survey: { method: 'l-bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact gradients and a line search' },
 });
 
-function descending() {
+function wellConditioned() {
   return on(quadratic({ spectrum: [1, 0.5], start: [1, 1] }), { m: 1, c: 0.5, T: 6 });
 }
 

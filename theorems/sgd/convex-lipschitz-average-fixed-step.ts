@@ -8,13 +8,11 @@ export default theorem({
     'If $\\mathbb{E}\\|g\\|^2 \\le G^2$, SGD with $\\eta = \\frac{D}{G\\sqrt{T}}$ satisfies ' +
     '$\\mathbb{E}[f(\\bar{x}_T) - f^*] \\le \\frac{D G}{\\sqrt{T}}$',
   source: 'nemirovski2009, Section 2.2',
-  tier: 'core',
-  survey: { method: 'sgd', setting: 'convex', order: '1/√T' },
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: stochasticGradientDescent,
-  parameters: { c: '(0, inf)', eta: 'c*D/(G*sqrt(T))' },
-  when: 'D > 0',
+  where: ['|x_0 - x*| > 0', 'eta > 0', 'theta = eta*G*sqrt(T)/D'],
+  symbols: { theta: '$\\theta$ step size divided by the optimal one [1]' },
   claims: {
     average: {
       claim: 'E[avgGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
@@ -25,8 +23,11 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
-      attainedAt: [descent(5), descent(20)],
-      mutants: { 'D^2/(4*eta*k) + eta*G^2/4': 'half the bound', 'D^2/(2*eta*k)': 'omits the error floor' },
+      attainedAt: [equalSteps(5), equalSteps(20)],
+      mutants: {
+        'D^2/(4*eta*k) + eta*G^2/4': 'halves both terms of the bound',
+        'D^2/(2*eta*k)': 'omits the term eta*G^2/2, which does not decrease with k',
+      },
     },
     gaps: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2/2 when k >= 1',
@@ -36,11 +37,11 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*eta*k' },
       },
-      tightness: { 0.9: on(slope(), rademacher({ B: 1 }), { c: 1.1, T: 5 }) },
-      mutants: { 'D^2/(2*eta*k) + eta*G^2/8': 'a quarter of the floor' },
+      tightness: { 0.9: on(absoluteValue(), rademacher({ B: 1 }), { eta: '1.1*D/(G*sqrt(T))', T: 5 }) },
+      mutants: { 'D^2/(2*eta*k) + eta*G^2/8': 'divides the term eta*G^2/2 by 4' },
     },
     tuned: {
-      claim: 'E[avgGap] <= D*G/sqrt(k)*(c + 1/c)/2 when k == T',
+      claim: 'E[avgGap] <= D*G/sqrt(k)*(theta + 1/theta)/2 when k == T',
       summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
       standing: 'nemirovski2009, Section 2.2',
       proof: {
@@ -49,31 +50,34 @@ export default theorem({
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k', D: '1' },
       },
       mutants: {
-        'D*G/sqrt(k)': 'omits the penalty for a mistuned step size',
-        'D*G/k*(c + 1/c)/2': 'claims the rate O(1/k)',
+        'D*G/sqrt(k)': 'omits the factor (theta + 1/theta)/2 for a mistuned step size',
+        'D*G/k*(theta + 1/theta)/2': 'claims the rate O(1/k)',
       },
     },
   },
 
-  testRanges: { T: '1..20', c: '[0.1, 40]' },
   without: {
     convex: {
-      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, T: 100 }),
+      counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: 'D/(G*sqrt(T))', T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     unbiased: {
-      counterexample: on(slope(), constantBias({ bias: 2 }), { c: 5, T: 30 }),
+      counterexample: on(absoluteValue(), constantBias({ bias: 2 }), { eta: '5*D/(G*sqrt(T))', T: 30 }),
       reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
+  testRanges: { T: '1..20', eta: '[0.1*D/(G*sqrt(T)), 40*D/(G*sqrt(T))]' },
+
+  tier: 'core',
+  survey: { method: 'sgd', setting: 'convex', order: '1/√T' },
 });
 
-/** f(x) = |x| from 1. */
-function slope() {
+/** The function |x|, started at 1. */
+function absoluteValue() {
   return absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
 }
 
-/** T - 1 equal steps down to the minimum. */
-function descent(T: number) {
-  return on(slope(), noNoise({ sigma2: 0 }), { c: Math.sqrt(T) / (T - 1), T });
+/** Exact gradients that reach the minimizer in T - 1 equal steps. */
+function equalSteps(T: number) {
+  return on(absoluteValue(), noNoise({ sigma2: 0 }), { eta: 'D/(G*(T - 1))', T });
 }

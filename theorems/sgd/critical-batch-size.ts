@@ -7,33 +7,26 @@ export default theorem({
     'On a quadratic, the best expected decrease of one SGD step with batch size $B$ is that of the exact gradient ' +
     'divided by $1 + B_{\\mathrm{noise}}/B$, where $B_{\\mathrm{noise}} = \\operatorname{tr}(H\\Sigma)/(g^\\top H ' +
     'g)$',
+  source: 'mccandlish2018, Section 2.2',
+
   setting:
     'Let SGD take one step on a quadratic with the Hessian $H$, where the gradient of one example has the mean $g$ ' +
     'and the covariance $\\Sigma$.',
-  notes:
-    'Far below the noise scale, the decrease is proportional to the batch size; far above it, the decrease ' +
-    'saturates. The bound is attained at the best step size.',
-  source: 'mccandlish2018, Section 2.2',
-  tier: 'core',
-  survey: { topic: 'batch-size' },
-
-  parameters: {
-    n: '2..inf',
-    d: '1..inf',
-    A: '(-inf, inf)^(d x d)',
-    G: '(-inf, inf)^(n x d)',
-    B: '1..inf',
-    eta: '(0, inf)',
-  },
-  where: {
-    H: "A'*A",
-    g: 'mean_j G_j',
-    Sigma: "mean_j (G_j - g)*(G_j - g)'",
-    'f(w)': "<g, w> + w'*H*w/2",
-    i_b: '~ 1..n',
-    x: '-eta*mean_{b=1}^{B} G_{i_b}',
-  },
-  when: "g'*H*g > 0",
+  where: [
+    'n ∈ {2, 3, ...}',
+    'd ∈ ℕ',
+    'A ∈ ℝ^(d x d)',
+    'G ∈ ℝ^(n x d)',
+    'B ∈ ℕ',
+    'eta > 0',
+    "H = A'*A",
+    'g = mean_j G_j',
+    "Sigma = mean_j (G_j - g)*(G_j - g)'",
+    "f(w) = <g, w> + w'*H*w/2",
+    'i_b ~ 1..n',
+    'x = -eta*mean_{b=1}^{B} G_{i_b}',
+    "g'*H*g > 0",
+  ],
   symbols: {
     H: 'the Hessian',
     A: 'a square root of the Hessian',
@@ -50,7 +43,7 @@ export default theorem({
     best: {
       claim: "E[f(0_d) - f(x)] <= |g|^4/(2*g'*H*g)/(1 + tr(H*Sigma)/(B*g'*H*g))",
       standing: 'mccandlish2018, Section 2.2',
-      attainedAt: [at(1), at(2), at(3)],
+      attainedAt: [bestStep(1), bestStep(2), bestStep(3)],
       mutants: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'uses the bound for the batch size 1 at every batch size' },
     },
     any: {
@@ -61,22 +54,28 @@ export default theorem({
       mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'claims a variance of order 1/B^2 instead of 1/B' },
     },
   },
+
   proofIdea:
     'On a quadratic the expansion to second order is exact. The noise has mean 0, so it enters only the square, ' +
     'with the covariance $\\Sigma/B$. The gain is thus a quadratic function of the step size, and the bound is its ' +
     'maximum.',
-
-  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
   without: {
     'independent examples': {
       where: { x: '-eta*mean_{b=1}^{B} G_{1 + mod(i_1 + b, n)}' },
-      counterexample: at(3),
+      counterexample: bestStep(3),
       reason: 'sampling without replacement has a smaller variance',
     },
   },
+  testRanges: { n: '2..3', d: '1..3', B: '1..3', eta: '[0.001, 1]', A: '[-2, 2]^(d x d)', G: '[-3, 3]^(n x d)' },
+
+  notes:
+    'Far below the noise scale, the decrease is proportional to the batch size; far above it, the decrease ' +
+    'saturates. The bound is attained at the best step size.',
+  tier: 'core',
+  survey: { topic: 'batch-size' },
 });
 
-/** The noise scale is 2. */
-function at(B: number) {
+/** Three examples with the noise scale 2, and the best step size for the batch size B. */
+function bestStep(B: number) {
   return on({ A: [[1]], G: rows('0; 0; 3'), B, eta: 1 / (1 + 2 / B) });
 }

@@ -8,21 +8,17 @@ export default theorem({
     'With variance at most $\\sigma^2$ and $\\eta \\le 1/L$, the mean squared gradient norm of SGD is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + L\\eta\\sigma^2$ in expectation, which is $O(1/\\sqrt{T})$ for $\\eta \\propto ' +
     '1/\\sqrt{T}$',
-  notes:
-    'The average over the first k iterates is also the value at an iterate chosen uniformly at random. For eta <= 1/L the ' +
-    'bound is at most 2 Delta/(eta k) + L eta sigma^2.',
   source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
-  tier: 'core',
-  survey: { method: 'sgd', setting: 'non-convex', order: '1/√T' },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
-  where: { start: '2*Delta / (eta*k*(2 - L*eta))', noise: 'L*eta*sigma2 / (2 - L*eta)' },
   when: 'Delta > 0',
+  where: ['start = 2*Delta / (eta*k*(2 - L*eta))', 'noise = L*eta*sigma2 / (2 - L*eta)'],
   symbols: {
+    h: 'upper limit of the step size, in units of 1/L',
     c: 'step size divided by the optimal one for the noise level',
-    start: 'term of the initial point',
+    start: 'term of the initial gap',
     noise: 'noise floor',
   },
   claims: {
@@ -52,13 +48,12 @@ export default theorem({
         step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/2' },
         conclusion: { scale: 'eta*(1 - L*eta/2)*k', 'bounded-below(x)': '1' },
       },
-
-      attainedAt: on(steepest(), { h: 1.9, c: 1000, T: 40 }),
+      attainedAt: on(noiseless(), { h: 1.9, c: 1000, T: 40 }),
       tightness: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
       mutants: {
-        start: 'no noise floor',
-        'start + noise/2': 'half the floor',
-        'start/2 + noise': 'half the first term',
+        start: 'omits the noise floor',
+        'start + noise/2': 'halves the noise floor',
+        'start/2 + noise': 'halves the term of the initial gap',
         '2*Delta / (eta*k) + L*eta*sigma2': 'uses the bound for step sizes up to 1/L at larger step sizes',
       },
     },
@@ -72,42 +67,51 @@ export default theorem({
       },
       mutants: {
         'L*Delta/(2*h*T) + sqrt(8*L*Delta*sigma2/T)*(c + 1/c)/2': {
-          counterexample: on(steepest(), { h: 1, c: 1, T: 1 }),
-          reason: 'a quarter of the first term',
+          counterexample: on(noiseless(), { h: 1, c: 1, T: 1 }),
+          reason: 'divides the term of the initial gap by 4',
         },
-        '2*L*Delta/(h*T)': { counterexample: on(noisy(1), { h: 1, c: 1, T: 60 }), reason: 'no term for the noise' },
+        '2*L*Delta/(h*T)': {
+          counterexample: on(noisy(1), { h: 1, c: 1, T: 60 }),
+          reason: 'omits the noise term of order 1/sqrt(T)',
+        },
       },
     },
   },
 
-  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   without: {
     'bounded-variance': {
       counterexample: on(noisy(1), { h: 1, c: 1000, T: 100, sigma2: 0.01 }),
       reason: 'the variance is 100 times the assumed one',
     },
     h: {
-      counterexample: on(steepest(), { h: 2.1, c: 1000, T: 100 }),
+      counterexample: on(noiseless(), { h: 2.1, c: 1000, T: 100 }),
       claim: '2*Delta / (eta*k) + L*eta*sigma2',
       reason: 'the iterates diverge for step sizes above 2/L',
     },
     smooth: {
-      counterexample: on(steepest(), { h: 1.5, c: 1000, T: 20, L: 0.5 }),
+      counterexample: on(noiseless(), { h: 1.5, c: 1000, T: 20, L: 0.5 }),
       reason: 'the curvature is twice the assumed L',
     },
   },
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
   demo: {
     on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
     sweep: { T: [100, 1e5] },
     note: 'The step size is retuned for each T. One constant step size gives 1/k and then a noise floor.',
   },
+
+  notes:
+    'The average over the first k iterates is also the value at an iterate chosen uniformly at random. For eta <= 1/L the ' +
+    'bound is at most 2 Delta/(eta k) + L eta sigma^2.',
+  tier: 'core',
+  survey: { method: 'sgd', setting: 'non-convex', order: '1/√T' },
 });
 
 /** The function (L/2) x^2, on which the descent lemma is an equality. */
-function steepest() {
+function noiseless() {
   return on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }));
 }
 
 function noisy(sigma2: number) {
-  return on(steepest(), gaussian({ sigma2 }));
+  return on(noiseless(), gaussian({ sigma2 }));
 }

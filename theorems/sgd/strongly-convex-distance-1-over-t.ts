@@ -7,13 +7,7 @@ export default theorem({
   summary:
     'If $\\mathbb{E}\\|g\\|^2 \\le G^2$ on the feasible set, projected SGD with step sizes $\\frac{1}{\\mu(k + ' +
     '1)}$ satisfies $\\mathbb{E}\\|x_k - x^*\\|^2 \\le \\frac{4 G^2}{\\mu^2 (k + 1)}$',
-  notes:
-    'For the last iterate and the suffix average, the sources have the same rates with the constants 17 and 4 + 5 ' +
-    'log(2). The logarithm in the bound for the plain average is necessary, even without noise: next to a kink, every ' +
-    'other iterate may stay at a distance of order 1/k. Suffix averages and weighted averages avoid it.',
   source: ['rakhlin2012, Lemma 1 and Theorem 5', 'shamir2013, Theorem 1', 'hazan2007, Theorem 1'],
-  tier: 'core',
-  survey: { method: 'sgd', setting: 'strongly-convex', order: '1/k' },
 
   assumes: ['strongly-convex(mu)', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '1/(mu*(k + 1))' }),
@@ -22,7 +16,7 @@ export default theorem({
       claim: 'E[distSquared] <= 4*G^2/(mu^2*(k + 1))',
       standing: 'rakhlin2012, Lemma 1',
       proof: {
-        ...induction(),
+        ...distanceProof(),
         early: [
           {
             'strongly-convex(x, x*)': '2/mu',
@@ -32,18 +26,18 @@ export default theorem({
           },
         ],
       },
-      mutants: { 'G^2/(4*mu^2*(k + 1))': 'a sixteenth of the bound' },
+      mutants: { 'G^2/(4*mu^2*(k + 1))': 'has the constant 1/4 in place of 4' },
     },
     distance: {
       claim: 'E[distSquared] <= G^2/(mu^2*k) when k >= 1',
-      summary: 'a smaller constant',
+      summary: 'the same rate with the constant 1 in place of 4',
       standing:
         'derived: Let V_j = E|x_j - x*|^2 and c = G^2/mu^2. Strong convexity gives V_{j+1} <= (1 - 2/(j + 1)) V_j + c/(j + 1)^2. So V_1 <= c, and V_j <= c/j follows by induction.',
-      proof: induction(),
+      proof: distanceProof(),
       tightness: { 0.24: on(kink(), { T: 2 }) },
       mutants: {
         'G^2/(mu^2*k^2)': {
-          counterexample: on(square(1, 1), rademacher({ B: 1 }), { T: 8 }),
+          counterexample: on(parabolaOnBox(1, 1), rademacher({ B: 1 }), { T: 8 }),
           reason: 'claims the rate O(1/k^2)',
         },
       },
@@ -78,45 +72,56 @@ export default theorem({
         },
         conclusion: { scale: 'k', 'jensen(mean_{j<k} x_j)': 'k' },
       },
-      attainedAt: on(square(1, 1), noNoise({ sigma2: 0 }), { T: 1 }),
+      attainedAt: on(parabolaOnBox(1, 1), noNoise({ sigma2: 0 }), { T: 1 }),
       mutants: {
         'G^2/(2*mu*k)': {
           counterexample: on(oscillating(), { T: 100 }),
-          reason: 'omits the logarithm',
+          reason: 'omits the factor 1 + log(k)',
         },
         'G^2/(mu*k)': {
           counterexample: on(oscillating(), { T: 3000 }),
-          reason: 'a larger constant instead of the logarithm',
+          reason: 'replaces the factor 1 + log(k) by the constant 2',
         },
-        'G^2*(1 + log(k))/(2*mu*k^1.5)': { counterexample: on(oscillating(), { T: 100 }), reason: 'a faster rate' },
+        'G^2*(1 + log(k))/(2*mu*k^1.5)': {
+          counterexample: on(oscillating(), { T: 100 }),
+          reason: 'claims the rate O(log(k)/k^1.5)',
+        },
       },
       without: {
         'strongly-convex': {
-          counterexample: on(square(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
-          reason: 'the step sizes decay too early',
+          counterexample: on(parabolaOnBox(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
+          reason: 'the assumed mu is ten times the true one, so the step sizes are too small',
         },
         unbiased: {
-          counterexample: on(square(1, 1), constantBias({ bias: 0.5 }), { T: 100 }),
+          counterexample: on(parabolaOnBox(1, 1), constantBias({ bias: 0.5 }), { T: 100 }),
           reason: 'SGD converges to a zero of the biased gradient',
         },
       },
     },
   },
-  proofIdea:
-    'A step turns the mean squared distance $V$ into at most $(1 - 2\\eta\\mu)V + \\eta^2G^2$. With these steps the ' +
-    'bound follows by induction.',
 
-  testRanges: { T: '1..20' },
-  examples: on(square(1, 1), noNoise({ sigma2: 0 }), { T: 20 }),
+  proofIdea:
+    'A step maps the expected squared distance $V$ to at most $(1 - 2\\eta\\mu)V + \\eta^2G^2$. For these step ' +
+    'sizes the bound follows by induction.',
   without: {
     'strongly-convex': {
-      counterexample: on(square(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
-      reason: 'the step sizes decay too early',
+      counterexample: on(parabolaOnBox(0.1, 1), noNoise({ sigma2: 0 }), { T: 20, mu: 1 }),
+      reason: 'the assumed mu is ten times the true one, so the step sizes are too small',
     },
   },
+  examples: on(parabolaOnBox(1, 1), noNoise({ sigma2: 0 }), { T: 20 }),
+  testRanges: { T: '1..20' },
+
+  notes:
+    'For the last iterate and the suffix average, the sources have the same rates with the constants 17 and 4 + 5 ' +
+    'log(2). The logarithm in the bound for the plain average is necessary, even without noise: next to a kink, every ' +
+    'other iterate may stay at a distance of order 1/k. Suffix averages and weighted averages avoid it.',
+  tier: 'core',
+  survey: { method: 'sgd', setting: 'strongly-convex', order: '1/k' },
 });
 
-function square(mu: number, start: number) {
+/** The function (mu/2) x^2 on [-1, 1]. */
+function parabolaOnBox(mu: number, start: number) {
   return stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [start] });
 }
 
@@ -130,7 +135,8 @@ function oscillating() {
   return on(stronglyConvexOnBox({ mu: 1, radius: 1, kink: 1.01, asymmetry: 0, start: [0.01] }), noNoise({ sigma2: 0 }));
 }
 
-function induction() {
+/** The induction that proves both bounds on the squared distance. */
+function distanceProof() {
   return {
     from: 1,
     feasible: ['x'],

@@ -9,39 +9,7 @@ export default theorem({
     'With scope $\\gamma \\ge 3L$ and any number of Langevin steps, the expected mean squared gradient is ' +
     '$O(\\frac{\\Delta}{\\eta k})$ plus a floor that is proportional to the gradient noise and the thermal ' +
     'noise',
-  notes:
-    'The bounds are ours. They cover the algorithm with its finite inner loop, and do not assume that the ' +
-    'Langevin iterates mix. The condition on gamma makes the inner problem strongly convex. It excludes the ' +
-    'much smaller values that are used to train networks.',
   source: 'chaudhari2017, for the method',
-  tier: 'core',
-  survey: [
-    {
-      method: 'entropy-sgd',
-      setting: 'non-convex',
-      order: '1/√T + floor',
-      claim: 'nonconvex',
-      baseline: 'SGD’s bound + penalty',
-      note: 'scope γ ≥ 3L, too large to seek wide valleys',
-    },
-    {
-      method: 'entropy-sgd',
-      setting: 'convex',
-      order: '1/√T + floor',
-      claim: 'convex',
-      baseline: 'SGD’s bound + penalty',
-      note: 'scope γ ≥ 3L, too large to seek wide valleys',
-    },
-    {
-      method: 'entropy-sgd',
-      setting: 'pl',
-      order: 'linear + floor',
-      claim: 'pl',
-      baseline: 'SGD’s bound + penalty',
-      note: 'scope γ ≥ 3L, too large to seek wide valleys',
-      rateCaveat: SCALING_ALONE,
-    },
-  ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: entropySgd,
@@ -71,9 +39,9 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(c*eta*k) + B when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
-        '2*Delta/(c*eta*k) + B/5': { counterexample: noisy(), reason: 'a fifth of the floor' },
+        '2*Delta/(c*eta*k) + B/5': { counterexample: gradientNoiseOnly(), reason: 'divides the error floor B by 5' },
         '2*Delta/(eta*k) + B': {
-          counterexample: on(descending(), { tau: 0.01 }),
+          counterexample: on(noiseless(), { tau: 0.01 }),
           reason: 'omits the factor c, which accounts for the inexact inner loop',
         },
       },
@@ -84,7 +52,7 @@ export default theorem({
       summary: 'the mean gap on convex losses',
       standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
-        'D^2/(4*c*eta*k) + B/(2*L)': { counterexample: descending(), reason: 'half the first term' },
+        'D^2/(4*c*eta*k) + B/(2*L)': { counterexample: noiseless(), reason: 'halves the term of the initial distance' },
       },
     },
     pl: {
@@ -94,47 +62,86 @@ export default theorem({
       standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
       mutants: {
         '(1 - c*eta*mu)^k*Delta + sigma2/mu': {
-          counterexample: thermal(),
+          counterexample: thermalNoiseOnly(),
           reason: 'omits the thermal noise from the floor',
         },
       },
     },
   },
+
   proofIdea:
     'The outer direction is a weighted sum of the stochastic gradients at the Langevin iterates. For ' +
     '$\\gamma \\ge 3L$ these stay so close to $x$ that the bias is at most half of the gradient, plus noise. The ' +
     'descent lemma then applies as for SGD.',
-
+  examples: noiseless(),
   testRanges: { T: '1..6', M: '1..4', gamma: '[3*L, 30*L]', eps: '[0, 1]' },
-  examples: descending(),
   demo: {
     claim: 'pl',
-    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact(), inner(), { M: 5, alpha: 0.75, T: 100 }),
+    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exactGradients(), innerLoop(), {
+      M: 5,
+      alpha: 0.75,
+      T: 100,
+    }),
     sweep: { eps: [1, 0.001] },
     note: 'The gradients are exact, so the floor comes only from the random perturbations.',
   },
+
+  notes:
+    'The bounds are ours. They cover the algorithm with its finite inner loop, and do not assume that the ' +
+    'Langevin iterates mix. The condition on gamma makes the inner problem strongly convex. It excludes the ' +
+    'much smaller values that are used to train networks.',
+  tier: 'core',
+  survey: [
+    {
+      method: 'entropy-sgd',
+      setting: 'non-convex',
+      order: '1/√T + floor',
+      claim: 'nonconvex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+    },
+    {
+      method: 'entropy-sgd',
+      setting: 'convex',
+      order: '1/√T + floor',
+      claim: 'convex',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+    },
+    {
+      method: 'entropy-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      claim: 'pl',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rateCaveat: SCALING_ALONE,
+    },
+  ],
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function exact() {
+function exactGradients() {
   return noNoise({ sigma2: 0 });
 }
 
-function inner() {
+/** An admissible step size and inner loop. */
+function innerLoop() {
   return { eta: 0.5, gamma: 8, tau: 0.125, alpha: 1, M: 2 };
 }
 
-function descending() {
-  return on(parabola(1), exact(), inner(), { eps: 0, T: 12 });
+/** Neither gradient noise nor thermal noise, which isolates the term of the initial point. */
+function noiseless() {
+  return on(parabola(1), exactGradients(), innerLoop(), { eps: 0, T: 12 });
 }
 
-function thermal() {
-  return on(parabola(0), exact(), inner(), { eps: 1, T: 12 });
+function thermalNoiseOnly() {
+  return on(parabola(0), exactGradients(), innerLoop(), { eps: 1, T: 12 });
 }
 
-function noisy() {
-  return on(parabola(0), rademacher({ B: 1 }), inner(), { eps: 0, T: 12 });
+function gradientNoiseOnly() {
+  return on(parabola(0), rademacher({ B: 1 }), innerLoop(), { eps: 0, T: 12 });
 }

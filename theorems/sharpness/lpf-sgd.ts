@@ -8,29 +8,7 @@ export default theorem({
   summary:
     'With $M$ stochastic gradients at Gaussian perturbations of width $s$ and $\\eta \\le 1/L$, the expected ' +
     'mean squared gradient is at most $\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{M} + L^2s^2d$',
-  notes:
-    'The bounds are ours. They concern the loss itself, so the smoothing leaves a floor. The width is fixed ' +
-    'here; the source scales it by the norm of each filter.',
   source: 'bisla2022, for the method',
-  tier: 'core',
-  survey: [
-    {
-      method: 'lpf-sgd',
-      setting: 'non-convex',
-      order: '1/√T + floor',
-      claim: 'nonconvex',
-      baseline: 'SGD’s bound + penalty',
-    },
-    { method: 'lpf-sgd', setting: 'convex', order: '1/√T + floor', claim: 'convex', baseline: 'SGD’s bound + penalty' },
-    {
-      method: 'lpf-sgd',
-      setting: 'pl',
-      order: 'linear + floor',
-      claim: 'pl',
-      baseline: 'SGD’s bound + penalty',
-      rateCaveat: SCALING_ALONE,
-    },
-  ],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: lpfSgd,
@@ -50,8 +28,14 @@ export default theorem({
           counterexample: perturbed(),
           reason: 'omits the term of the perturbations',
         },
-        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': { counterexample: noisy(), reason: 'half the noise term' },
-        'Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d': { counterexample: descending(), reason: 'half the first term' },
+        '2*Delta/(eta*k) + eta*L*sigma2/M/2 + L^2*s^2*d': {
+          counterexample: noisy(),
+          reason: 'halves the term of the gradient noise sigma2',
+        },
+        'Delta/(eta*k) + eta*L*sigma2/M + L^2*s^2*d': {
+          counterexample: noiseless(),
+          reason: 'halves the term of the initial gap',
+        },
       },
     },
     convex: {
@@ -69,7 +53,10 @@ export default theorem({
         conclusion: { scale: '2*eta*k' },
       },
       mutants: {
-        'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': { counterexample: perturbed(), reason: 'half the floor' },
+        'D^2/(2*eta*k) + (eta*sigma2/M + L*s^2*d)/4': {
+          counterexample: perturbed(),
+          reason: 'halves the error floor from the noise and the perturbations',
+        },
       },
     },
     pl: {
@@ -91,41 +78,67 @@ export default theorem({
       mutants: {
         '(1 - eta*mu)^k*Delta + (eta*L*sigma2/M + L^2*s^2*d)/(4*mu)': {
           counterexample: perturbed(),
-          reason: 'half the floor',
+          reason: 'halves the error floor from the noise and the perturbations',
         },
       },
     },
   },
+
   proofIdea:
     'A gradient at distance $r$ from the iterate differs from the true one by at most $Lr$, and here ' +
     '$\\mathbb{E} r^2 = s^2 d$. The descent lemma adds the square of this error to the bound of SGD.',
-
+  examples: noiseless(),
   testRanges: { T: '1..8', M: '1..3', s: '[0.001, 1]' },
-  examples: descending(),
   demo: {
     claim: 'pl',
-    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exact(), { eta: 0.5, M: 4, T: 100 }),
+    on: on(spectralQuadratic({ d: 50, spread: 2, start: 0 }), exactGradients(), { eta: 0.5, M: 4, T: 100 }),
     sweep: { s: [1, 0.001] },
     note: 'The gradients are exact, so the floor comes only from the random perturbations.',
   },
+
+  notes:
+    'The bounds are ours. They concern the loss itself, so the smoothing leaves a floor. The width is fixed ' +
+    'here; the source scales it by the norm of each filter.',
+  tier: 'core',
+  survey: [
+    {
+      method: 'lpf-sgd',
+      setting: 'non-convex',
+      order: '1/√T + floor',
+      claim: 'nonconvex',
+      baseline: 'SGD’s bound + penalty',
+    },
+    { method: 'lpf-sgd', setting: 'convex', order: '1/√T + floor', claim: 'convex', baseline: 'SGD’s bound + penalty' },
+    {
+      method: 'lpf-sgd',
+      setting: 'pl',
+      order: 'linear + floor',
+      claim: 'pl',
+      baseline: 'SGD’s bound + penalty',
+      rateCaveat: SCALING_ALONE,
+    },
+  ],
 });
 
 function parabola(start: number) {
   return quadratic({ spectrum: [1], start: [start] });
 }
 
-function exact() {
+function exactGradients() {
   return noNoise({ sigma2: 0 });
 }
 
-function descending() {
-  return on(parabola(1), exact(), { eta: 1, s: 0.01, M: 1, T: 8 });
+/** Exact gradients, which isolate the term of the initial point. */
+function noiseless() {
+  return on(parabola(1), exactGradients(), { eta: 1, s: 0.01, M: 1, T: 8 });
 }
 
+/** Exact gradients and a start at the minimizer, which isolate the term of the perturbations. */
 function perturbed() {
-  return on(parabola(0), exact(), { eta: 1, s: 1, M: 1, T: 20 });
+  return on(parabola(0), exactGradients(), { eta: 1, s: 1, M: 1, T: 20 });
 }
 
+/** A start at the minimizer, which isolates the noise floor. */
 function noisy() {
   return on(parabola(0), rademacher({ B: 1 }), { eta: 1, s: 0.01, M: 1, T: 20 });
 }

@@ -5,28 +5,21 @@ export default theorem({
   summary:
     'The weights $(aW, v/a)$ of a two-layer ReLU network give the same function for all $a > 0$, while the ' +
     'largest curvature of the squared loss grows at least like $a^2$',
+  source: 'dinh2017',
+
   setting:
     'Let a ReLU network with $m$ hidden units have the weights $(aW, v/a)$, and let $L$ be its squared loss on $n$ ' +
     'examples as a function of the output weights.',
-  notes:
-    'So the norm of the Hessian alone cannot explain generalization. The claim bounds the block of the output' +
-    ' weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the norm ' +
-    'is unbounded for general losses; the explicit bound for the squared loss is ours.',
-  source: 'dinh2017',
-  tier: 'core',
-  survey: { topic: 'flatness', claim: 'sharpness', after: 'dinh2017' },
-
-  parameters: {
-    n: '1..inf',
-    d: '1..inf',
-    m: '1..inf',
-    X: '(-inf, inf)^(n x d)',
-    y: '(-inf, inf)^n',
-    W: '(-inf, inf)^(m x d)',
-    v: '(-inf, inf)^m',
-    a: '(0, inf)',
-  },
-  where: { 'h(U)': "max(X*U', 0)", 'L(u)': '|h(a*W)*u - y|^2/(2*n)' },
+  where: [
+    'n, d, m ∈ ℕ',
+    'X ∈ ℝ^(n x d)',
+    'y ∈ ℝ^n',
+    'W ∈ ℝ^(m x d)',
+    'v ∈ ℝ^m',
+    'a > 0',
+    "h(U) = max(X*U', 0)",
+    'L(u) = |h(a*W)*u - y|^2/(2*n)',
+  ],
   symbols: {
     X: 'inputs',
     y: 'targets',
@@ -42,8 +35,8 @@ export default theorem({
       claim: 'lambdaMax(∇²L(v/a)) >= a^2*|h(W)|_F^2/(n*m)',
       standing:
         'derived: The Hessian is a^2/n times the Gram matrix of the m columns of h(W). Its largest eigenvalue is at least its trace divided by m.',
-      attainedAt: unit(),
-      mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'cubic growth' },
+      attainedAt: oneUnit(),
+      mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'claims that the curvature grows like a^3' },
     },
     function: {
       claim: 'h(a*W)*(v/a) = h(W)*v',
@@ -51,14 +44,14 @@ export default theorem({
       standing: 'dinh2017',
       scale: '|X|_F*|W|_F*|v|',
       without: {
-        'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: unit(), reason: 'tanh is not homogeneous' },
+        'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: oneUnit(), reason: 'tanh is not homogeneous' },
       },
     },
   },
+
   proofIdea:
     'ReLU is positively homogeneous, so the two factors cancel in the output. The hidden activations grow by $a$, ' +
     'and the Hessian in the output weights is their Gram matrix.',
-
   testRanges: {
     n: '1..4',
     d: '1..3',
@@ -69,8 +62,16 @@ export default theorem({
     v: '[-1, 1]^m',
     a: '[0.01, 100]',
   },
+
+  notes:
+    'So the norm of the Hessian alone cannot explain generalization. The claim bounds the block of the output' +
+    ' weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the norm ' +
+    'is unbounded for general losses; the explicit bound for the squared loss is ours.',
+  tier: 'core',
+  survey: { topic: 'flatness', claim: 'sharpness', after: 'dinh2017' },
 });
 
-function unit() {
+/** One hidden unit and one example, rescaled by 3. */
+function oneUnit() {
   return on({ X: [[1]], W: [[1]], v: [1], y: [1], a: 3 });
 }

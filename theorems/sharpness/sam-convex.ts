@@ -6,18 +6,7 @@ export default theorem({
   summary:
     'With radius $\\rho$ and $\\eta \\le 1/L$, the expected mean gap is at most $\\frac{D^2}{2\\eta k} + ' +
     '\\frac{\\eta\\sigma^2}{2} + \\eta L\\rho\\sigma + \\frac{L\\rho^2}{2}$',
-  notes:
-    'The bound is ours. Both gradients of an iteration use the same sample, whose noise is the same at both ' +
-    'points. So the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first.',
   source: 'foret2021, for the method',
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'convex',
-    order: '1/√T + floor',
-    baseline: 'SGD’s bound + penalty',
-    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
-  },
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
@@ -26,11 +15,10 @@ export default theorem({
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
   standing:
     'derived: Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
+
   proofIdea:
     'A gradient at distance $\\rho$ satisfies the inequality of convexity at the iterate up to $L\\rho^2/2$. The ' +
     'proof for SGD, which follows the distance to the minimizer, carries this error along.',
-
-  testRanges: { T: '1..8', rho: '[0.001, 1]' },
   proof: {
     assuming: ['sigma2 > 0'],
     invariant:
@@ -46,11 +34,24 @@ export default theorem({
   },
   mutants: {
     'D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/4': {
-      counterexample: descending(),
-      reason: 'half the term of the radius',
+      counterexample: oscillating(),
+      reason: 'halves the term L*rho^2/2 of the radius',
     },
   },
-  examples: descending(),
+  examples: oscillating(),
+  testRanges: { T: '1..8', rho: '[0.001, 1]' },
+
+  notes:
+    'The bound is ours. Both gradients of an iteration use the same sample, whose noise is the same at both ' +
+    'points. So the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'convex',
+    order: '1/√T + floor',
+    baseline: 'SGD’s bound + penalty',
+    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+  },
 });
 
 function parabola(start: number) {
@@ -58,6 +59,6 @@ function parabola(start: number) {
 }
 
 /** After one step the iterates alternate between -rho and rho. */
-function descending() {
+function oscillating() {
   return on(parabola(1), noNoise({ sigma2: 0 }), { eta: 1, rho: 0.3, T: 12 });
 }

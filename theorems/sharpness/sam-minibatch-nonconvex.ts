@@ -6,18 +6,7 @@ export default theorem({
   summary:
     'With $L$-smooth components, batch size $b$, $\\eta = \\frac{1}{L\\sqrt{T}}$ and $\\rho = \\frac{1}{L ' +
     'T^{1/4}}$, the expected mean squared gradient is at most $\\frac{4L\\Delta + 8\\sigma^2/b}{\\sqrt{T}}$',
-  notes:
-    'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
-    'ascent step with a fixed radius, see sharpness/sam-stochastic-nonconvex.',
   source: 'andriushchenko2022, Theorem 2',
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'non-convex',
-    order: '1/√T',
-    claim: 'rate',
-    note: 'unnormalized ascent step that tends to 0',
-  },
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'uniform-sampling', 'dissimilarity(sigma2)'],
   method: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
@@ -37,13 +26,25 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'The ascent step changes the gradient of the batch by at most $L\\rho$ times its norm. The descent lemma then ' +
     'gives the decrease of SGD up to a constant factor, with a further noise term of order ' +
     '$\\eta L^2\\rho^2\\sigma^2/b$. For $L^2\\rho^2 = \\eta L$, both noise terms have the same order.',
-
-  testRanges: { T: '1..4', b: '1..2' },
   examples: noiseless(),
+  testRanges: { T: '1..4', b: '1..2' },
+
+  notes:
+    'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
+    'ascent step with a fixed radius, see sharpness/sam-stochastic-nonconvex.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'non-convex',
+    order: '1/√T',
+    claim: 'rate',
+    note: 'unnormalized ascent step that tends to 0',
+  },
 });
 
 /** The components x^2/2 + shift*x and x^2/2 - shift*x. */

@@ -7,18 +7,7 @@ export default theorem({
     'With $L$-smooth components, batch size $b$, step sizes of order $\\frac{1}{\\mu k}$ and $\\rho_k = ' +
     '\\sqrt{\\eta_k/L}$, the expected gap is at most $\\frac{3L^2\\Delta}{\\mu^2 k^2} + ' +
     '\\frac{22L\\sigma^2}{\\mu^2 b k}$',
-  notes:
-    'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
-    'ascent step with a fixed radius, which leaves an error floor, see sharpness/sam-pl-linear.',
   source: 'andriushchenko2022, Theorem 2',
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'pl',
-    order: '1/k',
-    claim: 'rate',
-    note: 'unnormalized ascent step that tends to 0',
-  },
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'pl(mu)', 'minimizer', 'uniform-sampling', 'dissimilarity(sigma2)'],
   method: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
@@ -40,14 +29,26 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'With $L\\rho^2 = \\eta$, the ascent step adds noise of the same order as the descent step. Under the PL ' +
     'inequality, an iteration removes a fraction of order $\\eta\\mu$ of the gap, and adds ' +
     '$O(\\eta^2 L\\sigma^2/b)$. The step sizes make this recursion telescope after multiplication by $(k + 1)^2$.',
-
-  testRanges: { T: '1..4', b: '1..2' },
   examples: on(parabolas(1, 0), { b: 1, T: 6 }),
+  testRanges: { T: '1..4', b: '1..2' },
   demo: { on: on(parabolas(1, 1), { b: 2 }), sweep: { k: [20, 2e4] }, runs: 128 },
+
+  notes:
+    'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
+    'ascent step with a fixed radius, which leaves an error floor, see sharpness/sam-pl-linear.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'pl',
+    order: '1/k',
+    claim: 'rate',
+    note: 'unnormalized ascent step that tends to 0',
+  },
 });
 
 /** The components x^2/2 + shift*x and x^2/2 - shift*x. */

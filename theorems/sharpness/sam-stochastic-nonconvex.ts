@@ -7,19 +7,7 @@ export default theorem({
     'With radius $\\rho$ and $\\eta \\le 1/L$, the mean squared gradient is at most $\\frac{2\\Delta}{\\eta k} + ' +
     'L^2\\rho^2 + 2\\eta L(\\sigma^2 + L^2\\rho^2)$, which is $O(1/\\sqrt{T}) + L^2\\rho^2$ for $\\eta \\sim ' +
     '1/\\sqrt{T}$',
-  notes:
-    'Both gradients of an iteration use the same sample. Si and Yun prove this rate for smooth sample losses, ' +
-    'and show that the term in rho^2 is unavoidable. Here the noise of a sample is the same at both points, ' +
-    'so the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first. The ' +
-    'constants are ours.',
   source: ['si2023', 'andriushchenko2022, without normalization'],
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'non-convex',
-    order: '1/√T + floor',
-    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
-  },
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
@@ -30,15 +18,20 @@ export default theorem({
     'radius = L^2*rho^2',
     'noise = 2*L*eta*(sigma2 + L^2*rho^2)',
   ],
-  symbols: { rho: 'radius of the perturbation [X]' },
+  symbols: {
+    rho: 'radius of the perturbation [X]',
+    start: 'term of the initial gap',
+    radius: 'error floor from the radius',
+    noise: 'noise term',
+  },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
   standing:
     'derived: The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
-  proofIdea:
-    'The gradient at the perturbed point is within $L\\rho$ of that of the sample. In the descent lemma this is a ' +
-    'bias, which enters with the step and not with its square.',
 
-  testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
+  proofIdea:
+    'The gradient at the perturbed point is within $L\\rho$ of the stochastic gradient at the iterate. In the ' +
+    'descent lemma this difference is a bias. Unlike the noise, it enters at first order in the step size, and so ' +
+    'leaves a floor.',
   proof: {
     invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta/2*(radius + noise)',
     step: {
@@ -54,16 +47,33 @@ export default theorem({
     'start + radius': { counterexample: noisy(), reason: 'omits the noise term' },
     'start + 2*L*eta*sigma2': {
       counterexample: parabola(0.01, 0.5, { rho: '70*sqrt(Delta/L)', eta: '1/L', T: 100 }),
-      reason: 'omits the terms of the radius',
+      reason: 'omits both terms that contain the radius rho',
     },
-    'start + radius + noise/2': { counterexample: noisy(), reason: 'half the noise term' },
+    'start + radius + noise/2': {
+      counterexample: noisy(),
+      reason: 'halves the noise term 2*L*eta*(sigma2 + L^2*rho^2)',
+    },
   },
-  examples: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 6 }),
   without: {
     eta: {
       counterexample: parabola(1, 0.5, { rho: '0.1*sqrt(Delta/L)', eta: '1.9/L', T: 50 }),
       reason: 'the step size 1.9/L amplifies the noise',
     },
+  },
+  examples: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 6 }),
+  testRanges: { T: '1..8', rho: '[0.01*sqrt(Delta/L), 100*sqrt(Delta/L)]' },
+
+  notes:
+    'Both gradients of an iteration use the same sample. Si and Yun prove this rate for smooth sample losses, ' +
+    'and show that the term in rho^2 is unavoidable. Here the noise of a sample is the same at both points, ' +
+    'so the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first. The ' +
+    'constants are ours.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'non-convex',
+    order: '1/√T + floor',
+    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
   },
 });
 

@@ -13,26 +13,9 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 1/\\gamma$ and inner steps $\\tau \\le ' +
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
-  setting: 'Let Entropy-SGD run for $T$ outer iterations on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
-  notes:
-    'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
-    'inner loop, and the demonstration a new one in each Langevin step. The argument covers both. ' +
-    'Chaudhari et al. compare the stability with that of SGD on non-convex losses (arXiv version 5, Lemma 2 and ' +
-    'equation (9)). That statement cannot be tested. It rests on a saddle-point approximation, so it holds only ' +
-    'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], ' +
-    'and no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies ' +
-    'the smoothness constant of the lemma.',
   source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
-  tier: 'core',
-  survey: {
-    method: 'entropy-sgd',
-    setting: 'generalization',
-    order: 'ηT/n',
-    baseline: 'SGD’s bound',
-    claim: 'gap',
-    note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
-  },
 
+  setting: 'Let Entropy-SGD run for $T$ outer iterations on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
   where: ['gamma > 0', '0 < eta <= 1/gamma', '0 < tau <= 1/(gamma + L/2)', '0 < alpha <= 1', 'eps >= 0', 'K ∈ ℕ'],
@@ -51,28 +34,49 @@ export default theorem({
       samplingBound: '-G^2*eta*T <= gap <= ∞',
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
-      tightness: { 0.49: signs() },
-      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n', '2*G^2*eta/n': 'omits the factor T' },
+      tightness: { 0.49: opposedLosses() },
+      mutants: {
+        '2*G^2*eta*T/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
+        '2*G^2*eta/n': 'claims a bound that does not grow with the number T of iterations',
+      },
     },
     distance: {
       claim: 'E[separation] <= 2*G*eta*T/n',
       samplingBound: '0 <= separation <= ∞',
       summary: 'the expected distance of two runs with the same thermal noise',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
-      tightness: { 0.99: signs() },
-      mutants: { 'G*eta*T/n': 'half the bound' },
+      tightness: { 0.99: opposedLosses() },
+      mutants: { 'G*eta*T/n': 'halves the bound on the distance of the two runs' },
     },
   },
+
   proofIdea:
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
-
   testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
   demo: gapDemo(method, { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 60 }),
+
+  notes:
+    'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
+    'inner loop, and the demonstration a new one in each Langevin step. The argument covers both. ' +
+    'Chaudhari et al. compare the stability with that of SGD on non-convex losses (arXiv version 5, Lemma 2 and ' +
+    'equation (9)). That statement cannot be tested. It rests on a saddle-point approximation, so it holds only ' +
+    'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], ' +
+    'and no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies ' +
+    'the smoothness constant of the lemma.',
+  tier: 'core',
+  survey: {
+    method: 'entropy-sgd',
+    setting: 'generalization',
+    order: 'ηT/n',
+    baseline: 'SGD’s bound',
+    claim: 'gap',
+    note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
+  },
 });
 
-/** The losses w and -w. */
-function signs() {
+/** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
+function opposedLosses() {
   return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: 0.25,
     gamma: 4,

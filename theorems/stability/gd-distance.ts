@@ -6,12 +6,7 @@ export default theorem({
   summary:
     'On $N$ convex, $L$-smooth, $G$-Lipschitz losses with $\\eta_k \\le 2/L$, replacing one example moves the iterate of ' +
     'gradient descent by at most $\\frac{2G}{N}\\sum_{j<k} \\eta_j$',
-  notes:
-    'Here f is the mean loss of the N - 1 common examples. The runs x and y differ in the last example, whose gradients ' +
-    'are u and v. The generalization gap is at most G times this distance, which no machine has checked.',
   source: 'hardt2016, for the argument',
-  tier: 'core',
-  survey: { method: 'gd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 
   assumes: ['convex', 'smooth(L)'],
   method: [
@@ -27,7 +22,6 @@ export default theorem({
   standing:
     'derived: The step on the common examples is nonexpansive, and the replaced example adds at most 2 G eta/N to the distance.',
 
-  testRanges: { T: '1..8', N: '1..20', G: '[0.1, 10]' },
   proof: {
     norms: true,
     invariant: '|x - y| <= 2*G/N*sum_{j<k} eta_j',
@@ -37,5 +31,15 @@ export default theorem({
       condition: 'eta_k/N',
     },
   },
-  mutants: { 'G/N*sum_{j<k} eta_j': 'half the bound', '2*G/N^2*sum_{j<k} eta_j': 'an extra factor 1/N' },
+  mutants: {
+    'G/N*sum_{j<k} eta_j': 'halves the bound on the distance of the two runs',
+    '2*G/N^2*sum_{j<k} eta_j': 'claims a distance of order 1/N^2 instead of 1/N',
+  },
+  testRanges: { T: '1..8', N: '1..20', G: '[0.1, 10]' },
+
+  notes:
+    'Here f is the mean loss of the N - 1 common examples. The runs x and y differ in the last example, whose gradients ' +
+    'are u and v. The generalization gap is at most G times this distance, which no machine has checked.',
+  tier: 'core',
+  survey: { method: 'gd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 });

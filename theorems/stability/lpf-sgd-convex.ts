@@ -12,27 +12,14 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 2/L$, SGD with gradients at perturbed weights has an ' +
     'expected generalization gap of at most $\\frac{2G^2\\eta T}{n}$, for any size of the perturbation',
+  source: ['hardt2016, for the argument', 'bisla2022, for the method'],
+
   setting:
     'Let SGD take its gradients at randomly perturbed weights, on $L$-smooth, $G$-Lipschitz convex losses and two ' +
     'samples that differ in one example. Let $\\eta \\le 2/L$.',
-  notes:
-    'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, which is ' +
-    'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
-  source: ['hardt2016, for the argument', 'bisla2022, for the method'],
-  tier: 'core',
-  survey: {
-    method: 'lpf-sgd',
-    setting: 'generalization',
-    order: 'ηT/n',
-    baseline: 'SGD’s bound',
-    claim: 'gap',
-    note: 'convex losses',
-  },
-
   assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experiment: runs,
-  parameters: { s: '[0, inf)' },
-  where: ['0 < eta <= 2/L'],
+  where: ['s >= 0', '0 < eta <= 2/L'],
   symbols: {
     s: 'standard deviation of the perturbation of each weight [X]',
     gap: GAP,
@@ -44,8 +31,8 @@ export default theorem({
       samplingBound: '0 <= separation <= ∞',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
-      attainedAt: signs(),
-      mutants: { 'G*eta*T/n': 'half the bound' },
+      attainedAt: opposedLosses(),
+      mutants: { 'G*eta*T/n': 'halves the bound on the distance of the two runs' },
     },
     gap: {
       claim: 'E[gap] <= 2*G^2*eta*T/n',
@@ -53,15 +40,14 @@ export default theorem({
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
-      tightness: { 0.49: signs() },
-      mutants: { '2*G^2*eta*T/n^2': 'an extra factor 1/n' },
+      tightness: { 0.49: opposedLosses() },
+      mutants: { '2*G^2*eta*T/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
   },
+
   proofIdea:
     'Both runs use the same perturbations, and a shifted convex loss is convex. So a common example does not ' +
     'increase their distance. The replaced example has probability $1/n$, and adds at most $2\\eta G$.',
-
-  testRanges: { T: '1..3', s: '[0, 2]' },
   without: {
     convex: {
       counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [1, 0], by: 2, test: 1 }), {
@@ -72,11 +58,25 @@ export default theorem({
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
+  testRanges: { T: '1..3', s: '[0, 2]' },
   demo: gapDemo(lpfSgd, { eta: '0.4/L', s: 0.1, T: 200 }),
+
+  notes:
+    'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, which is ' +
+    'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
+  tier: 'core',
+  survey: {
+    method: 'lpf-sgd',
+    setting: 'generalization',
+    order: 'ηT/n',
+    baseline: 'SGD’s bound',
+    claim: 'gap',
+    note: 'convex losses',
+  },
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-function signs() {
+function opposedLosses() {
   return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
     eta: '1/L',
     s: 1,

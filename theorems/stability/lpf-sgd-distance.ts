@@ -8,12 +8,7 @@ export default theorem({
   summary:
     'On $n$ convex, $L$-smooth, $G$-Lipschitz losses with $\\eta_k \\le 2/L$, replacing one example moves the iterate of ' +
     'LPF-SGD by at most $\\frac{2G}{n}\\sum_{j<k} \\eta_j$ in expectation',
-  notes:
-    'The runs x and y are coupled as in stability/sgd-distance, and share their perturbations. The bound is that of SGD, ' +
-    'and its extension is ours. For the generalization gap, which is only tested, see stability/lpf-sgd-convex.',
   source: ['hardt2016, for the argument', 'bisla2022, for the method'],
-  tier: 'core',
-  survey: { method: 'lpf-sgd', setting: 'generalization', order: 'ηT/n', baseline: 'SGD’s bound', note: DISTANCE_ONLY },
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: [
@@ -30,7 +25,6 @@ export default theorem({
   standing:
     'derived: Both runs use the same perturbation, and a shifted loss is still convex and L-smooth. So the argument of stability/sgd-distance applies.',
 
-  testRanges: { T: '1..8', s: '[0, 2]' },
   proof: {
     norms: true,
     invariant: '|x - y| <= 2*G/n*sum_{j<k} eta_j',
@@ -41,14 +35,27 @@ export default theorem({
       'condition when c_k = 1': 'eta_k',
     },
   },
-  examples: slopes(),
   mutants: {
-    'G/n*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'half the bound' },
-    '2*G/n^2*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'an extra factor 1/n' },
+    'G/n*sum_{j<k} eta_j': {
+      counterexample: equalLosses(),
+      reason: 'halves the bound on the distance of the two runs',
+    },
+    '2*G/n^2*sum_{j<k} eta_j': {
+      counterexample: equalLosses(),
+      reason: 'claims a bound of order 1/n^2 instead of 1/n',
+    },
   },
+  examples: equalLosses(),
+  testRanges: { T: '1..8', s: '[0, 2]' },
+
+  notes:
+    'The runs x and y are coupled as in stability/sgd-distance, and share their perturbations. The bound is that of SGD, ' +
+    'and its extension is ours. For the generalization gap, which is only tested, see stability/lpf-sgd-convex.',
+  tier: 'core',
+  survey: { method: 'lpf-sgd', setting: 'generalization', order: 'ηT/n', baseline: 'SGD’s bound', note: DISTANCE_ONLY },
 });
 
 /** Both examples have the loss x. */
-function slopes() {
+function equalLosses() {
   return on(linearLosses({ examples: [[1], [1]], L: 1, start: [0] }), { ...largestSequence('eta'), s: 1, T: 8 });
 }

@@ -38,28 +38,14 @@ export default theorem({
     'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
     '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
     'c/(\\beta c + 1)}/n)$',
+  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
+
   setting:
     'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
     'weight. Let SGD take $T$ steps of the sizes $c/t$ on two samples that differ in one example, and end at $w_T$ ' +
     "and $w'_T$.",
-  notes:
-    'Wider smoothing gives a smaller power of T. Without smoothing, a loss with kinks has no such bound, ' +
-    'which is the comparison with SGD that the source makes. The tests use linear models with piecewise ' +
-    'linear losses in [0, 1]. For a G-Lipschitz, L-smooth loss the source has beta = min(G/sigma, L); here G = 1 and L ' +
-    'is infinite. The statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS ' +
-    'version was not seen.',
-  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
-  tier: 'core',
-  survey: {
-    method: 'lpf-sgd',
-    setting: 'generalization',
-    order: 'T^q/n, q < 1',
-    claim: 'stable',
-    note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
-  },
-
   experiment: neighbours,
-  parameters: { c: '(0, inf)', s: '(0, inf)', beta: '1/s', b: 'sqrt(2/pi)/s' },
+  where: ['c > 0', 's > 0', 'beta = 1/s', 'b = sqrt(2/pi)/s'],
   symbols: {
     s: '$\\sigma$ standard deviation of the noise in each weight',
     n: 'number of examples',
@@ -74,11 +60,11 @@ export default theorem({
       claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       samplingBound: '0 <= change <= ∞',
       standing: 'bisla2022, proof of Theorem 3 in the supplement of a 2021 submission',
-      tightness: { 0.5: stuck() },
+      tightness: { 0.5: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
-          counterexample: stuck(),
-          reason: 'an extra factor 1/n',
+          counterexample: oneInfluentialExample(),
+          reason: 'claims a bound of order 1/n^2 instead of 1/n',
         },
       },
     },
@@ -86,8 +72,8 @@ export default theorem({
       claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
       standing: 'bisla2022, Theorem 1 in the supplement of a 2021 submission',
-      tightness: { 0.79: kink() },
-      mutants: { '3/4*beta': 'three quarters of the bound' },
+      tightness: { 0.79: atKink() },
+      mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
     'sharper stability': {
       claim: 'E[change] <= (1 + 1/(b*c))/(n - 1)*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))',
@@ -95,11 +81,11 @@ export default theorem({
       summary: 'a smaller power of T, from the tight smoothness constant',
       standing:
         'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
-      tightness: { 0.5: stuck() },
+      tightness: { 0.5: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(b*c))/(n - 1)^2*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))': {
-          counterexample: stuck(),
-          reason: 'an extra factor 1/n',
+          counterexample: oneInfluentialExample(),
+          reason: 'claims a bound of order 1/n^2 instead of 1/n',
         },
       },
     },
@@ -107,25 +93,42 @@ export default theorem({
       claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the tight bound on the curvature',
       standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
-      attainedAt: kink(),
-      mutants: { '1/(sqrt(2*pi)*s)': 'half the bound, which is the curvature of a smoothed ReLU' },
+      attainedAt: atKink(),
+      mutants: {
+        '1/(sqrt(2*pi)*s)': 'claims the curvature of a smoothed ReLU, which is half that of a smoothed absolute value',
+      },
     },
   },
-  proofIdea:
-    'Smoothing leaves a curvature of at most $\\beta = 1/\\sigma$. The two runs are the same until the replaced ' +
-    'example is drawn, which is rarely early. After that, steps $c/t$ stretch their distance by a power of the time ' +
-    'only.',
 
+  proofIdea:
+    'The smoothed loss has a curvature of at most $\\beta = 1/\\sigma$. The two runs are equal until the replaced ' +
+    'example is drawn, which is unlikely in the first iterations. After that, the step sizes $c/t$ let their ' +
+    'distance grow only polynomially in $t$.',
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
+
+  notes:
+    'Wider smoothing gives a smaller power of T. Without smoothing, a loss with kinks has no such bound, ' +
+    'which is the comparison with SGD that the source makes. The tests use linear models with piecewise ' +
+    'linear losses in [0, 1]. For a G-Lipschitz, L-smooth loss the source has beta = min(G/sigma, L); here G = 1 and L ' +
+    'is infinite. The statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS ' +
+    'version was not seen.',
+  tier: 'core',
+  survey: {
+    method: 'lpf-sgd',
+    setting: 'generalization',
+    order: 'T^q/n, q < 1',
+    claim: 'stable',
+    note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
+  },
 });
 
 /** The initial point is at the kink of an absolute value. */
-function kink() {
-  return on(stuck(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 }));
+function atKink() {
+  return on(oneInfluentialExample(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 }));
 }
 
 /** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
-function stuck() {
+function oneInfluentialExample() {
   return on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9], test: 0 }), {
     s: 0.05,
     T: 1,

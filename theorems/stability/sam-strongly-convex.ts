@@ -15,25 +15,11 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with a small step size, unnormalized SAM is uniformly stable with ' +
     '$\\epsilon \\le \\frac{2G^2}{nq}(1 - (1 - \\eta q)^T)$, where $q = \\frac{(1 + \\mu\\rho)\\mu L}{\\mu + L}$',
+  source: 'tan2025, Theorem 5',
+
   setting:
     'Let unnormalized SAM run on $\\mu$-strongly convex, $L$-smooth losses, on two samples that differ in one ' +
     'example. Let the losses be $G$-Lipschitz on a ball that contains the iterates and the ascent points.',
-  notes:
-    'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains all ' +
-    'iterates and ascent points. The losses are f_i(x) + mu/2 |x|^2 with convex, K-smooth, B-Lipschitz f_i. The step ' +
-    'size satisfies eta mu (1 + mu rho) <= 1, so a run from 0 stays within the radius B/mu without a projection, and ' +
-    'its ascent points within R. The limit on rho only says that the limit on eta is positive. G grows with rho, so ' +
-    'in this reading the bound is smallest as rho tends to 0, which is SGD.',
-  source: 'tan2025, Theorem 5',
-  tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'generalization',
-    order: '1/n',
-    claim: 'uniform',
-    note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
-  },
-
   assumes: ['finite-sum', 'convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
   experiment: runs,
   where: [
@@ -58,22 +44,37 @@ export default theorem({
       claim: 'E[stability] <= 2*G^2*(1 - (1 - eta*q)^T)/(n*q)',
       samplingBound: '0 <= stability <= ∞',
       standing: 'tan2025, Theorem 5',
-      tightness: { 0.26: signs() },
+      tightness: { 0.26: opposedLosses() },
       mutants: {
-        'G^2*(1 - (1 - eta*q)^T)/(2*n*q)': 'a quarter of the bound',
+        'G^2*(1 - (1 - eta*q)^T)/(2*n*q)': 'divides the stability constant by 4',
         '2*eta*G^2/n': 'counts only the last draw of the replaced example',
       },
     },
   },
+
   proofIdea:
     'A step on a common example contracts the distance of the runs by $1 - \\eta q$. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$. Sum the geometric series, and multiply by $G$.',
-
   testRanges: { T: '1..3', mu: '[0.01*K, 10*K]' },
+
+  notes:
+    'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains all ' +
+    'iterates and ascent points. The losses are f_i(x) + mu/2 |x|^2 with convex, K-smooth, B-Lipschitz f_i. The step ' +
+    'size satisfies eta mu (1 + mu rho) <= 1, so a run from 0 stays within the radius B/mu without a projection, and ' +
+    'its ascent points within R. The limit on rho only says that the limit on eta is positive. G grows with rho, so ' +
+    'in this reading the bound is smallest as rho tends to 0, which is SGD.',
+  tier: 'core',
+  survey: {
+    method: 'sam',
+    setting: 'generalization',
+    order: '1/n',
+    claim: 'uniform',
+    note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
+  },
 });
 
 /** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */
-function signs() {
+function opposedLosses() {
   const losses = linearLosses({ examples: [[1], [-1]], L: 8, start: [0] });
   return on(losses, runs({ sample: [0, 0, 0], by: 1, test: 1 }), { mu: 1, rho: 0.001, eta: 0.15, T: 6 });
 }

@@ -8,13 +8,7 @@ export default theorem({
   summary:
     'On $n$ convex, $L$-smooth, $G$-Lipschitz losses with $\\eta_k \\le 2/L$, replacing one example moves the iterate of ' +
     'SGD by at most $\\frac{2G}{n}\\sum_{j<k} \\eta_j$ in expectation',
-  notes:
-    'The run x uses the sample, and the run y a sample in which the first example is replaced. Of the new loss, only the ' +
-    'bound G on its gradient v is used. This is the main step in the source, for every n and k. The generalization gap ' +
-    'is at most G times this distance; stability/sgd-convex-uniform tests that, and no machine has checked it.',
   source: 'hardt2016, Theorem 3.8',
-  tier: 'core',
-  survey: { method: 'sgd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: [
@@ -29,7 +23,6 @@ export default theorem({
   standing:
     'derived: This is the argument of the source. A step on a common example is nonexpansive. The replaced example has probability 1/n, and adds at most 2 eta G to the distance.',
 
-  testRanges: { T: '1..8' },
   proof: {
     norms: true,
     invariant: '|x - y| <= 2*G/n*sum_{j<k} eta_j',
@@ -40,14 +33,28 @@ export default theorem({
       'condition when c_k = 1': 'eta_k',
     },
   },
-  examples: slopes(),
   mutants: {
-    'G/n*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'half the bound' },
-    '2*G/n^2*sum_{j<k} eta_j': { counterexample: slopes(), reason: 'an extra factor 1/n' },
+    'G/n*sum_{j<k} eta_j': {
+      counterexample: equalLosses(),
+      reason: 'halves the bound on the distance of the two runs',
+    },
+    '2*G/n^2*sum_{j<k} eta_j': {
+      counterexample: equalLosses(),
+      reason: 'claims a bound of order 1/n^2 instead of 1/n',
+    },
   },
+  examples: equalLosses(),
+  testRanges: { T: '1..8' },
+
+  notes:
+    'The run x uses the sample, and the run y a sample in which the first example is replaced. Of the new loss, only the ' +
+    'bound G on its gradient v is used. This is the main step in the source, for every n and k. The generalization gap ' +
+    'is at most G times this distance; stability/sgd-convex-uniform tests that, and no machine has checked it.',
+  tier: 'core',
+  survey: { method: 'sgd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 });
 
 /** Both examples have the loss x. */
-function slopes() {
+function equalLosses() {
   return on(linearLosses({ examples: [[1], [1]], L: 1, start: [0] }), { ...largestSequence('eta'), T: 8 });
 }

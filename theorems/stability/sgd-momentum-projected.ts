@@ -15,23 +15,11 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with $\\eta \\le \\frac{2}{L + \\mu}$, $q = \\frac{\\eta L\\mu}{L + \\mu}$ and ' +
     '$\\beta < q/3$, projected heavy-ball SGD is uniformly stable with $\\epsilon \\le \\frac{2\\eta G^2}{n(q - 3\\beta)}$',
+  source: 'ramezani2024, Theorem 18',
+
   setting:
     'Let projected SGD with heavy-ball momentum $\\beta$ run on two samples that differ in one example. Let the ' +
     'losses be $\\mu$-strongly convex, $L$-smooth and $G$-Lipschitz on a ball.',
-  notes:
-    'The source allows any compact convex set. Here it is the ball of radius R, and the losses are f_i(x) + mu/2 |x|^2 ' +
-    'with convex, K-smooth, B-Lipschitz f_i. Since q <= 1/2, the condition beta >= q - 1/2 of the source holds for ' +
-    'every nonnegative momentum, and beta is below 1/6. For larger momentum, see stability/sgd-momentum.',
-  source: 'ramezani2024, Theorem 18',
-  tier: 'core',
-  survey: {
-    method: 'momentum',
-    setting: 'generalization',
-    order: '1/n',
-    claim: 'gap',
-    note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
-  },
-
   assumes: ['finite-sum', 'convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
   experiment: runs,
   where: [
@@ -56,10 +44,13 @@ export default theorem({
       claim: 'E[stability] <= 2*eta*G^2/(n*(q - 3*beta))',
       samplingBound: '0 <= stability <= ∞',
       standing: 'ramezani2024, Theorem 18',
-      tightness: { 0.17: signs(0.5, 5) },
+      tightness: { 0.17: opposedLosses(0.5, 5) },
       mutants: {
-        'eta*G^2/(3*n*(q - 3*beta))': 'a sixth of the bound',
-        '2*eta*G^2/n': { counterexample: signs(0.2, 6), reason: 'counts only the last draw of the replaced example' },
+        'eta*G^2/(3*n*(q - 3*beta))': 'divides the stability constant by 6',
+        '2*eta*G^2/n': {
+          counterexample: opposedLosses(0.2, 6),
+          reason: 'counts only the last draw of the replaced example',
+        },
       },
     },
     gap: {
@@ -67,20 +58,33 @@ export default theorem({
       samplingBound: '-B*R <= gap <= ∞',
       summary: 'the expected generalization gap, which is at most the uniform stability constant',
       standing: 'ramezani2024, Theorem 18',
-      mutants: { 'eta*G^2/(8*n*(q - 3*beta))': 'a sixteenth of the bound' },
+      mutants: { 'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16' },
     },
   },
+
   proofIdea:
     'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
     'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$.',
-
   testRanges: { T: '1..3', mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
   demo: gapDemo(heavyBall, { mu: '0.1*K', R: 'B/mu', eta: '0.2/K', beta: 0.003, T: 500 }),
+
+  notes:
+    'The source allows any compact convex set. Here it is the ball of radius R, and the losses are f_i(x) + mu/2 |x|^2 ' +
+    'with convex, K-smooth, B-Lipschitz f_i. Since q <= 1/2, the condition beta >= q - 1/2 of the source holds for ' +
+    'every nonnegative momentum, and beta is below 1/6. For larger momentum, see stability/sgd-momentum.',
+  tier: 'core',
+  survey: {
+    method: 'momentum',
+    setting: 'generalization',
+    order: '1/n',
+    claim: 'gap',
+    note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
+  },
 });
 
 /** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */
-function signs(eta: number, T: number) {
+function opposedLosses(eta: number, T: number) {
   const losses = linearLosses({ examples: [[1], [-1]], L: 2, start: [0] });
   return on(losses, runs({ sample: [0, 0, 0], by: 1, test: 1 }), { mu: 1, R: 1, eta, beta: 0.001, T });
 }

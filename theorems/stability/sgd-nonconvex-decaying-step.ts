@@ -6,19 +6,7 @@ export default theorem({
   summary:
     'On $L$-smooth $G$-Lipschitz losses in $[0, 1]$ with step sizes $c/t$, SGD on $m$ examples is uniformly ' +
     'stable with $\\epsilon \\le \\frac{1 + 1/(Lc)}{m - 1}(2cG^2)^{\\frac{1}{Lc + 1}}T^{\\frac{Lc}{Lc + 1}}$',
-  notes:
-    'x is trained on m examples that cycle through the first n - 1 components. For y, the last component replaces ' +
-    'the first example. For losses in [0, B] the minimum on the left has no effect, and B = 1 is the theorem of the ' +
-    'source. It is numbered as on arXiv; in the proceedings it is 3.8.',
   source: 'hardt2016, Theorem 3.12',
-  tier: 'core',
-  survey: {
-    method: 'sgd',
-    setting: 'generalization',
-    order: 'T^q/n, q < 1',
-    claim: 'uniform',
-    note: 'non-convex losses in [0, 1], step sizes c/t',
-  },
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: [
@@ -29,31 +17,43 @@ export default theorem({
     'j = n if s = 1 else i',
     'y+ = y - c/(k + 1)*∇f_j(y)',
   ],
-  parameters: { m: '2..inf', q: '(0, inf)', c: 'q/L', b: '(0, inf)', B: 'b*G^2/L' },
-  when: 'n >= 2',
+  where: ['n >= 2', 'm ∈ {2, 3, ...}', 'c > 0', 'B > 0', 'q = L*c'],
   symbols: {
     m: 'examples in a sample',
     c: 'first step size; the t-th is c/t [X^2/F]',
-    q: 'initial step size in units of 1/L',
+    q: 'first step size times L, which sets the exponent of k',
     B: 'range of the losses [F]',
-    b: 'range of the losses in units of G^2/L',
   },
   claims: {
     uniform: {
       claim: 'E[min(B, max_i |f_i(x) - f_i(y)|)] <= B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))',
       standing: 'hardt2016, Theorem 3.12',
-      tightness: { 0.45: opposed() },
-      mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'a third of the bound' },
+      tightness: { 0.45: opposedLosses() },
+      mutants: { 'B*(1 + 1/q)/(m - 1)*(2*c*G^2/B)^(1/(q + 1))*k^(q/(q + 1))/3': 'divides the stability constant by 3' },
     },
   },
-  proofIdea:
-    'The two runs are the same until the replaced example is drawn, which is rarely early. After that, steps $c/t$ ' +
-    'stretch their distance by a power of the time only. Choose the time that balances the two.',
 
-  testRanges: { T: '1..3', m: '2..3', q: '[0.05, 16]', b: '[0.1, 40]' },
+  proofIdea:
+    'The two runs are equal until the replaced example is drawn, which is unlikely in the first iterations. After ' +
+    'that, the step sizes $c/t$ let their distance grow only polynomially in $t$. Choose the iteration that ' +
+    'balances the two effects.',
+  testRanges: { T: '1..3', m: '2..3', c: '[0.05/L, 16/L]', B: '[0.1*G^2/L, 40*G^2/L]' },
+
+  notes:
+    'x is trained on m examples that cycle through the first n - 1 components. For y, the last component replaces ' +
+    'the first example. For losses in [0, B] the minimum on the left has no effect, and B = 1 is the theorem of the ' +
+    'source. It is numbered as on arXiv; in the proceedings it is 3.8.',
+  tier: 'core',
+  survey: {
+    method: 'sgd',
+    setting: 'generalization',
+    order: 'T^q/n, q < 1',
+    claim: 'uniform',
+    note: 'non-convex losses in [0, 1], step sizes c/t',
+  },
 });
 
 /** Linear losses, of which the last has the opposite slope. */
-function opposed() {
-  return on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, q: 16, b: 32, T: 1 });
+function opposedLosses() {
+  return on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, c: '16/L', B: '32*G^2/L', T: 1 });
 }

@@ -11,7 +11,7 @@ describe('boundlab show', () => {
     expect(stdout).toContain('smooth(L): Smoothness: the gradient is L-Lipschitz');
     expect(stdout).toContain('h in (0, 1]');
     expect(stdout).toContain('x_{k+1} = x_k - \\eta \\nabla f(x_k)');
-    expect(stdout).toContain('slightly below the tight bound');
+    expect(stdout).toContain('has 3 in place of 2 in the denominator');
     expect(stdout).toContain('arXiv:1206.3209');
     expect(stdout).toContain('\\le \\frac{');
   });
