@@ -155,7 +155,7 @@ export class ExampleFolder {
     this.write('breast-cancer.csv', read('docs/data/breast-cancer.csv'));
     this.write('trainer_state.json', JSON.stringify({ log_history: rates }));
     const prepared = [
-      'worst-case gd/convex-last-iterate-exact --steps 2 --certify proof.json',
+      'prove gd/convex-last-iterate-exact --out proof.json',
       ...[1, 2].map((n) => `check gd/pl-linear my-bound.ts --quick --shard ${n}/2 --out results-${n}`),
       'check gd/pl-linear --out results',
     ];
