@@ -69,6 +69,10 @@ describe('a refused statement', () => {
     expect(error?.problem).toBe('the symbol "tau" is not defined');
   });
 
+  it('is not one that ties D to the initial distance', () => {
+    expect(errorOf(descent({ where: ['D > 0', '|x_0 - x*| <= D'] }))).toBeUndefined();
+  });
+
   it('often has a suggestion', () => {
     expect(REFUSED.filter((spec) => errorOf(spec)?.suggestions.length).length).toBeGreaterThan(80);
   });
@@ -82,6 +86,8 @@ describe('a suggestion', () => {
       { claim: 'gap <= L*D^2*sum_{i<=5} i' },
       ['replace "sum_{i<=5}" with "sum_{i=0}^{5}"', 'replace "sum_{i<=5}" with "sum_{i=1}^{5}"'],
     ],
+    [{ where: ['D > 0'] }, ['add "D = |x_0 - x*|" to where']],
+    [{ where: ['Delta > 0'], claim: 'gap <= Delta' }, ['add "Delta = f(x_0) - f*" to where']],
     [{ claim: 'gap <= LD^2' }, ['replace "LD" with "L*D"']],
     [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
     [

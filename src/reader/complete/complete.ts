@@ -10,7 +10,8 @@ import { oracleIndices, sampledComponent } from '../../language/ir/build.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
 import type { Recognition } from '../../language/ir/statement.js';
 import { isQuery, isSame } from '../../language/ir/traverse.js';
-import { allNodes, type Node } from '../../language/syntax/ast.js';
+import { startConstantText } from '../../language/print/notation.js';
+import { allNodes, bareName, type Node } from '../../language/syntax/ast.js';
 import { COMMANDS } from '../../language/syntax/commands.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { adding, fail, spanText } from '../../language/syntax/source.js';
@@ -29,7 +30,7 @@ import { expectInitialNumbers } from './initialParameters.js';
 import { hasMeaning, isDefined, openParameters } from './openSymbols.js';
 import { withEngineTarget } from './oracleRoles.js';
 import { expectComponents } from './propertyLists.js';
-import { headOf, linksOf } from './relations.js';
+import { headOf, isEquation, linksOf, sidesOf } from './relations.js';
 import { excerpt, printed } from './scalars.js';
 import { methodWith, type SortedTheorem, sortHypotheses } from './sort.js';
 import { stepSizesOf } from './stepSizes.js';
@@ -81,6 +82,7 @@ export function complete(
   if (rule) expectInitialNumbers(rule, parsed.initialParameters);
   const steps = stepSizes(sorted);
   expectIndicesDefined(sorted);
+  if (spec.method && !spec.strict) expectStartConstantsTied(sorted);
   declareOpenParameters(sorted, steps);
   const facts = consequencesOf(assumptions.filter((assumption) => typeof assumption !== 'string'));
   if (rule && !facts.has('smooth')) expectOneSubgradient(rule);
@@ -236,6 +238,29 @@ function declareOpenParameters(sorted: SortedTheorem, steps: ReadonlyMap<string,
   );
   for (const name of bases) conditions.declare(name);
   for (const name of counts) if (conditions.symbols.has(name)) conditions.declare(name, { isInteger: true });
+}
+
+/** `D > 0` may be about the initial distance, or may declare a parameter. The same holds for the initial gap Delta. */
+function expectStartConstantsTied({ conditions, parsed }: SortedTheorem): void {
+  const limits = parsed.relations
+    .filter((relation) => !isEquation(relation))
+    .map((relation) => sidesOf(relation).flatMap((side) => allNodes(side)));
+  for (const name of ['D', 'Delta'] as const) {
+    if (!conditions.symbols.has(name)) continue;
+    const nodes = limits.filter((limit) => limit.map(bareName).includes(name)).flat();
+    const use = nodes.find((node) => bareName(node) === name);
+    const leaves = nodes.filter((node) => node.kind !== 'binary' && bareName(node) !== name);
+    // A hypothesis such as |x_0 - x*| <= D or D >= L says more about the symbol than its sign.
+    const isOnlySign = leaves.length > 0 && leaves.every((node) => node.kind === 'number' && Number(node.digits) === 0);
+    if (!use || !isOnlySign) continue;
+    const formula = startConstantText(name, parsed.roles);
+    fail(
+      use.span,
+      `it is not clear whether ${name} is ${formula} or a free parameter`,
+      'Define it under `where`. Give a free parameter another name, or declare it under `parameters`.',
+      adding('where', `${name} = ${formula}`),
+    );
+  }
 }
 
 /** The subscripts of `∂_ε f`, `∇_y f` and `f_{i_t}` would otherwise be free parameters that select one coordinate or component. */
