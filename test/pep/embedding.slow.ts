@@ -56,6 +56,12 @@ describe('every simulated run is feasible for the PEP', () => {
     );
   });
 
+  it('for a method that makes random choices of its own and has noisy gradients', () => {
+    const id = 'distributed/async-sgd-random-arrivals';
+    const underTest = theoremUnderTest(id, library.theorems[id], library);
+    expect(infeasibleRuns(underTest, 2, 1, 60)).toEqual({ seen: 60, infeasibilities: [] });
+  });
+
   it('and nearly all folders have such runs', () => {
     const counts = [...reached.values()];
     expect(counts.filter((runs) => runs > 0).length).toBeGreaterThanOrEqual(0.8 * counts.length);

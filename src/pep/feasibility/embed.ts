@@ -177,12 +177,13 @@ function measuredSides(
 ): { left: number; right: number; stepSize?: number } {
   const { minimum, ...rest } = setup.objective!;
   const problem = { ...rest, minimum: minimum === undefined ? undefined : minimum * units.value };
-  const sides = paths.map((path) =>
-    sidesOf(readClaim(underTest, claimNumber(underTest, claim)), symbols, A, (plan, scope, streams) => {
-      path.restart();
-      return trajectory(plan, problem, scope, path, streams);
-    }),
-  );
+  const sides = paths.map((path) => {
+    // As in the PEP, the branches of a method's own random choices use consecutive draws of the noise.
+    path.restart();
+    return sidesOf(readClaim(underTest, claimNumber(underTest, claim)), symbols, A, (plan, scope, streams) =>
+      trajectory(plan, problem, scope, path, streams),
+    );
+  });
   const mean = (side: 'left' | 'right'): number =>
     A.toNumber(
       A.div(
