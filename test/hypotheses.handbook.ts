@@ -68,6 +68,7 @@ function formulaRangesBeyond(rule: ParameterRule | undefined): string[] | undefi
 /** Extensions that `rangesBeyond` cannot compute, by theorem and parameter. */
 const EXPLICIT: Readonly<Record<string, Record<string, Record<string, string>[]>>> = {
   // A condition of the theorem couples these ranges to others.
+  'decentralized/dsgd-identical-nonconvex': { eta: [{ eta: '[0.001, 0.01)' }, { eta: '[0.01/L, 0.35/L]' }] },
   'adaptive/shampoo-one-step-is-muon': { r: [{ r: '6..9', m: '9..10', n: '9..10' }] },
   'second-order/natural-gradient-invariance': { d: [{ d: '4..6', n: '12..14' }] },
   'second-order/kfac-exactness': { d: [{ d: '4..6', n: '6..9' }] },
