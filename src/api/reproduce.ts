@@ -507,7 +507,7 @@ function measureOn(
     variable: 'T',
     measure: rows[0].measure,
     xLabel,
-    yLabel,
+    yLabel: demo.spec.yLabel ?? yLabel,
     fitted,
     interval,
     boundSlope,

@@ -1,5 +1,5 @@
 /** Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size. */
-import { effortOf } from '../simulation/effort.js';
+import { effortOf, LEVELS } from '../simulation/effort.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -29,7 +29,14 @@ export function confirmViolation(underTest: TheoremUnderTest, suspects: readonly
   function runnerFor({ parameters: { T = 1 } }: TestCase): TestRunner {
     const usual = effortOf({});
     const most = Math.min(usual.cap, Math.max(64, Math.floor(SAMPLED_STEPS / T)));
-    return new TestRunner(underTest, seed, { ...usual, cap: most, reserve: most, utmost: most });
+    // PRECISE_WORK already limits the run, and a user cannot raise the level here.
+    return new TestRunner(underTest, seed, {
+      ...usual,
+      work: LEVELS.full.work,
+      cap: most,
+      reserve: most,
+      utmost: most,
+    });
   }
   if (!method || observe)
     return suspects.some((testCase) => {
