@@ -48,7 +48,7 @@ export function listed(id: string, { library, verdicts }: ReportInput): TheoremS
     claimed: falseClaim && publishedOf(falseClaim, library)?.quote,
     falseClaim: falseClaim && claims.indexOf(falseClaim),
     claimedIn: falseClaim && workOf(falseClaim, library),
-    foundBy: falseClaim && isRefutedInPrint(theorem, library) ? by : undefined,
+    foundBy: falseClaim && isRefutedInPrint(theorem, falseClaim, library) ? by : undefined,
     state: stateOf(verdict),
     isProved: verdict !== undefined && isProved(verdict),
     tight: ratios.length > 0 && stateOf(verdict) !== 'wrong' ? rounded(Math.max(...ratios)) : null,
@@ -59,17 +59,22 @@ export function listed(id: string, { library, verdicts }: ReportInput): TheoremS
 }
 
 /** Cites the work that contains a false claim, as in 'Kingma, Ba 2015, Corollary 4.2'. */
-function workOf({ summary = '' }: Claim, { works }: Library): string | undefined {
-  const { work, short } = citation(summary.replace(/^published: /, ''), works);
+function workOf(falseClaim: Claim, library: Library): string | undefined {
+  const { work, short } = citationOf(falseClaim, library);
   return work && prose(short);
 }
 
+const citationOf = ({ summary = '' }: Claim, { works }: Library) =>
+  citation(summary.replace(/^published: /, ''), works);
+
 /**
- * Tests whether a publication has already refuted the theorem's false claim. This is assumed if the corrected claim is
- * marked as published, or if the theorem cites a numbered part of its first source.
+ * Tests whether another publication has already refuted the theorem's false claim. This is assumed if the corrected claim
+ * is marked as published, or if the theorem cites a numbered part of its first source.
  */
-function isRefutedInPrint({ claims, sources: [first = ''] }: Theorem, { works }: Library): boolean {
-  return claims[firstClaim(claims)].standing?.kind === 'published' || /\d/.test(citation(first, works).at ?? '');
+function isRefutedInPrint({ claims, sources: [first = ''] }: Theorem, falseClaim: Claim, library: Library): boolean {
+  const { work, at = '' } = citation(first, library.works);
+  if (work === citationOf(falseClaim, library).work) return false;
+  return claims[firstClaim(claims)].standing?.kind === 'published' || /\d/.test(at);
 }
 
 function isProved({ claims, proofs }: Verdict): boolean {

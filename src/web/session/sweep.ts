@@ -27,7 +27,9 @@ const POINTS = 21;
 
 /** Computes a sweep. Values at which the test case cannot be run are omitted. */
 export function sweepOf(underTest: TheoremUnderTest, testCase: TestCase, control: Slider, options: Options): Sweep {
-  const positions = Array.from({ length: POINTS }, (_, i) => valueAt(control, i / (POINTS - 1)));
+  const grid = Array.from({ length: POINTS }, (_, i) => valueAt(control, i / (POINTS - 1)));
+  // The grid can miss a violation that occurs only near the current value.
+  const positions = [...grid, control.value].sort((a, b) => a - b);
   const rows = [...new Set(positions)].flatMap((value) => {
     const point = rowAt(underTest, withControlValues(underTest, testCase, { [control.key]: value }), options);
     return point ? [{ value, ...point }] : [];
