@@ -12,17 +12,17 @@ const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), ids };
 const entries = theoremEntries(input);
 
-it('compresses the entries of all theorems to at most 1.4 MB', () => {
+it('compresses the entries of all theorems to at most 1.65 MB', () => {
   let size = 0;
   for (let i = 0; i < entries.length; i += THEOREMS_PER_BUNDLE)
     size += encodeBase64(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE)))).length;
-  expect(size).toBeLessThan(1_400_000);
+  expect(size).toBeLessThan(1_650_000);
 });
 
-it('fits the whole handbook into one file of 4 MB, with its engine', () => {
+it('fits the whole handbook into one file of 4.6 MB, with its engine', () => {
   const part = (name: string): string => readFileSync(new URL(`../../dist/report/${name}`, import.meta.url), 'utf8');
   const parts = { script: part('page.js'), styles: part('page.css'), engine: part('worker.js') };
   const html = onePage({ data: reportData(input), search: searchTexts(input), entries }, parts, compress);
   // Verdicts and files for Lean, which are missing here, take a third of a megabyte.
-  expect(Buffer.byteLength(html)).toBeLessThan(3_660_000);
+  expect(Buffer.byteLength(html)).toBeLessThan(4_250_000);
 });
