@@ -76,7 +76,7 @@ it.each<[Case, string]>([
   [[`g_k = sign(∇f(x_k)); ${SGD}`, ['|g_k| <= G'], SHORT_STEP], 'g_k is neither'],
   [[SGD, ['E[g_k | F_{k-10}] = ∇f(x_k)'], NOISY_DESCENT], 'not conditioned on the whole past'],
   [[SGD, ['Var(g_k) <= sigma^2', '|E[g_k] - ∇f(x_k)| <= b'], NOISY_DESCENT], 'the variance of a biased gradient'],
-  [[SGD, ['E[|g_k - ∇f(x_k)|^2] = sigma^2'], NOISY_DESCENT], 'Write it with <='],
+  [[SGD, ['E[|g_k - ∇f(x_k)|^2] = sigma^2'], NOISY_DESCENT], 'with "E[|g_k - ∇f(x_k)|^2] <= sigma^2"'],
   [[PROJECTED, ['|x_k - x*| <= R'], 'gap <= L*R^2'], 'R bounds all iterations'],
   [['y_k = x_k - ∇f(x_k)/L; x_{k+1} = proj(y_k)', ['y_k ∈ X'], 'gap <= Delta'], 'cannot be assumed to be feasible'],
   [[GD, ['f ∈ C_M^{0,1}'], 'gap <= Delta'], 'this class of functions is not supported'],
