@@ -90,14 +90,14 @@ export class ClosedFormula {
 
   private resolved = <T>(tree: T): T => replaceNodes(tree, (node) => this.ofCall(node) ?? this.rule(node));
 
-  private refuse(node: Node, problem = 'is neither an arbitrary point, nor a constant, nor the objective'): never {
+  private reject(node: Node, problem = 'is neither an arbitrary point, nor a constant, nor the objective'): never {
     return fail(node.span, `in this assumption, ${spanText(node.span)} ${problem}`, ...this.help);
   }
 
   /** Gives a meaning to the first of some standard symbols that has no other one. */
   private bind(symbols: readonly string[], meaning: string, node: Node): NameNode {
     const symbol = symbols.find((candidate) => (this.meanings.get(candidate) ?? meaning) === meaning);
-    if (!symbol) this.refuse(node, 'is one point, function or sample too many');
+    if (!symbol) this.reject(node, 'is one point, function or sample too many');
     this.meanings.set(symbol, meaning);
     return nameNode(symbol, node.span);
   }
@@ -138,14 +138,14 @@ export class ClosedFormula {
       case 'reduce':
         return this.overComponents(node);
       default:
-        return this.refuse(node, 'is not supported');
+        return this.reject(node, 'is not supported');
     }
   }
 
   private norm(node: NodeOf<'bars'>): Node {
     const { subscript, operand } = node;
     if (subscript && subscript.kind !== 'number' && !NAMED_NORMS.includes(bareName(subscript) ?? ''))
-      this.refuse(node, 'is a norm that is not supported');
+      this.reject(node, 'is a norm that is not supported');
     return { ...node, operand: this.resolved(operand) };
   }
 
@@ -163,7 +163,7 @@ export class ClosedFormula {
     const name = symbolOf(node);
     const isConstant =
       name && isNumber(splitIndexSuffix(node.name)?.base ?? node.name) && node.subscripts.every(this.isLabel);
-    return this.point(node) ?? (isConstant ? nameNode(name, node.span) : this.refuse(node));
+    return this.point(node) ?? (isConstant ? nameNode(name, node.span) : this.reject(node));
   }
 
   /** Tests for the subscript of L_0, L_f or L_max. Any other letter may be an index. */
@@ -180,13 +180,13 @@ export class ClosedFormula {
       const isOfSample = ['g(x)', '(g(x) - ∇f(x))'].some((text) =>
         isSameNode(this.resolved(args[0]), standard(text, node)),
       );
-      return isOfSample ? standard('E[|g(x) - E[g(x)]|^2]', node) : this.refuse(node, 'is not about the oracle');
+      return isOfSample ? standard('E[|g(x) - E[g(x)]|^2]', node) : this.reject(node, 'is not about the oracle');
     }
     if (isScalarFunction(bareName(callee) ?? '')) return { ...node, args: this.resolved(args) };
     const isQuery = this.words.isObjective(callee.name) || GRADIENT_NAMES.includes(callee.name);
     if (node.kind === 'call' && isQuery) return this.query(node);
     // `a(b + c)` is a product, and `h(x)` is the value of another function.
-    return isExpectation(node) || !scriptsOf(args[0]) ? undefined : this.refuse(callee);
+    return isExpectation(node) || !scriptsOf(args[0]) ? undefined : this.reject(callee);
   }
 
   /** Reads a value, a derivative or a stochastic gradient at a bound point. */
@@ -195,8 +195,8 @@ export class ClosedFormula {
     const [argument, second, third] = node.args;
     const { callee } = node;
     const isOfCall = isSameNode(argument, this.words.call?.point);
-    const point = (isOfCall ? this.ofCall(argument) : this.point(argument)) ?? this.refuse(argument);
-    if (third || (node.kind === 'derivative' && node.subscript)) this.refuse(node, 'is not supported');
+    const point = (isOfCall ? this.ofCall(argument) : this.point(argument)) ?? this.reject(argument);
+    if (third || (node.kind === 'derivative' && node.subscript)) this.reject(node, 'is not supported');
     // In a sum over i, f(x; i) is the component f_i.
     if (second && this.isSummed(second) && bareName(callee))
       return { ...node, callee: this.objective({ ...callee, subscripts: [second] }), args: [point] };
@@ -210,7 +210,7 @@ export class ClosedFormula {
     const isAnySample = !sample || (isFresh(headOf(sample) ?? '') && scriptsOf(sample)?.scripts.every(this.isIndex));
     const subscripts = Number(Boolean(isDrawn) || oracle === 'of component');
     if (!oracle || !isGradient || !isAnySample || callee.subscripts.length !== subscripts || (isDrawn && second))
-      this.refuse(node, 'is not the stochastic gradient of the method');
+      this.reject(node, 'is not the stochastic gradient of the method');
     if (oracle === 'of component') this.objective(callee);
     this.bind(['g'], `${callee.name} ${sample && keyOf(sample)}`, node);
     return sampleNode(point, node.span);
@@ -228,10 +228,10 @@ export class ClosedFormula {
     const name = bareName(index);
     const isRound = name === counter;
     if (!isObjective(callee.name) || another || (index && !this.isIndex(index)) || (isRound && !isOnline))
-      this.refuse(callee);
+      this.reject(callee);
     const isEstimated = oracle === 'of component' && this.parts.some((part) => 'args' in part && part.args.length > 1);
     if (name && this.indices.includes(name) && !isEstimated) return { ...callee, name: 'f' };
-    if (name && this.indices.length > 0) this.refuse(callee, 'is not supported in a sum');
+    if (name && this.indices.length > 0) this.reject(callee, 'is not supported in a sum');
     const subscripts = name && !isRound ? [this.bind(['i'], name, index)] : [];
     if (subscripts.length > 0 && !isEstimated) return { ...callee, name: 'f', subscripts };
     this.bind(['f'], name ?? callee.name, callee);
@@ -258,15 +258,15 @@ export class ClosedFormula {
         (call?.isMemoryless && isSameNode(given, call.point)) ||
         this.words.isBoundPoint(bareName(given) ?? '')
       : time && (isNow(time) || isSample(time));
-    if (!isPast) this.refuse(node, `is not conditioned on the whole past F_${counter}`);
+    if (!isPast) this.reject(node, `is not conditioned on the whole past F_${counter}`);
     return { kind: 'bracket', callee: nameNode('E', span), args: [this.resolved(operand)], span };
   }
 
   private overComponents(node: NodeOf<'reduce'>): Node {
     const { variable, lower, upper, ...others } = node.binder;
     if (!['sum', 'mean', 'max'].includes(node.operator) || Object.values(others).some(Boolean))
-      this.refuse(node, 'is not a sum over the components');
-    if (this.words.isBoundPoint(variable.name)) this.refuse(node, 'is not supported');
+      this.reject(node, 'is not a sum over the components');
+    if (this.words.isBoundPoint(variable.name)) this.reject(node, 'is not supported');
     this.indices.push(variable.name);
     const body = this.resolved(node.body);
     this.indices.pop();
