@@ -6,7 +6,7 @@ import { type Curves, caveatOf, joinNotes, listCurves, withValues } from './curv
 import { findObjection } from './objection.js';
 import { validateOptions } from './optionFields.js';
 import type { Problem } from './problem/problem.js';
-import { rateTable } from './rateTable.js';
+import { rateCaveats, rateTable } from './rateTable.js';
 import { type DemoOptions, reproduce, withObjection } from './reproduce.js';
 import { captionOf, type ResultTable } from './resultTable.js';
 import { LENGTH_OPTIONS } from './runMethods.js';
@@ -52,6 +52,6 @@ export function measureRates(given: Curves, options: ReproduceOptions = {}, cont
   const setting = [...new Set([...rate.setting, ...(rate.note ? [rate.note] : [])])];
   const caveat = joinNotes(rate.caveat, caveatOf(curve)) ?? undefined;
   const table = rateTable({ ...rate, setting, caveat }, name);
-  const warnings = [caveat ?? [], rate.vacuous ? 'the bound is above the initial value' : []].flat();
+  const warnings = rateCaveats({ ...rate, caveat });
   return { ...table, caption: captionOf(table.curves, [...warnings, ...setting]) };
 }

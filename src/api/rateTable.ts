@@ -21,6 +21,12 @@ export type ReproductionPlot = Pick<
   | 'data'
 >;
 
+/** Lists what a reader must know before relying on a measured rate. */
+export const rateCaveats = ({ caveat, vacuous }: Pick<ReproductionPlot, 'caveat' | 'vacuous'>): string[] => [
+  ...(caveat ? [caveat] : []),
+  ...(vacuous ? ['the bound is above the initial value'] : []),
+];
+
 /** Converts a measured rate with its controls. */
 export function rateTable(rate: ReproductionPlot & Partial<Reproduction>, name = 'measured'): ResultTable {
   const { title, xLabel, yLabel, initial, data, variable = xLabel, seed = 1, runs = 1 } = rate;
@@ -33,7 +39,7 @@ export function rateTable(rate: ReproductionPlot & Partial<Reproduction>, name =
   };
   const toPoints = (points: readonly { x: number; measured: number | null }[]) =>
     points.map(({ measured, ...point }) => ({ ...point, value: measured }));
-  const notes = [rate.reason, rate.caveat, rate.vacuous && 'the bound is above the initial value'];
+  const notes = [rate.reason, ...rateCaveats(rate)];
   const note = notes.filter(Boolean).join('; ') || null;
   const setting = [...rate.setting, ...(data ? [`Constants: ${data.constants}`] : [])];
   const hasOwnScales = status === 'separated' || rate.xScale !== undefined || rate.yScale !== undefined;

@@ -45,7 +45,7 @@ export type SurveyEntry = SurveyTheorem & {
   readonly maxDimension?: number;
   /** The largest measured/bound in the tests of the claim. */
   readonly tightness: number | null;
-  /** Whether the bound guarantees no progress in the tests, or on the problem of `rate`. */
+  /** Whether a method that does not move also passes the tests. */
   readonly vacuous: boolean;
   /** With the option `rates`, unless no problem fits the claim. */
   readonly rate?: Reproduction;
@@ -176,7 +176,7 @@ export function surveyTheorem(
       ...(maxWorkers > 1 && { maxWorkers }),
       ...(maxDimension !== undefined && { maxDimension }),
       tightness: verdict.claims[index].tightness,
-      vacuous: Boolean(verdict.claims[index].vacuous || rate?.vacuous),
+      vacuous: Boolean(verdict.claims[index].vacuous),
       ...(rate && { rate, furtherRates }),
     };
   });

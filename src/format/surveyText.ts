@@ -1,5 +1,6 @@
 /** Formats the survey for a terminal. The columns have fixed widths, so that rows can be printed one by one. */
 
+import { rateCaveats } from '../api/rateTable.js';
 import { type SurveyLine, surveyOutcome } from '../api/survey.js';
 import type { ExperimentEntry } from '../api/surveyExperiments.js';
 import { ratesOf, rowOf, type SurveyEntry } from '../api/surveyTheorems.js';
@@ -87,8 +88,9 @@ function formatRates(entries: readonly SurveyEntry[]): string {
   const rows = entries
     .filter(({ implied }) => !implied)
     .flatMap((entry) =>
-      ratesOf(entry).map(({ id, variable, fitted, boundSlope, status, caveat }) => {
-        const hasCaveat = caveat !== undefined || 'rateCaveat' in entry;
+      ratesOf(entry).map((rate) => {
+        const { id, variable, fitted, boundSlope, status } = rate;
+        const hasCaveat = rateCaveats(rate).length > 0 || 'rateCaveat' in entry;
         return [
           id,
           variable,

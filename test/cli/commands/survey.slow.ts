@@ -30,6 +30,12 @@ it('prints one line for a method, and the exponents only with --rates', async ()
   expect(withRates.stdout).toMatch(/newton-local-quadratic +r +1\.99\d +2\.00\d +same rate/);
 });
 
+it('keeps the marks with --rates, and gives a caveat to a rate whose bound is above the initial value', async () => {
+  const { stdout } = await boundlab(['survey', 'l-bfgs', '--rates', '--quiet']);
+  expect(stdout).toMatch(/^L-BFGS +✓ .* ○○ +· +○ +○○ +·$/m);
+  expect(stdout).toMatch(/lbfgs-nonconvex .* faster, caveat/);
+});
+
 it.each([
   [['smm'], /unknown method or topic "smm"[\s\S]*sam/],
   [['--plot', 'a.svg'], /extension \.html/],
