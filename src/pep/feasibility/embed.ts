@@ -32,12 +32,17 @@ import { untilt } from './untilt.js';
 
 /** The tolerances, relative to the terms of a sum. The SDP's coefficients are float64 in both cases. */
 const ROUNDING = { float64: 1e-9, precise: 1e-10 };
+/** The relative change of a constant that accounts for the rounding of the SDP's coefficients. */
+const PERTURBATION = 1e-14;
 /** The rounding error of a difference that is 0, in high precision and at unit scale. */
 const NEGLIGIBLE = 1e-40;
 /** A run with the hundred components of a data set would take a minute. */
 const MAX_COMPONENTS = 8;
 /** A PEP with thousands of interpolation conditions would take seconds. */
 const MAX_PAIRS = 1000;
+
+/** The value of a claim on a run, for each kind of objective. */
+type Measured = Readonly<Record<FormulatedPep['measuredRight'], number>>;
 
 export interface Embedding {
   /** The largest violation, if the run is not feasible. */
@@ -93,7 +98,8 @@ function embedIn(
 function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number, concrete: ConcreteRun): Embedding {
   const { A } = concrete;
   const horizon = testCase.parameters.T;
-  const { given, left, right, stepSize } = measuredIn(underTest, testCase, claim, concrete);
+  const nearby = A === floatField ? [] : measuredNearby(underTest, testCase, claim, concrete);
+  const { given, values, stepSize } = measuredIn(underTest, testCase, claim, concrete);
   const symbols = stepSize === undefined ? given : { ...given, [TAKEN]: stepSize };
   const embedded = (term: number) => {
     let unknowns: RecoveredUnknowns | undefined;
@@ -101,7 +107,7 @@ function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number
       unknowns = new RecoveredUnknowns(concrete, space.blocks);
       return listener(unknowns)(space, ...rest);
     });
-    return { pep, ...evaluated(pep, unknowns!, { none: left, ratio: left / right, difference: left - right }) };
+    return { pep, ...evaluated(pep, unknowns!, values, nearby) };
   };
   // For a maximum, only the SDP of the largest term has the measured value.
   const first = embedded(0);
@@ -118,11 +124,36 @@ function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number
   return { infeasibility: violation.by <= limit ? undefined : violation, pep, objective, measured };
 }
 
-/** Returns the constants of an instance, and both sides of the claim on it. */
+/** Returns the constants of an instance, and the value of the claim on it. */
 function measuredIn(underTest: TheoremUnderTest, testCase: TestCase, claim: number, concrete: ConcreteRun) {
+  const { given, symbols } = constantsOf(underTest, testCase, claim, concrete);
+  return { given, ...measure(underTest, claim, symbols, concrete) };
+}
+
+/**
+ * Measures the claim after a change of each constant by a rounding error. If terms cancel, as in 1 - eta*L at
+ * eta = 1/L, the SDP's objective is only accurate up to the effect of these changes.
+ */
+function measuredNearby(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  claim: number,
+  concrete: ConcreteRun,
+): Measured[] {
+  const { symbols } = constantsOf(underTest, testCase, claim, concrete);
+  return Object.entries(symbols)
+    .filter(([, value]) => !Number.isInteger(value))
+    .map(
+      ([name, value]) => measure(underTest, claim, { ...symbols, [name]: value * (1 - PERTURBATION) }, concrete).values,
+    );
+}
+
+function constantsOf(underTest: TheoremUnderTest, testCase: TestCase, claim: number, concrete: ConcreteRun) {
   const given = symbolsOf(underTest, testCase, claim, concrete);
-  const symbols = completed(readClaim(underTest, claimNumber(underTest, claim)), testCase.parameters.T, given);
-  return { given, ...measuredSides(underTest, claim, symbols, concrete) };
+  return {
+    given,
+    symbols: completed(readClaim(underTest, claimNumber(underTest, claim)), testCase.parameters.T, given),
+  };
 }
 
 const worse = (a: Infeasibility, b: Infeasibility): Infeasibility => (a.by >= b.by ? a : b);
@@ -131,7 +162,8 @@ const worse = (a: Infeasibility, b: Infeasibility): Infeasibility => (a.by >= b.
 function evaluated(
   pep: FormulatedPep,
   unknowns: RecoveredUnknowns,
-  measured: Readonly<Record<FormulatedPep['measuredRight'], number>>,
+  measured: Measured,
+  nearby: readonly Measured[],
 ): Required<Omit<Embedding, 'pep'>> {
   unknowns.complete(pep);
   let violation = unknowns.worst();
@@ -155,26 +187,32 @@ function evaluated(
       };
     scale = -sized.form.constant / value;
   }
-  const { none, ratio, difference } = measured;
-  const seen = { none, ratio, difference: difference * scale + pep.bound }[pep.measuredRight];
+  const objectiveOf = ({ none, ratio, difference }: Measured): number =>
+    ({ none, ratio, difference: difference * scale + pep.bound })[pep.measuredRight];
+  const seen = objectiveOf(measured);
   violation = worse(violation, evaluation.worstViolation(scale));
   const { value, size } = evaluation.read(pep.sdp.objective, scale);
   const objective = pep.left(value);
   const [a, b] = pep.squared ? [value, seen ** 2] : [objective, seen];
   // By Jensen's inequality, the root of a mean is at least the mean of the roots.
   const off = pep.relaxed && pep.squared ? b - a : Math.abs(a - b);
-  const by = off / Math.max(size, Math.abs(b), NEGLIGIBLE);
+  const changes = nearby.map((other) => Math.abs(objectiveOf(other) ** (pep.squared ? 2 : 1) - b));
+  // A difference also has the rounding errors of the terms that its two sides share.
+  const ofLeft = [PERTURBATION * measured.none, ...nearby.map(({ none }) => none - measured.none)];
+  if (pep.measuredRight === 'difference') changes.push(...ofLeft.map((change) => Math.abs(change) * scale));
+  const rounding = changes.filter(Number.isFinite).reduce((sum, change) => sum + change, 0);
+  const by = (off - rounding) / Math.max(size, Math.abs(b), NEGLIGIBLE);
   const what = `the SDP gives ${objective} for a run whose value is ${seen}`;
   return { infeasibility: worse(violation, { what, by: Number.isNaN(by) ? 1 : by }), objective, measured: seen };
 }
 
-/** Measures both sides of the claim on the instance, and the first Polyak step size if there is one. */
-function measuredSides(
+/** Measures the claim on the instance, and the first Polyak step size if there is one. */
+function measure(
   underTest: TheoremUnderTest,
   claim: number,
   symbols: Symbols,
   { A, paths, setup, units }: ConcreteRun,
-): { left: number; right: number; stepSize?: number } {
+): { values: Measured; stepSize?: number } {
   const { minimum, ...rest } = setup.objective!;
   const problem = { ...rest, minimum: minimum === undefined ? undefined : minimum * units.value };
   const sides = paths.map((path) => {
@@ -184,14 +222,16 @@ function measuredSides(
       trajectory(plan, problem, scope, path, streams),
     );
   });
-  const mean = (side: 'left' | 'right'): number =>
-    A.toNumber(
-      A.div(
-        sides.reduce((sum, one) => A.add(sum, one[side]), A.of(0)),
-        A.of(sides.length),
-      ),
+  const mean = (side: 'left' | 'right') =>
+    A.div(
+      sides.reduce((sum, one) => A.add(sum, one[side]), A.of(0)),
+      A.of(sides.length),
     );
-  return { left: mean('left'), right: mean('right'), stepSize: paths[0].lengths[0] };
+  const [left, right] = [mean('left'), mean('right')];
+  // The sides can share a large term, so they are subtracted before they are rounded to float64.
+  const difference = A.toNumber(A.sub(left, right));
+  const none = A.toNumber(left);
+  return { values: { none, ratio: none / A.toNumber(right), difference }, stepSize: paths[0].lengths[0] };
 }
 
 /** Returns the constants of the instance that the PEP uses. */
