@@ -55,7 +55,7 @@ export default theorem({
   mutants: {
     'max(1 - 2*eta*mu, 1 - 1/m)^k*(D^2 + 4*eta^2*m*referenceSpread0)': 'twice the rate',
     '(1 - eta*mu)^k*(D^2 + 4*eta^2*m*referenceSpread0)': {
-      counterexample: alike(10, 40),
+      counterexample: alike(100, 10),
       reason: 'as if the reference were always fresh',
     },
   },
