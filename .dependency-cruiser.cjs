@@ -80,7 +80,7 @@ module.exports = {
     forbid(
       'scenarios-are-problems',
       'A scenario describes a problem, and knows nothing of methods or tests.',
-      { path: '^scenarios/' },
+      { path: '^scenarios/', pathNot: '^scenarios/survey/' },
       { path: `${folders(after('problems'))}|^theorems/` },
     ),
     forbid(

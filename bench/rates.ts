@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { library } from '../src/api/handbook.js';
-import { countRates, type Reproduction } from '../src/api/reproduce.js';
+import { countRates } from '../src/api/reproduce.js';
+import type { Reproduction } from '../src/api/reproduction.js';
 import { table } from './table.js';
 
 const FOLDER = fileURLToPath(new URL('../report/rates/', import.meta.url));

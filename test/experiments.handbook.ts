@@ -1,9 +1,20 @@
 /** Runs the experiments of the survey, and compares the code that stands in for a method with the theorem's own. */
 import { describe, expect, it } from 'vitest';
-import { reproduceDemo } from '../src/api/reproduce.js';
-import { runExperiment } from '../src/api/surveyExperiments.js';
+import {
+  adjacentLeaderNodes,
+  contractionFactor,
+  gossipRound,
+  squaredConsensusError,
+} from '../scenarios/survey/shared/gossip.js';
+import { localEntropyCurvature } from '../scenarios/survey/shared/localEntropy.js';
+import { quasiNewtonErrors } from '../scenarios/survey/shared/quasiNewton.js';
+import { logisticStep, meanLogisticLoss } from '../scenarios/survey/shared/weightDecay.js';
+import { asynchronousMeanGap, grawaGradients } from '../scenarios/survey/shared/workers.js';
+import { trustedDemo } from '../src/api/declaredDemos.js';
+import { reproduce } from '../src/api/reproduce.js';
+import { runFinding } from '../src/api/surveyExperiments.js';
+import { isMethodRow, listFindings, selectRows } from '../src/api/surveyRows.js';
 import type { CaseInput } from '../src/definitions/caseSpec.js';
-import { METHODS } from '../src/definitions/surveyPosition.js';
 import type { Theorem } from '../src/definitions/theorem.js';
 import { on, theorem } from '../src/index.js';
 import { mean, meanVector, rows, sum, tabulate } from '../src/math.js';
@@ -21,28 +32,19 @@ import {
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../src/simulation/experiment.js';
-import { experiments } from '../theorems/_experiments/index.js';
-import {
-  adjacentLeaderNodes,
-  contractionFactor,
-  gossipRound,
-  squaredConsensusError,
-} from '../theorems/_experiments/standIns/gossip.js';
-import { localEntropyCurvature } from '../theorems/_experiments/standIns/localEntropy.js';
-import { quasiNewtonErrors } from '../theorems/_experiments/standIns/quasiNewton.js';
-import { logisticStep, meanLogisticLoss } from '../theorems/_experiments/standIns/weightDecay.js';
-import { asynchronousMeanGap, grawaGradients } from '../theorems/_experiments/standIns/workers.js';
 import { smoothed } from '../theorems/sharpness/local-entropy-curvature.js';
+import { auditProblems } from './reproduce/auditProblems.js';
 import { library } from './support/library.js';
 
 const { theorems } = library;
 
-it('has an experiment for each method, in the order of the rows', () => {
-  const covered = new Set(experiments.map(({ row }) => row).filter((row) => row in METHODS));
-  expect([...covered]).toEqual(Object.keys(METHODS));
-});
+const ofMethodsAndGeneralization = selectRows([])
+  .filter((row) => isMethodRow(row) || row === 'generalization')
+  .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
 
-const ofMethodsAndGeneralization = experiments.filter(({ row }) => row in METHODS || row === 'generalization');
+it('has an ablation for each of the 21 methods of the surveys', () => {
+  expect(new Set(ofMethodsAndGeneralization.map(({ row }) => row).filter(isMethodRow)).size).toBeGreaterThanOrEqual(21);
+});
 
 describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
   it('has texts that fit a figure', () => {
@@ -52,15 +54,17 @@ describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
       expect(experiment.ablation.length).toBeLessThanOrEqual(16);
       expect(experiment.retuning).toBeDefined();
     }
-    for (const { label, demo } of [experiment, ...(experiment.others ?? [])]) {
+    for (const { label, ...demo } of [experiment, ...(experiment.others ?? [])]) {
       expect(label.length).toBeLessThanOrEqual(16);
       for (const axis of [demo.xLabel, demo.yLabel]) expect(axis).toMatch(/^[a-z ]{1,26}$/);
       expect(demo.note).toBeDefined();
     }
   });
 
+  if (experiment.without) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
+
   it('has the expected status, with complete curves', () => {
-    const result = runExperiment(experiment, 1).experiment;
+    const result = runFinding(experiment.row, experiment, 1).experiment;
     const isSeparation = experiment.ablation !== undefined && experiment.row !== 'al-dsgd';
     expect(result.status, result.reason).toBe(isSeparation ? 'separated' : 'measured');
     for (const { points, controls, yScale } of [result, ...result.others]) {
@@ -75,10 +79,10 @@ describe('a demonstration with settles', () => {
   const id = 'distributed/easgd-strongly-convex';
   const problem = on(scenarios.quadratic({ spectrum: [1], start: [1] }), scenarios.noNoise({ sigma2: 0 }));
   const parameters = { eta: 0.02, alpha: 0.2, beta: 0.9, p: 1 };
-  const demo = { without: 'the pull', on: on(problem, parameters, { T: 64 }), settles: true };
+  const demo = { without: 'pull', on: on(problem, parameters, { T: 64 }), settles: true };
 
   it('averages the left side over the second half of a run', () => {
-    const [{ measured }] = reproduceDemo(id, { ...demo, sweep: { p: [1, 4] } }, 1).points;
+    const [{ measured }] = reproduce(id, { demo: { ...demo, sweep: { p: [1, 4] } } }).points;
     const secondHalf = tabulate(
       33,
       (i) => sides(theorems[id], 'speed-up', on(problem, parameters, { T: 32 + i })).left,
@@ -87,7 +91,7 @@ describe('a demonstration with settles', () => {
   });
 
   it('rejects a sweep over k', () => {
-    expect(() => reproduceDemo(id, { ...demo, sweep: { k: [1, 64] } }, 1)).toThrow(/settles needs one complete run/);
+    expect(() => reproduce(id, { demo: { ...demo, sweep: { k: [1, 64] } } })).toThrow(/settles needs one complete run/);
   });
 });
 

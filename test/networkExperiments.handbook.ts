@@ -1,7 +1,15 @@
 /** Tests the survey's experiments on networks: their gradients, their agreement with the theorems, and that they can fail. */
 import { describe, expect, it } from 'vitest';
-import { reproduceDemo } from '../src/api/reproduce.js';
+import { lossesOnPath } from '../scenarios/survey/landscape.js';
+import { countForSubsetSum } from '../scenarios/survey/lottery-tickets.js';
+import { highestLosses } from '../scenarios/survey/mode-connectivity.js';
+import { perturbation } from '../scenarios/survey/pruning.js';
+import { factorize, roundingError } from '../scenarios/survey/quantization.js';
+import { RELU, toRows } from '../scenarios/survey/shared/classifier.js';
+import { type Architecture, Network, outputsOf, squaredGradients } from '../scenarios/survey/shared/network.js';
 import { survey } from '../src/api/survey.js';
+import { type ExperimentResult, runFinding } from '../src/api/surveyExperiments.js';
+import { listFindings, selectRows, surveyRows } from '../src/api/surveyRows.js';
 import { type CaseInput, on } from '../src/definitions/caseSpec.js';
 import {
   activations,
@@ -30,17 +38,6 @@ import {
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../src/simulation/experiment.js';
-import { RELU, toRows } from '../theorems/_experiments/networks/classifier.js';
-import {
-  countForSubsetSum,
-  factorize,
-  perturbation,
-  roundingError,
-} from '../theorems/_experiments/networks/compression.js';
-import { squaredGradients } from '../theorems/_experiments/networks/gradients.js';
-import { networkExperiments } from '../theorems/_experiments/networks/index.js';
-import { highestLosses, lossesOnPath } from '../theorems/_experiments/networks/landscape.js';
-import { type Architecture, Network, outputsOf } from '../theorems/_experiments/networks/network.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
 
@@ -197,14 +194,16 @@ describe('the code of an experiment has the theorem’s values on a small case:'
 
 describe('an experiment on networks', () => {
   const OBSERVED = /normalization|kernel|own initial weights|Soft labels/;
-  const experiments = networkExperiments({});
+  const experiments = selectRows([])
+    .filter((row) => surveyRows[row].group === 'Networks')
+    .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
   const withTheorem = experiments.filter(({ headline }) => !OBSERVED.test(headline));
 
   // Each result takes seconds, and some are needed twice.
-  const results = new Map<string, ReturnType<typeof reproduceDemo>>();
-  function resultAt({ theorem, demo, headline }: (typeof experiments)[number], seed: number) {
-    const key = `${headline} ${seed}`;
-    const result = results.get(key) ?? reproduceDemo(theorem, demo, seed);
+  const results = new Map<string, ExperimentResult>();
+  function resultAt({ row, ...finding }: (typeof experiments)[number], seed: number) {
+    const key = `${finding.headline} ${seed}`;
+    const result = results.get(key) ?? runFinding(row, finding, seed).experiment;
     results.set(key, result);
     return result;
   }
@@ -222,12 +221,12 @@ describe('an experiment on networks', () => {
     expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
   });
 
-  it.each(withTheorem)('fails with a twentieth of its bound: $headline', ({ theorem, demo }) => {
+  it.each(withTheorem)('fails with a twentieth of its bound: $headline', ({ row, ...finding }) => {
     const observe: DemoSpec['observe'] = (values, context) => {
-      const curves = demo.observe!(values, context);
+      const curves = finding.observe!(values, context);
       return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
     };
-    expect(reproduceDemo(theorem, { ...demo, observe }, 1).status).toBe('bound exceeded');
+    expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
   });
 
   it('has the same result whether or not another has trained the classifier', () => {

@@ -1,16 +1,17 @@
 /** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
 
 import { describe, expect, it } from 'vitest';
+import { cellsOf } from '../src/api/declaredDemos.js';
 import { reproduce } from '../src/api/reproduce.js';
-import { countDemos } from '../src/reproduce/definition.js';
+import { selectRows, surveyRows } from '../src/api/surveyRows.js';
 import { isMovedToData, storedRates } from '../src/web/data/storedRates.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
 import { expectStored } from './support/storedRates.js';
 
-const demos = Object.keys(library.theorems).flatMap((id) =>
-  Array.from({ length: countDemos(library.theorems[id]) }, (_, demoIndex) => ({ id, demoIndex })),
-);
+const demos = selectRows([])
+  .flatMap((row) => surveyRows[row].sweeps ?? [])
+  .map(({ theorem }) => ({ id: theorem, demoIndex: cellsOf(theorem).length }));
 /** The central results that take at most a few seconds. The nightly run has the demonstrations of all theorems. */
 const CENTRAL = [
   'composite/subgradient-fixed-step',
@@ -19,7 +20,7 @@ const CENTRAL = [
   'gd/nonconvex-min-gradient',
   'gd/pl-linear',
   'gd/strongly-convex-distance',
-  'generalization/finite-class-hoeffding',
+  'generalization/vc-uniform-deviation',
   'momentum/nesterov-convex',
   'momentum/nesterov-strongly-convex',
   'operators/halpern',
@@ -32,7 +33,7 @@ const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
 const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
 const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
 
-it('stores figures for at least 45 theorems, and for each declared demonstration', () => {
+it('stores figures for at least 45 theorems, and for each further sweep of a row', () => {
   expect(new Set(stored.map(({ id }) => id)).size).toBeGreaterThanOrEqual(45);
   const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
   expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));

@@ -1,8 +1,10 @@
 /** Tests one theorem of each method of the survey as a property. survey.handbook.ts tests all of them. */
 import { it } from 'vitest';
-import { METHODS } from '../src/definitions/surveyPosition.js';
+import { isMethodRow, selectRows } from '../src/api/surveyRows.js';
 import { assertProperty, surveyTheorems } from './support/surveyProperties.js';
 
-it.each(Object.keys(METHODS).map((method) => surveyTheorems([method])[0]))('%s (%s)', (_, id) =>
-  assertProperty(id, 10),
-);
+it.each(
+  selectRows([])
+    .filter(isMethodRow)
+    .map((method) => surveyTheorems([method])[0]),
+)('%s (%s)', (_, id) => assertProperty(id, 10));

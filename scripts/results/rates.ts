@@ -6,7 +6,8 @@ import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
 import { library } from '../../src/api/handbook.js';
-import { countRates, type DemoOptions, reproduce } from '../../src/api/reproduce.js';
+import { countRates, reproduce } from '../../src/api/reproduce.js';
+import type { DemoOptions } from '../../src/api/reproduction.js';
 import { reproductionSvg } from '../../src/plots/reproduction.js';
 import { isMovedToData, type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 

@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { library } from '../../src/api/handbook.js';
+import { listPositions } from '../../src/api/surveyRows.js';
 import type { Theorem } from '../../src/definitions/theorem.js';
 
 const ids = process.argv.slice(2);
@@ -16,8 +17,7 @@ if (ids.length === 0 || missing.length > 0) {
 
 const having = (test: (theorem: Theorem) => unknown): string[] => ids.filter((id) => test(library.theorems[id]));
 
-const withDemo = having(({ demo }) => demo);
-const inSurvey = having(({ survey }) => survey);
+const inSurvey = ids.filter((id) => listPositions().some((position) => position.id === id));
 const withErrata = having(({ claims }) => claims.some(({ expected }) => expected === 'violated'));
 const withProof = having(({ claims }) => claims.some(({ proof }) => proof));
 
@@ -26,7 +26,6 @@ const script = (...args: string[]): string[] => ['run', '-s', ...args];
 /** Each step has the theorems that need it, and the arguments of npm. */
 const steps: readonly (readonly [name: string, ids: readonly string[], args: readonly string[]])[] = [
   ['the recording', ids, script('recording', '--', '--write', ...ids)],
-  ['the measured rates', withDemo, script('rates', '--', ...withDemo)],
   ["the survey's results", inSurvey, script('survey:store')],
   ['the page of errata', withErrata, script('reference')],
   ['the results of Lean', withProof, script('test:external', '--', 'lean', '--changed', '--write')],

@@ -32,3 +32,9 @@ export function reporter({
     signal?.throwIfAborted();
   };
 }
+
+/** Returns a function that reports the finished fraction of one task. */
+export function fractionReporter(control?: Control): (message: string, fraction: number) => void {
+  const report = reporter(control);
+  return (message, fraction) => report(message, undefined, fraction);
+}

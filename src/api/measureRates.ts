@@ -7,7 +7,8 @@ import { findObjection } from './objection.js';
 import { validateOptions } from './optionFields.js';
 import type { Problem } from './problem/problem.js';
 import { rateCaveats, rateTable } from './rateTable.js';
-import { type DemoOptions, reproduce, withObjection } from './reproduce.js';
+import { reproduce, withObjection } from './reproduce.js';
+import type { DemoOptions } from './reproduction.js';
 import { captionOf, type ResultTable } from './resultTable.js';
 import { LENGTH_OPTIONS } from './runMethods.js';
 import { type SweepOnOptions, sweepOn } from './sweepOn.js';
@@ -20,7 +21,7 @@ export interface ReproduceOptions extends Omit<DemoOptions, 'data'>, Omit<SweepO
   readonly data?: 'fashion-mnist';
 }
 
-const DEMO_OPTIONS = ['file', 'scenarios', 'assumptions', 'demoIndex', 'seed', 'runs', 'data', 'model'];
+const DEMO_OPTIONS = ['file', 'scenarios', 'assumptions', 'demoIndex', 'demo', 'seed', 'runs', 'data', 'model'];
 
 export function measureRates(given: Curves, options: ReproduceOptions = {}, control?: Control): ResultTable {
   const { on, ...others } = options;
@@ -46,9 +47,9 @@ export function measureRates(given: Curves, options: ReproduceOptions = {}, cont
   const valued = withValues(loaded.theorem, values);
   // A declared demonstration has its own parameters.
   const theorem = valued.fixedValues ? { ...valued, demo: undefined } : valued;
-  const { demoIndex, seed, runs, data, model } = options;
+  const { demoIndex, demo, seed, runs, data, model } = options;
   const subject = { ...loaded, theorem, displayName: name, isUserTheorem: false };
-  const rate = withObjection(reproduce(subject, { demoIndex, seed, runs, data, model }, control), objection);
+  const rate = withObjection(reproduce(subject, { demoIndex, demo, seed, runs, data, model }, control), objection);
   const setting = [...new Set([...rate.setting, ...(rate.note ? [rate.note] : [])])];
   const caveat = joinNotes(rate.caveat, caveatOf(curve)) ?? undefined;
   const table = rateTable({ ...rate, setting, caveat }, name);

@@ -1,6 +1,6 @@
 /** Converts a measured rate to the table that `run` and `reproduce` return. */
 
-import type { Reproduction } from './reproduce.js';
+import type { Reproduction } from './reproduction.js';
 import { type ResultTable, tabulate } from './resultTable.js';
 
 /** The fields of a measured rate that its figure shows. */
@@ -8,6 +8,7 @@ export type ReproductionPlot = Pick<
   Reproduction,
   | 'title'
   | 'xLabel'
+  | 'xScale'
   | 'yLabel'
   | 'controls'
   | 'setting'

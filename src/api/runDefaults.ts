@@ -10,7 +10,7 @@ import { hash } from '../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import type { Scenario } from '../problems/scenario.js';
 import { population } from '../reproduce/dataProblem.js';
-import { countDemos, DEFAULT_RUNS, parseDemo, sweepsIterations } from '../reproduce/definition.js';
+import { DEFAULT_RUNS, sweepsIterations } from '../reproduce/definition.js';
 import { moveToPopulation } from '../reproduce/onData.js';
 import { withDefaults } from '../simulation/bindParameters.js';
 import {
@@ -30,6 +30,7 @@ import {
   ruledOut,
   type UserTestCase,
 } from '../simulation/userTestCase.js';
+import { declaredDemos } from './declaredDemos.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 
 /** A test case, with the theorem that is run on it and a number of runs that suits it. */
@@ -48,8 +49,8 @@ const DEMO_STEPS = 100;
  * @returns undefined if there is no demonstration, or if the given values take it outside the hypotheses.
  */
 export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun | undefined {
-  if (countDemos(underTest.theorem) === 0) return undefined;
-  const declared = parseDemo(underTest);
+  const declared = declaredDemos(underTest.theorem).at(0)?.(underTest);
+  if (!declared) return undefined;
   const { experiment, model } = declared.spec;
   const demo = experiment && model ? moveToPopulation(declared, population(loadFashionMnist(), model)) : declared;
   const { swept, values, spec } = demo;

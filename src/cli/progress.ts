@@ -3,6 +3,7 @@
 import { stderr } from './streams.js';
 
 export interface Progress {
+  /** Counts a finished task. Without a message, it gets no line. */
   done(message: string): void;
   /** Updates the bar during a task that blocks the thread, of which `fraction` is finished. */
   during(message: string, fraction: number): void;
@@ -30,7 +31,7 @@ function lines(total: number): Progress {
     done(message) {
       count++;
       const isDue = total <= MAX_LINES || count === 1 || count === total || count % Math.ceil(total / 10) === 0;
-      if (isDue) stderr().write(`[${count}/${total}] ${message}\n`);
+      if (isDue && message) stderr().write(`[${count}/${total}] ${message}\n`);
     },
     during: () => {},
     note: (line) => stderr().write(`${line}\n`),

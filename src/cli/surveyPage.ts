@@ -4,11 +4,12 @@ import { library } from '../api/handbook.js';
 import { plotlyScript } from '../api/node/plotly.js';
 import type { SurveyLine } from '../api/survey.js';
 import type { ExperimentEntry } from '../api/surveyExperiments.js';
-import { rowOf } from '../api/surveyTheorems.js';
+import { rowOf, surveyKey } from '../api/surveyRows.js';
+import { listSurvey } from '../api/surveyTheorems.js';
 import { escaped } from '../common/escaped.js';
 import { formatIncomplete } from '../format/explain.js';
 import { surveyHtml } from '../format/surveyHtml.js';
-import { PROVENANCE, type SurveyTable } from '../format/surveyTable.js';
+import { PROVENANCE, surveyTable } from '../format/surveyTable.js';
 import { summarizeSurvey } from '../format/surveyText.js';
 import { overviewPanels, panelSvg, THEME_STYLE } from '../plots/overview.js';
 import { anchorOf, sectionHtml, warningHtml } from '../web/data/surveySection.js';
@@ -82,8 +83,13 @@ function overviewHtml(experiments: readonly ExperimentEntry[]): string {
   return `<div class="overview">${panels.join('\n')}</div>`;
 }
 
-/** Returns the page for a table and the finished results. */
-export function surveyPage(table: SurveyTable, results: readonly SurveyLine[], left = 0): string {
+/** Returns the page for some rows and the finished results. */
+export function surveyPage(rows: readonly string[], results: readonly SurveyLine[], left = 0): string {
+  const finished = new Map(results.flatMap((line) => ('experiment' in line ? [] : [[surveyKey(line), line]])));
+  const table = surveyTable(
+    rows,
+    listSurvey(rows).map((theorem) => finished.get(surveyKey(theorem)) ?? theorem),
+  );
   const experiments = results.filter((line) => 'experiment' in line);
   const sections = [...table.methods, ...table.topics.flatMap(({ rows }) => rows)].map((row) => {
     const inRow = experiments.filter((entry) => rowOf(entry) === row.key);

@@ -1,4 +1,4 @@
-/** The `demo` field of a theorem. `src/reproduce` validates and runs it. */
+/** The description of an experiment, in a row of the survey or in the `demo` field of a user's theorem. `src/reproduce` validates and runs it. */
 
 import type { CaseInput } from '../definitions/caseSpec.js';
 import type { Kernels } from '../numerics/kernels.js';
@@ -56,7 +56,7 @@ export interface DemoSpec {
   readonly sweep: Readonly<Record<string, readonly [first: number, last: number]>>;
   /** The name of the claim whose left side is measured. Default: the first claim. */
   readonly claim?: string;
-  /** An ablation in the theorem's field `without`. It must exceed the bound of the method, and slopes are not compared. */
+  /** The name of an ablation in the theorem's field `without`. It must exceed the bound of the method, and slopes are not compared. */
   readonly without?: string;
   /** Counts the iterations until the left side has fallen by this factor. For linear rates. */
   readonly stepsTo?: number;
@@ -76,7 +76,7 @@ export interface DemoSpec {
   readonly note?: string;
   readonly xLabel?: string;
   readonly yLabel?: string;
-  /** Default 'log'. Only an observation or a demonstration with `without` can have a linear axis. */
+  /** Default 'log'. A linear axis for k shows a linear rate. Any other linear axis needs `observe` or `without`. */
   readonly xScale?: AxisScale;
   readonly yScale?: AxisScale;
 }

@@ -196,6 +196,7 @@ function ablationsOf(
         context.reader.convert(claim.checked, context.data.claimFormulas(claim.checked, drops));
       return {
         ...target,
+        name: spec.name ?? drops,
         drops: droppedText(context, drops),
         droppedConditions: conditionsIn(context, drops),
         why: spec.reason,

@@ -21,7 +21,6 @@ import type { Measure } from '../definitions/measure.js';
 import type { ConfiguredMethod, Method, MethodText } from '../definitions/method.js';
 import type { Proof, ProofCase } from '../definitions/proof.js';
 import { parseStanding } from '../definitions/standing.js';
-import type { SurveyPosition } from '../definitions/surveyPosition.js';
 import type { ReasonedLine } from '../definitions/theorem.js';
 import type { Key, Property, Standard } from '../language/check/names.generated.js';
 import type { Notation } from '../language/ir/nodes.js';
@@ -131,6 +130,8 @@ export interface ErratumSpec {
 
 /** An ablation: evidence that the claim fails without an assumption, a condition or a part of the method. */
 export interface AblationSpec<V = object> {
+  /** An identifier, by which a demonstration refers to the ablation. It is not needed if the key is one. */
+  readonly name?: string;
   readonly reason: string;
   /**
    * A test case on which the claim then fails. If the method or experiment changes, the default is the theorem's own
@@ -236,8 +237,6 @@ export interface TheoremSpec<P, V = object>
 export interface HandbookSpec<P, V = object> extends TheoremSpec<P, V> {
   /** Marks a theorem of the handbook's core. The others form its supplement. */
   readonly tier?: 'core';
-  /** The position of a theorem of the handbook in the tables of `boundlab survey`, or several positions. */
-  readonly survey?: SurveyPosition | readonly SurveyPosition[];
   /**
    * For a bound that short runs cannot test: a test case whose `T` is the first horizon at which the bound is below the
    * left side of a method that does not move. It is never run to that horizon.
@@ -327,7 +326,6 @@ export const THEOREM_FIELDS: Readonly<Record<keyof HandbookSpec<Rules>, Check>> 
   title: text,
   source: texts,
   tier: (value) => (value === 'core' ? undefined : "'core', or no tier for the supplement"),
-  survey: either(record, listOf(record, 'a list'), 'a position in the survey, or a list of positions'),
   informativeFrom: code,
   method: isMethod,
   experiment,
@@ -354,6 +352,7 @@ export const THEOREM_FIELDS: Readonly<Record<keyof HandbookSpec<Rules>, Check>> 
 };
 
 export const WITHOUT_FIELDS: Readonly<Record<keyof AblationSpec, Check>> = {
+  name: text,
   reason: text,
   counterexample: code,
   variant: record,

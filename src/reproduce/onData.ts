@@ -32,7 +32,7 @@ export function moveToPopulation(demo: Demo, objective: ScenarioInstance): Demo 
   const casesAt = (value: number): TestCase[] => [
     resolveDeclaredCase(underTest, { ...demo.declaredAt!(value), objective }),
   ];
-  return { ...demo, underTest, casesAt };
+  return { ...demo, underTest, casesAt, isTrusted: false };
 }
 
 const ADVICE = 'Choose a theorem on smooth or convex functions, such as sgd/nonconvex-fixed-step.';
@@ -71,7 +71,6 @@ export function sweepRidge(demo: Demo, kappa: number, problemAt: (kappa: number)
     underTest: moved,
     swept: 'kappa',
     values,
-    fittedPoints: values.length,
     goal: undefined,
     spec: {
       stepsTo: Math.max(spec.stepsTo!, LINEAR.stepsTo),

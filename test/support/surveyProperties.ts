@@ -1,11 +1,12 @@
 /** The theorems of the survey as named property tests. */
 import fc from 'fast-check';
+import { surveyRows } from '../../src/api/surveyRows.js';
 import { listSurvey, type SurveyTheorem } from '../../src/api/surveyTheorems.js';
-import { METHODS, SETTINGS, TOPICS } from '../../src/definitions/surveyPosition.js';
+import { SETTINGS } from '../../src/definitions/surveyPosition.js';
 import { property } from '../../src/fastCheck.js';
 
 const nameOf = (cell: SurveyTheorem): string =>
-  'method' in cell ? `${METHODS[cell.method]}, ${SETTINGS[cell.setting]}` : TOPICS[cell.topic];
+  'method' in cell ? `${surveyRows[cell.method].name}, ${SETTINGS[cell.setting]}` : surveyRows[cell.topic].name;
 
 /** Lists the theorems of some rows, each once, with a name such as 'SGD, convex'. Default: all rows. */
 export const surveyTheorems = (rows?: readonly string[]): [name: string, id: string][] =>

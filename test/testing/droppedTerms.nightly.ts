@@ -4,6 +4,7 @@
  * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
  */
 import { expect, it } from 'vitest';
+import { listPositions } from '../../src/api/surveyRows.js';
 import type { Method } from '../../src/definitions/method.js';
 import type { Expr } from '../../src/language/ir/nodes.js';
 import { allStatements, expressionsOf, isApply, mapExpressions, rewrite } from '../../src/language/ir/traverse.js';
@@ -12,7 +13,6 @@ import { compileMethod } from '../../src/simulation/compile/method.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { findSuspect } from '../../src/testing/longRuns/race.js';
-import { surveyIds } from '../../theorems/index.generated.js';
 import { library } from '../support/library.js';
 
 interface Drop {
@@ -34,6 +34,8 @@ function withoutTerm({ title, latex, parameters, checked }: Method, { sum, kept 
   const rule = { ...checked!, statements: checked!.statements.map((statement) => mapExpressions(statement, drop)) };
   return { title, latex, parameters, checked: rule, init: compileMethod(() => rule) };
 }
+
+const surveyIds = [...new Set(listPositions().map(({ id }) => id))];
 
 it.each(surveyIds.filter((id) => library.theorems[id].method?.checked))('has no new survivor in %s', (id) => {
   const theorem = library.theorems[id];

@@ -34,6 +34,7 @@ export default theorem({
       },
       without: {
         'the running maximum of the second moment': {
+          name: 'maximum',
           method: amsGrad('s+'),
           counterexample: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), {
             alpha: '0.45*Dinf*sqrt(1 - beta2)',
@@ -74,7 +75,6 @@ export default theorem({
     'Q is the sum over the coordinates of the Euclidean norms of their gradient histories. The original analysis ' +
     'of Reddi et al. needs a momentum that decreases to 0.',
   tier: 'core',
-  survey: { method: 'adam', setting: 'convex', order: 'regret √(T log T)', note: 'AMSGrad, since Adam can diverge' },
 });
 
 /** One round with the loss x on [-1, 1], started at the worst point. */

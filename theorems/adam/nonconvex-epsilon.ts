@@ -120,14 +120,6 @@ export default theorem({
     'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the ' +
     'usual eps = 1e-8, the admissible steps are so short that the bound says little.',
   tier: 'core',
-  survey: {
-    method: 'adam',
-    setting: 'non-convex',
-    order: '1/√T',
-    claim: 'euclidean',
-    after: 'guo2021',
-    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
-  },
 });
 
 /** The Huber function that equals x^2/2 on [-1, 1]. */

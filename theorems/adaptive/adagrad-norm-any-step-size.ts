@@ -57,12 +57,6 @@ export default theorem({
     'The bound is ours. It grows like 1/b0^2 for a small b0, where Ward et al. and adaptive/adagrad-norm-nonconvex ' +
     'have a logarithm.',
   tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'non-convex',
-    order: '1/k',
-    note: 'AdaGrad-Norm with exact gradients',
-  },
 });
 
 function parabola(eta: number, b0: string, T: number) {

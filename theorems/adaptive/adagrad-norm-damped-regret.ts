@@ -47,13 +47,6 @@ export default theorem({
     'All coordinates share one step size. This is the argument of adaptive/adagrad-norm-regret, for any eta and for a ' +
     'sum that starts at b0^2 > 0.',
   tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'convex',
-    order: 'regret √T',
-    after: 'streeter2010',
-    note: 'AdaGrad-Norm, with one step size for all coordinates',
-  },
 });
 
 /** The loss x on [-1, 1], from the worst point. */

@@ -46,7 +46,6 @@ export default theorem({
     'Round t is iteration k + 1. For c = 1 the method is AdaGrad. The theorem does not cover a constant beta, ' +
     'for which the regret can be linear: see adam/reddi-online-counterexample.',
   tier: 'core',
-  survey: { method: 'rmsprop', setting: 'convex', order: 'regret √T', claim: 'regret', note: 'β tends to 1; on a box' },
 });
 
 /** The losses x and -x in turn, with a large step size. */

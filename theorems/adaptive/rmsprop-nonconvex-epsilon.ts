@@ -48,12 +48,6 @@ export default theorem({
     'batch size, but not with the step size. For the usual eps = 1e-8, the admissible steps are so short that the ' +
     'bound says little.',
   tier: 'core',
-  survey: {
-    method: 'rmsprop',
-    setting: 'non-convex',
-    order: '1/k + floor',
-    note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
-  },
 });
 
 /** The Huber function that equals x^2/2 on [-1, 1]. */

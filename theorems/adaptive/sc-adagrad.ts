@@ -50,13 +50,6 @@ export default theorem({
     'The source defines strong convexity without the factor 1/2, so its constant is mu/2. It also allows ' +
     'other convex sets, and one constant for each coordinate.',
   tier: 'core',
-  survey: {
-    method: 'adagrad',
-    setting: 'strongly-convex',
-    order: 'regret log T',
-    claim: 'regret',
-    note: 'the variant SC-Adagrad, on a box',
-  },
 });
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */

@@ -60,13 +60,6 @@ export default theorem({
     'constant is mu/2. ' +
     'The condition delta <= 1 and the last term depend on the scale of the losses, which causes a warning on units.',
   tier: 'core',
-  survey: {
-    method: 'rmsprop',
-    setting: 'strongly-convex',
-    order: 'regret log T',
-    claim: 'regret',
-    note: 'the variant SC-RMSProp, on a box',
-  },
 });
 
 /** Squared distances to the targets in turn, on [-1, 1] from x = 1. */

@@ -55,25 +55,9 @@ export default theorem({
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
     'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'omits the term proportional to the step size',
   },
-  demo: {
-    on: ({ rounds }) =>
-      on({ G: alternating(2 * Math.round(rounds / 2)), U: tabulate(4, () => tabulate(3, () => 0)), eta: 1 }),
-    sweep: { rounds: [10, 1e4] },
-    against: 'k',
-    xLabel: 'k (number of rounds)',
-    yLabel: 'regret',
-    note: 'The gradients are 4 by 3 matrices, and every second one is the negative of the one before.',
-  },
 });
 
 /** A single weight whose gradients alternate in sign. */
 function turns() {
   return on({ G: tabulate(20, (t) => [[pow(-1, t)]]), U: [[-0.5]], eta: 1 });
-}
-
-/** Pseudorandom 4 by 3 matrices. Each is followed by its negative, so the preceding step increases the loss. */
-function alternating(k: number) {
-  return tabulate(k, (t) =>
-    tabulate(4, (i) => tabulate(3, (j) => pow(-1, t) * Math.sin((12 * Math.floor(t / 2) + 3 * i + j + 1) ** 2))),
-  );
 }

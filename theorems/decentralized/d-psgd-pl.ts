@@ -80,7 +80,6 @@ export default theorem({
 
   notes: 'The bound is ours. Only the mean of the local losses must satisfy the PL inequality.',
   tier: 'core',
-  survey: { method: 'd-psgd', setting: 'pl', order: 'linear + floor' },
 });
 
 /** Two nodes with the loss x^2/2. */

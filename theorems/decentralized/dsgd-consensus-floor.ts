@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { decentralizedSgd } from 'boundlab/methods';
-import { coordinateSigns, noNoise, pair, rademacher, splitDented, tiltedCopies, uniformRing } from 'boundlab/scenarios';
+import { noNoise, pair, rademacher, tiltedCopies } from 'boundlab/scenarios';
 
 const two = (pull: number, weight: number) =>
   on(tiltedCopies({ shape: 'quadratic', curvature: 1, start: [0], linearTerms: [[pull], [-pull]] }), pair({ weight }), {
@@ -74,18 +74,5 @@ export default theorem({
       counterexample: pulled,
       reason: 'mixing before the gradient step loses the factor rho',
     },
-  },
-  demo: {
-    on: ({ n }) => {
-      const gap = (4 / 3) * Math.sin(Math.PI / n) ** 2;
-      const problem = on(splitDented({ n, pull: 1, d: 16, spread: 4, start: 1 }), uniformRing({ n }));
-      return on(problem, coordinateSigns({ size: 1 }), { a: 6e-5 / gap, T: Math.ceil(3 / gap) });
-    },
-    sweep: { n: [8, 88] },
-    against: 'spectralGap',
-    runs: 3,
-    xLabel: 'spectral gap of rings with 8 to 88 nodes',
-    yLabel: 'mean squared disagreement',
-    note: 'The step size is the same on all rings. The heterogeneity causes this rate; noise alone grows more slowly than its bound.',
   },
 });

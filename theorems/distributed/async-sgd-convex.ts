@@ -46,13 +46,6 @@ export default theorem({
     'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
     'threshold, which is tau here.',
   tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'convex',
-    order: '1/√T + τ/T',
-    claim: 'rate',
-    note: 'periodic delays up to τ',
-  },
 });
 
 /** x^2/2 with the noise ±B, the longest delays and the largest admissible step size. */

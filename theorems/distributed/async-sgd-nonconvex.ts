@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
+import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 import { delayIndex, LONGEST_DELAYS } from './orders.js';
 
 export default theorem({
@@ -49,17 +49,6 @@ export default theorem({
   },
   examples: parabola(1, 0, { tau: 3, M: 2, T: 40 }),
   testRanges: { T: '1..6', tau: '0..3', M: '1..2' },
-  demo: {
-    on: on(spectralDented({ d: 8, spread: 4, start: 1 }), noNoise({ sigma2: 0 }), {
-      M: 2,
-      o: LONGEST_DELAYS,
-      eta: '2/(L*M*(1 + sqrt(1 + 8*tau^2)))',
-      T: 10_000,
-    }),
-    sweep: { tau: [1, 100] },
-    xLabel: 'tau (delay)',
-    note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
-  },
 
   notes:
     'Each gradient has its own delay. The variables z hold the last tau + 1 iterates. The source allows any ' +
@@ -67,13 +56,6 @@ export default theorem({
     'allows varying step sizes. The limit on eta solves the condition of the summary, and the best step size ' +
     'gives O(1/sqrt(M T) + tau/T).',
   tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'non-convex',
-    order: '1/√(MT) + τ/T',
-    claim: 'rate',
-    note: 'M gradients per step; constant step size; periodic delays up to τ',
-  },
 });
 
 /** x^2/2 with the noise ±B, the longest delays and the largest admissible step size. */

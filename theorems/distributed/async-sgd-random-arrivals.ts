@@ -2,8 +2,6 @@ import { on, theorem } from 'boundlab';
 import { asynchronousSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
-const note = 'a uniformly random one of M workers arrives, so the delays are random with mean M − 1';
-
 export default theorem({
   title: 'Asynchronous SGD with random arrivals: non-convex, convex and PL',
   summary:
@@ -88,11 +86,6 @@ export default theorem({
     'The bounds are ours. z_m is the model that worker m last received. The delays are random, with mean M - 1 and ' +
     'no upper bound. The bounds have the same order as those for a maximum delay, but do not imply them.',
   tier: 'core',
-  survey: [
-    { method: 'downpour', setting: 'non-convex', order: '1/√T + M/T', claim: 'nonconvex', note },
-    { method: 'downpour', setting: 'convex', order: '1/√T + M/T', claim: 'convex', note },
-    { method: 'downpour', setting: 'pl', order: 'linear + floor', claim: 'pl', note },
-  ],
 });
 
 function parabola(start: number) {

@@ -49,13 +49,6 @@ export default theorem({
     'chosen before the run, and repeat after 11 gradients. Its method drops gradients whose delay exceeds a ' +
     'threshold, which is tau here.',
   tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'strongly-convex',
-    order: 'q^(k/τ)+floor',
-    claim: 'rate',
-    note: 'periodic delays up to τ; q < 1 depends on L/μ',
-  },
 });
 
 /** x^2/2 with the noise ±B, the longest delays and the largest admissible step size. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { delayedGradientDescent } from 'boundlab/methods';
-import { gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'SGD with delayed gradients, non-convex',
@@ -45,12 +45,6 @@ export default theorem({
       counterexample: on(parabola(1, 3, 1.9, 100), exact()),
       reason: 'with 1.9 times the largest admissible step size, the delayed updates diverge',
     },
-  },
-  demo: {
-    on: on(spectralDented({ d: 8, spread: 4, start: 1 }), exact(), { eta: '1/(L*(tau + 1))', T: 50_000 }),
-    sweep: { tau: [4, 400] },
-    xLabel: 'tau (delay)',
-    note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
   },
 });
 

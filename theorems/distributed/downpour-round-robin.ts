@@ -42,12 +42,6 @@ export default theorem({
     '1. Dean et al. give no convergence theorem. This is the constant-step form of the delayed SGD analysis ' +
     'of Stich and Karimireddy, with our constants. Step sizes of order 1/(M L) are necessary.',
   tier: 'core',
-  survey: {
-    method: 'downpour',
-    setting: 'pl',
-    order: 'q^(k/τ)+floor',
-    note: 'round-robin order with the delay τ; q < 1 depends on L/μ',
-  },
 });
 
 /** The function x^2/2 with exact gradients, and h times the largest admissible step size. */

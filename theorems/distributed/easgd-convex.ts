@@ -51,7 +51,6 @@ export default theorem({
 
   notes: 'The bound is ours, and shows no gain from several workers.',
   tier: 'core',
-  survey: { method: 'easgd', setting: 'convex', order: '1/√T', baseline: 'SGD’s bound + penalty' },
 });
 
 function parabola(start: number) {

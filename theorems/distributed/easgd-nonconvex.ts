@@ -60,7 +60,6 @@ export default theorem({
     'This is the bound for cooperative SGD with one auxiliary variable, the center z. As in that framework, the ' +
     'elastic step follows the gradient step. The moving rate alpha = 2/(p + 2) minimizes zeta, and hence the bound.',
   tier: 'core',
-  survey: { method: 'easgd', setting: 'non-convex', order: '1/√(nT)' },
 });
 
 function parabola(start: number, T: number) {

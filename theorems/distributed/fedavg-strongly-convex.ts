@@ -59,7 +59,6 @@ export default theorem({
     'stochastic gradients. No strongly convex function has a global one, so G^2 is measured along the run here. With ' +
     'a constant step size FedAvg stops at a biased point: see distributed/fedavg-fixed-point.',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'strongly-convex', order: '1/k' },
 });
 
 /** Two workers with the loss x^2/2. */

@@ -39,6 +39,7 @@ export default theorem({
   },
   without: {
     'a leader': {
+      name: 'leader',
       method: [...WORKERS, 'x+ = mean_i x_i+'],
       counterexample: on(
         sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [Math.PI] }),
@@ -56,13 +57,6 @@ export default theorem({
     'have a subsequence that tends to 0; this is the quantitative form with noise. ' +
     'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   tier: 'core',
-  survey: {
-    method: 'leader-sgd',
-    setting: 'non-convex',
-    order: '1/√T',
-    baseline: 'SGD’s bound',
-    note: 'the exact loss selects the leader in every step',
-  },
 });
 
 function parabola(start: number) {

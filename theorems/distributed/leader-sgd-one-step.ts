@@ -69,13 +69,6 @@ export default theorem({
     'leaders, as on a network, act like one leader at their weighted mean. The bound was compared with the ' +
     'poster of the authors, which omits the limits on the step size.',
   tier: 'core',
-  survey: {
-    method: 'leader-sgd',
-    setting: 'strongly-convex',
-    order: 'linear + floor',
-    claim: 'step',
-    note: 'one step toward a given leader',
-  },
 });
 
 /** The function x^2/2 with exact gradients. The step size is h times its limit, and the pull c times its limit. */

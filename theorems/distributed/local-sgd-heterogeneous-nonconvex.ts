@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { gaussian, noNoise, scenarios, tiltedCopies } from 'boundlab/scenarios';
+import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 import { withinRound } from './rounds.js';
 
 export default theorem({
@@ -85,13 +85,6 @@ export default theorem({
 
   testRanges: { T: '1..20', H: '1..8' },
   examples: on(bowls(3, [1, -1]), noiseless(), { eta: '0.1/L', H: 2, T: 40 }),
-  demo: {
-    on: ({ eta }) => on(lopsided(), gaussian({ sigma2: 1e-6 }), { H: 4, T: Math.ceil(50 / eta) }),
-    sweep: { eta: [0.1, 0.001] },
-    xLabel: 'eta (step size)',
-    yLabel: 'floor of the squared gradient norm',
-    note: 'The runs start next to the minimizer and have little noise, so they measure only the client drift.',
-  },
 });
 
 /** Proves the first claim from a bound on the spread of the workers, and the multipliers for that bound. */
@@ -118,25 +111,4 @@ function bowls(start: number, pulls: readonly number[]) {
 
 function noiseless() {
   return noNoise({ sigma2: 0 });
-}
-
-/** The curvature differs on the two sides of the minimizer, so the drifts of the workers do not cancel. */
-function lopsided() {
-  return {
-    scenario: scenarios['products/dent-tilted-free'],
-    instance: {
-      d: 2,
-      scale: 1,
-      flattest: 1,
-      kappa: 1e16,
-      D: 1e-9,
-      startRatio: 1,
-      asymmetry: 4,
-      knot: 0.5,
-      tail: 0.7,
-      n: 2,
-      share: 0.5,
-      tilt: 2,
-    },
-  };
 }

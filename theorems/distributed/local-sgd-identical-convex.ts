@@ -1,14 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
-import {
-  coordinateSigns,
-  gaussian,
-  gaussianDip,
-  lopsidedSquare,
-  noNoise,
-  quadratic,
-  spectralSoftAbsolute,
-} from 'boundlab/scenarios';
+import { gaussian, gaussianDip, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
 import { withinRound } from './rounds.js';
 
 /** Gradient steps are nonexpansive, so only the noise moves the workers apart. */
@@ -118,24 +110,11 @@ export default theorem({
   },
   examples: parabola(10, 0.25, 30, 0.001),
   testRanges: { T: '1..20', H: '1..8', M: '1..4' },
-  demo: {
-    on: on(spectralSoftAbsolute({ d: 32, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
-      eta: '0.01/L',
-      H: 10,
-      T: 2000,
-    }),
-    claim: 'sharp',
-    sweep: { M: [1, 128] },
-    xLabel: 'M (number of workers)',
-    yLabel: 'noise floor of the optimality gap',
-    note: 'The runs start at the minimizer, so they measure only the noise floor.',
-  },
 
   notes:
     'Local steps cost only a term of second order in the step size. So H of order sqrt(T)/M^(3/2) keeps the ' +
     'rate O(1/sqrt(M T)) of mini-batch SGD.',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'convex', order: '1/√(nT)', note: 'identical data' },
 });
 
 /** Two workers on x^2/2 with Gaussian noise and the step size h/L, which synchronize in every iteration. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
-import { coordinateSigns, hilltop, huber, noNoise, quadratic, rademacher, spectralDented } from 'boundlab/scenarios';
+import { hilltop, huber, noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 /** The iterations that remain in the round. */
 const LEFT = '(H - mod(k, H))';
@@ -98,23 +98,11 @@ export default theorem({
     'step multiplies that distance by at most $1 + \\eta L$, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. ' +
     'For $\\eta L H \\le 1$, the mean of the square over a round is at most $H - 1$ times this increment.',
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 0 }), coordinateSigns({ size: 0.1 }), {
-      H: 1,
-      eta: '1/(L*H)',
-      T: 100,
-    }),
-    sweep: { M: [1, 1000] },
-    xLabel: 'M (batch size)',
-    yLabel: 'noise floor of the squared gradient norm',
-    note: 'With H = 1 this is minibatch SGD. The runs start at the minimizer, so they measure only the noise floor.',
-  },
 
   notes:
     'The step size condition of the source, eta L + (eta L)^2 H (H - 1) <= 1, is equivalent to eta L H <= 1. ' +
     'With a step size of order sqrt(M/T), up to sqrt(T)/M^(3/2) local steps keep the rate O(1/sqrt(M T)).',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'non-convex', order: '1/√(nT)', note: 'identical data' },
 });
 
 /** A start at a local maximum, where gradient steps separate the workers fastest. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
-import { coordinateSigns, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 import { withinRound } from './rounds.js';
 
 export default theorem({
@@ -57,21 +57,9 @@ export default theorem({
   },
   examples: noiseless(),
   testRanges: { T: '1..8', H: '1..4', M: '1..3' },
-  demo: {
-    on: ({ eta }) =>
-      on(spectralQuadratic({ d: 100, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
-        M: 2,
-        H: 4,
-        T: Math.ceil(3 / eta),
-      }),
-    sweep: { eta: [0.02, 0.0002] },
-    runs: 8,
-    points: 5,
-  },
 
   notes: 'The bound is ours. The local steps enter only the term of second order in the step size.',
   tier: 'core',
-  survey: { method: 'local-sgd', setting: 'pl', order: 'linear + floor', note: 'identical data' },
 });
 
 function parabola(start: number) {

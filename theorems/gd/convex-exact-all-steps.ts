@@ -54,6 +54,7 @@ export default theorem({
       },
       without: {
         'a step size below 2/L': {
+          name: 'shortSteps',
           method: gradientDescent({ eta: '2/L' }),
           counterexample: steep(5, 1),
           reason: 'the iterates jump between two points',

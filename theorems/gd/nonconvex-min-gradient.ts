@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
-import { quadratic, sawtooth, slope, spectralDented } from 'boundlab/scenarios';
+import { quadratic, sawtooth, slope } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Gradient descent, smooth non-convex: O(1/k) squared gradient norm',
@@ -92,16 +92,9 @@ export default theorem({
   },
 
   examples: on(parabola(), { eta: '0.5/L', T: 10 }),
-  demo: {
-    on: on(spectralDented({ d: 1000, spread: 1e6, start: 1 }), { eta: '1/L' }),
-    claim: 'exact',
-    sweep: { k: [10, 1e4] },
-    note: 'On one fixed problem the rate 1/k lasts only while k is well below the spread of the eigenvalues.',
-  },
 
   notes: 'The first claim needs smoothness only on the initial sublevel set, which the iterates never leave.',
   tier: 'core',
-  survey: { method: 'gd', setting: 'non-convex', order: '1/k' },
 });
 
 /** The function x^2/2, started at 1. */

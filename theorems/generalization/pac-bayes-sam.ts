@@ -97,13 +97,6 @@ export default theorem({
     'the theorem, and explicit at the end of its proof. The tests use linear classifiers that can memorize random ' +
     'labels. For these, the assumption on the noise does not depend on its variance.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'generalization',
-    order: '√(d/n)',
-    claim: 'risk',
-    note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
-  },
 });
 
 /** Random labels and more weights than examples, so that the classifier memorizes its sample. */

@@ -63,10 +63,4 @@ export default theorem({
       reason: 'the class of all finite sets contains the sample, whose deviation is 1',
     },
   },
-  demo: {
-    on: on(sample({}), { d: 4, delta: 0.1 }),
-    sweep: { n: [20, 2e4] },
-    runs: 60,
-    yLabel: '90% quantile of the largest deviation',
-  },
 });

@@ -109,7 +109,6 @@ export default theorem({
     'form of the theorem of the source, which treats gradient descent with small steps from approximately ' +
     'balanced layers.',
   tier: 'core',
-  survey: { topic: 'landscape', after: 'arora2019linear' },
 });
 
 /** The target I in two dimensions. The initial product is `gain` times a rotation, whose angle grows with `turn`. */

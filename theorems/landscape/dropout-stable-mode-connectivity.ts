@@ -74,7 +74,6 @@ export default theorem({
     'dropout stable if dropping half of the units in all hidden layers from any layer on, and doubling the ' +
     'others, raises the loss by at most epsilon.',
   tier: 'core',
-  survey: { topic: 'mode-connectivity' },
 });
 
 /** Both networks output 0: one has zero output weights, the other zero input weights. */

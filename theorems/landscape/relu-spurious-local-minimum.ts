@@ -100,7 +100,6 @@ export default theorem({
     'The local minimum is the least-squares affine fit, represented by units that are active on all examples. ' +
     'The tests use inputs with distinct first coordinates.',
   tier: 'core',
-  survey: { topic: 'landscape', after: 'yun2019' },
 });
 
 /** Data that no line fits, and a second unit with output weight 0. */

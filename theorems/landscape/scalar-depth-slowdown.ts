@@ -33,5 +33,4 @@ export default theorem({
     'The number of iterations is exponential in the depth. The source shows this for random initializations ' +
     'such as Xavier’s; the claim is a deterministic form with an explicit constant.',
   tier: 'core',
-  survey: { topic: 'vanishing-gradients', after: 'shamir2019' },
 });

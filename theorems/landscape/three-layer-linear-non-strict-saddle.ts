@@ -54,7 +54,6 @@ export default theorem({
     'With two layers the decrease can be quadratic, and the saddle is strict. The claims are quantitative ' +
     'forms of the corollary of the source, for whitened data.',
   tier: 'core',
-  survey: { topic: 'landscape', after: 'kawaguchi2016' },
 });
 
 /** Scalar layers close to the saddle at 0. */

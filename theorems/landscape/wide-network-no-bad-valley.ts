@@ -80,7 +80,6 @@ export default theorem({
     'opposite. The source also treats degenerate features, by first moving the hidden weights at constant ' +
     'loss.',
   tier: 'core',
-  survey: { topic: 'landscape', after: 'venturi2019' },
 });
 
 /** Three examples in the plane and three hidden units, halfway along the path. */

@@ -89,7 +89,6 @@ export default theorem({
     'The loss is the cross-entropy to the teacher’s probabilities; the source has the limit of gradient flow. ' +
     'The transfer risk is the probability that the teacher and its projection onto m random inputs predict different ' +
     'labels for a new input.',
-  survey: { topic: 'distillation' },
 });
 
 /** Two inputs at almost 50 degrees on either side of the teacher. */

@@ -82,7 +82,6 @@ export default theorem({
 
   notes: 'The sources leave the constant of the logarithm open. The one here is about three times what the tests need.',
   tier: 'core',
-  survey: { topic: 'lottery-tickets', after: 'lueker1998' },
 });
 
 /** No number is fixed. */

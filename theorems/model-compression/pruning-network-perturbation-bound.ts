@@ -59,7 +59,6 @@ export default theorem({
   notes:
     'The relative error of layer l is e_l = |U_l|/|W_l| in spectral norms. The perturbation U_l is arbitrary, so ' +
     'the bound covers both pruning and rounding.',
-  survey: { topic: 'pruning', after: 'neyshabur2018' },
 });
 
 /** k identity layers, each multiplied by 1 + share. */

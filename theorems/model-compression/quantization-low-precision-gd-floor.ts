@@ -68,7 +68,6 @@ export default theorem({
     'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
     'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
     'however far that is from the minimizer.',
-  survey: { topic: 'quantization', after: 'li2017' },
 });
 
 /** The function |x| from 1, with the grid spacing s*D and the step size c*D/G. */

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { conjugateGradient, gradientDescent } from 'boundlab/methods';
-import { quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Conjugate gradient method: Chebyshev bound',
@@ -55,12 +55,6 @@ export default theorem({
     'one with the value 1 at 0. So it is at least as good as Chebyshev’s, which is the smallest on $[\\mu, L]$.',
 
   testRanges: { T: '1..12' },
-  demo: {
-    on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
-    sweep: { kappa: [10, 1e4] },
-    stepsTo: 1e-8,
-    note: 'The rate needs a dimension that is well above the number of iterations.',
-  },
 });
 
 /**

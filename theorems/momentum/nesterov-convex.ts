@@ -76,7 +76,6 @@ export default theorem({
   },
 
   tier: 'core',
-  survey: { method: 'momentum', setting: 'convex', order: '1/k²', note: 'exact gradients' },
 });
 
 /**

@@ -50,7 +50,6 @@ export default theorem({
   },
 
   tier: 'core',
-  survey: { method: 'momentum', setting: 'strongly-convex', order: 'linear, √κ', note: 'exact gradients' },
 });
 
 /** A quadratic with eigenvalues mu and 1, started along the eigenvector of mu. */

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, noNoise, quadratic, rademacher, spectralQuadratic } from 'boundlab/scenarios';
+import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'SGD with momentum, strongly convex or PL: linear rate to a floor',
@@ -45,22 +45,11 @@ export default theorem({
   },
   examples: noiseless(),
   testRanges: { T: '1..12' },
-  demo: {
-    on: ({ alpha }) =>
-      on(spectralQuadratic({ d: 150, spread: 2, start: 0 }), coordinateSigns({ size: 1 }), {
-        beta: 0.9,
-        T: Math.ceil(3 / alpha),
-      }),
-    sweep: { alpha: [0.04, 0.0004] },
-    runs: 8,
-    points: 5,
-  },
 
   notes:
     'The source treats strongly convex losses; the constants and the extension to PL are ours. The rate and ' +
     'the floor are those of SGD up to constants, so the bound shows no acceleration.',
   tier: 'core',
-  survey: { method: 'momentum', setting: 'pl', order: 'linear + floor', baseline: 'SGD’s bound' },
 });
 
 function parabola(start: number) {

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { coordinateSigns, gaussian, gaussianDip, huber, noNoise, spectralDented } from 'boundlab/scenarios';
+import { gaussian, gaussianDip, huber, noNoise } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'SGD with momentum, smooth non-convex: O(1/√T) rate',
@@ -73,22 +73,12 @@ export default theorem({
     on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), { beta: 0.5, s: 0, alpha: '0.25/L', T: 100 }),
   ],
   testRanges: { T: '1..20', beta: '{0, 0.5, 0.9}' },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), {
-      beta: 0.9,
-      s: 0,
-      alpha: '0.1/(L*sqrt(T))',
-    }),
-    sweep: { T: [300, 3e5] },
-    runs: 3,
-  },
 
   notes:
     'This is the unified momentum method of the source: s = 0 gives the heavy-ball method, s = 1 Nesterov’s ' +
     'method, and s = 1/(1 - beta) plain SGD, whose bound is the smallest. The source states the bound for the ' +
     'smallest expected squared gradient norm, which is at most the mean.',
   tier: 'core',
-  survey: { method: 'momentum', setting: 'non-convex', order: '1/√T' },
 });
 
 function nonconvexWell() {

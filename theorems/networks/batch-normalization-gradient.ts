@@ -55,5 +55,4 @@ export default theorem({
   notes:
     'The source states this as an upper bound, with the factor gamma^2 of the learned scale, which is part of g here.',
   tier: 'core',
-  survey: { topic: 'normalization', after: 'santurkar2018' },
 });

@@ -75,7 +75,6 @@ export default theorem({
     'The left side is the mean squared gradient of one output with respect to the input. The source assumes ' +
     'that weights and gradients are independent; the identity holds without that assumption.',
   tier: 'core',
-  survey: { topic: 'initialization', after: 'he2015', note: 'stated for at most three layers of three units' },
 });
 
 function magnitudes() {

@@ -56,7 +56,6 @@ export default theorem({
 
   notes: 'Both factors equal 1 only if n = m. The compromise s^2 = 2/(n + m) of the source makes their mean 1.',
   tier: 'core',
-  survey: { topic: 'initialization' },
 });
 
 function twoInputs() {

@@ -67,7 +67,6 @@ export default theorem({
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
 
   tier: 'core',
-  survey: { topic: 'normalization', claim: 'lengths' },
 });
 
 function data() {

@@ -101,7 +101,6 @@ export default theorem({
     'deterministic. The source has ReLU units and a random initialization, whose kernel concentrates: see ' +
     'networks/ntk-two-layer-kernel-concentration.',
   tier: 'core',
-  survey: { topic: 'infinite-width', claim: 'lazy', after: 'du2019' },
 });
 
 /** One example with the label y, at the width 4*10^q. */

@@ -94,7 +94,6 @@ export default theorem({
     'informative after n kappa iterations, the second after O(n log(kappa)), and that for DFP after n ' +
     'kappa^2.',
   tier: 'core',
-  survey: { method: 'bfgs', setting: 'strongly-convex', order: 'superlinear', note: 'quadratics', partial: true },
 });
 
 /** Four eigenvalues in geometric progression, with the condition number 20. */

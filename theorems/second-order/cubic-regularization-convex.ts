@@ -41,7 +41,6 @@ export default theorem({
   testRanges: { T: '1..20' },
 
   tier: 'core',
-  survey: { method: 'newton', setting: 'convex', order: '1/k²', note: 'cubic regularization' },
 });
 
 /** A convex function of one variable that is dominated by its cubic term. */

@@ -62,13 +62,6 @@ export default theorem({
   notes:
     'The source also allows a line search for the regularization parameter. Its bound includes the smallest ' +
     'eigenvalue of the Hessian, which the last two claims cover together.',
-  survey: {
-    method: 'newton',
-    setting: 'non-convex',
-    order: '1/k^(4/3)',
-    claim: 'published',
-    note: 'cubic regularization with the fixed parameter M',
-  },
 });
 
 /** A function of one variable whose curvature decreases toward the minimizer at the largest admissible rate M. */

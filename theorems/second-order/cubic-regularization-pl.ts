@@ -39,13 +39,6 @@ export default theorem({
   notes:
     'From then on the convergence is superlinear. The source calls such functions gradient dominated, and ' +
     'also allows a line search for the regularization parameter, which equals M here.',
-  survey: {
-    method: 'newton',
-    setting: 'pl',
-    order: 'linear',
-    claim: 'linear',
-    note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
-  },
 });
 
 /** A start in the linear phase. */

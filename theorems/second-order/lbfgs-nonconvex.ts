@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { lbfgs } from 'boundlab/methods';
-import { quadratic, spectralDented, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Cautious L-BFGS with backtracking: non-convex and PL',
@@ -49,40 +49,11 @@ export default theorem({
     'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
   examples: [wellConditioned(), on(wellConditioned(), { eps: 1, T: 12 })],
   testRanges: { T: '1..12', m: '1..5' },
-  demo: [
-    {
-      on: on(spectralDented({ d: 200, spread: 1e6, start: 2 }), { m: 1, c: 0.25, eps: 0.001 }),
-      sweep: { k: [1, 1000] },
-      yLabel: 'smallest squared gradient norm',
-      note: 'The threshold is small, as in practice. The threshold that minimizes the bound would give gradient descent.',
-    },
-    {
-      claim: 'pl',
-      on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 1, c: 0.25, eps: 0.02 }),
-      sweep: { kappa: [4, 400] },
-      stepsTo: 1e-6,
-    },
-  ],
 
   notes:
     'The bounds are ours. Their constant grows like (L/eps)^(2 m + 2), so for the usual small thresholds they' +
     ' show convergence, but no useful number of iterations.',
   tier: 'core',
-  survey: [
-    {
-      method: 'l-bfgs',
-      setting: 'non-convex',
-      order: '1/k',
-      note: 'cautious updates; constant exponential in the memory',
-    },
-    {
-      method: 'l-bfgs',
-      setting: 'pl',
-      order: 'linear',
-      claim: 'pl',
-      note: 'cautious updates; constant exponential in the memory',
-    },
-  ],
 });
 
 function wellConditioned() {

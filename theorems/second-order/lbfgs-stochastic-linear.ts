@@ -65,13 +65,6 @@ export default theorem({
     'dimension test the first claim. For shorter epochs the factor exceeds 1, and the second claim is a weak ' +
     'test.',
   tier: 'core',
-  survey: {
-    method: 'l-bfgs',
-    setting: 'strongly-convex',
-    order: 'linear',
-    claim: 'rate',
-    note: 'SVRG gradients; pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
-  },
 });
 
 /** One epoch on parabolas with the minimizer 0, from x = 1. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { lbfgs } from 'boundlab/methods';
-import { quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'L-BFGS with backtracking, strongly convex: linear rate',
@@ -36,19 +36,12 @@ export default theorem({
   },
   examples: wellConditioned(),
   testRanges: { T: '1..12', m: '1..5' },
-  demo: {
-    on: ({ kappa }) => on(spectralQuadratic({ d: 200, spread: kappa, start: 1 }), { m: 2, c: 0.25 }),
-    sweep: { kappa: [4, 400] },
-    stepsTo: 1e-10,
-    note: 'The measured growth, about the square root of kappa, is an observation that the theorem does not explain.',
-  },
 
   notes:
     'Liu and Nocedal prove a linear rate for Wolfe steps; the constants here are ours. The bound is worse ' +
     'than that of gradient descent, and worsens exponentially with the memory, although the method is usually' +
     ' much faster.',
   tier: 'core',
-  survey: { method: 'l-bfgs', setting: 'strongly-convex', order: 'linear', note: 'exact gradients and a line search' },
 });
 
 function wellConditioned() {

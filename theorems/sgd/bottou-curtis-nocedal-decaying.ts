@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, quadratic, spectralQuadratic } from 'boundlab/scenarios';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'SGD, strongly convex or PL: O(1/k) rate with diminishing steps',
@@ -60,6 +60,7 @@ export default theorem({
       reason: 'the assumed mu is five times the true one, so the step sizes are too small',
     },
     'the decay': {
+      name: 'decay',
       method: stochasticGradientDescent({ eta: '0.1/L' }),
       counterexample: noisyParabola(9, 400),
       reason: 'a constant step size leaves a noise floor',
@@ -67,20 +68,11 @@ export default theorem({
   },
   examples: on(quadratic({ spectrum: [1], start: [1] }), exactGradients(), { beta: '3/mu', gamma: 2, T: 20 }),
   testRanges: { beta: '[1.1/mu, 4/mu]', gamma: '[beta*L - 1, 10*beta*L]' },
-  demo: {
-    on: on(spectralQuadratic({ d: 100, spread: 2, start: 1 }), coordinateSigns({ size: 1 }), {
-      beta: '2/mu',
-      gamma: 4,
-    }),
-    sweep: { k: [50, 5e4] },
-    runs: 8,
-  },
   notes:
     'This is the bound of the source for unbiased gradients of bounded variance. The source assumes strong ' +
     'convexity, and its proof uses only the PL inequality. The condition on gamma says that the first step size is ' +
     'at most 1/L.',
   tier: 'core',
-  survey: { method: 'sgd', setting: 'pl', order: '1/k' },
 });
 
 function exactGradients() {

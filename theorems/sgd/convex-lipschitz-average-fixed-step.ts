@@ -69,7 +69,6 @@ export default theorem({
   testRanges: { T: '1..20', eta: '[0.1*D/(G*sqrt(T)), 40*D/(G*sqrt(T))]' },
 
   tier: 'core',
-  survey: { method: 'sgd', setting: 'convex', order: '1/√T' },
 });
 
 /** The function |x|, started at 1. */

@@ -72,7 +72,6 @@ export default theorem({
     'Far below the noise scale, the decrease is proportional to the batch size; far above it, the decrease ' +
     'saturates. The bound is attained at the best step size.',
   tier: 'core',
-  survey: { topic: 'batch-size' },
 });
 
 /** Three examples with the noise scale 2, and the best step size for the batch size B. */

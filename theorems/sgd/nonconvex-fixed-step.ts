@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
-import { coordinateSigns, gaussian, noNoise, quadratic, spectralDented } from 'boundlab/scenarios';
+import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'SGD, smooth non-convex: O(1/√T) rate',
@@ -94,17 +94,11 @@ export default theorem({
     },
   },
   testRanges: { T: '1..24', c: '[0.1, 1000]' },
-  demo: {
-    on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
-    sweep: { T: [100, 1e5] },
-    note: 'The step size is retuned for each T. One constant step size gives 1/k and then a noise floor.',
-  },
 
   notes:
     'The average over the first k iterates is also the value at an iterate chosen uniformly at random. For eta <= 1/L the ' +
     'bound is at most 2 Delta/(eta k) + L eta sigma^2.',
   tier: 'core',
-  survey: { method: 'sgd', setting: 'non-convex', order: '1/√T' },
 });
 
 /** The function (L/2) x^2, on which the descent lemma is an equality. */

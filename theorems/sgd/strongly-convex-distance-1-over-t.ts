@@ -117,7 +117,6 @@ export default theorem({
     'log(2). The logarithm in the bound for the plain average is necessary, even without noise: next to a kink, every ' +
     'other iterate may stay at a distance of order 1/k. Suffix averages and weighted averages avoid it.',
   tier: 'core',
-  survey: { method: 'sgd', setting: 'strongly-convex', order: '1/k' },
 });
 
 /** The function (mu/2) x^2 on [-1, 1]. */

@@ -68,7 +68,6 @@ export default theorem({
     ' weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the norm ' +
     'is unbounded for general losses; the explicit bound for the squared loss is ours.',
   tier: 'core',
-  survey: { topic: 'flatness', claim: 'sharpness', after: 'dinh2017' },
 });
 
 /** One hidden unit and one example, rescaled by 3. */

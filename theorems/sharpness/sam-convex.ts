@@ -45,13 +45,6 @@ export default theorem({
     'The bound is ours. Both gradients of an iteration use the same sample, whose noise is the same at both ' +
     'points. So the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'convex',
-    order: '1/√T + floor',
-    baseline: 'SGD’s bound + penalty',
-    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
-  },
 });
 
 function parabola(start: number) {

@@ -38,13 +38,6 @@ export default theorem({
     'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
     'ascent step with a fixed radius, see sharpness/sam-stochastic-nonconvex.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'non-convex',
-    order: '1/√T',
-    claim: 'rate',
-    note: 'unnormalized ascent step that tends to 0',
-  },
 });
 
 /** The components x^2/2 + shift*x and x^2/2 - shift*x. */

@@ -36,19 +36,11 @@ export default theorem({
     '$O(\\eta^2 L\\sigma^2/b)$. The step sizes make this recursion telescope after multiplication by $(k + 1)^2$.',
   examples: on(parabolas(1, 0), { b: 1, T: 6 }),
   testRanges: { T: '1..4', b: '1..2' },
-  demo: { on: on(parabolas(1, 1), { b: 2 }), sweep: { k: [20, 2e4] }, runs: 128 },
 
   notes:
     'Both gradients of an iteration use the same batch, which is drawn with replacement. For the normalized ' +
     'ascent step with a fixed radius, which leaves an error floor, see sharpness/sam-pl-linear.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'pl',
-    order: '1/k',
-    claim: 'rate',
-    note: 'unnormalized ascent step that tends to 0',
-  },
 });
 
 /** The components x^2/2 + shift*x and x^2/2 - shift*x. */

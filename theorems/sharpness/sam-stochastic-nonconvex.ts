@@ -69,12 +69,6 @@ export default theorem({
     'so the second gradient is written as the exact gradient plus the noise v - ∇f(x) of the first. The ' +
     'constants are ours.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'non-convex',
-    order: '1/√T + floor',
-    note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
-  },
 });
 
 function parabola(start: number, B: number, at: { rho: string; eta: string; T: number }) {

@@ -10,6 +10,7 @@ export const VALLEY_NOTES =
 /** The ablation to gradient descent. The argument is the size of the perturbation. */
 export const withoutPerturbation = (size: Readonly<Record<string, number>>) => ({
   'the perturbation': {
+    name: 'perturbation',
     method: gradientDescent,
     counterexample: on({ eta: 0.5, x0: [0, 0.1], T: 20, ...size }),
     reason: 'gradient descent stops at the nearest minimum',

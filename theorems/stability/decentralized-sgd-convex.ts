@@ -1,13 +1,10 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
-import { mixedSgd, nodes, ringWeights } from './nodes.js';
+import { nodes, ringWeights } from './nodes.js';
 import { GAP } from './symbols.js';
 
 const ring = nodes(ringWeights);
-const THIRDS = { w: 2 / 3, v: 0.5 };
-const onRing = mixedSgd(ringWeights, THIRDS, 'mean');
 
 export default theorem({
   title: 'Stability of decentralized SGD, smooth convex',
@@ -84,7 +81,6 @@ export default theorem({
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
-  demo: gapDemo(onRing({ eta: 'eta' }), { eta: '0.2/L', T: 200, ...THIRDS }, 4),
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */

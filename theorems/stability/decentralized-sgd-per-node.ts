@@ -1,12 +1,9 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
-import { mixedSgd, nodes, ringWeights } from './nodes.js';
+import { nodes, ringWeights } from './nodes.js';
 
 const ring = nodes(ringWeights, 'i');
-/** Each node gives the weight 1/3 to itself and to each neighbor. */
-const THIRDS = { w: 2 / 3, v: 0.5 };
 
 export default theorem({
   title: 'Generalization of each node of decentralized SGD, smooth convex',
@@ -67,24 +64,12 @@ export default theorem({
     },
   },
   testRanges: { T: '1..3', i: '1..3' },
-  demo: gapDemo(
-    mixedSgd(ringWeights, THIRDS, 'first node')({ eta: 'eta' }),
-    { eta: '0.2/L', T: 200, i: 1, ...THIRDS },
-    4,
-  ),
 
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +
     'empirical risk is the mean over all M n examples. The stability of a node depends on the graph, but the bound ' +
     'on its gap does not. The tests use directed and undirected rings of up to 8 nodes.',
   tier: 'core',
-  survey: {
-    method: 'd-psgd',
-    setting: 'generalization',
-    order: 'ηT/(Mn)',
-    claim: 'gap',
-    note: 'convex losses, M nodes of n examples; tested on rings',
-  },
 });
 
 /** Linear losses on a directed ring of three nodes: all examples have the loss x, and the replacement has the loss -x. */

@@ -2,7 +2,6 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { entropySgd } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, SEPARATION } from './symbols.js';
 
 const method = entropySgd({ eta: 'eta', gamma: 'gamma', tau: 'tau', alpha: 'alpha', eps: 'eps', M: 'K' });
@@ -54,7 +53,6 @@ export default theorem({
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
   testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
-  demo: gapDemo(method, { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 60 }),
 
   notes:
     'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
@@ -65,14 +63,6 @@ export default theorem({
     'and no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies ' +
     'the smoothness constant of the lemma.',
   tier: 'core',
-  survey: {
-    method: 'entropy-sgd',
-    setting: 'generalization',
-    order: 'ηT/n',
-    baseline: 'SGD’s bound',
-    claim: 'gap',
-    note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
-  },
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */

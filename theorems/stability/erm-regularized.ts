@@ -1,6 +1,6 @@
-import { experiment, method, on, theorem } from 'boundlab';
+import { experiment, on, theorem } from 'boundlab';
 import { addScaled, meanVector, norm, tabulate } from 'boundlab/math';
-import { linearLosses, plantedClassification } from 'boundlab/scenarios';
+import { linearLosses } from 'boundlab/scenarios';
 import { examplesOf } from './examples.js';
 import { minimizer } from './minimizer.js';
 
@@ -23,26 +23,6 @@ const neighbours = experiment({
       moved: norm(addScaled(one, -1, two)),
       change: Math.max(...tabulate(count, (z) => Math.abs(loss(z, one) - loss(z, two)))),
     };
-  },
-});
-
-const ridgeDescent = method({ title: 'Gradient descent with a penalty', steps: 'x+ = x - eta*(∇f(x) + lambda*x)' });
-
-/** Two random samples that differ in one example. It solves by gradient descent, so it needs smooth losses. */
-const sampled = experiment({
-  instance: { n: '2..1000000', mu: '[0.01, 10]' },
-  run({ n, mu }, { machine, setup, lastIterate, random, A }) {
-    const { space, oracle } = machine();
-    const [L] = setup.objective!.facts['smooth@each'];
-    const sample = tabulate(n, () => random.index(oracle.components));
-    const parameters = { eta: String(2 / (L + 2 * mu)), lambda: String(mu) };
-    // Each step contracts by L/(L + 2 mu), and the distance is needed to four digits.
-    const steps = Math.ceil(Math.log(1e-5) / Math.log(L / (L + 2 * mu)));
-    const [one, two] = [sample, sample.with(0, random.index(oracle.components))].map((examples) =>
-      lastIterate(ridgeDescent, parameters, { examples, steps }),
-    );
-    space.subtractScaled(one, A.of(1), two);
-    return { moved: Math.sqrt(A.toNumber(space.dot(one, one))) };
   },
 });
 
@@ -97,14 +77,6 @@ export default theorem({
       counterexample: flip(8),
       reason: 'with a thousandth of the penalty, the minimizer moves 1,000 times as far',
     },
-  },
-  demo: {
-    experiment: sampled,
-    on: ({ n }) => on(plantedClassification({ n: 5000, d: 3 }), sampled({ n, mu: 0.1 })),
-    claim: 'weights',
-    sweep: { n: [20, 2000] },
-    runs: 60,
-    yLabel: 'expected distance of the two minimizers',
   },
 });
 

@@ -1,5 +1,4 @@
 import { theorem } from 'boundlab';
-import { DISTANCE_ONLY } from './symbols.js';
 
 export default theorem({
   title: 'Distance of two runs of gradient descent on neighboring samples, smooth convex',
@@ -41,5 +40,4 @@ export default theorem({
     'Here f is the mean loss of the N - 1 common examples. The runs x and y differ in the last example, whose gradients ' +
     'are u and v. The generalization gap is at most G times this distance, which no machine has checked.',
   tier: 'core',
-  survey: { method: 'gd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 });

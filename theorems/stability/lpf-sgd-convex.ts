@@ -1,7 +1,6 @@
 import { method, on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, SEPARATION } from './symbols.js';
 
 const lpfSgd = method({ title: 'LPF-SGD', steps: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'] })({ eta: 'eta' });
@@ -59,20 +58,11 @@ export default theorem({
     },
   },
   testRanges: { T: '1..3', s: '[0, 2]' },
-  demo: gapDemo(lpfSgd, { eta: '0.4/L', s: 0.1, T: 200 }),
 
   notes:
     'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, which is ' +
     'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
   tier: 'core',
-  survey: {
-    method: 'lpf-sgd',
-    setting: 'generalization',
-    order: 'ηT/n',
-    baseline: 'SGD’s bound',
-    claim: 'gap',
-    note: 'convex losses',
-  },
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */

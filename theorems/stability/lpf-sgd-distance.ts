@@ -1,7 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
 import { largestSequence } from '../sequences.js';
-import { DISTANCE_ONLY } from './symbols.js';
 
 export default theorem({
   title: 'Distance of two runs of LPF-SGD on neighboring samples, smooth convex',
@@ -52,7 +51,6 @@ export default theorem({
     'The runs x and y are coupled as in stability/sgd-distance, and share their perturbations. The bound is that of SGD, ' +
     'and its extension is ours. For the generalization gap, which is only tested, see stability/lpf-sgd-convex.',
   tier: 'core',
-  survey: { method: 'lpf-sgd', setting: 'generalization', order: 'ηT/n', baseline: 'SGD’s bound', note: DISTANCE_ONLY },
 });
 
 /** Both examples have the loss x. */

@@ -113,13 +113,6 @@ export default theorem({
     'is infinite. The statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS ' +
     'version was not seen.',
   tier: 'core',
-  survey: {
-    method: 'lpf-sgd',
-    setting: 'generalization',
-    order: 'T^q/n, q < 1',
-    claim: 'stable',
-    note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
-  },
 });
 
 /** The initial point is at the kink of an absolute value. */

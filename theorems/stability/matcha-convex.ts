@@ -1,8 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
-import { mixedSgd, nodes, randomMatchings } from './nodes.js';
+import { nodes, randomMatchings } from './nodes.js';
 import { GAP } from './symbols.js';
 
 const network = nodes(randomMatchings);
@@ -64,7 +63,6 @@ export default theorem({
     },
   },
   testRanges: { T: '1..3' },
-  demo: gapDemo(mixedSgd(randomMatchings, UNEQUAL, 'mean')({ eta: 'eta' }), { eta: '0.2/L', T: 200, ...UNEQUAL }, 4),
 
   notes:
     'The bound is that of decentralized SGD, and its extension is ours. It also holds without communication, so it ' +
@@ -72,14 +70,6 @@ export default theorem({
     'tests divide the complete graph into M matchings, and activate matching j with probability p r^j. The weight ' +
     'of a link must be at most 1 over the largest degree.',
   tier: 'core',
-  survey: {
-    method: 'matcha',
-    setting: 'generalization',
-    order: 'ηT/(Mn)',
-    baseline: 'D-PSGD’s bound',
-    claim: 'gap',
-    note: 'convex losses, M nodes of n examples, nonnegative mixing weights',
-  },
 });
 
 /** Linear losses on three nodes: all examples have the loss x, and the replacement has the loss -x. */

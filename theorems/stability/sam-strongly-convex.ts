@@ -64,13 +64,6 @@ export default theorem({
     'its ascent points within R. The limit on rho only says that the limit on eta is positive. G grows with rho, so ' +
     'in this reading the bound is smallest as rho tends to 0, which is SGD.',
   tier: 'core',
-  survey: {
-    method: 'sam',
-    setting: 'generalization',
-    order: '1/n',
-    claim: 'uniform',
-    note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
-  },
 });
 
 /** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */

@@ -1,7 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
 import { largestSequence } from '../sequences.js';
-import { DISTANCE_ONLY } from './symbols.js';
 
 export default theorem({
   title: 'Distance of two runs of SGD on neighboring samples, smooth convex',
@@ -51,7 +50,6 @@ export default theorem({
     'bound G on its gradient v is used. This is the main step in the source, for every n and k. The generalization gap ' +
     'is at most G times this distance; stability/sgd-convex-uniform tests that, and no machine has checked it.',
   tier: 'core',
-  survey: { method: 'sgd', setting: 'generalization', order: 'ηT/n', after: 'hardt2016', note: DISTANCE_ONLY },
 });
 
 /** Both examples have the loss x. */

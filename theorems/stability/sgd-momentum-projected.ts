@@ -1,7 +1,6 @@
 import { method, on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, STABILITY } from './symbols.js';
 
 const heavyBall = method({
@@ -67,20 +66,12 @@ export default theorem({
     'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$.',
   testRanges: { T: '1..3', mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
-  demo: gapDemo(heavyBall, { mu: '0.1*K', R: 'B/mu', eta: '0.2/K', beta: 0.003, T: 500 }),
 
   notes:
     'The source allows any compact convex set. Here it is the ball of radius R, and the losses are f_i(x) + mu/2 |x|^2 ' +
     'with convex, K-smooth, B-Lipschitz f_i. Since q <= 1/2, the condition beta >= q - 1/2 of the source holds for ' +
     'every nonnegative momentum, and beta is below 1/6. For larger momentum, see stability/sgd-momentum.',
   tier: 'core',
-  survey: {
-    method: 'momentum',
-    setting: 'generalization',
-    order: '1/n',
-    claim: 'gap',
-    note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
-  },
 });
 
 /** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */

@@ -2,7 +2,6 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, SEPARATION } from './symbols.js';
 
 const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
@@ -75,12 +74,6 @@ export default theorem({
       reason: 'on linear losses without weight decay, the distance of the runs grows with T',
     },
   },
-  demo: gapDemo(sgdWithWeightDecay({ lambda: 'mu', beta: 'beta' }), {
-    eta: '0.04*(1 - beta)/(L + mu)',
-    mu: '0.1*L',
-    beta: 0.5,
-    T: 500,
-  }),
 });
 
 /** Linear losses: both examples have the loss w, and the replacement has the loss -w. */

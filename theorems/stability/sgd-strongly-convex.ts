@@ -2,7 +2,6 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, SEPARATION, STABILITY } from './symbols.js';
 
 const method = sgdWithWeightDecay({ lambda: 'mu' });
@@ -79,7 +78,6 @@ export default theorem({
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
-  demo: gapDemo(method, { eta: '0.2/(L + mu)', mu: '0.02*L', T: 500 }),
 });
 
 /** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */

@@ -2,7 +2,6 @@ import { on, theorem } from 'boundlab';
 import { neighbouringDatasetRuns } from 'boundlab/math';
 import { smoothOut } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { gapDemo } from './gapDemo.js';
 import { GAP, SEPARATION } from './symbols.js';
 
 const method = smoothOut({ eta: 'eta', a: 'a' });
@@ -46,20 +45,11 @@ export default theorem({
     'Both runs use the same perturbations, so a common example does not increase their distance. The replaced ' +
     'example has probability $1/n$, and adds at most $2\\eta G$.',
   testRanges: { T: '1..3', a: '[0, 2]' },
-  demo: gapDemo(method, { eta: 0.2, a: 0.2, T: 200 }),
 
   notes:
     'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, ' +
     'which is how it is tested.',
   tier: 'core',
-  survey: {
-    method: 'smoothout',
-    setting: 'generalization',
-    order: 'ηT/n',
-    baseline: 'SGD’s bound',
-    claim: 'gap',
-    note: 'convex losses',
-  },
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */

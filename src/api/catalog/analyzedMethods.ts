@@ -1,23 +1,24 @@
 /** Finds the methods whose convergence a theorem establishes, so that a search for a method's name ranks it first. */
 
-import { METHODS } from '../../definitions/surveyPosition.js';
+import type { SurveyPosition } from '../../definitions/surveyPosition.js';
 import type { Theorem } from '../../definitions/theorem.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
+import { surveyRows } from '../surveyRows.js';
 
 /** Returns the methods for which the survey's table shows this theorem as a convergence result. */
-export const surveyMethods = ({ survey = [] }: Theorem): string[] =>
-  survey.flatMap((position) =>
-    'method' in position && position.setting !== 'generalization' && !position.partial
-      ? METHODS[position.method].split(', ')
+export const surveyMethods = (positions: readonly SurveyPosition[]): string[] =>
+  positions.flatMap((position) =>
+    'method' in position && position.setting !== 'generalization' && !position.partial && !position.implied
+      ? surveyRows[position.method].name.split(', ')
       : [],
   );
 
 /** Returns the names of the method of a convergence theorem, and none for any other theorem. */
-export function analyzedMethods(theorem: Theorem): string[] {
+export function analyzedMethods(theorem: Theorem, positions: readonly SurveyPosition[]): string[] {
   // A title has the form "Method (abbreviation), setting: kind of result".
   const [subject, result = ''] = theorem.title.split(':');
-  if (surveyMethods(theorem).length === 0 && !boundsByIterations(theorem) && !/\b(rate|regret bound)$/.test(result))
+  if (surveyMethods(positions).length === 0 && !boundsByIterations(theorem) && !/\b(rate|regret bound)$/.test(result))
     return [];
   const [method] = subject.split(/,| (?:on|under) /);
   const names = method.split(/[()]/).map((name) => name.trim());

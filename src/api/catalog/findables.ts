@@ -5,6 +5,7 @@ import { citation } from '../../definitions/reference.js';
 import type { Theorem } from '../../definitions/theorem.js';
 import { requirement } from '../../problems/assumption.js';
 import type { Library } from '../../simulation/registry.js';
+import { listPositions } from '../surveyRows.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';
@@ -15,21 +16,21 @@ import { SURVEY_SOURCES } from './surveySources.js';
 /** Returns a function that gives the searchable texts for the id of a theorem. */
 export function findables(library: Library): (id: string) => Findable {
   const bits = rarityScores(library);
+  const allPositions = listPositions();
   return (id) => {
     const theorem = library.theorems[id];
     const { title, summary, assumptions, claims, measures } = theorem;
     const { authors, titles } = sourcesOf(theorem, library);
-    const surveys = new Set(
-      theorem.survey?.map((position) => SURVEY_SOURCES['method' in position ? 'method' : 'topic']),
-    );
+    const positions = allPositions.filter((position) => position.id === id);
+    const surveys = new Set(positions.map((position) => SURVEY_SOURCES['method' in position ? 'method' : 'topic']));
     return {
       id,
       title,
       summary: summary && mathText(summary),
       method: nameOfMethod(theorem),
       ...authors,
-      analyzes: analyzedMethods(theorem),
-      surveyMethods: surveyMethods(theorem),
+      analyzes: analyzedMethods(theorem, positions),
+      surveyMethods: surveyMethods(positions),
       kinds: kindsText(theorem),
       assumes: assumptions.map((text) => requirement(text).property.replaceAll('-', ' ')).join(', '),
       bounds: boundsText(theorem),

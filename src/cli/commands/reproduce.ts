@@ -4,9 +4,10 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
 import { rateTable } from '../../api/rateTable.js';
-import { countRates, type DemoOptions, type Reproduction, reproduce as reproduceOne } from '../../api/reproduce.js';
+import { countRates, reproduce as reproduceOne } from '../../api/reproduce.js';
+import type { DemoOptions, Reproduction } from '../../api/reproduction.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
-import { explainReproduction, formatExponent } from '../../format/reproduction.js';
+import { explainReproduction, formatExponent, formatFactor } from '../../format/reproduction.js';
 import { columns, green, red } from '../../format/table.js';
 import { reproductionSvg } from '../../plots/reproduction.js';
 import { resultsFigure } from '../../plots/results.js';
@@ -87,7 +88,7 @@ function chooseData(flags: Options): DemoOptions['data'] {
   return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
 
-const isRefuted = ({ status }: Reproduction): boolean => status === 'bound exceeded' || status === 'violated';
+const isRefuted = ({ status }: Reproduction): boolean => ['bound exceeded', 'violated', 'slower'].includes(status);
 const hasFailed = (result: Reproduction): boolean => isRefuted(result) || result.status === 'inconclusive';
 
 const reproductionPage = (results: readonly Reproduction[]): string =>
@@ -137,8 +138,8 @@ function report(results: readonly Reproduction[]): string {
   const rows = results.map((result) => [
     result.id,
     result.points.length > 0 ? result.variable : '',
-    formatExponent(result.fitted),
-    formatExponent(result.boundSlope),
+    result.factors ? `${formatFactor(result.factors.measured)}^k` : formatExponent(result.fitted),
+    result.factors ? `${formatFactor(result.factors.bound)}^k` : formatExponent(result.boundSlope),
     {
       text: `${result.status}${result.caveat ? ', with a caveat' : ''}${result.vacuous ? '*' : ''}`,
       paint: hasFailed(result) ? red : green,

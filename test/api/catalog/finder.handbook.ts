@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { findables } from '../../../src/api/catalog/findables.js';
 import { Finder } from '../../../src/api/catalog/finder.js';
 import { toIndexEntry } from '../../../src/api/catalog/indexed.js';
-import { METHODS } from '../../../src/definitions/surveyPosition.js';
+import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/surveyRows.js';
 import { library } from '../../support/library.js';
 
 /** Queries, each with a pattern for the id that should come first. */
@@ -138,11 +138,13 @@ describe('Finder', () => {
     expect(finder.find(query).slice(0, 3)).toContain(id);
   });
 
-  const rows = Object.entries(METHODS).flatMap(([method, names]) => names.split(', ').map((name) => [name, method]));
+  const rows = selectRows([])
+    .filter(isMethodRow)
+    .flatMap((method) => surveyRows[method].name.split(', ').map((name) => [name, method]));
   it.each(rows)('ranks a convergence theorem from the row of %s in the survey first', (name, method) => {
     const [first] = finder.find(name);
     const setting = expect.not.stringMatching('generalization');
-    expect(library.theorems[first].survey ?? [], first).toContainEqual(expect.objectContaining({ method, setting }));
+    expect(listPositions(), first).toContainEqual(expect.objectContaining({ id: first, method, setting }));
   });
 
   it.each([

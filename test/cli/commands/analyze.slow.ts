@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { AnalysisResult } from '../../../src/api/analyze.js';
-import type { Reproduction } from '../../../src/api/reproduce.js';
+import type { Reproduction } from '../../../src/api/reproduction.js';
 import type { ResultTable } from '../../../src/api/resultTable.js';
 import { ROOT, read } from '../../docs/pages.js';
 import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText } from '../boundlab.js';

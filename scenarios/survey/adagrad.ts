@@ -1,0 +1,77 @@
+/** AdaGrad: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { unevenSlopes } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
+import { againstK } from './shared/sweeps.js';
+
+export default {
+  name: 'AdaGrad',
+  group: 'Adaptive step sizes',
+  rank: 40,
+  cells: {
+    'strongly-convex': {
+      theorem: 'adaptive/sc-adagrad',
+      claim: 'regret',
+      order: 'regret log T',
+      note: 'the variant SC-Adagrad, on a box',
+      rate: {
+        on: on(alternatingTargets, { alpha: 'Ginf^2/mu', delta: 1 }),
+        ...againstK(1e4),
+        yLabel: 'regret',
+      },
+    },
+    convex: {
+      theorem: 'adaptive/adagrad-diagonal-regret',
+      order: 'regret √T',
+      rate: {
+        on: on(alternatingSlopes, { eta: 'Dinf/sqrt(2)' }),
+        ...againstK(1e4),
+        yLabel: 'regret',
+      },
+    },
+    'non-convex': {
+      theorem: 'adaptive/adagrad-nonconvex',
+      order: 'log T/√T',
+      rate: {
+        on: on(nonConvex(), noise(0.4), { alpha: 0.2, eps: 0.01 }),
+        ...againstK(16_000),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'adaptive/adagrad-norm-any-step-size',
+      order: '1/k',
+      note: 'AdaGrad-Norm with exact gradients',
+    },
+    {
+      setting: 'convex',
+      theorem: 'adaptive/adagrad-norm-damped-regret',
+      order: 'regret √T',
+      after: 'streeter2010',
+      note: 'AdaGrad-Norm, with one step size for all coordinates',
+    },
+  ],
+  findings: [
+    {
+      headline: 'AdaGrad adapts to uneven scales',
+      theorem: 'adaptive/adagrad-diagonal-regret',
+      label: 'AdaGrad',
+      ablation: 'one step size',
+      without: 'coordinateSteps',
+      on: ({ d }) => on(unevenSlopes({ d }), { eta: 'Dinf/sqrt(2)', T: 1000 }),
+      sweep: { d: [10, 1000] },
+      points: 5,
+      xLabel: 'dimension',
+      yLabel: 'regret',
+      note: '1,000 linear losses on a cube, from its worst corner. The slope of coordinate i alternates in sign, and has a size of about 1/i.',
+      caveat:
+        'The problem is chosen for AdaGrad. On a fixed sum of absolute values with these scales, one tuned step size can be better.',
+      retuning: 'In high dimensions, one step size stays above the bound even if it is tuned.',
+    },
+  ],
+} satisfies MethodRow;

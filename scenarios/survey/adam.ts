@@ -1,0 +1,85 @@
+/** Adam, AMSGrad: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { huber, reddiLosses, spike } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { alternatingSlopes, noise, nonConvex } from './shared/problems.js';
+import { againstK, againstT } from './shared/sweeps.js';
+
+export default {
+  name: 'Adam, AMSGrad',
+  group: 'Adaptive step sizes',
+  rank: 60,
+  cells: {
+    convex: {
+      theorem: 'adam/amsgrad-regret',
+      order: 'regret √(T log T)',
+      note: 'AMSGrad, since Adam can diverge',
+      rate: {
+        on: on(alternatingSlopes, { alpha: 0.3, beta1: 0.1, beta2: 0.9 }),
+        ...againstK(1e4),
+        yLabel: 'regret',
+      },
+    },
+    'non-convex': {
+      theorem: 'adam/nonconvex-momentum',
+      order: 'log T/√T',
+      rate: {
+        on: ({ T }) =>
+          on(nonConvex(), noise(0.4), { beta1: 0.9, beta2: 1 - 1 / T, alpha: 0.3 / Math.sqrt(T), eps: 0.01 }),
+        ...againstT(64, 16_384),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'adam/nonconvex-epsilon',
+      claim: 'euclidean',
+      order: '1/√T',
+      after: 'guo2021',
+      note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Momentum removes RMSProp’s bias under skewed noise',
+      theorem: 'adam/nonconvex-epsilon',
+      label: 'Adam',
+      ablation: 'no momentum',
+      without: 'momentum',
+      on: ({ T }) =>
+        on(huber({ L: 1, kink: 1, start: 1 }), spike({ m: 5, sigma2: 4 }), {
+          beta1: 1 - 1 / Math.sqrt(T),
+          beta2: 0.1,
+          eps: 1,
+          eta: '(1 - beta1)*eps/L',
+        }),
+      sweep: { T: [1000, 1e5] },
+      points: 5,
+      xLabel: 'length of the run',
+      yLabel: 'mean squared gradient',
+      note: 'The Huber function from 1, with the noise 4 in one of five steps and −1 otherwise. A run of T steps has ε = 1, β₂ = 0.1 and the step size 1 − β₁ = 1/√T.',
+      caveat:
+        'The bias needs a short memory: with β₂ = 0.99, RMSProp does as well as Adam. The bound does not favor Adam over SGD.',
+      retuning: 'Without momentum, the bias remains with smaller and with larger step sizes.',
+    },
+    {
+      headline: 'Remembering large gradients repairs Adam',
+      theorem: 'adam/amsgrad-regret',
+      label: 'AMSGrad',
+      ablation: 'no maximum',
+      without: 'maximum',
+      on: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { alpha: 0.5, beta1: 0, beta2: 0.1 }),
+      sweep: { k: [300, 3e5] },
+      points: 7,
+      xLabel: 'iterations',
+      yLabel: 'regret',
+      note: 'Linear losses on [−1, 1] with the slopes 3, −1 and −1 in turn. The step sizes are 0.5/√k, with β₁ = 0 and β₂ = 0.1.',
+      caveat:
+        'The losses are built to defeat Adam with this short memory. The figure does not show that AMSGrad trains networks better.',
+      retuning: 'Other parameters were not tried for Adam.',
+    },
+  ],
+} satisfies MethodRow;

@@ -1,0 +1,136 @@
+/** AL-DSGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { addScaled, dot, meanVector, type Rows, tabulate } from 'boundlab/math';
+import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { adjacentLeaderNodes } from './shared/gossip.js';
+import { convex, faintNoise, LOPSIDED, noise, nonConvex, pl, ring, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+
+/** A clique of four nodes with a tail of four. */
+const TAILED_CLIQUE: readonly (readonly [number, number])[] = [
+  ...tabulate(4, (i) => tabulate(i, (j) => [j, i] as const)).flat(),
+  ...tabulate(4, (i) => [3 + i, 4 + i] as const),
+];
+
+const AGAINST_LEADER_WEIGHT: LabeledDemo = {
+  sweep: { omega: [0, 0.3] },
+  runs: 3,
+  xScale: 'linear',
+  xLabel: 'weight of the leaders',
+  yLabel: 'relative gap of worst node',
+  note: 'Quadratics on a clique of 4 nodes with a tail of 4, with noise of variance 1. The gap of the worst node is averaged over 2,000 steps of size 0.02, and divided by its value without leaders.',
+};
+
+const ONLY_T = 'Only T is varied, on 4 nodes. The bound’s penalty for the leaders grows with the number of nodes.';
+
+export default {
+  name: 'AL-DSGD',
+  group: 'Decentralized',
+  rank: 210,
+  cells: {
+    'strongly-convex': {
+      theorem: 'decentralized/al-dsgd',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rate: {
+        on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { omega1: 0.003, omega2: 0.003, eta: 0.015 }),
+        ...linearRate(4500),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'decentralized/al-dsgd',
+      claim: 'convex',
+      order: '1/√(nT) + floor',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rate: {
+        on: ({ T }) =>
+          on(convex({ tilt: 0.5 }), noise(0.7), ring, {
+            omega1: 0.1 / Math.sqrt(T),
+            omega2: 0.1 / Math.sqrt(T),
+            eta: 0.5 / Math.sqrt(T),
+          }),
+        ...againstT(64, 16_384),
+        note: ONLY_T,
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'decentralized/al-dsgd',
+      claim: 'pl',
+      order: 'linear + floor',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rate: {
+        on: on(pl(LOPSIDED), faintNoise, ring, { omega1: 0.003, omega2: 0.003, eta: 0.015 }),
+        ...linearRate(4500),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'decentralized/al-dsgd',
+      claim: 'nonconvex',
+      order: '1/√(nT) + floor',
+      baseline: 'D-PSGD’s bound + penalty',
+      note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      rate: {
+        on: ({ T }) =>
+          on(nonConvex({ tilt: 0.5 }), noise(0.7), ring, {
+            omega1: 0.1 / Math.sqrt(T),
+            omega2: 0.1 / Math.sqrt(T),
+            eta: 0.5 / Math.sqrt(T),
+          }),
+        ...againstT(64, 16_384),
+        note: ONLY_T,
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  findings: [
+    {
+      headline: 'No bound that we know favors the leaders',
+      theorem: 'decentralized/al-dsgd',
+      label: 'identical data',
+      ablation: 'no leaders',
+      ...AGAINST_LEADER_WEIGHT,
+      observe: (omegas, context) => ({ method: relativeGaps(omegas, context, 0), ablation: omegas.map(() => 1) }),
+      others: [
+        {
+          label: 'unequal data',
+          theorem: 'decentralized/al-dsgd',
+          ...AGAINST_LEADER_WEIGHT,
+          observe: (omegas, context) => ({ method: relativeGaps(omegas, context, 1) }),
+        },
+      ],
+      caveat:
+        'This is an observation, and a large weight can hurt with unequal data. Our bound grows with the weight of the leaders, and covers only far smaller weights. We have not seen the paper’s theorem, and did not try its changing graphs.',
+      retuning: 'Other step sizes were not tried.',
+    },
+  ],
+} satisfies MethodRow;
+
+/** Measures the mean gap of the worst node, relative to the first weight of the leaders, which is 0. */
+function relativeGaps(omegas: readonly number[], { random }: ObservationContext, heterogeneity: number): number[] {
+  const [nodeCount, d, iterations] = [8, 8, 2000];
+  const draw = (): number => random.normal() / Math.sqrt(d);
+  const { weights } = metropolis(nodeCount, TAILED_CLIQUE);
+  const offsets = tabulate(nodeCount, () => tabulate(d, () => heterogeneity * draw()));
+  const centers: Rows = offsets.map((offset) => addScaled(offset, -1, meanVector(offsets)));
+  // All weights of the leaders get the same noise.
+  const noises = tabulate(iterations * nodeCount * d, draw);
+  const gaps = omegas.map((omega) => {
+    let position = 0;
+    const run = adjacentLeaderNodes({ weights, centers, eta: 0.02, omega, noise: () => noises[position++] });
+    const totals = centers.map(() => 0);
+    for (let k = 0; k < iterations; k++) for (const [i, x] of run.next().value.entries()) totals[i] += dot(x, x);
+    return Math.max(...totals);
+  });
+  return gaps.map((gap) => gap / gaps[0]);
+}

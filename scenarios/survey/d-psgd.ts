@@ -1,0 +1,113 @@
+/** D-PSGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { coordinateSigns, noNoise, pair, splitDented, tiltedLopsidedSquares, uniformRing } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import {
+  convex,
+  faintNoise,
+  LOPSIDED,
+  lazyClique,
+  noise,
+  nonConvex,
+  pl,
+  ring,
+  stronglyConvex,
+  unequal,
+} from './shared/problems.js';
+import { againstNT, linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'D-PSGD',
+  group: 'Decentralized',
+  rank: 190,
+  cells: {
+    'strongly-convex': {
+      theorem: 'decentralized/d-psgd-pl',
+      implied: true,
+      order: 'linear + floor',
+      rate: {
+        on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { eta: 0.015 }),
+        ...linearRate(4500),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'decentralized/dsgd-convex',
+      order: '1/√(nT)',
+      after: 'koloskova2020',
+      rate: {
+        ...againstNT(2, (n, T) => on(convex(unequal(n)), noise(3), lazyClique(n), { eta: 0.4 * Math.sqrt(n / T) })),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'decentralized/d-psgd-pl',
+      order: 'linear + floor',
+      rate: {
+        on: on(pl(LOPSIDED), faintNoise, ring, { eta: 0.015 }),
+        ...linearRate(4500),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'decentralized/d-psgd',
+      order: '1/√(nT)',
+      rate: {
+        ...againstNT(2, (n, T) => on(nonConvex(unequal(n)), noise(2), lazyClique(n), { eta: 0.4 * Math.sqrt(n / T) })),
+        note: 'The bound’s term for the disagreement of the workers falls more slowly than 1/√(nT) in this range.',
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/decentralized-sgd-per-node',
+      claim: 'gap',
+      order: 'ηT/(Mn)',
+      note: 'convex losses, M nodes of n examples; tested on rings',
+    },
+  },
+  findings: [
+    {
+      headline: 'The error floor falls with the squared spectral gap',
+      theorem: 'decentralized/d-psgd-pl',
+      label: 'D-PSGD',
+      ablation: 'no gossip',
+      without: 'gossip',
+      on: ({ spectralGap }) =>
+        on(
+          tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 }),
+          pair({ weight: spectralGap / 2 }),
+          noNoise({ sigma2: 0 }),
+          {
+            eta: 0.002,
+            T: 20_000,
+          },
+        ),
+      sweep: { spectralGap: [0.01, 1] },
+      points: 5,
+      xLabel: 'spectral gap',
+      yLabel: 'final optimality gap',
+      note: 'Two nodes have a parabola that is 4 times flatter on one side, plus x or minus x. They take 20,000 exact gradient steps of size 0.002.',
+      caveat:
+        'The floor comes only from the unequal data, and the bound is far above it. On a quadratic, the mean of the nodes would have no floor.',
+      retuning:
+        'Retuning has no meaning: without gossip, the nodes reach their own minimizers with any stable step size.',
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'decentralized/dsgd-consensus-floor',
+      on: ({ n }) => {
+        const gap = (4 / 3) * Math.sin(Math.PI / n) ** 2;
+        const problem = on(splitDented({ n, pull: 1, d: 16, spread: 4, start: 1 }), uniformRing({ n }));
+        return on(problem, coordinateSigns({ size: 1 }), { a: 6e-5 / gap, T: Math.ceil(3 / gap) });
+      },
+      sweep: { n: [8, 88] },
+      against: 'spectralGap',
+      runs: 3,
+      xLabel: 'spectral gap of rings with 8 to 88 nodes',
+      yLabel: 'mean squared disagreement',
+      note: 'The step size is the same on all rings. The heterogeneity causes this rate; noise alone grows more slowly than its bound.',
+    },
+  ],
+} satisfies MethodRow;

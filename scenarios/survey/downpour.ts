@@ -1,0 +1,163 @@
+/** Downpour, async: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { mean, tabulate } from 'boundlab/math';
+import { noNoise, spectralDented } from 'boundlab/scenarios';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { LONGEST_DELAYS } from '../../theorems/distributed/orders.js';
+import { faintNoise, noise, nonConvex, pl, stronglyConvex, wideConvex } from './shared/problems.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+import { asynchronousMeanGap } from './shared/workers.js';
+
+const WORKERS = 4;
+
+const DURATION = 10_000;
+
+export default {
+  name: 'Downpour, async',
+  group: 'Distributed',
+  rank: 140,
+  cells: {
+    'strongly-convex': {
+      theorem: 'distributed/async-sgd-strongly-convex',
+      claim: 'rate',
+      order: 'q^(k/τ)+floor',
+      note: 'periodic delays up to τ; q < 1 depends on L/μ',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { tau: 3, o: 0, eta: 0.14 }),
+        ...linearRate(600),
+        yLabel: 'squared distance',
+      },
+    },
+    convex: {
+      theorem: 'distributed/async-sgd-convex',
+      claim: 'rate',
+      order: '1/√T + τ/T',
+      note: 'periodic delays up to τ',
+      rate: {
+        on: ({ T }) => on(wideConvex, noise(0.4, 64), { tau: 2, o: 0, eta: 2 / Math.sqrt(T) }),
+        ...againstT(64, 16_384),
+        yLabel: 'gap of the average',
+      },
+    },
+    pl: {
+      theorem: 'distributed/async-sgd-random-arrivals',
+      claim: 'pl',
+      order: 'linear + floor',
+      note: 'a uniformly random one of M workers arrives, so the delays are random with mean M − 1',
+      rate: {
+        on: on(pl(), faintNoise, { M: 3, eta: 0.08 }),
+        ...linearRate(1000),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'distributed/async-sgd-nonconvex',
+      claim: 'rate',
+      order: '1/√(MT) + τ/T',
+      note: 'M gradients per step; constant step size; periodic delays up to τ',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.7), { M: 2, tau: 2, o: 0, eta: 1 / Math.sqrt(T) }),
+        ...againstT(64, 16_384),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'distributed/async-sgd-random-arrivals',
+      claim: 'nonconvex',
+      order: '1/√T + M/T',
+      note: 'a uniformly random one of M workers arrives, so the delays are random with mean M − 1',
+    },
+    {
+      setting: 'convex',
+      theorem: 'distributed/async-sgd-random-arrivals',
+      claim: 'convex',
+      order: '1/√T + M/T',
+      note: 'a uniformly random one of M workers arrives, so the delays are random with mean M − 1',
+    },
+    {
+      setting: 'pl',
+      theorem: 'distributed/downpour-round-robin',
+      order: 'q^(k/τ)+floor',
+      note: 'round-robin order with the delay τ; q < 1 depends on L/μ',
+    },
+  ],
+  findings: [
+    {
+      headline: 'A slow worker does not hold up the others',
+      theorem: 'distributed/async-sgd-arbitrary-delay-convex',
+      label: 'asynchronous',
+      ablation: 'wait for all',
+      observe: observeSlowWorker,
+      sweep: { slowdown: [1, 1000] },
+      xLabel: 'slowdown of one worker',
+      yLabel: 'mean optimality gap',
+      note: 'Four workers minimize |x| from 1, with the noise ±1, for 10,000 units of time. Three of them need one unit for a gradient.',
+      caveat:
+        'Time is simulated, communication is free, and all workers have the same data. Without a slow worker, waiting is no worse.',
+      retuning: 'With a very slow worker, waiting stays above the bound even with a tuned step size.',
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'distributed/async-sgd-nonconvex',
+      on: on(spectralDented({ d: 8, spread: 4, start: 1 }), noNoise({ sigma2: 0 }), {
+        M: 2,
+        o: LONGEST_DELAYS,
+        eta: '2/(L*M*(1 + sqrt(1 + 8*tau^2)))',
+        T: 10_000,
+      }),
+      sweep: { tau: [1, 100] },
+      yLabel: 'mean squared gradient',
+      xLabel: 'delay',
+      note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
+    },
+    {
+      theorem: 'distributed/delayed-sgd-nonconvex',
+      on: on(spectralDented({ d: 8, spread: 4, start: 1 }), noNoise({ sigma2: 0 }), {
+        eta: '1/(L*(tau + 1))',
+        T: 50_000,
+      }),
+      sweep: { tau: [4, 400] },
+      yLabel: 'mean squared gradient',
+      xLabel: 'delay',
+      note: 'Without noise, only the term of the delay remains. It comes from the shorter step that the delay requires.',
+    },
+  ],
+} satisfies MethodRow;
+
+/** The order in which gradients arrive if worker 0 needs `slowdown` units of time for one, and the others need 1. */
+function arrivalOrder(slowdown: number): number[] {
+  const arrivals: number[] = [];
+  for (let time = 1; time <= DURATION; time++)
+    for (let worker = time % slowdown === 0 ? 0 : 1; worker < WORKERS; worker++) arrivals.push(worker);
+  return arrivals;
+}
+
+function observeSlowWorker(slowdowns: readonly number[], { random, bound }: ObservationContext) {
+  // The step sizes minimize the leading terms of the bounds, for D = 1 and G^2 = 2.
+  const asynchronous = slowdowns.map((slowdown) => {
+    const arrivals = arrivalOrder(slowdown);
+    const k = arrivals.length;
+    const eta = 1 / Math.sqrt(2 * (2 * WORKERS - 1) * k);
+    return {
+      gap: asynchronousMeanGap(arrivals, eta, () => random.sign()),
+      bound: bound({ D: 1, G: Math.SQRT2, M: WORKERS, eta, k }),
+    };
+  });
+  // Waiting for all amounts to one slow worker with a mini-batch.
+  const synchronous = slowdowns.map((slowdown) => {
+    const rounds = tabulate(Math.floor(DURATION / slowdown), () => 0);
+    const eta = 1 / Math.sqrt((1 + 1 / WORKERS) * rounds.length);
+    return asynchronousMeanGap(rounds, eta, () => mean(tabulate(WORKERS, () => random.sign())));
+  });
+  return {
+    method: asynchronous.map((run) => run.gap),
+    bound: asynchronous.map((run) => run.bound),
+    ablation: synchronous,
+  };
+}

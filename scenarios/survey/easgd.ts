@@ -1,0 +1,62 @@
+/** EASGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, noisyLopsidedSquare, nonConvex, stronglyConvex } from './shared/problems.js';
+import { againstNT, againstT, linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'EASGD',
+  group: 'Distributed',
+  rank: 150,
+  cells: {
+    'strongly-convex': {
+      theorem: 'distributed/easgd-strongly-convex',
+      order: 'linear + floor',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { p: 4, alpha: 0.1, beta: 0.4, eta: 0.2 }),
+        ...linearRate(300),
+        yLabel: 'squared distance',
+      },
+    },
+    convex: {
+      theorem: 'distributed/easgd-convex',
+      order: '1/√T',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.7), { p: 4, alpha: 0.2, beta: 0.8, eta: 2 / Math.sqrt(T) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'distributed/easgd-nonconvex',
+      order: '1/√(nT)',
+      rate: {
+        ...againstNT(2, (n, T) => on(nonConvex(), noise(1), { p: n, alpha: 2 / (n + 2), eta: Math.sqrt(n / T) })),
+        note: 'The bound’s term for the disagreement of the workers falls more slowly than 1/√(nT) in this range.',
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  findings: [
+    {
+      headline: 'With an elastic pull, more workers mean less noise',
+      theorem: 'distributed/easgd-strongly-convex',
+      ruleOf: 'distributed/easgd-nonconvex',
+      label: 'EASGD',
+      ablation: 'no pull',
+      claim: 'speed-up',
+      without: 'pull',
+      on: on(noisyLopsidedSquare(0.25), { eta: 0.02, alpha: 0.2, beta: 0.9, T: 2000 }),
+      sweep: { p: [1, 100] },
+      settles: true,
+      points: 5,
+      xLabel: 'workers',
+      yLabel: 'squared distance',
+      note: 'Parabolas in 4 dimensions that are 4 times flatter on one side, with noise of variance 1, the step size 0.02, α = 0.2 and β = 0.9. The error of the center is averaged over the second half of 2,000 steps from the minimizer.',
+      caveat: 'All workers have the same data. On a quadratic, the mean of independent workers would do as well.',
+      retuning: 'Other step sizes were not tried for the workers without a pull.',
+    },
+  ],
+} satisfies MethodRow;

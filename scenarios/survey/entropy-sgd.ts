@@ -1,0 +1,113 @@
+/** Entropy-SGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow } from 'boundlab/math';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { localEntropyCurvature } from './shared/localEntropy.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'Entropy-SGD',
+  group: 'Seeking flat minima',
+  rank: 110,
+  cells: {
+    'strongly-convex': {
+      theorem: 'sharpness/entropy-sgd',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { M: 4, eta: 0.49, gamma: 4, tau: 0.25, alpha: 0.75, eps: 5e-4 }),
+        ...linearRate(160),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'sharpness/entropy-sgd',
+      claim: 'convex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rate: {
+        on: ({ T }) =>
+          on(convex(), noise(0.4), {
+            M: 4,
+            eta: 1.9 / Math.sqrt(T),
+            gamma: 1.6 * pow(T, 1 / 4),
+            tau: '1/gamma',
+            alpha: 0.75,
+            eps: 0.1 / pow(T, 1 / 8),
+          }),
+        ...againstT(16, 4096),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'sharpness/entropy-sgd',
+      claim: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rate: {
+        on: on(pl(), faintNoise, { M: 4, eta: 0.49, gamma: 4, tau: 0.25, alpha: 0.75, eps: 5e-4 }),
+        ...linearRate(160),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'sharpness/entropy-sgd',
+      claim: 'nonconvex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      rate: {
+        on: ({ T }) =>
+          on(nonConvex(), noise(0.4), {
+            M: 4,
+            eta: 1.9 / Math.sqrt(T),
+            gamma: 1.6 * pow(T, 1 / 4),
+            tau: '1/gamma',
+            alpha: 0.75,
+            eps: 0.1 / pow(T, 1 / 8),
+          }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/entropy-sgd-convex',
+      claim: 'gap',
+      order: 'ηT/n',
+      baseline: 'SGD’s bound',
+      note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
+    },
+  },
+  findings: [
+    {
+      headline: 'Local entropy caps the curvature at γ',
+      theorem: 'sharpness/local-entropy-curvature',
+      label: 'local entropy',
+      ablation: 'the loss itself',
+      claim: 'valleys',
+      observe(curvatures, { bound }) {
+        const [gamma, inverseTemperature] = [1, 100];
+        const loss = (L: number) => (x: number) => Math.log(Math.cosh(L * x)) / L;
+        return {
+          method: curvatures.map((L) => localEntropyCurvature(loss(L), gamma, inverseTemperature)),
+          bound: curvatures.map((L) => bound({ L, gamma })),
+          ablation: curvatures,
+        };
+      },
+      sweep: { L: [0.1, 100] },
+      runs: 1,
+      xLabel: 'curvature of the loss',
+      yLabel: 'curvature of the objective',
+      note: 'The loss log(cosh(Lx))/L at its minimizer, with the scope γ = 1 and the inverse temperature 100. The local entropy is computed by quadrature.',
+      caveat: 'The bound is about the objective of Entropy-SGD. No bound that we know favors the algorithm over SGD.',
+      retuning: 'Retuning has no meaning here, because the loss has no parameter.',
+    },
+  ],
+} satisfies MethodRow;

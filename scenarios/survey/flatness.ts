@@ -1,0 +1,9 @@
+/** Flatness: the theorems and experiments of this topic. */
+import type { TopicRow } from '../../src/reader/surveyRow.js';
+
+export default {
+  name: 'Flatness',
+  group: 'Networks',
+  rank: 280,
+  theorems: [{ theorem: 'sharpness/relu-rescaling', claim: 'sharpness', after: 'dinh2017' }],
+} satisfies TopicRow;

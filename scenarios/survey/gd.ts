@@ -1,0 +1,84 @@
+/** GD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { spectralDented, spectralQuadratic } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, pl, stronglyConvex } from './shared/problems.js';
+import { againstK, linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'GD',
+  group: 'Gradient methods',
+  rank: 10,
+  cells: {
+    'strongly-convex': {
+      theorem: 'gd/strongly-convex-distance',
+      order: 'linear',
+      rate: {
+        on: on(stronglyConvex({ flattest: 0.04 }), { eta: '1/L' }),
+        ...linearRate(600),
+        yLabel: 'distance',
+      },
+    },
+    convex: {
+      theorem: 'gd/convex-last-iterate-exact',
+      order: '1/k',
+      rate: {
+        on: on(convex({ d: 16, flattest: 1e-6 }), { h: 1 }),
+        ...againstK(1e4),
+        yLabel: 'optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'gd/pl-linear',
+      order: 'linear',
+      rate: {
+        on: on(pl({ flattest: 0.05 }), { eta: '1/L' }),
+        ...linearRate(200),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'gd/nonconvex-min-gradient',
+      order: '1/k',
+      rate: {
+        on: on(spectralDented({ d: 16, spread: 1e6, start: 1 }), { eta: '1/L' }),
+        ...againstK(1e4),
+        yLabel: 'least squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/gd-distance',
+      order: 'ηT/n',
+      after: 'hardt2016',
+      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/sgd-convex-uniform',
+      claim: 'full batch',
+      order: 'ηT/n',
+      after: 'hardt2016',
+      note: 'convex losses',
+    },
+  ],
+  findings: [
+    {
+      headline: 'With the step size 1/L, the error falls like 1/k',
+      theorem: 'gd/convex-exact-all-steps',
+      label: 'step size 1/L',
+      ablation: 'step size 2/L',
+      claim: 'moderate',
+      without: 'shortSteps',
+      on: on(spectralQuadratic({ d: 100, spread: 1e8, start: 0.1 }), { h: 1 }),
+      sweep: { k: [1, 1000] },
+      xLabel: 'iterations',
+      yLabel: 'optimality gap',
+      note: 'A quadratic with 100 curvatures from 1e-8 to 1, from the distance 1.',
+      caveat: 'The rate 1/k needs curvatures close to 0. On any fixed quadratic, the error eventually falls linearly.',
+      retuning: 'The ablation is only a badly chosen step size: any fixed step size below 2/L converges.',
+    },
+  ],
+} satisfies MethodRow;

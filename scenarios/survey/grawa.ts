@@ -1,0 +1,112 @@
+/** GRAWA: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { mean, pow, tabulate } from 'boundlab/math';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate, SHORT_STEPS } from './shared/sweeps.js';
+import { grawaGradients } from './shared/workers.js';
+
+/** The mean inverse gradient norm of the workers, as the claim prints it. */
+const MEAN_INVERSE = 'mean_{i=1}^{p_0} (1/|∇f(x_{i, k})|)';
+
+export default {
+  name: 'GRAWA',
+  group: 'Distributed',
+  rank: 170,
+  cells: {
+    'strongly-convex': {
+      theorem: 'distributed/grawa',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
+        ...linearRate(200),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'distributed/grawa',
+      claim: 'convex',
+      order: '1/T^(1/3)',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.1), { p: 3, alpha: 6 / pow(T, 2 / 3), eta: 'alpha/(2*L)' }),
+        ...againstT(16, 4096),
+        note: SHORT_STEPS,
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'distributed/grawa',
+      claim: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      rate: {
+        on: on(pl(), faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
+        ...linearRate(200),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'distributed/grawa',
+      claim: 'nonconvex',
+      order: '1/√T',
+      baseline: 'SGD’s bound + penalty',
+      note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { p: 3, alpha: 4 / Math.sqrt(T), eta: 'alpha/(2*L)' }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  findings: [
+    {
+      headline: 'Weighting by gradients ignores a noisy worker',
+      theorem: 'distributed/grawa-quadratic',
+      label: 'GRAWA',
+      ablation: 'equal weights',
+      claim: 'center',
+      observe: observeNoisyWorker,
+      sweep: { noise: [1, 1000] },
+      runs: 2,
+      xLabel: 'noise of one worker',
+      yLabel: 'gradient norm of center',
+      note: 'Four workers on a quadratic with 16 curvatures from 0.25 to 1, three of them with noise of size 1. The curves are means over 2,000 steps of size 0.1, with the pull 0.05.',
+      caveat:
+        'The bound is the harmonic mean of the workers’ gradient norms. It shows robustness, and not the flatness that the paper aims at. With equal noise, the weights gain little.',
+      retuning: 'Other parameters were not tried with equal weights.',
+    },
+  ],
+} satisfies MethodRow;
+
+function observeNoisyWorker(deviations: readonly number[], { random, bound }: ObservationContext) {
+  const [d, iterations] = [16, 2000];
+  const run = (deviation: number, weighting: 'inverse gradient' | 'equal') => {
+    const gradients = grawaGradients(
+      {
+        curvatures: tabulate(d, (j) => 0.25 + (0.75 * j) / (d - 1)),
+        start: tabulate(d, () => 0),
+        noises: [deviation, 1, 1, 1].map((size) => () => (size * random.normal()) / Math.sqrt(d)),
+        eta: 0.1,
+        alpha: 0.05,
+      },
+      weighting,
+    );
+    return tabulate(iterations, () => gradients.next().value);
+  };
+  const weighted = deviations.map((deviation) => run(deviation, 'inverse gradient'));
+  const equal = deviations.map((deviation) => run(deviation, 'equal'));
+  return {
+    method: weighted.map((steps) => mean(steps.map(({ center }) => center))),
+    bound: weighted.map((steps) => mean(steps.map(({ meanInverse }) => bound({ [MEAN_INVERSE]: meanInverse })))),
+    ablation: equal.map((steps) => mean(steps.map(({ center }) => center))),
+  };
+}

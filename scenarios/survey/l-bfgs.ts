@@ -1,0 +1,100 @@
+/** L-BFGS: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { growingVariance } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { countIterations, guaranteedIterations, illConditioned, quasiNewtonErrors } from './shared/quasiNewton.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'L-BFGS',
+  group: 'Second order',
+  rank: 90,
+  cells: {
+    // The bound of Moritz et al. needs epochs of 4e7 steps in four dimensions.
+    'strongly-convex': {
+      theorem: 'second-order/lbfgs-strongly-convex',
+      order: 'linear',
+      note: 'exact gradients and a line search',
+      rate: {
+        on: on(stronglyConvex({ d: 32, flattest: 0.2 }), { m: 3, c: 0.5 }),
+        ...linearRate(30),
+        yLabel: 'optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'second-order/lbfgs-nonconvex',
+      claim: 'pl',
+      order: 'linear',
+      note: 'cautious updates; constant exponential in the memory',
+      rate: {
+        on: on(pl({ d: 32, flattest: 0.1 }), { m: 3, c: 0.5, eps: 0.05 }),
+        ...linearRate(20),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'second-order/lbfgs-multi-batch-nonconvex',
+      claim: 'rate',
+      order: '1/√T',
+      note: 'stochastic gradients; tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
+      rate: {
+        on: ({ T }) =>
+          on(
+            nonConvex(),
+            growingVariance({ gap: 1, gradient: 1, constant: 0.1, hasGap: 0, hasGradient: 0, hasConstant: 1 }),
+            { a: 0.5, b: 1, eta: 1.9 / Math.sqrt(T) },
+          ),
+        ...againstT(64, 16_384),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'strongly-convex',
+      theorem: 'second-order/lbfgs-stochastic-linear',
+      claim: 'rate',
+      order: 'linear',
+      note: 'SVRG gradients; pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
+    },
+    {
+      setting: 'non-convex',
+      theorem: 'second-order/lbfgs-nonconvex',
+      order: '1/k',
+      note: 'cautious updates; constant exponential in the memory',
+    },
+  ],
+  findings: [
+    {
+      headline: 'A short memory turns κ into √κ',
+      theorem: 'second-order/lbfgs-equals-cg',
+      ruleOf: 'second-order/lbfgs-strongly-convex',
+      label: 'L-BFGS',
+      ablation: 'no memory',
+      claim: 'rate',
+      observe(kappas, { bound }) {
+        const iterations = (memory: number) =>
+          kappas.map((kappa) =>
+            countIterations(quasiNewtonErrors(illConditioned(300, kappa), memory, 'exact line search')),
+          );
+        const contraction = (kappa: number) => (Math.sqrt(kappa) - 1) / (Math.sqrt(kappa) + 1);
+        return {
+          method: iterations(3),
+          bound: kappas.map((kappa) => guaranteedIterations((k) => bound({ q: contraction(kappa), k, lambda_0: 1 }))),
+          ablation: iterations(0),
+        };
+      },
+      sweep: { kappa: [10, 1000] },
+      points: 5,
+      runs: 1,
+      xLabel: 'condition number',
+      yLabel: 'iterations needed',
+      note: 'A quadratic in 300 dimensions, with exact line search and a memory of 3 pairs. Iterations are counted until the error has fallen by a factor of a million.',
+      caveat:
+        'On a quadratic with exact line search, L-BFGS equals conjugate gradients. The bound does not extend to other functions.',
+      retuning: 'The ablation already has the best step size in each iteration, by exact line search.',
+    },
+  ],
+} satisfies MethodRow;

@@ -1,0 +1,98 @@
+/** Leader SGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow, tabulate } from 'boundlab/math';
+import { gaussian, sumOfCosines } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate, SHORT_STEPS } from './shared/sweeps.js';
+
+/** The function sum_j (1 - cos(x_j)), from a maximizer. */
+const hilltop = (d: number) =>
+  sumOfCosines({
+    rows: tabulate(d, (i) => tabulate(d, (j) => Number(i === j))),
+    weights: tabulate(d, () => 1),
+    center: tabulate(d, () => 0),
+    start: tabulate(d, () => Math.PI),
+  });
+
+export default {
+  name: 'Leader SGD',
+  group: 'Distributed',
+  rank: 160,
+  cells: {
+    // The published bound for this class is about one step, and takes its slope from the run.
+    'strongly-convex': {
+      theorem: 'distributed/leader-sgd-pl-and-convex',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'SGD’s bound',
+      note: 'the exact loss selects the leader in every step',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { p: 3, eta: 0.4, lambda: 1 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'distributed/leader-sgd-pl-and-convex',
+      claim: 'convex',
+      order: '1/T^(1/3)',
+      baseline: 'SGD’s bound + penalty',
+      note: 'the exact loss selects the leader in every step',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.2), { p: 3, eta: 3 / pow(T, 2 / 3), lambda: 1 }),
+        ...againstT(16, 4096),
+        note: SHORT_STEPS,
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'distributed/leader-sgd-pl-and-convex',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound',
+      note: 'the exact loss selects the leader in every step',
+      rate: {
+        on: on(pl(), faintNoise, { p: 3, eta: 0.4, lambda: 1 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'distributed/leader-sgd-nonconvex',
+      order: '1/√T',
+      baseline: 'SGD’s bound',
+      note: 'the exact loss selects the leader in every step',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { p: 3, eta: 2 / Math.sqrt(T), lambda: 1 }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'strongly-convex',
+      theorem: 'distributed/leader-sgd-one-step',
+      claim: 'step',
+      order: 'linear + floor',
+      note: 'one step toward a given leader',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Following the best worker avoids a center between valleys',
+      theorem: 'distributed/leader-sgd-nonconvex',
+      label: 'Leader SGD',
+      ablation: 'pull to the mean',
+      without: 'leader',
+      on: on(hilltop(8), gaussian({ sigma2: 0.01 }), { p: 3, eta: 0.5, lambda: 0.1 }),
+      sweep: { k: [10, 1e4] },
+      xLabel: 'iterations',
+      yLabel: 'mean squared gradient',
+      note: 'Three workers start on a hilltop of a sum of 8 cosines. The noise has the variance 0.01, the step size is 0.5, and the pull is 0.1.',
+      caveat: 'The bound does not favor Leader SGD over SGD: workers without any pull satisfy it too.',
+      retuning: 'A strong pull toward the mean keeps the workers in one valley, and also ends below the bound.',
+    },
+  ],
+} satisfies MethodRow;

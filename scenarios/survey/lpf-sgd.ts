@@ -1,0 +1,94 @@
+/** LPF-SGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow } from 'boundlab/math';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+
+export default {
+  name: 'LPF-SGD',
+  group: 'Seeking flat minima',
+  rank: 120,
+  cells: {
+    'strongly-convex': {
+      theorem: 'sharpness/lpf-sgd',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { M: 2, eta: 0.4, s: 5e-4 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'sharpness/lpf-sgd',
+      claim: 'convex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.4), { M: 2, eta: 2 / Math.sqrt(T), s: 0.1 / pow(T, 1 / 4) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'sharpness/lpf-sgd',
+      claim: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: on(pl(), faintNoise, { M: 2, eta: 0.4, s: 5e-4 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'sharpness/lpf-sgd',
+      claim: 'nonconvex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { M: 2, eta: 2 / Math.sqrt(T), s: 0.1 / pow(T, 1 / 4) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/lpf-sgd',
+      claim: 'stable',
+      order: 'T^q/n, q < 1',
+      note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/lpf-sgd-convex',
+      claim: 'gap',
+      order: 'ηT/n',
+      baseline: 'SGD’s bound',
+      note: 'convex losses',
+    },
+    {
+      setting: 'generalization',
+      theorem: 'stability/lpf-sgd-distance',
+      order: 'ηT/n',
+      baseline: 'SGD’s bound',
+      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Gaussian noise in the weights finds flatter minima',
+      theorem: 'sharpness/lpf-sgd-valley',
+      ruleOf: 'sharpness/lpf-sgd',
+      label: 'LPF-SGD',
+      ...inValley({ s: 0.3 }, 'each step uses one Gaussian perturbation with standard deviation 0.3'),
+      ...VALLEY_TEXTS,
+    },
+  ],
+} satisfies MethodRow;

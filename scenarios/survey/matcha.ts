@@ -1,0 +1,137 @@
+/** MATCHA: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { tabulate } from 'boundlab/math';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { contractionFactor, gossipRound, type RandomMatchings, squaredConsensusError } from './shared/gossip.js';
+import {
+  convex,
+  faintNoise,
+  LOPSIDED,
+  lazyClique,
+  noise,
+  nonConvex,
+  pl,
+  ring,
+  stronglyConvex,
+  unequal,
+} from './shared/problems.js';
+import { againstNT, linearRate } from './shared/sweeps.js';
+
+const CLIQUE = 16;
+
+export default {
+  name: 'MATCHA',
+  group: 'Decentralized',
+  rank: 200,
+  cells: {
+    'strongly-convex': {
+      theorem: 'decentralized/matcha',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      rate: {
+        on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { m: 2, alpha: 0.5, eta: 0.004 }),
+        ...linearRate(18_000),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'decentralized/matcha',
+      claim: 'convex',
+      order: '1/√(nT)',
+      after: 'koloskova2020',
+      rate: {
+        ...againstNT(2, (n, T) =>
+          on(convex(unequal(n)), noise(3), lazyClique(n), { m: 2, alpha: 0.5, eta: 0.24 * Math.sqrt(n / T) }),
+        ),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'decentralized/matcha',
+      claim: 'pl',
+      order: 'linear + floor',
+      rate: {
+        on: on(pl(LOPSIDED), faintNoise, ring, { m: 2, alpha: 0.5, eta: 0.004 }),
+        ...linearRate(18_000),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'decentralized/matcha',
+      claim: 'nonconvex',
+      order: '1/√(nT)',
+      after: 'koloskova2020',
+      rate: {
+        ...againstNT(2, (n, T) =>
+          on(nonConvex(unequal(n)), noise(3), lazyClique(n), { m: 2, alpha: 0.5, eta: 0.24 * Math.sqrt(n / T) }),
+        ),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/matcha-convex',
+      claim: 'gap',
+      order: 'ηT/(Mn)',
+      baseline: 'D-PSGD’s bound',
+      note: 'convex losses, M nodes of n examples, nonnegative mixing weights',
+    },
+  },
+  findings: [
+    {
+      headline: 'Favoring the critical link speeds up mixing',
+      theorem: 'decentralized/gossip-matcha',
+      label: 'MATCHA',
+      ablation: 'equal chances',
+      claim: 'consensus',
+      observe: observeGossip,
+      sweep: { k: [0, 1200] },
+      runs: 32,
+      xScale: 'linear',
+      xLabel: 'rounds',
+      yLabel: 'squared consensus error',
+      note: 'Two cliques of 16 nodes and a bridge form 16 matchings, of which one is active on average. The bridge has the probability 0.42 instead of 1/16.',
+      caveat: 'The figure shows gossip alone, without gradients, and with an equal budget of matchings.',
+      retuning: 'The ablation already has the link weight with the best contraction factor.',
+    },
+  ],
+} satisfies MethodRow;
+
+/** Two cliques consist of 15 matchings, and their bridge is another one. On average, one matching is active. */
+function twoCliques(bridgeProbability: number, alpha: number): RandomMatchings {
+  const nodes = tabulate(2 * CLIQUE, (i) => i);
+  const withinCliques = tabulate(CLIQUE - 1, (l) => nodes.map((i) => i ^ (l + 1)));
+  const bridge = nodes.with(0, CLIQUE).with(CLIQUE, 0);
+  return {
+    matchings: [...withinCliques, bridge],
+    probabilities: [...withinCliques.map(() => (1 - bridgeProbability) / (CLIQUE - 1)), bridgeProbability],
+    alpha,
+  };
+}
+
+function observeGossip(rounds: readonly number[], { random, bound }: ObservationContext) {
+  // The probability 0.42 maximizes the connectivity of the expected graph. Each alpha minimizes its contraction factor.
+  const optimized = twoCliques(0.42, 0.5);
+  const uniform = twoCliques(1 / CLIQUE, 0.53);
+  // The cliques disagree, and the squared error is 1.
+  const start = tabulate(2 * CLIQUE, (i) => (i < CLIQUE ? 1 : -1) / Math.sqrt(2 * CLIQUE));
+  const errors = (network: RandomMatchings): number[] => {
+    let x = start;
+    let k = 0;
+    return rounds.map((last) => {
+      for (; k < last; k++) {
+        const isActive = network.probabilities.map((probability) => random.uniform() < probability);
+        x = gossipRound(network, isActive, x);
+      }
+      return squaredConsensusError(x);
+    });
+  };
+  const factor = contractionFactor(optimized);
+  return {
+    method: errors(optimized),
+    bound: rounds.map((k) => bound({ '|M - J|_2': factor, 'tr(S_0)': 1, k })),
+    ablation: errors(uniform),
+  };
+}

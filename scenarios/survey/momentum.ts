@@ -1,0 +1,94 @@
+/** Momentum: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { spectralQuadratic } from 'boundlab/scenarios';
+import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstK, againstT, linearRate } from './shared/sweeps.js';
+
+const acceleration: LabeledDemo = {
+  on: on(convex({ d: 48, flattest: 1e-9 })),
+  ...againstK(4000),
+  yLabel: 'optimality gap',
+};
+
+export default {
+  name: 'Momentum',
+  group: 'Gradient methods',
+  rank: 30,
+  cells: {
+    'strongly-convex': {
+      theorem: 'momentum/nesterov-strongly-convex',
+      order: 'linear, √κ',
+      note: 'exact gradients',
+      rate: {
+        on: on(stronglyConvex({ flattest: 0.005 })),
+        ...linearRate(300),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'momentum/nesterov-convex',
+      order: '1/k²',
+      note: 'exact gradients',
+      rate: acceleration,
+    },
+    pl: {
+      theorem: 'momentum/stochastic-pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound',
+      rate: {
+        on: on(pl(), faintNoise, { beta: 0.5, alpha: 0.2 }),
+        ...linearRate(320),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'momentum/unified-nonconvex',
+      order: '1/√T',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { beta: 0.9, s: 0, alpha: 1 / (5.1 * Math.sqrt(T)) }),
+        ...againstT(64, 16_384),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/sgd-momentum-projected',
+      claim: 'gap',
+      order: '1/n',
+      note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
+    },
+  },
+  findings: [
+    {
+      headline: 'Momentum turns 1/k into 1/k²',
+      theorem: 'momentum/nesterov-convex',
+      label: 'Nesterov',
+      ablation: 'no momentum',
+      without: 'momentum',
+      ...acceleration,
+      note: 'A Huber function with 48 curvatures from 1e-9 to 1, and the step size 1/L.',
+      caveat: 'The gradients are exact. On any fixed quadratic, both methods eventually converge linearly.',
+      retuning: 'Gradient descent stays above the bound with any stable step size.',
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'momentum/nesterov-strongly-convex',
+      on: ({ kappa }) => spectralQuadratic({ d: 16, spread: kappa, start: 1 }),
+      sweep: { kappa: [10, 1e4] },
+      stepsTo: 1e-20,
+      xLabel: 'condition number',
+      yLabel: 'iterations needed',
+    },
+    {
+      theorem: 'momentum/conjugate-gradient-energy-norm',
+      on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
+      sweep: { kappa: [10, 1e4] },
+      xLabel: 'condition number',
+      yLabel: 'iterations needed',
+      stepsTo: 1e-8,
+      note: 'The rate needs a dimension that is well above the number of iterations.',
+    },
+  ],
+} satisfies MethodRow;

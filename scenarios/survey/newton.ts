@@ -1,0 +1,76 @@
+/** Newton: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow, tabulate } from 'boundlab/math';
+import { cubicBowl, logarithmicWell, logisticTail, wavySquares } from 'boundlab/scenarios';
+import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { againstK, linearRate } from './shared/sweeps.js';
+
+const CURVATURES = tabulate(4, (i) => pow(2, -i / 3));
+
+const oneStep: LabeledDemo = {
+  on: ({ r }) => on(cubicBowl({ curvatures: CURVATURES, M: 1, start: CURVATURES.map(() => r / 2) }), { T: 1 }),
+  sweep: { r: [0.1, 1e-4] },
+  xLabel: 'distance before a step',
+  yLabel: 'distance after the step',
+};
+
+export default {
+  name: 'Newton',
+  group: 'Second order',
+  rank: 70,
+  cells: {
+    'strongly-convex': {
+      theorem: 'second-order/newton-local-quadratic',
+      order: 'quadratic',
+      note: 'near the minimizer',
+      rate: oneStep,
+    },
+    convex: {
+      theorem: 'second-order/cubic-regularization-convex',
+      order: '1/k²',
+      note: 'cubic regularization',
+      rate: {
+        on: on(logisticTail({ margin: 22 })),
+        ...againstK(1e4),
+        yLabel: 'optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'second-order/cubic-regularization-pl',
+      claim: 'linear',
+      order: 'linear',
+      note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
+      rate: {
+        on: on(wavySquares({ weights: [1, 0.7, 0.5], start: [30, 20, 10] })),
+        ...linearRate(16),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'second-order/cubic-regularization-nonconvex',
+      claim: 'published',
+      order: '1/k^(4/3)',
+      note: 'cubic regularization with the fixed parameter M',
+      rate: {
+        on: on(logarithmicWell({ m: 1e4 })),
+        ...againstK(2000),
+        yLabel: 'least squared gradient',
+      },
+    },
+  },
+  findings: [
+    {
+      headline: 'Each step squares the error',
+      theorem: 'second-order/newton-local-quadratic',
+      label: 'Newton',
+      ablation: 'gradient step',
+      claim: 'global',
+      without: 'hessian',
+      ...oneStep,
+      note: 'A quadratic with 4 curvatures from 0.5 to 1, plus a cubic term in each coordinate. The gradient step has the size 1.',
+      caveat: 'The gain is local, and the figure does not count the cost of solving a linear system in each step.',
+      retuning: 'With any step size, a gradient step shrinks the distance only by a constant factor.',
+    },
+  ],
+} satisfies MethodRow;

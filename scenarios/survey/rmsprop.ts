@@ -1,0 +1,78 @@
+/** RMSProp: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { huber, noNoise } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { largestSequence } from '../../theorems/sequences.js';
+import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
+import { againstK, againstT } from './shared/sweeps.js';
+
+export default {
+  name: 'RMSProp',
+  group: 'Adaptive step sizes',
+  rank: 50,
+  cells: {
+    'strongly-convex': {
+      theorem: 'adaptive/sc-rmsprop',
+      claim: 'regret',
+      order: 'regret log T',
+      note: 'the variant SC-RMSProp, on a box',
+      rate: {
+        on: on(alternatingTargets, largestSequence('beta'), { c: 0.9, alpha: '(2 - c)*Ginf^2/mu', delta: 1 }),
+        ...againstK(1e4),
+        yLabel: 'regret',
+      },
+    },
+    convex: {
+      theorem: 'adaptive/rmsprop-convex',
+      claim: 'regret',
+      order: 'regret √T',
+      note: 'β tends to 1; on a box',
+      rate: {
+        on: on(alternatingSlopes, largestSequence('beta'), { c: 0.9, alpha: 1, delta: 0.01 }),
+        ...againstK(1e4),
+        yLabel: 'regret',
+      },
+    },
+    'non-convex': {
+      theorem: 'adaptive/rmsprop-nonconvex',
+      order: 'log T/√T',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { beta2: 1 - 1 / T, alpha: 0.3 / Math.sqrt(T), eps: 0.01 }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'adaptive/rmsprop-nonconvex-epsilon',
+      order: '1/k + floor',
+      note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Forgetting old gradients keeps the steps from vanishing',
+      theorem: 'adam/unbounded-gradients',
+      ruleOf: 'adaptive/rmsprop-convex',
+      label: 'RMSProp',
+      ablation: 'no forgetting',
+      without: 'forgetting',
+      on: on(huber({ L: 1, kink: 1, start: 3 }), noNoise({ sigma2: 0 }), {
+        beta1: 0,
+        beta2: 0.9,
+        c: '0.001/sqrt(Delta/L)',
+      }),
+      sweep: { k: [1000, 1e5] },
+      points: 9,
+      xLabel: 'iterations',
+      yLabel: 'mean gradient norm',
+      note: 'The Huber function from 3, with exact gradients, the step size 0.001 and β₂ = 0.9. Without forgetting, the method is AdaGrad.',
+      caveat:
+        'The figure shows tolerance of a small step size. No bound that we know favors RMSProp over a tuned AdaGrad.',
+      retuning: 'With the step size 1, AdaGrad is far better than this run of RMSProp.',
+    },
+  ],
+} satisfies MethodRow;

@@ -1,0 +1,108 @@
+/** SAM: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow } from 'boundlab/math';
+import { uniformSampling } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstK, againstT } from './shared/sweeps.js';
+import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+
+export default {
+  name: 'SAM',
+  group: 'Seeking flat minima',
+  rank: 100,
+  cells: {
+    'strongly-convex': {
+      theorem: 'sharpness/sam-minibatch-pl',
+      claim: 'rate',
+      implied: true,
+      order: '1/k',
+      note: 'unnormalized ascent step that tends to 0',
+      rate: {
+        on: on(stronglyConvex({ d: 2, tilt: 4 }), uniformSampling({}), { b: 1 }),
+        ...againstK(2000),
+        runs: 64,
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'sharpness/sam-convex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.4), { eta: 2 / Math.sqrt(T), rho: 0.3 / pow(T, 1 / 4) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'sharpness/sam-minibatch-pl',
+      claim: 'rate',
+      order: '1/k',
+      note: 'unnormalized ascent step that tends to 0',
+      rate: {
+        on: on(pl({ d: 2, tilt: 4 }), uniformSampling({}), { b: 1 }),
+        ...againstK(2000),
+        runs: 64,
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'sharpness/sam-minibatch-nonconvex',
+      claim: 'rate',
+      order: '1/√T',
+      note: 'unnormalized ascent step that tends to 0',
+      rate: {
+        on: on(nonConvex({ tilt: 1 }), uniformSampling({}), { b: 1 }),
+        ...againstT(64, 16_384),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'generalization/pac-bayes-sam',
+      claim: 'risk',
+      order: '√(d/n)',
+      note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/sam-strongly-convex',
+      claim: 'uniform',
+      order: '1/n',
+      note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
+    },
+    {
+      setting: 'pl',
+      theorem: 'sharpness/sam-pl-linear',
+      order: 'linear + floor',
+      note: 'normalized ascent step; exact gradients',
+    },
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/sam-stochastic-nonconvex',
+      order: '1/√T + floor',
+      note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+    },
+    {
+      setting: 'generalization',
+      theorem: 'stability/sam-convex',
+      claim: 'gap',
+      order: 'η(T + ρT²)/n',
+      baseline: 'SGD’s bound + penalty',
+      note: 'convex losses',
+    },
+  ],
+  findings: [
+    {
+      headline: 'SAM keeps moving to flatter minima',
+      theorem: 'sharpness/sam-valley',
+      label: 'SAM',
+      ...inValley({ rho: 0.3 }, 'the radius is 0.3'),
+      ...VALLEY_TEXTS,
+    },
+  ],
+} satisfies MethodRow;

@@ -1,0 +1,88 @@
+/** SGD: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { noise, nonConvex, pl, product } from './shared/problems.js';
+import { againstK, againstT } from './shared/sweeps.js';
+
+const decayingSteps: LabeledDemo = {
+  on: on(pl({ d: 64 }), noise(1, 64), { beta: '2/mu', gamma: 'beta*L - 1' }),
+  ...againstK(8000),
+  yLabel: 'optimality gap',
+};
+
+export default {
+  name: 'SGD',
+  group: 'Gradient methods',
+  rank: 20,
+  cells: {
+    'strongly-convex': {
+      theorem: 'sgd/strongly-convex-distance-1-over-t',
+      order: '1/k',
+      rate: {
+        on: on(product('parabola-single-box', { d: 64 }), noise(1, 64)),
+        ...againstK(4000),
+        yLabel: 'squared distance',
+      },
+    },
+    convex: {
+      theorem: 'sgd/convex-lipschitz-average-fixed-step',
+      order: '1/√T',
+      rate: {
+        on: on(product('kink-single-free', { asymmetry: 0.5 }), noise(1), { eta: 'D/(G*sqrt(T))' }),
+        ...againstT(16, 4096),
+        yLabel: 'gap of the average',
+      },
+    },
+    pl: {
+      theorem: 'sgd/bottou-curtis-nocedal-decaying',
+      order: '1/k',
+      rate: decayingSteps,
+    },
+    'non-convex': {
+      theorem: 'sgd/nonconvex-fixed-step',
+      order: '1/√T',
+      rate: {
+        on: on(nonConvex(), noise(0.4), { h: 1, c: 1 }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/sgd-convex-uniform',
+      claim: 'gap',
+      order: 'ηT/n',
+      note: 'convex losses',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/sgd-nonconvex-decaying-step',
+      claim: 'uniform',
+      order: 'T^q/n, q < 1',
+      note: 'non-convex losses in [0, 1], step sizes c/t',
+    },
+    {
+      setting: 'generalization',
+      theorem: 'stability/sgd-distance',
+      order: 'ηT/n',
+      after: 'hardt2016',
+      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Decaying steps remove the noise floor',
+      theorem: 'sgd/bottou-curtis-nocedal-decaying',
+      label: 'decaying steps',
+      ablation: 'constant step',
+      without: 'decay',
+      ...decayingSteps,
+      note: 'A non-convex PL function in 64 dimensions, with noise of variance 1. The step sizes decay like 2/(μk), or are constantly 0.1/L.',
+      caveat: 'The gain of the decay is that the number of iterations need not be known in advance.',
+      retuning:
+        'On a quadratic, the best constant step size for a given number of iterations also ends below the bound.',
+    },
+  ],
+} satisfies MethodRow;

@@ -1,0 +1,40 @@
+/** One sweep for each kind of rate. */
+import { on } from 'boundlab';
+import { pow } from 'boundlab/math';
+import type { CaseInput } from '../../../src/definitions/caseSpec.js';
+import type { DemoSpec } from '../../../src/reader/demoSpec.js';
+
+type Sweep = DemoSpec & { readonly xLabel: string };
+
+/** One run, on logarithmic axes. For a bound that holds at every iteration with the same parameters. */
+export const againstK = (last: number): Sweep => ({ sweep: { k: [last / 1000, last] }, xLabel: 'iterations' });
+
+/** One run, with the iterations on a linear axis. For a linear rate, with or without a floor. */
+export const linearRate = (last: number): Sweep => ({
+  sweep: { k: [1, last] },
+  xScale: 'linear',
+  points: 64,
+  xLabel: 'iterations',
+});
+
+/** One run for each horizon T. The parameters may depend on T, but the problem must not. */
+export const againstT = (first: number, last: number): Sweep => ({
+  sweep: { T: [first, last] },
+  points: 5,
+  xLabel: 'length of the run',
+});
+
+/** The number n of workers grows from `fewest` to 8, as fast as a linear speed-up allows: T = 16·n³. */
+export const againstNT = (fewest: number, caseAt: (n: number, T: number) => CaseInput): Sweep => ({
+  on({ nT }) {
+    const n = Math.round(pow(nT / 16, 1 / 4));
+    const T = Math.round(nT / n);
+    return on(caseAt(n, T), { T });
+  },
+  sweep: { nT: [16 * pow(fewest, 4), 16 * pow(8, 4)] },
+  points: 4,
+  xLabel: 'steps of all workers',
+});
+
+export const SHORT_STEPS =
+  'The short steps that the bound needs dictate the exponent. With longer ones the method is faster.';

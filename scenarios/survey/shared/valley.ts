@@ -1,0 +1,22 @@
+/** The experiment of the methods that seek flat minima. */
+import { on } from 'boundlab';
+import type { LabeledDemo } from '../../../src/reader/surveyRow.js';
+
+/** The three methods with perturbed gradients share the problem, the sweep and the axes. */
+export function inValley(size: Readonly<Record<string, number>>, perturbation: string): LabeledDemo {
+  return {
+    without: 'perturbation',
+    on: on({ eta: 0.5, x0: [0, 0.1], ...size }),
+    sweep: { k: [10, 1e4] },
+    runs: 8,
+    xLabel: 'iterations',
+    yLabel: 'sharpness',
+    note: `The valley exp(u)·v²/2 from (0, 0.1), whose minima v = 0 have the sharpness exp(u). The step size is 0.5, and ${perturbation}.`,
+  };
+}
+
+export const VALLEY_TEXTS = {
+  ablation: 'no perturbation',
+  caveat: 'The theorem is about this one function, and says nothing about test error.',
+  retuning: 'Gradient descent with a large, unstable step size also jumps to a flat minimum.',
+};

@@ -1,0 +1,87 @@
+/** SmoothOut: the theorem and the experiment of each cell, and the ablation. */
+
+import { on } from 'boundlab';
+import { pow } from 'boundlab/math';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
+import { againstT, linearRate } from './shared/sweeps.js';
+import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+
+export default {
+  name: 'SmoothOut',
+  group: 'Seeking flat minima',
+  rank: 130,
+  cells: {
+    'strongly-convex': {
+      theorem: 'sharpness/smoothout',
+      claim: 'pl',
+      implied: true,
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: on(stronglyConvex(), faintNoise, { eta: 0.4, a: 1e-3 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    convex: {
+      theorem: 'sharpness/smoothout',
+      claim: 'convex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: ({ T }) => on(convex(), noise(0.4), { eta: 2 / Math.sqrt(T), a: 0.2 / pow(T, 1 / 4) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean optimality gap',
+      },
+    },
+    pl: {
+      theorem: 'sharpness/smoothout',
+      claim: 'pl',
+      order: 'linear + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: on(pl(), faintNoise, { eta: 0.4, a: 1e-3 }),
+        ...linearRate(150),
+        yLabel: 'optimality gap',
+      },
+    },
+    'non-convex': {
+      theorem: 'sharpness/smoothout',
+      claim: 'nonconvex',
+      order: '1/√T + floor',
+      baseline: 'SGD’s bound + penalty',
+      rate: {
+        on: ({ T }) => on(nonConvex(), noise(0.4), { eta: 2 / Math.sqrt(T), a: 0.2 / pow(T, 1 / 4) }),
+        ...againstT(16, 4096),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/smoothout-convex',
+      claim: 'gap',
+      order: 'ηT/n',
+      baseline: 'SGD’s bound',
+      note: 'convex losses',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/smoothout-distance',
+      order: 'ηT/n',
+      baseline: 'SGD’s bound',
+      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
+    },
+  ],
+  findings: [
+    {
+      headline: 'Uniform noise in the weights finds flatter minima',
+      theorem: 'sharpness/smoothout-valley',
+      ruleOf: 'sharpness/smoothout',
+      label: 'SmoothOut',
+      ...inValley({ s: 0.3 }, 'each step uses one uniform perturbation with standard deviation 0.3'),
+      ...VALLEY_TEXTS,
+    },
+  ],
+} satisfies MethodRow;

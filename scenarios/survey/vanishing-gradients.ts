@@ -1,0 +1,72 @@
+/** Vanishing gradients: the theorems and experiments of this topic. */
+
+import { activations, pow, type RealActivation, tabulate } from 'boundlab/math';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
+import { toUnitVector } from './shared/classifier.js';
+import { type Matrix, Network, squaredGradients, type Vector } from './shared/network.js';
+
+type Context = ObservationContext;
+
+/** Draws an orthogonal matrix by the modified Gram-Schmidt process. */
+function randomOrthogonal(size: number, { random, kernels }: Context): Matrix {
+  const rows: Vector[] = [];
+  while (rows.length < size) {
+    const row = kernels.copyIn(new Float64Array(size).map(() => random.normal()));
+    for (const earlier of rows) kernels.addScaled(row, -kernels.dot(row, earlier), earlier);
+    row.set(toUnitVector(row));
+    rows.push(row);
+  }
+  return rows;
+}
+
+const isOrthogonal = (matrix: Matrix, { kernels }: Context): boolean =>
+  matrix.every((a, i) => matrix.slice(0, i + 1).every((b, j) => Math.abs(kernels.dot(a, b) - Number(i === j)) < 1e-9));
+
+const vanishingGradients = ({ depth }: NetworkSize): Finding => ({
+  headline: 'Each sigmoid layer divides the gradient by 4',
+  theorem: 'networks/sigmoid-vanishing-gradient',
+  label: 'sigmoid',
+  ablation: 'tanh',
+  observe(depths, context) {
+    const { data, random, kernels } = context;
+    const images = data.rows.slice(0, 16);
+    const layers = tabulate(depth, () => randomOrthogonal(images[0].length, context));
+    context.assume(
+      layers.every((layer) => isOrthogonal(layer, context)),
+      'every layer has the spectral norm 1',
+    );
+    const directions = images.map((image) => toUnitVector(image.map(() => random.normal())));
+    const largestGradients = (units: RealActivation): number[] =>
+      squaredGradients(new Network(layers, { hidden: units, output: units }, kernels), images, directions, depths).map(
+        (squares) => Math.sqrt(Math.max(...squares)),
+      );
+    return {
+      method: largestGradients(activations.sigmoid),
+      ablation: largestGradients(activations.tanh),
+      bound: depths.map((N) => context.bound({ 'prod_{l=1}^{N} (|W_l|_2/4)': pow(4, -N) })),
+    };
+  },
+  sweep: { depth: [1, depth] },
+  xScale: 'linear',
+  points: 6,
+  runs: 1,
+  xLabel: 'layers',
+  yLabel: 'gradient norm',
+  note: 'Random orthogonal layers of 197 units. The largest gradient of a random output direction, over 16 images.',
+  caveat:
+    'The gradient of one direction is only a lower bound on the norm of the Jacobian, which the theorem bounds. The ' +
+    'network is not trained.',
+  retuning: 'Larger weights raise the bound. They were not tried.',
+});
+
+export default {
+  name: 'Vanishing gradients',
+  group: 'Networks',
+  rank: 220,
+  theorems: [
+    { theorem: 'landscape/scalar-depth-slowdown', after: 'shamir2019' },
+    { theorem: 'networks/sigmoid-vanishing-gradient', after: 'bengio1994' },
+  ],
+  findings: [vanishingGradients],
+} satisfies TopicRow;

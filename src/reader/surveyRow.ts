@@ -1,0 +1,77 @@
+/** The content of a file in `scenarios/survey`: one row of the survey, with its theorems and experiments. */
+
+import type { CellTheorem, RowTheorem, SurveySetting } from '../definitions/surveyPosition.js';
+import type { DemoSpec } from './demoSpec.js';
+
+/** A problem and a sweep, with words for both axes. */
+export interface LabeledDemo extends DemoSpec {
+  readonly xLabel: string;
+  readonly yLabel: string;
+}
+
+/** An experiment for a theorem of the handbook. */
+export interface SurveyExperiment extends LabeledDemo {
+  /** The id of the theorem. */
+  readonly theorem: string;
+}
+
+/** One curve of the figure of a finding. Its `note` describes the problem and the parameters. */
+export interface FindingCurve extends SurveyExperiment {
+  /** At most 16 characters. */
+  readonly label: string;
+}
+
+/** An experiment that shows what an idea is for: a bound, the method below it, and its ablation above it. */
+export interface Finding extends FindingCurve {
+  /** A sentence of at most 60 characters, without a period. */
+  readonly headline: string;
+  /** The label of the ablation's curve, in at most 16 characters. */
+  readonly ablation?: string;
+  /** The theorem whose update rule the report shows for the row. Default: `theorem`, if it has a method. */
+  readonly ruleOf?: string;
+  /** What the figure does not show. */
+  readonly caveat: string;
+  /** Whether the ablation does as well as the method with other parameters, or that this was not tried. */
+  readonly retuning?: string;
+  /** Further methods on the same axes. Each is tested against its own bound. */
+  readonly others?: readonly FindingCurve[];
+}
+
+/** The sizes of the networks in the experiments. */
+export interface NetworkSize {
+  /** The hidden units of the trained classifier, a multiple of 8. The other widths are multiples of it. Default 64. */
+  readonly width: number;
+  /** The layers of the deepest random network, at least 4. Default 32. */
+  readonly depth: number;
+}
+
+/** The principal claim of a cell. */
+export interface SurveyCell extends CellTheorem {
+  /** The experiment that measures its rate, on a problem of the cell's class. */
+  readonly rate?: LabeledDemo;
+}
+
+interface Row {
+  readonly name: string;
+  /** The heading above the row, such as 'Second order' or 'Networks'. */
+  readonly group: string;
+  /** The rows are sorted by this number. */
+  readonly rank: number;
+  readonly findings?: readonly (Finding | ((size: NetworkSize) => Finding))[];
+  /** Further experiments, such as a sweep over the delay. `reproduce` runs them, and the survey does not. */
+  readonly sweeps?: readonly SurveyExperiment[];
+}
+
+/** A row of the grid of methods by setting. */
+export interface MethodRow extends Row {
+  readonly cells: Readonly<Partial<Record<SurveySetting, SurveyCell>>>;
+  /** Further claims of the cells. They are tested, but have no measured rate. */
+  readonly otherTheorems?: readonly (CellTheorem & { readonly setting: SurveySetting })[];
+}
+
+/** A row on neural networks or on training. */
+export interface TopicRow extends Row {
+  readonly theorems: readonly RowTheorem[];
+}
+
+export type SurveyRow = MethodRow | TopicRow;
