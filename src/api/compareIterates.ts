@@ -117,7 +117,8 @@ function isWithinRounding(actual: number, path: readonly number[]): boolean {
 function resolveReference(reference: Subject, set: GivenValues = {}) {
   expectFormulas(set);
   const [curve, ...others] = listCurves([reference]);
-  const { name, loaded } = curve;
+  const { loaded } = curve;
+  const name = loaded && !loaded.isUserTheorem ? loaded.id : curve.name;
   if (others.length > 0 || Object.values(set).some(Array.isArray))
     throw new InstanceError({ where: name, problem: 'each parameter needs one value, and not a list' });
   const given = { ...curve.values, ...set };

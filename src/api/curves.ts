@@ -78,7 +78,7 @@ function resolveSubject(subject: Subject, definitions: UserDefinitions) {
   if (isId || isTheorem(subject)) {
     const { subject: input = subject as TheoremInput, values = {} } = Object(subject) as Partial<TheoremAt>;
     const loaded = resolveTheorem(input, definitions, []);
-    return { loaded, values, title: loaded.isUserTheorem ? loaded.theorem.title : loaded.id };
+    return { loaded, values, title: loaded.theorem.title };
   }
   if (typeof subject === 'string' && !isUpdateRule(subject) && !ownValue(BUILTIN_METHODS, subject))
     throw new DefinitionError({

@@ -5,17 +5,17 @@ import type { Control } from './control.js';
 import { type Curves, caveatOf, joinNotes, listCurves, withValues } from './curves.js';
 import { findObjection } from './objection.js';
 import { validateOptions } from './optionFields.js';
-import type { Problem } from './problem/problem.js';
 import { rateCaveats, rateTable } from './rateTable.js';
 import { type DemoOptions, reproduce, withObjection } from './reproduce.js';
 import { captionOf, type ResultTable } from './resultTable.js';
 import { LENGTH_OPTIONS } from './runMethods.js';
+import { onEachProblem, type Problems } from './severalProblems.js';
 import { type SweepOnOptions, sweepOn } from './sweepOn.js';
 
 /** The options of `reproduce`. A sweep, a length and a measure need `on`. */
 export interface ReproduceOptions extends Omit<DemoOptions, 'data'>, Omit<SweepOnOptions, 'runs' | 'seed'> {
-  /** Your problem. Default: the assumptions select the problem, and controls are run too. */
-  readonly on?: Problem;
+  /** Your problem, or several as in `run`. Default: the assumptions select the problem, and controls are run too. */
+  readonly on?: Problems;
   /** Without `on`: trains the `model` on this built-in data set. */
   readonly data?: 'fashion-mnist';
 }
@@ -24,7 +24,7 @@ const DEMO_OPTIONS = ['file', 'scenarios', 'assumptions', 'demoIndex', 'seed', '
 
 export function measureRates(given: Curves, options: ReproduceOptions = {}, control?: Control): ResultTable {
   const { on, ...others } = options;
-  if (on !== undefined) return sweepOn(on, given, others, control);
+  if (on !== undefined) return onEachProblem(on, (problem) => sweepOn(problem, given, others, control));
   validateOptions(others, [...DEMO_OPTIONS, 'sweep', 'measure', ...LENGTH_OPTIONS]);
   const { file, scenarios, assumptions } = options;
   const [curve, second] = listCurves(given, { file, scenarios, assumptions });

@@ -65,3 +65,10 @@ export function joinSections(sections: readonly (readonly string[])[]): string {
     .map((lines) => lines.join('\n'))
     .join('\n\n');
 }
+
+/** Writes an identifier such as testAccuracy or test_accuracy in words. */
+export const inWords = (identifier: string): string =>
+  identifier
+    .replace(/(?<=[a-z\d])(?=[A-Z])|_/g, ' ')
+    .replace(/ [A-Z][a-z]/g, (start) => start.toLowerCase())
+    .trim();

@@ -3,19 +3,19 @@
 import type { Control } from '../api/control.js';
 import type { Curves } from '../api/curves.js';
 import { measureRates, type ReproduceOptions } from '../api/measureRates.js';
-import type { ResultTable } from '../api/resultTable.js';
+import type { TableWithIterates } from '../api/resultTable.js';
 import { type RunOptions, runMethods } from '../api/runMethods.js';
 import type { Figure } from '../plots/figure.js';
 import { resultsFigure } from '../plots/results.js';
 import { withProgressBar } from './jupyter.js';
 
 /** The result of {@link run} and {@link reproduce}: one table and one figure. */
-export interface Results extends ResultTable {
+export interface Results extends TableWithIterates {
   /** Pass it to `Plotly.newPlot`, to `toSvg`, or to `show` in a notebook. */
   readonly figure: Figure;
 }
 
-const withFigure = (table: ResultTable): Results => ({ ...table, figure: resultsFigure(table) });
+const withFigure = (table: TableWithIterates): Results => ({ ...table, figure: resultsFigure(table) });
 
 /**
  * Runs methods with the same problem, noise and measure. A theorem gives its method together with its bound.

@@ -217,9 +217,20 @@ function decaysGeometrically(rows: Rows): boolean {
 }
 
 function logAxes(table: ResultTable, methods: readonly Rows[], chosen?: Scales): Pick<View, 'logX' | 'logY'> {
-  if (chosen === undefined && table.xScale) return { logX: table.xScale === 'log', logY: table.yScale === 'log' };
-  const scales = chosen ?? chooseScales(table, methods);
-  return { logX: scales === 'log-log', logY: scales !== 'linear' };
+  if (chosen) return { logX: chosen === 'log-log', logY: chosen !== 'linear' };
+  const { xScale, yScale } = table;
+  const scales = chooseScales(table, methods);
+  return {
+    logX: xScale ? xScale === 'log' : scales === 'log-log',
+    logY: yScale ? yScale === 'log' : scales !== 'linear' && !hasNarrowRange(table),
+  };
+}
+
+/** Tests whether curves without a bound or a slope, such as accuracies, stay within one decade after their start. */
+function hasNarrowRange({ curves, rows }: ResultTable): boolean {
+  if (curves.some(({ fitted }) => fitted !== null) || rows.some(({ bound }) => bound !== null)) return false;
+  const values = rows.filter(({ x }) => x > 0).flatMap(({ value }) => value ?? []);
+  return maximum(values) < 10 * minimum(values);
 }
 
 function chooseView(methods: readonly Rows[], { logX, logY }: Pick<View, 'logX' | 'logY'>): View {

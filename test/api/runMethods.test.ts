@@ -282,16 +282,12 @@ describe('reproduce', () => {
   });
 
   it('fits the slopes only inside the hypotheses', () => {
-    const on = Problem.fromAssumptions(['strongly-convex(mu)', 'smooth(L)'], { d: 4 });
+    const on = Problem.fromScenario('large/spectral-quadratic');
     const { L } = on.constants;
-    const { rows, curves } = reproduce('gd/strongly-convex-distance', {
-      on,
-      sweep: { eta: [0.1 / L, 3 / L] },
-      steps: 200,
-    });
+    const { rows, curves } = reproduce(gd, { on, sweep: { eta: [0.1 / L, 3 / L] }, steps: 200 });
     expect(rows.at(-1)?.value).toBeGreaterThan(1e20);
-    expect(curves[0].fitted).toBeLessThan(0);
-    expect(curves[0].boundSlope).toBeLessThan(0);
+    expect(curves[0].fitted).toBeCloseTo(-1, 1);
+    expect(curves[0].boundSlope).toBeCloseTo(-1, 1);
   });
 
   it('rejects options that would have no effect', () => {

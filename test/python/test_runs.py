@@ -12,7 +12,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 GUIDE = (ROOT / "docs/how-to/compare-methods.md").read_text("utf-8")
-WITHOUT_THEOREM = ["plain", "batches"]
+WITHOUT_THEOREM = ["plain", "batches", "graphs", "accuracy"]
 IN_ENGINE = ["synthetic", "linear", "reduced", "lasso", "federated", "rate", *WITHOUT_THEOREM]
 WITH_OWN_LOSS = ["own", "mine", "swept"]
 
@@ -73,7 +73,30 @@ def test_results_on_the_same_axes_stay_distinct_and_in_view():
     low, high = ax.get_ylim()
     assert all(low < line.get_ydata()[-1] < high for line in ax.lines)
     assert len({(line.get_color(), line.get_linestyle()) for line in ax.lines}) == len(ax.get_legend().texts) == 6
+    assert [text.get_text()[:3] for text in ax.get_legend().texts[::2]] == ["(1)", "(2)", "(3)"]
     assert re.findall(r"variance ([\d.]+)", ax.get_title("left")) == ["100", "1", "0.01"]
+
+
+def test_the_iterates_give_the_values_of_a_measure_in_python(python):
+    iterates = python["trained"].iterates["Adam"]
+    assert iterates.shape == (10, 101, 31)
+    expected = np.apply_along_axis(python["test_accuracy"], 2, iterates).mean(axis=0)
+    assert [row["value"] for row in python["accuracy"].rows] == pytest.approx(expected)
+    assert python["accuracy"].iterates is None
+
+
+def test_sweeps_a_function_on_two_problems():
+    on = {f"from {x}": bl.Problem.from_function(lambda w: (w @ w / 2, w), [x]) for x in (1, 2)}
+    swept = bl.reproduce("x+ = x - eta*grad f(x)", on, sweep={"eta": [0.1, 0.5]}, steps=2, measure=lambda w: w[0])
+    assert [curve.last for curve in swept.curves] == [0.25, 0.5]
+
+
+def test_reports_the_errors_of_a_measure():
+    on = bl.Problem.from_scenario("large/spectral-quadratic", d=2)
+    with pytest.raises(IndexError):
+        bl.run("nesterov", on, 2, measure=lambda w: w[2])
+    with pytest.raises(bl.DefinitionError, match="one number"):
+        bl.run("nesterov", on, 2, measure=lambda w: w)
 
 
 def test_an_unknown_option_is_named_next_to_the_python_options():

@@ -31,6 +31,10 @@ def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool) -> Axe
     earlier = {line.get_gid() for line in ax.lines if str(line.get_gid()).startswith(_GROUP)}
     number = len(earlier) + 1
     prefix = f"({number}) " if earlier else ""
+    if number == 2:
+        for drawn in ax.lines:
+            if drawn.get_gid() in earlier:
+                drawn.set_label(f"(1) {drawn.get_label()}")
     colors = _unused_colors(ax, figure["data"]) if earlier else {}
     layout = figure["layout"]
     for name in "xy":

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar
 
 from . import _generated, _plot
+from ._codec import to_array
 from ._errors import UnsupportedError
 from ._problem import Problem
 from ._table import Row, Table, Tabular, html_table, text_table
@@ -289,11 +290,16 @@ class Results(Tabular):
         For each curve: `name`, `status`, `note`, `last`, `slack`, and the slopes `fitted`, `interval`, `bound_slope`.
     setting : list of str
         The problem, the noise and the parameters in words.
+    iterates : dict or None
+        With ``keep_iterates=True``: for the name of each curve, an array of shape (runs, rows of the curve, dimension).
+        A deterministic method has one run. With several workers an iterate is the mean of their points.
     figure : Figure
     """
 
     def __init__(self, response: dict[str, Any]) -> None:
         self.raw: dict[str, Any] = response["data"]
+        iterates = self.raw.pop("iterates", None)
+        self.iterates = iterates and {name: to_array(runs) for name, runs in iterates.items()}
         self.rows = Table(self.raw["rows"])
         self.curves = [_generated.CurveSummary._decode(curve) for curve in self.raw["curves"]]
         self.setting: list[str] = self.raw["setting"]

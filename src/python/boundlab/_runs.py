@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Literal, TypeAlias
 
+from ._codec import Callback
 from ._engine import call
 from ._method import Method, method
 from ._optimizer import Optimizer
@@ -14,11 +15,13 @@ from ._theorem import Theorem, TheoremAt
 
 Curve: TypeAlias = Theorem | TheoremAt | Method | Optimizer | str
 Curves: TypeAlias = Curve | Sequence[Curve] | Mapping[str, Curve]
+Problems: TypeAlias = Problem | Mapping[str, Problem]
+Measure: TypeAlias = str | Callable[[Any], Any] | Mapping[str, Callable[[Any], Any]]
 
 
 def run(
     curves: Curves,
-    on: Problem,
+    on: Problems,
     steps: int | None = None,
     *,
     gradients: int | None = None,
@@ -27,7 +30,8 @@ def run(
     axis: Literal["iterations", "gradients", "passes", "rounds"] | None = None,
     runs: int = 10,
     seed: int = 1,
-    measure: str | None = None,
+    measure: Measure | None = None,
+    keep_iterates: bool = False,
 ) -> Results:
     """Run methods with the same problem, noise and measure. A theorem adds its bound to the curve of its method.
 
@@ -38,7 +42,8 @@ def run(
     ----------
     curves : str, Method, Optimizer, Theorem, list or dict
         A string is the name of a built-in method, an update rule, or a handbook id. The keys of a dict name the curves.
-    on : Problem
+    on : Problem or dict
+        The keys of a dict name several problems. Every method runs on each of them.
     steps : int, default 1000
         The number of iterations T. A run of more than 200 steps is recorded at up to 200 iterations.
     gradients, passes, rounds : optional
@@ -50,9 +55,13 @@ def run(
         The number of independent runs of a random method.
     seed : int, default 1
         Selects the sample paths, which are the same for all methods.
-    measure : str, optional
+    measure : str, callable or dict, optional
         A measure such as "gap", "loss" or "testLoss", or a formula such as "|grad f(x)|^2". By default the one that most
         theorems bound. Without a theorem it is the gap, or the loss if the optimum is unknown.
+        A function receives the iterate, an array of shape (dimension,), and returns a number. It has no bound. Its name
+        labels the axis, or its key in ``{"test error": f}``.
+    keep_iterates : bool, default False
+        Whether the result has the `iterates`. Fewer iterations are recorded if they could exceed 128 MB.
 
     Raises
     ------
@@ -69,13 +78,14 @@ def run(
     ['within bound', 'no bound']
     """
     length = {"steps": steps, "gradients": gradients, "passes": passes, "rounds": rounds}
-    options = {"axis": axis, "runs": runs, "seed": seed, "measure": measure}
-    return Results(call("run", curves=_to_json(curves), on=reference(on), **length, **options))
+    options = {"axis": axis, "runs": runs, "seed": seed, "measure": _measure_to_json(measure)}
+    problems = _problems_to_json(on, reference)
+    return Results(call("run", curves=_to_json(curves), on=problems, keepIterates=keep_iterates, **length, **options))
 
 
 def reproduce(
     curves: Curves,
-    on: Problem | None = None,
+    on: Problems | None = None,
     *,
     sweep: Mapping[str, Sequence[float]] | None = None,
     steps: int | None = None,
@@ -84,7 +94,7 @@ def reproduce(
     rounds: int | None = None,
     runs: int | None = None,
     seed: int = 1,
-    measure: str | None = None,
+    measure: Measure | None = None,
     demo: int | None = None,
     data: Literal["fashion-mnist"] | None = None,
     model: Literal["logistic", "mlp"] | None = None,
@@ -95,7 +105,7 @@ def reproduce(
     ----------
     curves : str, Method, Optimizer, Theorem, list or dict
         As in `run`. Without `on`, it is one theorem.
-    on : Problem, optional
+    on : Problem or dict, optional
         By default the assumptions select the problem, the bound selects the sweep, and controls are run too.
     sweep : dict, default {"T": [10, 10000]}
         With `on`: one variable with its first and last value. It is "T", "gradients", "passes" or "rounds", a parameter of
@@ -124,10 +134,27 @@ def reproduce(
     """
     if isinstance(sweep, Mapping):
         sweep = {OPTION_NAMES.get(name, name): ends for name, ends in sweep.items()}
-    own = {"on": None if on is None else recipe(on), "sweep": sweep, "measure": measure}
+    problems = None if on is None else _problems_to_json(on, recipe)
+    own = {"on": problems, "sweep": sweep, "measure": _measure_to_json(measure)}
     length = {"steps": steps, "gradients": gradients, "passes": passes, "rounds": rounds}
     chosen = {"demoIndex": demo, "data": data, "model": model}
     return Results(call("reproduce", curves=_to_json(curves), runs=runs, seed=seed, **own, **length, **chosen))
+
+
+def _problems_to_json(on: Problems, convert: Callable[[Problem], Any]) -> Any:
+    if isinstance(on, Mapping):
+        return {"named": {name: convert(problem) for name, problem in on.items()}}
+    return convert(on)
+
+
+def _measure_to_json(measure: Measure | None) -> Any:
+    if callable(measure):
+        name = getattr(measure, "__name__", "")
+        label = name.replace("_", " ").strip() if name.isidentifier() else "measure"
+        return {label: Callback(measure)}
+    if isinstance(measure, Mapping):
+        return {label: Callback(entry) if callable(entry) else entry for label, entry in measure.items()}
+    return measure
 
 
 def _to_json(curves: Curves) -> Any:
