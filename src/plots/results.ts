@@ -230,7 +230,7 @@ function logAxes(table: ResultTable, methods: readonly Rows[], chosen?: Scales):
 function hasNarrowRange({ curves, rows }: ResultTable): boolean {
   if (curves.some(({ fitted }) => fitted !== null) || rows.some(({ bound }) => bound !== null)) return false;
   const values = rows.filter(({ x }) => x > 0).flatMap(({ value }) => value ?? []);
-  return maximum(values) < 10 * minimum(values);
+  return values.length > 0 && maximum(values) < 10 * minimum(values);
 }
 
 function chooseView(methods: readonly Rows[], { logX, logY }: Pick<View, 'logX' | 'logY'>): View {

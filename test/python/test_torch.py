@@ -97,3 +97,19 @@ def test_state_of_a_model_is_restored_after_an_exception():
         initial_loss(model, lambda output, target: output.sum() if model.training else 1 / 0, *data)
     torch.testing.assert_close((model.state_dict(), torch.get_rng_state()), before, rtol=0, atol=0)
     assert all(module.training for module in model.modules())
+
+
+def test_a_measure_loads_the_iterate_into_a_model():
+    inputs = torch.linspace(-1, 1, 12, dtype=torch.float64).reshape(6, 2)
+    targets = inputs[:, :1] ** 2
+    loss = torch.nn.MSELoss()
+    on = bl.Problem.from_model(torch.nn.Linear(2, 1), loss, inputs, targets)
+    probe = torch.nn.Linear(2, 1)
+
+    def own_loss(w):
+        torch.nn.utils.vector_to_parameters(torch.tensor(w), probe.parameters())
+        return loss(probe(inputs), targets)
+
+    adam = bl.torch_optimizer(torch.optim.Adam, lr=0.1)
+    own, builtin = (bl.run(adam, on, 5, measure=measure).rows for measure in (own_loss, "loss"))
+    assert [row["value"] for row in own] == pytest.approx([row["value"] for row in builtin])
