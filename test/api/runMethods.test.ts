@@ -281,12 +281,12 @@ describe('reproduce', () => {
     expect(curves[0].note).toContain('leave out 1 of the points');
   });
 
-  it('fits the slopes only inside the hypotheses', () => {
+  it('fits the bound inside the hypotheses, and no slope to a curve that turns outside them', () => {
     const on = Problem.fromScenario('large/spectral-quadratic');
     const { L } = on.constants;
     const { rows, curves } = reproduce(gd, { on, sweep: { eta: [0.1 / L, 3 / L] }, steps: 200 });
     expect(rows.at(-1)?.value).toBeGreaterThan(1e20);
-    expect(curves[0].fitted).toBeCloseTo(-1, 1);
+    expect(curves[0].fitted).toBeNull();
     expect(curves[0].boundSlope).toBeCloseTo(-1, 1);
   });
 
