@@ -29,6 +29,8 @@ interface View {
   /** The smallest and the largest value that the vertical axis is fitted to. */
   readonly floor: number;
   readonly ceiling: number;
+  /** Whether the slopes are those of linear rates, and are shown as factors per iteration. */
+  readonly hasFactors?: boolean;
 }
 
 /** A curve with at most this many points gets markers. */
@@ -48,7 +50,10 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   const theme = typeof options.theme === 'object' ? { ...themeOf(), ...options.theme } : themeOf(options.theme);
   const byCurve = table.curves.map(({ name }) => table.rows.filter(({ curve }) => curve === name));
   const methods = byCurve.filter((_, i) => table.curves[i].role === 'method');
-  const view = chooseView(methods, logAxes(table, methods, options.scales));
+  const view = {
+    ...chooseView(methods, logAxes(table, methods, options.scales)),
+    hasFactors: table.xScale === 'linear',
+  };
   const data = table.curves.flatMap((curve, i) => {
     const color = [theme.measured, theme.violated][i] ?? theme.series[i % theme.series.length];
     const rows = byCurve[i].filter(({ x }) => !view.logX || x > 0);
@@ -118,8 +123,11 @@ const typeset = (text: string): string =>
 const wrapped = (lines: readonly string[], columns: number): string[] =>
   lines.flatMap((line) => wrapWords(line, columns)).map(typeset);
 
-const slopeText = (slope: number | null): string =>
-  slope === null ? '' : ` (slope ${(Math.abs(slope) < 0.005 ? 0 : slope).toFixed(2).replace('-', '−')})`;
+function slopeText(slope: number | null, { hasFactors }: View): string {
+  if (slope === null) return '';
+  if (hasFactors) return ` (factor ${Math.exp(slope).toFixed(4)})`;
+  return ` (slope ${(Math.abs(slope) < 0.005 ? 0 : slope).toFixed(2).replace('-', '−')})`;
+}
 
 function verdict({ name, role, status, note }: CurveSummary, methods: number): string[] {
   const isPlain = status === 'within bound' || status === 'measured';
@@ -145,7 +153,7 @@ function curveTraces(
     legendgroup: name,
     hovertemplate: '%{x:.4~g}: %{y:.4~g}',
   } as const;
-  const remark = curve.status === 'diverged' ? ' (diverged)' : slopeText(curve.fitted);
+  const remark = curve.status === 'diverged' ? ' (diverged)' : slopeText(curve.fitted, view);
   const measured = { ...common, name: name + remark, y: rows.map(({ value }) => drawable(value)) };
   const label = rows.length > 0 ? measured.name : `${name} (no result)`;
   if (curve.role === 'control') return [{ ...measured, name: label, line: { color, width: 2, dash: 'dot' } }];
@@ -176,7 +184,7 @@ function curveTraces(
   const ink = boundColor ?? color;
   traces.push({
     ...common,
-    name: `${boundColor ? '' : `${name}: `}bound${offScale}${slopeText(curve.boundSlope)}`,
+    name: `${boundColor ? '' : `${name}: `}bound${offScale}${slopeText(curve.boundSlope, view)}`,
     y: rows.map(({ bound }) => drawable(bound)),
     line: { color: ink, width: 1.5, dash: 'dash' },
     // A claim about the last iteration has one point.
