@@ -75,7 +75,7 @@ describe('the rule on the exponent', () => {
   });
 
   it('fails if the slopes agree only on average', () => {
-    const { reason } = measureRate(descent({}, 'gap <= L*D^2*(300/k^1.5 + 1/k^0.5) when k >= 1'));
+    const { reason } = measureRate(descent({}, 'gap <= L*D^2*(1e6/k^2 + 1) when k >= 1'));
     expect(reason).toContain('halves');
   });
 });
