@@ -2,10 +2,12 @@
 
 import { DefinitionError, formatValue } from '../common/errors.js';
 import type { MethodText } from '../definitions/method.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { undeclaredSymbols } from '../reader/complete/standardSymbols.js';
 import { specFromJson, type TheoremJson, theoremFromJson } from '../reader/json.js';
 import { parseReading } from '../reader/parseReading.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from './handbook.js';
+import { withClaim } from './theoremAt.js';
 
 export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../reader/json.js';
 
@@ -29,6 +31,16 @@ export function resolveJson(
   const file = json.title ? undefined : `./${UNTITLED_ID}.json`;
   return resolveTheorem(theoremFromJson(json, method), { file, ...definitions }, []);
 }
+
+/** The source text of a theorem, or a claim under the hypotheses of a theorem of the handbook. */
+export interface InlineJson extends TheoremJson {
+  /** The id of the theorem whose hypotheses and method are used. The only other field is then `claim`. */
+  readonly original?: string;
+}
+
+/** @throws {@link BoundlabError} if the id is unknown or the theorem is invalid. */
+export const theoremFromInline = ({ original, ...json }: InlineJson): Theorem =>
+  original === undefined ? theoremFromJson(json) : withClaim(resolveJson(original).theorem, json.claim ?? '');
 
 /** Splits the lines after "Read as" into the fields of a theorem. */
 export const readingToJson = (reading: string): TheoremJson => parseReading(reading) as TheoremJson;

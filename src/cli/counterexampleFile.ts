@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
 import { taskFileName } from '../api/tasks.js';
-import type { TheoremJson } from '../api/theoremJson.js';
+import type { InlineJson } from '../api/theoremJson.js';
 import { BoundlabError } from '../common/errors.js';
 import { type Check, flag, listOf, number, record, recordOf, text } from '../common/validateFields.js';
 import { replayCommand } from '../format/explain.js';
@@ -34,7 +34,7 @@ export interface CounterexampleFile extends ReplayInputs, Checksummed {
   /** The theorem's id in the handbook, or its name in one of `files`. */
   readonly id: string;
   /** The source text of a theorem from the command line or from a paper. */
-  readonly inline?: TheoremJson;
+  readonly inline?: InlineJson;
   /** The files that define the theorem, or scenarios and assumptions that it uses. */
   readonly files: readonly SourcePath[];
   /** The lines after "Read as" at the time of saving. */

@@ -1,7 +1,9 @@
 /** Converts between the command-line flags that state a theorem and its JSON form. */
 
+import { library } from '../api/handbook.js';
 import {
   BUILTIN_METHOD_NAMES,
+  type InlineJson,
   readingToJson,
   type TheoremJson,
   UNTITLED_ID,
@@ -55,10 +57,11 @@ export function withInlineTheorem<T extends InlineFlags>(
     });
   const method = findMethodArgument(args);
   const isReading = strict && !(method || assume || parameters || where);
-  const stated = withFixedSymbols(
-    isReading ? readingToJson(claim) : { assumes: assume, method, parameters, where, claim, strict },
-    others.set,
-  );
+  const fields = { assumes: assume, parameters, where, claim, strict };
+  const stated =
+    method !== undefined && isHandbookId(method)
+      ? fromHandbook(method, fields)
+      : withFixedSymbols(isReading ? readingToJson(claim) : { ...fields, method }, others.set);
   const inline = {
     id: UNTITLED_ID,
     json: stated,
@@ -66,6 +69,17 @@ export function withInlineTheorem<T extends InlineFlags>(
   };
   if (!reportsInferred) printInferred(inline);
   return { args: [inline.id, ...args.filter((arg) => arg !== method)], options: { ...others, inline } };
+}
+
+const isHandbookId = (argument: string): boolean => Object.hasOwn(library.theorems, argument);
+
+function fromHandbook(original: string, { claim, ...hypotheses }: TheoremJson): InlineJson {
+  if (Object.values(hypotheses).every((value) => value === undefined)) return { original, claim };
+  throw new UsageError({
+    where: original,
+    problem: 'only the claim of a theorem of the handbook can be replaced',
+    advice: `End the claim with "when CONDITION", or state the method and all hypotheses. \`boundlab show ${original}\` prints them.`,
+  });
 }
 
 /** Prints the assumptions that were inferred for a one-line theorem on stderr. */
@@ -79,30 +93,32 @@ function findMethodArgument(args: readonly string[]): string | undefined {
   const others = args.filter((arg) => !isCodeFile(arg));
   const [method] = others;
   if (others.length === 0) return undefined;
-  if (others.length === 1 && (/[=\\←]/.test(method) || BUILTIN_METHOD_NAMES.includes(method))) return method;
+  const names = [...BUILTIN_METHOD_NAMES, ...Object.keys(library.theorems)];
+  if (others.length === 1 && (/[=\\←]/.test(method) || names.includes(method))) return method;
   throw new UsageError({
     where: '--claim',
     problem:
       others.length > 1
         ? `only one method can be given, not ${others.map((arg) => `"${arg}"`).join(' and ')}`
-        : `"${method}" is neither a built-in method nor an update rule such as 'x+ = x - eta*∇f(x)'`,
+        : `"${method}" is neither a built-in method, nor a theorem, nor an update rule such as 'x+ = x - eta*∇f(x)'`,
     advice:
       others.length === 1
-        ? didYouMean(method, BUILTIN_METHOD_NAMES).trim()
+        ? didYouMean(method, names).trim()
         : 'Separate the update lines of one method with semicolons.',
   });
 }
 
 /** Formats a theorem from the command line or from a paper as command-line arguments. */
 export function formatArguments({
+  original,
   assumes = [],
-  method,
+  method = original,
   parameters = {},
   where = [],
   claim,
   claims = {},
   strict,
-}: TheoremJson): string {
+}: InlineJson): string {
   const conditions = Object.values(where);
 
   const rules = Object.entries(parameters).map(([symbol, rule]) => `${symbol}=${rule}`);

@@ -2,7 +2,7 @@
 
 import { matchingIds } from '../api/catalog/patterns.js';
 import { library as handbook, type LoadedTheorem } from '../api/handbook.js';
-import { type TheoremJson, theoremFromJson } from '../api/theoremJson.js';
+import { type InlineJson, theoremFromInline } from '../api/theoremJson.js';
 import type { BoundlabError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import type { Theorem } from '../definitions/theorem.js';
@@ -14,7 +14,7 @@ import { handbookId, load, stemOf, tryBundle, type UserExports, type UserFile } 
 /** A theorem from the command line or from a paper. It is plain data, so that worker threads can read it too. */
 export interface InlineTheorem {
   readonly id: string;
-  readonly json: TheoremJson;
+  readonly json: InlineJson;
   /** The arguments that state it, for suggested commands. */
   readonly displayName: string;
 }
@@ -31,7 +31,7 @@ const inlineDefinitions = new WeakMap<InlineTheorem, Theorem>();
 
 /** @throws BoundlabError if the theorem is invalid */
 export function defineInline(inline: InlineTheorem): Theorem {
-  const theorem = inlineDefinitions.get(inline) ?? theoremFromJson(inline.json);
+  const theorem = inlineDefinitions.get(inline) ?? theoremFromInline(inline.json);
   inlineDefinitions.set(inline, theorem);
   return theorem;
 }

@@ -24,6 +24,10 @@ export function implication(premises: readonly string[], conclusion: string, con
   return { premises, conclusion, constants };
 }
 
+/** Declares an implication that is true of any function, for the objective and for each of its components. */
+export const forEachFunction = (premise: string, conclusion: string, constants: Rule['constants']): Rule[] =>
+  ['', '@each'].map((target) => implication([premise + target], conclusion + target, constants));
+
 /**
  * Returns all facts that follow, by iterating the rules to a fixed point. A declared fact is never overwritten. Of two
  * derived constants the better one is used: the smaller for an upper bound, the larger for a lower bound.

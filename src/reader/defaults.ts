@@ -18,6 +18,7 @@ export const DEFAULTS = {
   'standard symbol': 'On the command line, L, mu, G and beta have their usual meaning.',
   'initial value':
     'A point starts at the initial point, and any other variable at 0. Earlier values equal the first one.',
+  iterate: 'If a method only updates copies x_i, the iterate is their mean.',
   'first index': 'If no formula has the initial point, its index follows from the sums and the step size.',
   horizon: 'The number of iterations is at least 1.',
 } as const;
@@ -38,7 +39,7 @@ export interface InitialTerm {
   readonly indices: readonly (number | undefined)[];
 }
 
-export const isOfMethod = ({ id }: Default): boolean => id === 'initial value' || id === 'first index';
+export const isOfMethod = ({ id }: Default): boolean => ['initial value', 'iterate', 'first index'].includes(id);
 
 /** Tests for a default about the problem or the parameters. */
 export const isHypothesis = (applied: Default): boolean => !isOfMethod(applied) && applied.id !== 'horizon';

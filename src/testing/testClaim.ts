@@ -25,20 +25,21 @@ import {
 import { decide, PRECISE_DIGITS } from './confirm.js';
 import { hasExactProbability } from './confirmProbability.js';
 import { VISIBLE } from './earliestViolation.js';
-import { describeLimitTrend } from './limitTrend.js';
 import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
 import { BY_HISTORY } from './verdict.js';
 
 export const EXACT_PROBABILITY = 'exact probability by enumeration';
 
+const UNDECIDED_LIMIT =
+  'a finite run cannot decide a limit. State a rate, such as O(1/k), or give the claim a condition such as "when k >= 1000" and a `tolerance`';
+
 /** The result if no comparison was made. */
 const UNTESTED: ClaimResult = { ...UNMET, testMethods: [], flags: [], tallies: new Map() };
 
 /** Tests a claim with the strongest method that its quantifier allows: exact comparisons if possible, otherwise sampling. */
 export function testClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
-  if (isQualitativeLimit(claim))
-    return { ...UNTESTED, unmet: false, reason: describeLimitTrend(runner, claim, entries) };
+  if (isQualitativeLimit(claim)) return { ...UNTESTED, unmet: false, reason: UNDECIDED_LIMIT };
   switch (claim.quantifier.kind) {
     case 'every-run':
     case 'limit':

@@ -1,7 +1,7 @@
 /** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
 
 import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
-import { theoremFromJson } from '../../api/theoremJson.js';
+import { theoremFromInline } from '../../api/theoremJson.js';
 import { BoundlabError } from '../../common/errors.js';
 import type { Theorem } from '../../definitions/theorem.js';
 import { explainReplay } from '../../format/replay.js';
@@ -30,7 +30,7 @@ function replaySaved(
   workspace: Workspace,
 ): { theorem: Theorem; result: Replay } {
   try {
-    const theorem = saved.inline ? theoremFromJson(saved.inline) : selectOne(workspace, saved.id).theorem;
+    const theorem = saved.inline ? theoremFromInline(saved.inline) : selectOne(workspace, saved.id).theorem;
     const loaded = { id: saved.id, theorem, library: workspace.library, displayName: saved.id, isUserTheorem: true };
     return { theorem, result: recompute(loaded, replayOptions(saved)) };
   } catch (error) {

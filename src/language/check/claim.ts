@@ -22,7 +22,7 @@ import {
 import { allNodes, bareName, type ClaimNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { between, fail, replacing, spanText } from '../syntax/source.js';
 import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
-import { addOrSubtract, expectScalar } from './operators.js';
+import { addOrSubtract, expectScalar, isOneDimensional } from './operators.js';
 import { dependsOnIteration } from './references.js';
 import type { Scope } from './scope.js';
 import { offsetOf } from './targets.js';
@@ -267,6 +267,13 @@ class ClaimChecker {
           `Write lim_{${time.counter} -> ∞}.`,
         );
     }
+    const { type } = this.scope.check(left);
+    if (type.kind === 'vector' && !isOneDimensional(type))
+      fail(
+        span,
+        'the limit of a vector is decided only on a quadratic with constant parameters, as in x -> x* <=> CONDITION',
+        'Otherwise state a rate, such as |x - x*|^2 = O(1/k).',
+      );
     return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
   }
 

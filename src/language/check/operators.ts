@@ -1,7 +1,7 @@
 /** The type rules of arithmetic, norms and subscripts. They turn an overloaded operator into one primitive. */
 
 import { ownValue } from '../../common/suggestions.js';
-import { apply, conditional, literal, SCALAR } from '../ir/build.js';
+import { apply, conditional, DIMENSION, literal, SCALAR } from '../ir/build.js';
 import { standardDimensions } from '../ir/dimension.js';
 import type { Expr, Norm, Primitive, Reference, Type } from '../ir/nodes.js';
 import {
@@ -13,6 +13,7 @@ import {
   isSame,
   isSameType,
   isScalar,
+  isVariable,
   sizesOf,
 } from '../ir/traverse.js';
 import { fail, replacing, type Span, spanning, spanText } from '../syntax/source.js';
@@ -216,7 +217,13 @@ export function entry(of: Expr, index: Expr, span = of.span): Expr {
     fail(span, `"${spanText(index.span)}" is not an index`, "State a limit as in 'x -> x*'.");
   const [size, columns] = sizesOf(of.type);
   if (!size)
-    fail(span, `"${spanText(span)}" has too many subscripts`, 'It is read as a number here, which has no entries.');
+    fail(
+      span,
+      `"${spanText(span)}" has too many subscripts`,
+      isVariable(of, DIMENSION)
+        ? `${DIMENSION.name} is the dimension. Give the sequence another name.`
+        : 'It is read as a number here, which has no entries.',
+    );
   if (
     index.op === 'literal' &&
     (Number(index.digits) < 1 ||

@@ -1,6 +1,5 @@
 /** Resolves a name, and assigns each of its subscripts to an iteration, a component or a coordinate. */
 
-import type { Suggestion } from '../../common/edits.js';
 import { GREEK } from '../../common/greek.js';
 import { correctionsOfName, ownValue } from '../../common/suggestions.js';
 import { COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
@@ -154,7 +153,6 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
     );
   const [{ name }] = spellings(node);
   const declaredNames = scope.valueNames().filter((one) => !one.endsWith('*'));
-  const isExplained = of || Object.hasOwn(scope.context.suggestions ?? {}, name);
   const hint =
     ownValue(scope.context.suggestions ?? {}, name) ??
     (of ? 'The value of a function needs an argument.' : UNDEFINED_SYMBOL_HINT);
@@ -167,21 +165,11 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
     return fail(node.span, problem, hint, adding('where', `${name} = sqrt(${square})`, `if ${square} is its square`));
   const nameSpan = { ...node.span, to: node.span.from + name.length };
   const corrections = spanText(nameSpan) === name ? correctionsOfName(name, declaredNames) : [];
-  return fail(
-    node.span,
-    problem,
-    hint,
-    ...corrections.map((other) => replacing(nameSpan, other)),
-    isExplained || corrections.length > 0 ? undefined : declaringPositive(text),
-  );
+  return fail(node.span, problem, hint, ...corrections.map((other) => replacing(nameSpan, other)));
 }
 
 export const UNDEFINED_SYMBOL_HINT =
   'A constant of the problem, such as a diameter, needs an assumption that names it. Define any other symbol under `where`, or state its range there.';
-
-/** Suggests a free parameter. Nothing ties it to the problem, which the condition must say. */
-export const declaringPositive = (symbol: string): Suggestion =>
-  adding('where', `${symbol} > 0`, `only if the claim holds for every positive ${symbol}`);
 
 function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript?: Expr): Expr {
   const { binding, subscripts, mark, suffix } = resolved;

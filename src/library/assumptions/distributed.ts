@@ -2,7 +2,7 @@
 
 import { smallestEigenvalue } from '../../numerics/spectrum.js';
 import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { forEachFunction, implication } from '../../problems/facts.js';
 import { audited, rounding, sampledPoints } from './pairs.js';
 
 export const isotropic = assumption({
@@ -11,12 +11,10 @@ export const isotropic = assumption({
   holds: '∇f(x) - ∇f(y) = h*(x - y)',
   constants: { h: 'exact' },
   implies: [
-    implication(['isotropic'], 'quadratic', () => []),
+    ...forEachFunction('isotropic', 'quadratic', () => []),
     implication(['isotropic'], 'strongly-convex', ([h]) => [h]),
-    implication(['isotropic'], 'smooth', ([h]) => [h]),
-    implication(['isotropic@each'], 'quadratic@each', () => []),
+    ...forEachFunction('isotropic', 'smooth', ([h]) => [h]),
     implication(['isotropic@each'], 'convex@each', () => []),
-    implication(['isotropic@each'], 'smooth@each', ([h]) => [h]),
   ],
 });
 
@@ -27,8 +25,7 @@ export const quadraticForm = assumption({
     'are given.',
   latex: 'f(x) = \\tfrac12 (x - b)^\\top A (x - b),\\; A \\succ 0',
   implies: [
-    implication(['quadratic-form'], 'quadratic', () => []),
-    implication(['quadratic-form@each'], 'quadratic@each', () => []),
+    ...forEachFunction('quadratic-form', 'quadratic', () => []),
     implication(['quadratic-form@each'], 'convex@each', () => []),
   ],
   audit(setup, _constants, stream, target) {

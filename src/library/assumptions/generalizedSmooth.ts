@@ -1,12 +1,12 @@
 /** The assumption of (L0, L1)-smoothness, which lets the curvature grow with the gradient. */
 
 import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { forEachFunction } from '../../problems/facts.js';
 
 export const generalizedSmooth = assumption({
   axis: 'objective',
   definition: 'Generalized (L0, L1)-smoothness: the local smoothness constant is at most L0 + L1 |grad f(x)|.',
   holds: '|∇f(x) - ∇f(y)| <= (L0 + L1*|∇f(x)|)*exp(L1*|x - y|)*|x - y|',
   constants: { L0: 'upper', L1: 'upper' },
-  implies: [implication(['smooth'], 'generalized-smooth', ([L]) => [L, 0])],
+  implies: forEachFunction('smooth', 'generalized-smooth', ([L]) => [L, 0]),
 });

@@ -1,7 +1,7 @@
 /** The assumption that the objective is strongly convex. */
 
 import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { forEachFunction, implication } from '../../problems/facts.js';
 
 export const stronglyConvex = assumption({
   axis: 'objective',
@@ -9,9 +9,8 @@ export const stronglyConvex = assumption({
   holds: 'f(y) >= f(x) + <∇f(x), y - x> + mu/2*|y - x|^2',
   constants: { mu: 'lower' },
   implies: [
-    implication(['strongly-convex'], 'convex', () => []),
-    implication(['strongly-convex'], 'pl', ([mu]) => [mu]),
+    ...forEachFunction('strongly-convex', 'convex', () => []),
+    ...forEachFunction('strongly-convex', 'pl', ([mu]) => [mu]),
     implication(['strongly-convex@each'], 'strongly-convex', ([mu]) => [mu]),
-    implication(['strongly-convex@each'], 'convex@each', () => []),
   ],
 });

@@ -98,17 +98,19 @@ class Theorem:
         return theorem(**{**fields, "method": method})
 
     def with_claim(self, claim: str) -> Theorem:
-        """Return a theorem with the same assumptions and method, and another claim.
+        """Return a theorem with the same assumptions and method, and another claim, without mutants and proofs.
 
         Raises
         ------
         DefinitionError
-            If the claim is invalid, or this theorem is from the handbook.
+            If the claim is invalid.
+
+        Examples
+        --------
+        >>> weaker = bl.theorem("gd/pl-linear").with_claim("gap <= Delta")
         """
-        if isinstance(self._definition, str) or "original" in self._definition:
-            raise DefinitionError(
-                f"{self.name} is from the handbook, and cannot be changed. Use bl.theorem(assumes=...)."
-            )
+        if isinstance(self._definition, str):
+            return Theorem({"original": self._definition, "claim": claim})
         fields = {name: value for name, value in self._definition.items() if name not in ("claims", "mutants", "proof")}
         return Theorem({**fields, "claim": claim})
 

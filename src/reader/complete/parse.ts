@@ -84,6 +84,7 @@ export interface ParsedTheorem {
   /** The roles that differ from the defaults, and all roles. */
   readonly notation: Partial<Notation>;
   readonly roles: Notation;
+  readonly defaults?: TheoremTrees['defaults'];
   readonly isFirstGuessed: boolean;
   readonly parsedClaims: readonly ParsedClaim[];
   readonly parseClaim: (source: Source) => ClaimNode;
@@ -184,6 +185,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     declared,
     functions: functions.length > 0 ? [...functions, ...definedFunctions.filter((name) => name !== 'f')] : [],
     variables: names,
+    defaults: trees.defaults,
     comparators: trees.comparators,
     initialParameters: trees.initialParameters,
     notation,

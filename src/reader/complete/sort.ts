@@ -4,6 +4,7 @@ import { DefinitionError } from '../../common/errors.js';
 import { proximalFactors } from '../../language/check/calls.js';
 import { explicitRule } from '../../language/check/shorthands.js';
 import { flattened, nodesOfStatement, symbolsOfStatement, targetNodes } from '../../language/check/targets.js';
+import { COUNT } from '../../language/ir/build.js';
 import type { UpdateRule } from '../../language/ir/nodes.js';
 import { allNodes, bareName, type Node, type StatementNode } from '../../language/syntax/ast.js';
 import { spanText } from '../../language/syntax/source.js';
@@ -15,6 +16,7 @@ import type { SystemSpec } from '../system/check.js';
 import { isPositive } from '../testRanges.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { Constants, mayBeNoise, type Property, withoutRepeats } from './assumptions.js';
+import { impliedSum, inferCount, limitsOfSums } from './componentCount.js';
 import { Conditions } from './conditions.js';
 import { Equations, type RelationSetting } from './equations.js';
 import { hasRounds, isAboutLosses, withImplied } from './implied.js';
@@ -38,7 +40,7 @@ export interface SortedTheorem {
   readonly conditions: Conditions;
   readonly lines: Lines;
   readonly rule?: UpdateRule;
-  /** These two are set if the method is a system of indexed equations. `rule` then only lists their right sides. */
+  /** It is set if the method is a system of indexed equations. `rule` then only lists their right sides. */
   readonly system?: SystemSpec;
   readonly defaults?: readonly Default[];
   /** The claims, and the hypotheses that are no lines of the method. */
@@ -62,7 +64,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     parsed,
     isFunction,
   );
-  const given = withoutRepeats([...parsed.assumptions, ...assumptions]);
+  const given = withInferredCount(withoutRepeats([...parsed.assumptions, ...assumptions]), parsed);
   const properties = given.filter((one) => typeof one !== 'string');
   const named = Object.keys({ ...parsed.parameters, ...parsed.definitions });
   const isUsed = (name: string): boolean =>
@@ -118,6 +120,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     lines,
     stated: statedFormulas(parsed, equations),
     problem,
+    defaults: parsed.defaults,
   };
   if (subject !== 'method') return sorted;
 
@@ -143,6 +146,21 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     span: lines.span,
   });
   return { ...sorted, rule, assumptions: completed, problem: problemOf(completed, { ...parsed, lines }, isInexact) };
+}
+
+/** Adds `finite-sum(M)` for a sum of the f_i up to M. The built-in symbol n needs no assumption. */
+function withInferredCount(given: (Property | string)[], parsed: ParsedTheorem): (Property | string)[] {
+  const { subject, lines, claims, formulas, roles } = parsed;
+  const isStated = given.some((assumption) => typeof assumption !== 'string' && assumption.name === 'finite-sum');
+  if (subject !== 'method' || isStated || problemOf(given, parsed, false).isOnline) return given;
+  const nodes = [...lines.nodes, ...[...claims, ...formulas].flatMap((formula) => allNodes(formula))];
+  const builtIn = nodes.map(bareName).includes(COUNT.name) ? [COUNT.name] : [];
+  const limits = [...limitsOfSums(nodes, [roles.objective]), ...builtIn];
+  const count = inferCount(
+    limits.filter((name) => name !== roles.counter && name !== roles.horizon),
+    lines.span,
+  );
+  return count && count !== COUNT.name ? [...given, impliedSum(count)] : given;
 }
 
 /** An equation such as `z_0 = y_0` among the hypotheses is a line of the method, and `y_0 ∈ X` in the method is a hypothesis. */

@@ -4,7 +4,7 @@ import type { Default } from '../defaults.js';
 import { namedSystemOf } from '../system/namedSystem.js';
 import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
-import { undefinedSymbols } from './openSymbols.js';
+import { isDefined, undefinedSymbols } from './openSymbols.js';
 import { sortHypotheses } from './sort.js';
 
 /** The assumptions that the standard constants belong to. */
@@ -21,11 +21,12 @@ const isSystem = (spec: TheoremSpec<Rules>): boolean =>
  *
  * @throws {@link FormulaError} if a formula has no meaning.
  */
-export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Rules>): {
+export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<Rules>): {
   declared: TheoremSpec<Rules>;
   defaults: Default[];
 } {
-  if (!standardSymbols || isSystem(spec)) return { declared: spec, defaults: [] };
+  if (!standardSymbols || isSystem(given)) return { declared: given, defaults: [] };
+  const spec = withStatedParameters(given);
   const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(sortHypotheses(spec, (field) => field));
   const used =
     spec.method === undefined && !spec.assumes?.length
@@ -48,6 +49,18 @@ export function withStandardSymbols({ standardSymbols, ...spec }: TheoremSpec<Ru
     },
     defaults: texts.map((text) => ({ id: 'standard symbol', text })),
   };
+}
+
+/** A method that is given by its name takes a parameter from the hypotheses, even if it has a default such as lambda = 0. */
+function withStatedParameters(spec: TheoremSpec<Rules>): TheoremSpec<Rules> {
+  const { method } = spec;
+  if (!method || typeof method === 'string' || !('init' in method)) return spec;
+  const sorted = sortHypotheses(spec, (field) => field);
+  const stated = Object.entries(method.parameters).filter(
+    ([name, [, formula]]) => formula !== name && isDefined(sorted, name),
+  );
+  if (stated.length === 0) return spec;
+  return { ...spec, method: { method, with: Object.fromEntries(stated.map(([name]) => [name, name])) } };
 }
 
 /** Returns the symbols that neither a theorem nor a default declares. */

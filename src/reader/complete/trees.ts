@@ -14,6 +14,7 @@ import { isLatex } from '../../language/syntax/lexer.js';
 import { parseClaim, parseExpression } from '../../language/syntax/parser.js';
 import type { Source } from '../../language/syntax/source.js';
 import { parseDefinition, parseQuantified, parseRule, parseStatements } from '../../language/syntax/statements.js';
+import type { Default } from '../defaults.js';
 import type { FieldName } from '../subject.js';
 import type { ClaimSpec, DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import { averagesIn } from './averages.js';
@@ -27,6 +28,7 @@ import {
   limitsTerm,
   withInitialParameters,
 } from './initialParameters.js';
+import { meanOfCopies } from './meanOfCopies.js';
 import { namePlaceholders } from './placeholders.js';
 import { isEquation, type Relation, relationsIn, sidesOf, statementOf } from './relations.js';
 import { excerpt } from './scalars.js';
@@ -46,6 +48,7 @@ export interface TheoremTrees {
   readonly claims: readonly ParsedClaim[];
   readonly comparators: readonly string[];
   readonly initialParameters: readonly InitialParameter[];
+  readonly defaults: readonly Default[];
   readonly isFlow: boolean;
   /** Whether the theorem is in its author's notation, so that a letter may have two meanings. */
   readonly isAsInPaper: boolean;
@@ -114,8 +117,10 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   const distinct =
     isAsInPaper(sources) || gradient ? distinguishSymbols(sources, gradient) : (source: Source) => source;
 
+  const written = parseRule(sources.method.map(distinct));
+  const mean = meanOfCopies(written.statements, spec.notation?.iterate);
   const { rule, listed, claimTrees, initialParameters } = separateHypotheses(
-    parseRule(sources.method.map(distinct)),
+    mean ? parseRule([...sources.method.map(distinct), { text: mean, where: at('method') }]) : written,
     sources.where.map((source) => relationsIn(parseQuantified(distinct(source)))),
     sources.claims.map((source) => parseClaim(distinct(source))),
   );
@@ -145,6 +150,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
       spec: claim,
       tree: resolveClaim(claimTrees[i]),
     })),
+    defaults: mean ? [{ id: 'iterate', text: mean }] : [],
     comparators: names,
     initialParameters,
     isFlow,

@@ -9,7 +9,7 @@ import {
   type MethodText,
   parameterFormula,
 } from '../../definitions/method.js';
-import { declaringPositive, UNDEFINED_SYMBOL_HINT } from '../../language/check/references.js';
+import { UNDEFINED_SYMBOL_HINT } from '../../language/check/references.js';
 import type { Scope } from '../../language/check/scope.js';
 import type { RuleSetting } from '../../language/check/updateRule.js';
 import { NOW, POINT, reference, variable } from '../../language/ir/build.js';
@@ -128,8 +128,7 @@ export function checkParameter(
   for (const schedule of run.declarations.schedules) if (isSchedule(run, schedule.name)) scope.hide(schedule.name);
   const text = overrides[name] ?? method.parameters[name][1];
   const undeclared = text === name && method.checked && undeclaredUse(method, name, scope);
-  if (undeclared)
-    fail(undeclared.span, `the symbol "${name}" is not defined`, UNDEFINED_SYMBOL_HINT, declaringPositive(name));
+  if (undeclared) fail(undeclared.span, `the symbol "${name}" is not defined`, UNDEFINED_SYMBOL_HINT);
   // The default formula of a parameter of a library method counts the iterations by k from 0.
   if (overrides[name] === undefined && userName(name) !== 'k') scope.declare('k', { value: NOW });
   return checkScalar({ scope, prepare: (expr) => expr }, { text, where: run.spec.at(`method, parameter ${name}`) });

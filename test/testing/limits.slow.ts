@@ -8,15 +8,10 @@ it.each([
   { claim: 'f(x_k) - f* -> 0' },
   { claim: '|x_k - x*| -> 0 when k >= 3' },
   { claim: 'lim_{k -> ∞} gap = 0', tolerance: 0.1 },
-])('reports only the trend of $claim', (fields) => {
+])('suggests no answer to $claim', (fields) => {
   const { verdict, claims } = check(theorem({ ...DESCENT, ...fields }), { quick: true });
   expect(verdict).toBe('inconclusive');
-  expect(claims[0].reason).toMatch(/cannot decide a limit; the distance to it decreased in [1-9]/);
-});
-
-it('reports that a method that stays put does not approach the limit', () => {
-  const { claims } = check(theorem({ ...DESCENT, method: 'x+ = x', claim: 'gap -> 0' }), { quick: true });
-  expect(claims[0].reason).toContain('decreased in 0 of');
+  expect(claims[0].reason).toContain('cannot decide a limit. State a rate');
 });
 
 it.each([

@@ -1,0 +1,38 @@
+/** A finite sum of non-convex PL functions, whose mean has a smaller PL constant than each of them. */
+
+import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
+import { planted } from '../../src/problems/functions/finiteSum.js';
+import { waves } from '../../src/problems/functions/links.js';
+import { separable } from '../../src/problems/functions/ridges.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
+import { scenario } from '../../src/problems/scenario.js';
+
+/** An upper bound on -sin(t)/t, whose maximum is 0.21723... */
+const SINC_DEPTH = 0.2173;
+
+/**
+ * Component i is `weight*p(x_i)` with `p(t) = t^2 + height*sin(t)^2`, which is not convex if `height > 1`. We derived its
+ * PL constant from `|p'(t)| >= 2*(1 - SINC_DEPTH*height)*|t|` and `p(t) <= (1 + height)*t^2`.
+ */
+export const wavyComponents = scenario({
+  title: 'Non-convex PL components, each in its own coordinate',
+  formula: 'f_i(x) = weight*(x_i^2 + height*sin(x_i)^2)',
+  satisfies: 'finite-sum interpolation smooth@each pl@each minimizer component-minima',
+  onlyFor: [['pl@each']],
+  instance: record({ weight: positive(0.1, 10), height: real(0, 3), start: list('n', real(-5, 5)) }, { n: [1, 6] }),
+
+  build({ weight, height, start }) {
+    const zeros = start.map(() => 0);
+    const pieces = start.map((_, i) => separable(waves(height), zeros.with(i, weight)));
+    const slope = 1 - SINC_DEPTH * height;
+    const facts = {
+      'finite-sum': [start.length],
+      interpolation: [],
+      'smooth@each': [roundedUp(2 * weight * (1 + height))],
+      'pl@each': [roundedDown((2 * weight * slope * slope) / (1 + height))],
+      minimizer: [],
+      'component-minima': [0],
+    };
+    return { ...planted(pieces, { minimizer: zeros, start }, facts), componentMinimum: (A) => A.of(0) };
+  },
+});
