@@ -138,4 +138,4 @@ export function formatArguments({
   ].join(' ');
 }
 
-const quote = (text: string): string => (/^[\w-]+$/.test(text) ? text : shellWord(text));
+const quote = (text: string): string => (/^[\w/-]+$/.test(text) ? text : shellWord(text));

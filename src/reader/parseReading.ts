@@ -64,6 +64,7 @@ export function parseReading(text: string): ReadingFields {
       [...hypotheses.filter((item) => !provided.includes(item)), ...vectorsOf(points, claims)],
       definitions,
       notation.horizon ?? 'T',
+      method,
     ),
     ...(isSingle ? claims[0] : { claims: Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, claim])) }),
   });
@@ -141,13 +142,25 @@ export function splitItems(line: string): string[] {
   return items.filter(Boolean);
 }
 
-function hypothesisFields(items: readonly string[], definitions: readonly string[], horizon: string): ReadingFields {
+function hypothesisFields(
+  items: readonly string[],
+  definitions: readonly string[],
+  horizon: string,
+  method = '',
+): ReadingFields {
   // The assumptions come first, then the ranges, and then the other conditions.
   const count = items.findLastIndex(isAssumption) + 1;
   const assumes = count > 0 ? (items.slice(0, count) as AssumptionText[]) : undefined;
   const numerical = items.slice(count);
+  // Only a list of hypotheses can have a constant with the letter of a sequence, as in eta_k = eta/k.
+  const equations = [...method.split('; '), ...definitions];
+  const sharesLetter = (item: string): boolean => equations.some((line) => line.startsWith(`${item.split(' ')[0]}_`));
   const end = numerical.findIndex(
-    (item) => !RANGE.test(item) || item.startsWith(`${horizon} =`) || item.startsWith('d ='),
+    (item) =>
+      !RANGE.test(item) ||
+      (isInterval(item) && sharesLetter(item)) ||
+      item.startsWith(`${horizon} =`) ||
+      item.startsWith('d ='),
   );
   const ranges = end < 0 ? numerical : numerical.slice(0, end);
   const conditions = numerical.slice(ranges.length);

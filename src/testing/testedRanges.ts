@@ -2,6 +2,7 @@
 
 import type { Theorem } from '../definitions/theorem.js';
 import { userName } from '../language/ir/symbols.js';
+import { writtenText } from '../simulation/describe.js';
 import { describeParameter } from '../simulation/hypotheses.js';
 import type { UnboundedResult } from './scaling/unboundedRanges.js';
 import type { SearchStage } from './searchStage.js';
@@ -10,12 +11,18 @@ import type { TestedRange } from './verdict.js';
 /** Leaves out the horizon and the sizes that the record of the search already gives. */
 export function listTestedRanges(theorem: Theorem, { record, unbounded = [] }: SearchStage): TestedRange[] {
   const isReported = (name: string): boolean =>
-    Object.hasOwn(record?.maxIntegers ?? {}, name) || (name === 'T' && (record?.maxIterations ?? 0) > 1);
+    Object.hasOwn(record?.maxIntegers ?? {}, writtenText(theorem, name)) ||
+    (name === 'T' && (record?.maxIterations ?? 0) > 1);
   return Object.entries(theorem.testRanges ?? {})
     .filter(([name, { range, hypothesis }]) => range !== hypothesis && !isReported(name))
     .map(([name, { range, hypothesis }]) => {
       const searched = commonExtent(name, unbounded);
-      return { name: describeParameter(theorem, name), hypothesis, tested: range, ...(searched && { searched }) };
+      return {
+        name: writtenText(theorem, describeParameter(theorem, name)),
+        hypothesis: writtenText(theorem, hypothesis),
+        tested: writtenText(theorem, range),
+        ...(searched && { searched }),
+      };
     });
 }
 

@@ -2,6 +2,7 @@
 
 import { COMMANDS } from '../../src/cli/commandTable.js';
 import type { TheoremJson } from '../../src/reader/json.js';
+import { library } from '../support/library.js';
 import { PAGES, splitWords } from './examples.js';
 
 export interface InlineExample {
@@ -40,6 +41,10 @@ const commands = [
   ...COMMANDS.flatMap(({ examples }) => examples),
   ...PAGES.flatMap((page) => [...page.replaceAll(' \\\n', ' ').matchAll(COMMAND)].map(([, text]) => text)),
 ];
-const examples = commands.filter((command) => command.includes(' --claim ')).map(parseExample);
+const examples = commands
+  .filter((command) => command.includes(' --claim '))
+  .map(parseExample)
+  // Only the command line takes an id in place of a method.
+  .filter(({ args }) => !Object.hasOwn(library.theorems, args[0]));
 
 export const INLINE_EXAMPLES = [...new Map(examples.map((example) => [String(example.args), example])).values()];

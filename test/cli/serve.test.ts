@@ -56,7 +56,9 @@ describe('serve', () => {
   });
 });
 
-it('rejects a claim next to `original`, instead of ignoring it', () => {
-  const theorem = { original: 'gd/pl-linear', method: 'gradientDescent', claim: 'gap <= 0' };
-  expect(exchange([request('statement', { theorem })])[0].error.message).toContain('only "method" can be given');
+it('rejects an assumption next to `original`, instead of ignoring it', () => {
+  const theorem = { original: 'gd/pl-linear', method: 'gradientDescent', assumes: ['convex'] };
+  expect(exchange([request('statement', { theorem })])[0].error.message).toContain(
+    'only "method" and "claim" can be given',
+  );
 });

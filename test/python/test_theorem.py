@@ -205,3 +205,9 @@ def test_analyze_certifies_the_constants_that_numpy_computes():
     features[3, 1] = np.nan
     with pytest.raises(bl.InstanceError, match="row 3"):
         bl.Problem.from_data(features, labels, loss="logistic").analyze()
+
+
+def test_checks_another_claim_for_a_theorem_of_the_handbook():
+    weaker = bl.theorem("gd/pl-linear").with_claim("gap <= Delta")
+    assert weaker.check(quick=True).verdict == "holds"
+    assert weaker.with_claim("gap <= Delta/2^k").check(quick=True).verdict == "violated"

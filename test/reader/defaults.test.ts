@@ -13,6 +13,7 @@ const FREE_STEP = 'x+ = x - eta*∇f(x)';
 const IN_MEAN = 'E[f(x) - f(x_0)] <= 0';
 
 const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<TheoremJson>]> = {
+  iterate: ['x+ = mean_i x_i+', { method: 'x_i0 = x0; x_i+ = x_i - ∇f_i(x_i)/L' }],
   solution: ['minimizer', { claim: 'gap <= Delta' }],
   'feasible set': ['constrained', { method: PROJECTED }],
   'proximal term': ['composite', { method: 'x+ = prox(h/L, x - ∇f(x)/L)' }],

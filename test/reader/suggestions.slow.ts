@@ -1,10 +1,11 @@
-/** Tests that an error has either suggestions that lead past it, or the nearest example. */
+/** Tests that an error has suggestions that lead past it, and the nearest example. */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeSuggestion } from '../../src/common/edits.js';
 import { BoundlabError, FormulaError, formatError } from '../../src/common/errors.js';
 import { fail, replacing, wholeSpan } from '../../src/language/syntax/source.js';
+import { EXAMPLES } from '../../src/reader/examples.js';
 import { applySuggestion, verifiedSuggestions } from '../../src/reader/suggest.js';
 import { theorem } from '../../src/reader/theorem.js';
 import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
@@ -51,8 +52,7 @@ describe('a refused statement', () => {
       expect(edited).toBeDefined();
       expect(errorOf(edited!)?.problem).not.toBe(error?.problem);
     }
-    const isReplaced = error?.suggestions.some(({ edits }) => edits.some(({ kind }) => kind === 'replace'));
-    if (error instanceof FormulaError) expect(error.example === undefined).toBe(isReplaced);
+    if (error instanceof FormulaError) expect(error.example?.others).toHaveLength(EXAMPLES.length - 1);
   });
 
   it.each<[string, Partial<Spec>]>([
@@ -90,10 +90,7 @@ describe('a suggestion', () => {
     [{ where: ['Delta > 0'], claim: 'gap <= Delta' }, ['add "Delta = f(x_0) - f*" to where']],
     [{ claim: 'gap <= LD^2' }, ['replace "LD" with "L*D"']],
     [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
-    [
-      { claims: { first: { claim: 'gap <= R' } }, claim: undefined },
-      ['add "R > 0" to where, only if the claim holds for every positive R'],
-    ],
+    [{ claims: { first: { claim: 'gap <= R' } }, claim: undefined }, []],
     [
       {
         assumes: ['convex', 'L-smooth', 'unbiased', 'bounded-variance(sigma2)'],

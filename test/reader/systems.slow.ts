@@ -198,7 +198,7 @@ describe('the reading', () => {
     [{ method: INNER.replace('{k,2}', '{k,H}'), where: ['H ∈ {2, ..., 5}'] }, 'H in 2..5'],
     [{ method: `a_0 = 1; a_k = 1/k, k >= 1; ${INNER.replace('/L', '*a_k')}` }, 'k = 0, 1, ...'],
     [{ method: `x_0 = 0; ${INNER}` }, 'x_0 = 0_d'],
-    [{ where: ['c_k = c', 'c_0 = 5', 'c > 0'], claim: 'c_k <= 1' }, 'c_0 = 5; c_k = cBase'],
+    [{ where: ['c_k = c', 'c_0 = 5', 'c > 0'], claim: 'c_k <= 1' }, 'c_0 = 5; c_k = c'],
     [{ method: `${INNER.replace('{k,2}', '{k,H}')}; j = 0..H-1` }, 'y_{k, H}'],
     [{ where: ['a_{k+1} <= a_k', 'a_0 <= 1'], claim: 'a_k <= 1' }, 'Infinity if k > 0 else 1'],
     [{ where: ['a_k >= a_{k-1}', 'a_k <= 2', 'a_0 >= 1'], claim: 'a_k <= 2' }, '-Infinity if k > 0 else 1), 2]'],

@@ -53,14 +53,13 @@ export const onlineAdaGradNorm = method({
 /**
  * RMSProp, with a sum of squared gradients that decays. For `beta2 = 1` it is AdaGrad.
  * Update: `v+ = beta2*v + g(x)^2`; `x+ = x - alpha*g(x)/sqrt(c + v+)`.
- * Parameters: `beta2` (decay of the second moment), `alpha` (step size), `c` (constant under the root; default `v0`).
+ * Parameters: `beta2` (decay of the second moment), `alpha` (step size), `c` (constant under the root).
  *
  * @see Défossez et al. (2022), arXiv:2003.02395.
  */
 export const rmsProp = method({
   title: 'RMSProp',
   steps: ['v+ = beta2*v + g(x)^2', 'x+ = x - alpha*g(x)/sqrt(c + v+)'],
-  where: { c: 'v0' },
 });
 
 const moments = (gradient: string, square = 'v'): string[] => [

@@ -154,23 +154,27 @@ export const roundRobinSgd = method({
 /**
  * Asynchronous SGD in which the workers finish in a given order.
  * Update: `i = 1..M`; `x+ = x - eta*g(z_m)`; `z_i+ = x+ if i = m else z_i`.
- * Parameters: `M` (number of workers), `eta` (step size), `m` (formula for the worker of iteration k).
+ * Parameters: `M` (number of workers), `eta` (step size), `m` (formula for the worker of iteration k; default
+ * `1 + mod(k, M)`).
  *
  * @see Mishchenko et al. (2022), arXiv:2206.07638.
  */
 export const orderedAsynchronousSgd = method({
   title: 'Asynchronous SGD, in a given order',
   steps: ['i = 1..M', 'x+ = x - eta*g(z_m)', 'z_i+ = x+ if i = m else z_i'],
+  where: { m: '1 + mod(k, M)' },
 });
 
 /**
  * SGD with delays that vary.
  * Update: `i = 1..tau + 1`; `x+ = x - eta*g(z_m)`; `z_i+ = x+ if i = 1 else z_{i-1}`.
- * Parameters: `tau` (largest delay), `eta` (step size), `m` (formula for the delay of iteration k, plus one).
+ * Parameters: `tau` (largest delay), `eta` (step size), `m` (formula for the delay of iteration k, plus one; default
+ * `1 + mod(k, tau + 1)`).
  *
  * @see Stich and Karimireddy (2020), arXiv:1909.05350.
  */
 export const varyingDelaySgd = method({
   title: 'SGD with delays that vary',
   steps: ['i = 1..tau + 1', 'x+ = x - eta*g(z_m)', 'z_i+ = x+ if i = 1 else z_{i-1}'],
+  where: { m: '1 + mod(k, tau + 1)' },
 });

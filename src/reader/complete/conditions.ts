@@ -131,7 +131,7 @@ export class Conditions {
       ...this.inequality(first, left, false, span),
       ...(last ? this.inequality(left, last, false, span) : []),
     ];
-    if (this.equations.isTime(left)) return limits;
+    if (this.equations.isTime(left) || this.setting.counts?.includes(bareName(left) ?? '')) return limits;
     const parameter = this.equations.parameterOf(left);
     const isEveryTerm = (time: Node): boolean =>
       bareName(time) === this.setting.notation?.counter && !this.quantifiers.iterationsOf(left, relation)?.length;

@@ -33,6 +33,8 @@ import {
 import { checkNumbers, excerpt, printed, symbolOf, symbolsIn } from './scalars.js';
 
 export interface RelationSetting {
+  /** The symbols for the number of components. */
+  readonly counts?: readonly string[];
   /** It is missing for a theorem about data. */
   readonly notation?: Notation;
   /** The variables of the method, and all symbols that its lines use. */

@@ -5,6 +5,7 @@ import { inferNotation } from '../../language/check/notation.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import type { ExplicitRule } from '../../language/check/shorthands.js';
 import { flattened, offsetOf, readTargets, scriptsOf, targetNodes } from '../../language/check/targets.js';
+import { COUNT } from '../../language/ir/build.js';
 import { isScalarFunction } from '../../language/ir/functions.js';
 import type { Notation } from '../../language/ir/nodes.js';
 import { userName } from '../../language/ir/symbols.js';
@@ -23,6 +24,7 @@ import type { FieldName } from '../subject.js';
 import type { DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
 import type { Property } from './assumptions.js';
 import { withComponentConstants } from './componentConstants.js';
+import { limitsOfSums } from './componentCount.js';
 import { objectiveStructure } from './functions.js';
 import type { InitialParameter } from './initialParameters.js';
 import { pointsOf, stationaryMethod } from './lemma.js';
@@ -148,12 +150,16 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     ...Object.keys(record).flatMap((key) => (key.includes('(') ? key.split('(')[0] : [])),
     ...(composite ? [composite.name] : []),
   ];
+  // The number of components is not the horizon, although it may end a sum in a claim.
+  const counts = limitsOfSums(lines.nodes, [DEFAULT_NOTATION.objective]).filter(
+    (name) => name !== counter && name !== COUNT.name,
+  );
   const syntax = {
     method: lines.statements,
     variables: ofLibrary,
     claims,
     others: formulas,
-    declared,
+    declared: [...declared, ...counts],
     bounded,
     ofAssumptions: relations.filter(isAboutGradients).flatMap(sidesOf).flatMap(symbolsIn),
     hasValueAtZero: hasValueAtZero(relations.filter(isEquation), lines, counter),
@@ -216,8 +222,12 @@ export function splitAssumptions(
   return { named, writtenOut };
 }
 
-const variablesOf = (method: Method | undefined): string[] =>
-  method ? ['x', ...(method.checked?.bindings.keys() ?? Object.keys(method.variables ?? {}))] : [];
+/** A method in code may have a parameter and a variable with one name. A hypothesis is then about the parameter. */
+function variablesOf(method: Method | undefined): string[] {
+  if (!method) return [];
+  if (method.checked) return ['x', ...method.checked.bindings.keys()];
+  return ['x', ...Object.keys(method.variables ?? {}).filter((name) => !Object.hasOwn(method.parameters, name))];
+}
 
 /** Returns the roles of symbols that follow from a composite objective, or from the points of a lemma. */
 const impliedRoles = (composite: ReturnType<typeof objectiveStructure>['composite'], points: readonly string[]) => ({

@@ -88,6 +88,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     notation: subject === 'data' ? undefined : roles,
     variables,
     isVarying,
+    counts: properties.filter(({ name }) => name === 'finite-sum').flatMap(constantsOf),
     isConstant: (name) => [...assumptions, ...qualified].flatMap(constantsOf).includes(name),
     claims: parsed.claims,
     usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),

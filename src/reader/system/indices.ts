@@ -9,7 +9,7 @@ import { offsetOf, scriptsOf } from '../../language/check/targets.js';
 import { allNodes, bareName, type NameNode, type Node, structureOf, ungrouped } from '../../language/syntax/ast.js';
 import { isFreeIn } from '../../language/syntax/extent.js';
 import { fail, replacing, spanText } from '../../language/syntax/source.js';
-import { baseOf } from '../complete/distinctSymbols.js';
+import { baseOf, localOf } from '../complete/distinctSymbols.js';
 import { isEquation, type Relation, sidesOf } from '../complete/relations.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
 import { callNode, indexNode, isListedFamily, mapChildren, namesIn, nodesIn, steppedSymbols } from './trees.js';
@@ -307,7 +307,7 @@ export function separateVariables(text: SystemText, families: readonly NameNode[
     if (node.kind !== 'name' || all.length < 2) return undefined;
     const count = all.findLast((one) => one <= node.subscripts.length) ?? all[0];
     const rank = all.filter((one) => one > 0).indexOf(count);
-    return { ...node, name: count === 0 ? baseOf(node.name) : node.name + 'Local'.repeat(rank) };
+    return { ...node, name: count === 0 ? baseOf(node.name) : localOf(node.name, rank) };
   };
   text.rewrite(rule);
 }

@@ -4,9 +4,12 @@
  * The screening has its own random streams. So a suspect is tested on new runs, which is valid however it was chosen,
  * and `replay` finds those runs from the seed of the check.
  */
+
 import { withBudget } from '../../common/work.js';
 import type { Claim, Theorem } from '../../definitions/theorem.js';
+import { userName } from '../../language/ir/symbols.js';
 import { hash } from '../../numerics/random.js';
+import { writtenText } from '../../simulation/describe.js';
 import type { TestCase } from '../../simulation/experiment.js';
 import { isOfFamily } from '../../simulation/hypotheses.js';
 import { MAX_TESTS } from '../../simulation/samplingSchedule.js';
@@ -93,7 +96,7 @@ function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers
   const integers = Object.entries(theorem.parameters)
     .filter(([name, rule]) => rule.kind === 'range' && rule.isInteger && !isOfFamily(theorem, name))
     .filter(([name]) => name in parameters)
-    .map(([name]) => [name, parameters[name]]);
+    .map(([name]) => [writtenText(theorem, userName(name)), parameters[name]]);
   const maxIntegers = {
     ...theorem.counts?.(instance.own),
     ...extendedLengths(theorem, instance.own),
