@@ -2,7 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
-import { freeSymbols } from '../../src/language/ir/formula.js';
+import { parseExpression } from '../../src/language/syntax/parser.js';
+import { symbolsIn } from '../../src/reader/complete/scalars.js';
 import { BUILTIN_METHODS, theoremFromJson } from '../../src/reader/json.js';
 
 const STOCHASTIC = ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'];
@@ -26,7 +27,9 @@ const GIVEN = ['k', 'T', 'L', 'mu'];
 const COUNTS = ['m', 'M', 'H', 'b', 'B', 'p', 'P', 'N', 'tau'];
 
 it.each(Object.entries(BUILTIN_METHODS))('runs %s', (method, { parameters }) => {
-  const symbols = new Set(Object.values(parameters).flatMap(([, formula]) => freeSymbols(formula)));
+  const symbols = new Set(
+    Object.values(parameters).flatMap(([, text]) => symbolsIn(parseExpression({ text, where: method }))),
+  );
   const where = [...symbols]
     .filter((name) => !GIVEN.includes(name))
     .map((name) => `${name} = ${COUNTS.includes(name) ? 2 : 0.1}`);

@@ -33,9 +33,8 @@ describe('conditions of the handbook', () => {
       for (const [fact, constants] of Object.entries(allFacts(library, problem.facts))) {
         const [property, target = ''] = fact.split('@');
         const assumption = library.assumptions[property];
-        if (!assumption.holds) continue;
-        // Without the f_i*, the test of this fact objects to any constant.
-        if (fact === 'pl@each' && !problem.componentMinimum) continue;
+        // Without the f_i*, the test of pl@each objects to any constant.
+        if (!assumption.holds || (fact === 'pl@each' && !problem.componentMinimum)) continue;
         const wrongConstants = assumption.constants!.flatMap(({ is }, i) =>
           constants[i] > 0
             ? { upper: [0.5], lower: [2], exact: [0.5, 2] }[is].map((factor) =>
