@@ -40,7 +40,7 @@ describe('a theorem stated on the command line', () => {
   it.each([
     [['check', STEP], 'an update rule needs a claim'],
     [['check', STEP, '--assume', 'convex'], '--assume: error: this flag requires --claim'],
-    [['check', 'gd/pl-linear', '--claim', 'gap <= 1'], '--claim: error: "gd/pl-linear" is neither'],
+    [['check', 'gd/pl-linea', '--claim', 'gap <= 1'], '--claim: error: "gd/pl-linea" is neither'],
     [['prove', 'nestrov', '--claim', 'gap <= D'], 'Did you mean "nesterov"?'],
     [
       ['check', 'sag', '--assume', 'finite-sum(n)', 'convex@each', 'smooth(L)@each', '--claim', 'E[gap] <= ?'],
