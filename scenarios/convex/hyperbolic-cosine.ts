@@ -1,6 +1,7 @@
+import { planted } from '../../src/problems/functions/finiteSum.js';
 import { hyperbolicCosine } from '../../src/problems/functions/links.js';
 import { ridges } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
+import { list, positive, real, record } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. */
@@ -18,4 +19,25 @@ export const hyperbolicBowl = scenario({
     objective: ridges(hyperbolicCosine, [[steepness]]),
     facts: { convex: [], 'generalized-smooth': [steepness ** 2, steepness], minimizer: [] },
   }),
+});
+
+/** Each component is such a bowl in its own coordinate. */
+export const hyperbolicComponents = scenario({
+  title: 'Hyperbolic cosines, each in its own coordinate',
+  formula: 'f_i(x) = cosh(steepness*x_i) - 1',
+  satisfies: 'finite-sum convex@each generalized-smooth@each minimizer',
+  onlyFor: [['generalized-smooth@each']],
+  instance: record({ steepness: positive(0.1, 4), start: list('n', real(-4, 4)) }, { n: [1, 4] }),
+
+  build({ steepness, start }) {
+    const zeros = start.map(() => 0);
+    const bowls = start.map((_, i) => ridges(hyperbolicCosine, [zeros.with(i, steepness)]));
+    const facts = {
+      'finite-sum': [start.length],
+      'convex@each': [],
+      'generalized-smooth@each': [steepness ** 2, steepness],
+      minimizer: [],
+    };
+    return planted(bowls, { minimizer: zeros, start }, facts);
+  },
 });

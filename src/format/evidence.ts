@@ -230,5 +230,5 @@ export function insensitiveConstantsText(claim: ClaimVerdict): string | undefine
   const constants = [...new Set(claim.insensitiveConstants)];
   if (constants.length === 0) return undefined;
   const names = constants.join(', ').replace(/, ([^,]*)$/, ' or $1');
-  return `the tests would also pass with the constant ${names} halved or doubled`;
+  return `these test cases would also pass with the constant ${names} halved or doubled`;
 }

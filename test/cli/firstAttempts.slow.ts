@@ -5,25 +5,21 @@ import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder } from './boundlab.js';
 
 const STATUS = { true: 0, false: 1, invalid: 2 };
-const INCONCLUSIVE = 3;
 
 interface Attempt {
   readonly id: string;
   readonly args: readonly string[];
   readonly truth: keyof typeof STATUS;
   readonly mayRefuse?: boolean;
-  /** A known limitation: the budget of --quick has too few runs to accept a measure that is always 0. */
-  readonly mayRunOutOfBudget?: boolean;
   /** A pattern for the report or the error. */
   readonly output?: string;
 }
 
 const ATTEMPTS: Attempt[] = JSON.parse(readFileSync(new URL('firstAttempts.json', import.meta.url), 'utf8'));
 
-it.each(ATTEMPTS)('finds that $id is $truth', async ({ args, truth, mayRefuse, mayRunOutOfBudget, output = '' }) => {
+it.each(ATTEMPTS)('finds that $id is $truth', async ({ args, truth, mayRefuse, output = '' }) => {
   const { status, stdout, stderr } = await boundlab(args, emptyFolder());
-  if (mayRunOutOfBudget && status === INCONCLUSIVE) expect(stdout).toContain('cut short: random tests');
-  else expect(mayRefuse ? [STATUS[truth], STATUS.invalid] : [STATUS[truth]], stdout + stderr).toContain(status);
+  expect(mayRefuse ? [STATUS[truth], STATUS.invalid] : [STATUS[truth]], stdout + stderr).toContain(status);
   expect(stdout + stderr).toMatch(new RegExp(output));
   expect(stdout + stderr).not.toMatch(/\wBase|′|every positive/);
 });
