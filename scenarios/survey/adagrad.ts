@@ -10,12 +10,21 @@ export default {
   name: 'AdaGrad',
   group: 'Adaptive step sizes',
   rank: 40,
+  rule: {
+    equations: ['v_{k+1} = v_k + g_k^2', 'x_{k+1} = x_k - \\frac{\\eta\\, g_k}{\\sqrt{v_{k+1} + \\varepsilon}}'],
+    explanation:
+      '$g_k$ is a stochastic gradient at $x_k$, or the gradient of the $k$-th loss in a regret bound. All ' +
+      'operations are coordinatewise. The sum $v$ starts at 0, $\\eta$ is the step size, and $\\varepsilon \\ge ' +
+      '0$ is the damping. SC-Adagrad omits the square root. The regret bounds project each iterate onto a ' +
+      'box.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'adaptive/sc-adagrad',
       claim: 'regret',
       order: 'regret log T',
       note: 'the variant SC-Adagrad, on a box',
+      variant: 'SC-Adagrad',
       rate: {
         on: on(alternatingTargets, { alpha: 'Ginf^2/mu', delta: 1 }),
         ...againstK(1e4),
@@ -72,6 +81,7 @@ export default {
       caveat:
         'The problem is chosen for AdaGrad. On a fixed sum of absolute values with these scales, one tuned step size can be better.',
       retuning: 'In high dimensions, one step size stays above the bound even if it is tuned.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

@@ -10,11 +10,27 @@ export default {
   name: 'Adam, AMSGrad',
   group: 'Adaptive step sizes',
   rank: 60,
+  rule: {
+    equations: [
+      'm_{k+1} = \\beta_1 m_k + (1 - \\beta_1) g_k',
+      'v_{k+1} = \\beta_2 v_k + (1 - \\beta_2) g_k^2',
+      '\\text{Adam: } x_{k+1} = x_k - \\eta \\frac{m_{k+1}/(1 - \\beta_1^{k+1})}{\\sqrt{v_{k+1}/(1 - \\beta_2^{k+1})} + \\varepsilon}',
+      '\\text{AMSGrad: } x_{k+1} = x_k - \\frac{\\eta}{\\sqrt{k + 1}} \\frac{m_{k+1}}{\\sqrt{\\max_{j \\le k+1} v_j}}',
+    ],
+    explanation:
+      '$g_k$ is a stochastic gradient at $x_k$, or the gradient of the $k$-th loss in a regret bound. All ' +
+      'operations are coordinatewise. The averages $m$ and $v$ start at 0 and have the decay factors ' +
+      '$\\beta_1$ and $\\beta_2$, $\\eta$ is the step size, and $\\varepsilon$ the damping. AMSGrad projects each' +
+      ' iterate onto a box. The non-convex cell corrects the bias of $v$ only, and has $\\varepsilon$ under ' +
+      'the root. The experiment on momentum starts both averages at the first gradient, in place of a bias ' +
+      'correction.',
+  },
   cells: {
     convex: {
       theorem: 'adam/amsgrad-regret',
       order: 'regret √(T log T)',
       note: 'AMSGrad, since Adam can diverge',
+      variant: 'AMSGrad',
       rate: {
         on: on(alternatingSlopes, { alpha: 0.3, beta1: 0.1, beta2: 0.9 }),
         ...againstK(1e4),
@@ -24,6 +40,7 @@ export default {
     'non-convex': {
       theorem: 'adam/nonconvex-momentum',
       order: 'log T/√T',
+      variant: 'Adam',
       rate: {
         on: ({ T }) =>
           on(nonConvex(), noise(0.4), { beta1: 0.9, beta2: 1 - 1 / T, alpha: 0.3 / Math.sqrt(T), eps: 0.01 }),
@@ -44,7 +61,7 @@ export default {
   ],
   findings: [
     {
-      headline: 'Momentum removes RMSProp’s bias under skewed noise',
+      headline: 'Momentum removes the bias of RMSProp with a short memory',
       theorem: 'adam/nonconvex-epsilon',
       label: 'Adam',
       ablation: 'no momentum',

@@ -30,6 +30,18 @@ export default {
   name: 'AL-DSGD',
   group: 'Decentralized',
   rank: 210,
+  rule: {
+    equations: [
+      'y^i_k = x^i_k - \\eta\\, g_i(x^i_k)',
+      'x^i_{k+1} = (1 - \\omega_1 - \\omega_2) \\sum_j W_{ij} y^j_k + \\omega_1 y^{b(i)}_k + \\omega_2 y^{h(i)}_k',
+    ],
+    explanation:
+      'Node $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$ of its own loss, and $\\eta$ is' +
+      ' the step size. The mixing matrix $W$ is doubly stochastic, and zero between nodes without a link. ' +
+      'Among node $i$ and its neighbors, $b(i)$ has the smallest local loss and $h(i)$ the largest degree. ' +
+      'Their local steps $y$ get the extra weights $\\omega_1$ and $\\omega_2$. Unlike in the paper, the graph ' +
+      'is fixed.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'decentralized/al-dsgd',
@@ -38,6 +50,7 @@ export default {
       order: 'linear + floor',
       baseline: 'D-PSGD’s bound + penalty',
       note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      variant: 'fixed graph',
       rate: {
         on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { omega1: 0.003, omega2: 0.003, eta: 0.015 }),
         ...linearRate(4500),
@@ -50,6 +63,7 @@ export default {
       order: '1/√(nT) + floor',
       baseline: 'D-PSGD’s bound + penalty',
       note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      variant: 'only T varied',
       rate: {
         on: ({ T }) =>
           on(convex({ tilt: 0.5 }), noise(0.7), ring, {
@@ -68,6 +82,7 @@ export default {
       order: 'linear + floor',
       baseline: 'D-PSGD’s bound + penalty',
       note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      variant: 'fixed graph',
       rate: {
         on: on(pl(LOPSIDED), faintNoise, ring, { omega1: 0.003, omega2: 0.003, eta: 0.015 }),
         ...linearRate(4500),
@@ -80,6 +95,7 @@ export default {
       order: '1/√(nT) + floor',
       baseline: 'D-PSGD’s bound + penalty',
       note: 'one fixed graph, unlike the paper; small weights of the leaders',
+      variant: 'only T varied',
       rate: {
         on: ({ T }) =>
           on(nonConvex({ tilt: 0.5 }), noise(0.7), ring, {

@@ -10,11 +10,23 @@ export default {
   name: 'BFGS',
   group: 'Second order',
   rank: 80,
+  rule: {
+    equations: [
+      'x_{k+1} = x_k - t_k H_k \\nabla f(x_k)',
+      'H_{k+1} = V_k^\\top H_k V_k + \\frac{s_k s_k^\\top}{s_k^\\top y_k}',
+      'V_k = I - \\frac{y_k s_k^\\top}{s_k^\\top y_k}',
+    ],
+    explanation:
+      'The step is $s_k = x_{k+1} - x_k$, and the change of the gradient is $y_k = \\nabla f(x_{k+1}) - \\nabla' +
+      ' f(x_k)$. The matrix $H_k$ estimates the inverse Hessian, and $I$ is the identity. In the cell, an ' +
+      'exact line search gives the step size $t_k$.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'second-order/bfgs-global',
       order: 'linear',
       note: 'exact line search',
+      variant: 'exact line search',
       rate: {
         on: on(stronglyConvex({ d: 32, flattest: 0.2 })),
         ...linearRate(30),
@@ -55,6 +67,7 @@ export default {
       note: 'A quadratic in 10 dimensions, with unit steps from the matrix I/L. Iterations are counted until the error has fallen by a factor of a million.',
       caveat: 'The theorem is about quadratics, and its number of iterations grows in proportion to the dimension.',
       retuning: 'Without the update, the best constant step size only halves the number of iterations.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

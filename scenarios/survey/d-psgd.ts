@@ -21,6 +21,13 @@ export default {
   name: 'D-PSGD',
   group: 'Decentralized',
   rank: 190,
+  rule: {
+    equations: ['x^i_{k+1} = \\sum_{j=1}^n W_{ij} x^j_k - \\eta\\, g_i(x^i_k)'],
+    explanation:
+      'Node $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$ of its own loss, and $\\eta$ is' +
+      ' the step size. The mixing matrix $W$ is doubly stochastic, and zero between nodes without a link. The' +
+      ' convex cell takes the gradient step first, and then mixes the results.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'decentralized/d-psgd-pl',
@@ -36,6 +43,7 @@ export default {
       theorem: 'decentralized/dsgd-convex',
       order: '1/√(nT)',
       after: 'koloskova2020',
+      variant: 'step, then mix',
       rate: {
         ...againstNT(2, (n, T) => on(convex(unequal(n)), noise(3), lazyClique(n), { eta: 0.4 * Math.sqrt(n / T) })),
         yLabel: 'mean optimality gap',
@@ -92,6 +100,7 @@ export default {
         'The floor comes only from the unequal data, and the bound is far above it. On a quadratic, the mean of the nodes would have no floor.',
       retuning:
         'Retuning has no meaning: without gossip, the nodes reach their own minimizers with any stable step size.',
+      survivesRetuning: true,
     },
   ],
   sweeps: [

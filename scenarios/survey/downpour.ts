@@ -18,12 +18,20 @@ export default {
   name: 'Downpour, async',
   group: 'Distributed',
   rank: 140,
+  rule: {
+    equations: ['x_{k+1} = x_k - \\eta\\, g(x_{k - \\tau_k})'],
+    explanation:
+      'A server applies the stochastic gradient $g$ that a worker computed $\\tau_k$ iterations ago, and ' +
+      '$\\eta$ is the step size. The delays are periodic and at most $\\tau$, or come from workers that arrive ' +
+      'at random. The non-convex cell sums $M$ such gradients in each step.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'distributed/async-sgd-strongly-convex',
       claim: 'rate',
       order: 'q^(k/τ)+floor',
       note: 'periodic delays up to τ; q < 1 depends on L/μ',
+      variant: 'periodic delays',
       rate: {
         on: on(stronglyConvex(), faintNoise, { tau: 3, o: 0, eta: 0.14 }),
         ...linearRate(600),
@@ -35,6 +43,7 @@ export default {
       claim: 'rate',
       order: '1/√T + τ/T',
       note: 'periodic delays up to τ',
+      variant: 'periodic delays',
       rate: {
         on: ({ T }) => on(wideConvex, noise(0.4, 64), { tau: 2, o: 0, eta: 2 / Math.sqrt(T) }),
         ...againstT(64, 16_384),
@@ -46,6 +55,7 @@ export default {
       claim: 'pl',
       order: 'linear + floor',
       note: 'a uniformly random one of M workers arrives, so the delays are random with mean M − 1',
+      variant: 'random arrivals',
       rate: {
         on: on(pl(), faintNoise, { M: 3, eta: 0.08 }),
         ...linearRate(1000),
@@ -57,6 +67,7 @@ export default {
       claim: 'rate',
       order: '1/√(MT) + τ/T',
       note: 'M gradients per step; constant step size; periodic delays up to τ',
+      variant: 'periodic delays',
       rate: {
         on: ({ T }) => on(nonConvex(), noise(0.7), { M: 2, tau: 2, o: 0, eta: 1 / Math.sqrt(T) }),
         ...againstT(64, 16_384),
@@ -100,6 +111,7 @@ export default {
       caveat:
         'Time is simulated, communication is free, and all workers have the same data. Without a slow worker, waiting is no worse.',
       retuning: 'With a very slow worker, waiting stays above the bound even with a tuned step size.',
+      survivesRetuning: true,
     },
   ],
   sweeps: [

@@ -9,6 +9,16 @@ export default {
   name: 'EASGD',
   group: 'Distributed',
   rank: 150,
+  rule: {
+    equations: [
+      'x^i_{k+1} = x^i_k - \\eta\\, g_i(x^i_k) - \\alpha (x^i_k - z_k)',
+      'z_{k+1} = z_k + \\frac{\\beta}{n} \\sum_{i=1}^n (x^i_k - z_k)',
+    ],
+    explanation:
+      'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
+      'size. The center $z$ pulls the workers with the strength $\\alpha$, and follows them at the rate ' +
+      '$\\beta$. The non-convex cell has $\\beta = n\\alpha$, and applies both pulls after the gradient step.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'distributed/easgd-strongly-convex',
@@ -43,7 +53,6 @@ export default {
     {
       headline: 'With an elastic pull, more workers mean less noise',
       theorem: 'distributed/easgd-strongly-convex',
-      ruleOf: 'distributed/easgd-nonconvex',
       label: 'EASGD',
       ablation: 'no pull',
       claim: 'speed-up',

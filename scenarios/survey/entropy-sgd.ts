@@ -11,6 +11,18 @@ export default {
   name: 'Entropy-SGD',
   group: 'Seeking flat minima',
   rank: 110,
+  rule: {
+    equations: [
+      'y \\gets y - \\tau (g(y) + \\gamma (y - x_k)) + \\sqrt{\\tau}\\, \\varepsilon u',
+      'z \\gets (1 - \\alpha) z + \\alpha y',
+      'x_{k+1} = x_k - \\eta \\gamma (x_k - z)',
+    ],
+    explanation:
+      'Each iteration starts at $y = z = x_k$, and repeats the first two updates $M$ times. These Langevin ' +
+      'steps have the stochastic gradient $g$, the step size $\\tau$, the scope $\\gamma$, the thermal noise ' +
+      '$\\varepsilon$, and a fresh standard normal vector $u$. Their moving average $z$ has the weight ' +
+      '$\\alpha$, and $\\eta$ is the outer step size.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'sharpness/entropy-sgd',
@@ -19,6 +31,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      variant: 'large scope',
       rate: {
         on: on(stronglyConvex(), faintNoise, { M: 4, eta: 0.49, gamma: 4, tau: 0.25, alpha: 0.75, eps: 5e-4 }),
         ...linearRate(160),
@@ -31,6 +44,7 @@ export default {
       order: '1/√T + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      variant: 'large scope',
       rate: {
         on: ({ T }) =>
           on(convex(), noise(0.4), {
@@ -51,6 +65,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      variant: 'large scope',
       rate: {
         on: on(pl(), faintNoise, { M: 4, eta: 0.49, gamma: 4, tau: 0.25, alpha: 0.75, eps: 5e-4 }),
         ...linearRate(160),
@@ -63,6 +78,7 @@ export default {
       order: '1/√T + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
+      variant: 'large scope',
       rate: {
         on: ({ T }) =>
           on(nonConvex(), noise(0.4), {
@@ -108,6 +124,7 @@ export default {
       note: 'The loss log(cosh(Lx))/L at its minimizer, with the scope γ = 1 and the inverse temperature 100. The local entropy is computed by quadrature.',
       caveat: 'The bound is about the objective of Entropy-SGD. No bound that we know favors the algorithm over SGD.',
       retuning: 'Retuning has no meaning here, because the loss has no parameter.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

@@ -10,6 +10,10 @@ export default {
   name: 'GD',
   group: 'Gradient methods',
   rank: 10,
+  rule: {
+    equations: ['x_{k+1} = x_k - \\eta \\nabla f(x_k)'],
+    explanation: 'The step size $\\eta$ is constant.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'gd/strongly-convex-distance',

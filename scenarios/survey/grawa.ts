@@ -15,6 +15,17 @@ export default {
   name: 'GRAWA',
   group: 'Distributed',
   rank: 170,
+  rule: {
+    equations: [
+      'x^i_{k+1} = x^i_k - \\eta\\, g_i(x^i_k) - \\alpha (x^i_k - z_k)',
+      'z_k = \\frac{\\sum_j w_j x^j_k}{\\sum_j w_j}',
+      'w_j = \\frac{1}{\\|\\nabla f(x^j_k)\\|}',
+    ],
+    explanation:
+      'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
+      'size. The center $z$ gives worker $j$ the weight $w_j$, and pulls with the strength $\\alpha$. Unlike ' +
+      'in the paper, the workers communicate in every step.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'distributed/grawa',
@@ -23,6 +34,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      variant: 'no local steps',
       rate: {
         on: on(stronglyConvex(), faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
         ...linearRate(200),
@@ -35,6 +47,7 @@ export default {
       order: '1/T^(1/3)',
       baseline: 'SGD’s bound + penalty',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      variant: 'no local steps',
       rate: {
         on: ({ T }) => on(convex(), noise(0.1), { p: 3, alpha: 6 / pow(T, 2 / 3), eta: 'alpha/(2*L)' }),
         ...againstT(16, 4096),
@@ -48,6 +61,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      variant: 'no local steps',
       rate: {
         on: on(pl(), faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
         ...linearRate(200),
@@ -60,6 +74,7 @@ export default {
       order: '1/√T',
       baseline: 'SGD’s bound + penalty',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
+      variant: 'no local steps',
       rate: {
         on: ({ T }) => on(nonConvex(), noise(0.4), { p: 3, alpha: 4 / Math.sqrt(T), eta: 'alpha/(2*L)' }),
         ...againstT(16, 4096),

@@ -44,6 +44,7 @@ const initialization = ({ width, depth }: NetworkSize): Finding => ({
     'The theorem’s file covers only networks that are small enough to enumerate, although its derivation holds at ' +
     'any size. ReLU is homogeneous, so the other variances are exact multiples of the same run.',
   retuning: 'Retuning has no meaning, since the network is not trained.',
+  survivesRetuning: true,
 });
 
 export default {

@@ -11,12 +11,26 @@ export default {
   name: 'L-BFGS',
   group: 'Second order',
   rank: 90,
+  rule: {
+    equations: [
+      'x_{k+1} = x_k - t_k H_k \\nabla f(x_k)',
+      'H \\gets V^\\top H V + \\frac{s s^\\top}{s^\\top y}',
+      'V = I - \\frac{y s^\\top}{s^\\top y}',
+    ],
+    explanation:
+      'The memory holds the last $m$ pairs of a step $s$ and its change of the gradient $y$, and skips pairs ' +
+      'with too little curvature. The matrix $H_k$ starts as the identity $I$ times $s^\\top y/\\|y\\|^2$ for ' +
+      'the newest pair, and gets one update for each pair, oldest first. The step size $t_k$ is halved from 1' +
+      ' until the Armijo condition holds. The non-convex cell does not run this rule: it multiplies a ' +
+      'stochastic gradient by a simpler matrix with bounded eigenvalues.',
+  },
   cells: {
     // The bound of Moritz et al. needs epochs of 4e7 steps in four dimensions.
     'strongly-convex': {
       theorem: 'second-order/lbfgs-strongly-convex',
       order: 'linear',
       note: 'exact gradients and a line search',
+      variant: 'line search',
       rate: {
         on: on(stronglyConvex({ d: 32, flattest: 0.2 }), { m: 3, c: 0.5 }),
         ...linearRate(30),
@@ -28,6 +42,7 @@ export default {
       claim: 'pl',
       order: 'linear',
       note: 'cautious updates; constant exponential in the memory',
+      variant: 'cautious updates',
       rate: {
         on: on(pl({ d: 32, flattest: 0.1 }), { m: 3, c: 0.5, eps: 0.05 }),
         ...linearRate(20),
@@ -39,6 +54,7 @@ export default {
       claim: 'rate',
       order: '1/√T',
       note: 'stochastic gradients; tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
+      variant: 'simplified matrices',
       rate: {
         on: ({ T }) =>
           on(
@@ -70,7 +86,6 @@ export default {
     {
       headline: 'A short memory turns κ into √κ',
       theorem: 'second-order/lbfgs-equals-cg',
-      ruleOf: 'second-order/lbfgs-strongly-convex',
       label: 'L-BFGS',
       ablation: 'no memory',
       claim: 'rate',
@@ -95,6 +110,7 @@ export default {
       caveat:
         'On a quadratic with exact line search, L-BFGS equals conjugate gradients. The bound does not extend to other functions.',
       retuning: 'The ablation already has the best step size in each iteration, by exact line search.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

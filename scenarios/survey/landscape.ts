@@ -67,6 +67,7 @@ const localMinima = ({ width }: NetworkSize): Finding => ({
   note: `Random tanh units and the squared loss of ${4 * width} images. Only the output weights move. The theorem is an equality.`,
   caveat: 'This is least squares in the last layer. It does not show that the narrow network has a bad local minimum.',
   retuning: 'Retuning has no meaning, since the narrow network’s path ends at its best output weights.',
+  survivesRetuning: true,
 });
 
 export default {

@@ -20,6 +20,16 @@ export default {
   name: 'Leader SGD',
   group: 'Distributed',
   rank: 160,
+  rule: {
+    equations: [
+      'x^i_{k+1} = x^i_k - \\eta\\, g_i(x^i_k) - \\eta \\lambda (x^i_k - z_k)',
+      'z_k = \\operatorname*{argmin}_{x \\in \\{x^1_k, \\dots, x^n_k\\}} f(x)',
+    ],
+    explanation:
+      'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
+      'size. The leader $z$ is the worker with the smallest exact loss, and $\\lambda$ is the strength of its ' +
+      'pull.',
+  },
   cells: {
     // The published bound for this class is about one step, and takes its slope from the run.
     'strongly-convex': {
@@ -28,6 +38,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound',
       note: 'the exact loss selects the leader in every step',
+      variant: 'exact leader',
       rate: {
         on: on(stronglyConvex(), faintNoise, { p: 3, eta: 0.4, lambda: 1 }),
         ...linearRate(150),
@@ -40,6 +51,7 @@ export default {
       order: '1/T^(1/3)',
       baseline: 'SGD’s bound + penalty',
       note: 'the exact loss selects the leader in every step',
+      variant: 'exact leader',
       rate: {
         on: ({ T }) => on(convex(), noise(0.2), { p: 3, eta: 3 / pow(T, 2 / 3), lambda: 1 }),
         ...againstT(16, 4096),
@@ -52,6 +64,7 @@ export default {
       order: 'linear + floor',
       baseline: 'SGD’s bound',
       note: 'the exact loss selects the leader in every step',
+      variant: 'exact leader',
       rate: {
         on: on(pl(), faintNoise, { p: 3, eta: 0.4, lambda: 1 }),
         ...linearRate(150),
@@ -63,6 +76,7 @@ export default {
       order: '1/√T',
       baseline: 'SGD’s bound',
       note: 'the exact loss selects the leader in every step',
+      variant: 'exact leader',
       rate: {
         on: ({ T }) => on(nonConvex(), noise(0.4), { p: 3, eta: 2 / Math.sqrt(T), lambda: 1 }),
         ...againstT(16, 4096),

@@ -24,10 +24,21 @@ export default {
   name: 'Local SGD',
   group: 'Distributed',
   rank: 180,
+  rule: {
+    equations: [
+      'y^i_k = x^i_k - \\eta\\, g_i(x^i_k)',
+      'x^i_{k+1} = \\begin{cases} \\frac1n \\sum_j y^j_k & \\text{if } H \\text{ divides } k + 1 \\\\ y^i_k & \\text{otherwise} \\end{cases}',
+    ],
+    explanation:
+      'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
+      'size. The results $y^i$ of the local steps are averaged every $H$ iterations. In the strongly convex ' +
+      'cell, each worker has its own loss, and the step size decays.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'distributed/fedavg-strongly-convex',
       order: '1/k',
+      variant: 'FedAvg',
       rate: {
         on: on(
           tiltedQuadratics({
@@ -47,6 +58,7 @@ export default {
       theorem: 'distributed/local-sgd-identical-convex',
       order: '1/√(nT)',
       note: 'identical data',
+      variant: 'identical data',
       rate: {
         ...againstNT(1, (M, T) => on(wideConvex, noise(1, 64), { H: 2, M, eta: 0.99 * Math.sqrt(M / T) })),
         yLabel: 'gap of the average',
@@ -56,6 +68,7 @@ export default {
       theorem: 'distributed/local-sgd-pl',
       order: 'linear + floor',
       note: 'identical data',
+      variant: 'identical data',
       rate: {
         on: on(pl(), faintNoise, { H: 4, M: 4, eta: 0.12 }),
         ...linearRate(600),
@@ -66,6 +79,7 @@ export default {
       theorem: 'distributed/local-sgd-identical-nonconvex',
       order: '1/√(nT)',
       note: 'identical data',
+      variant: 'identical data',
       rate: {
         ...againstNT(1, (M, T) => on(nonConvex(), noise(0.7), { H: 2, M, eta: 1.9 * Math.sqrt(M / T) })),
         yLabel: 'mean squared gradient',

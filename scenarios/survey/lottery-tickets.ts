@@ -76,6 +76,7 @@ const lotteryTickets = ({ width }: NetworkSize): Finding => ({
     'The subsets are found from the trained weights, so this saves no training. The theorem bounds the larger ' +
     'count that serves all targets at once.',
   retuning: 'Retuning has no meaning, since nothing is trained.',
+  survivesRetuning: true,
 });
 
 const rewinding = ({ width }: NetworkSize): Finding => ({

@@ -11,6 +11,12 @@ export default {
   name: 'LPF-SGD',
   group: 'Seeking flat minima',
   rank: 120,
+  rule: {
+    equations: ['x_{k+1} = x_k - \\frac{\\eta}{M} \\sum_{i=1}^M g_i(x_k + s u_i)'],
+    explanation:
+      'Each iteration draws $M$ standard normal vectors $u_i$ and stochastic gradients $g_i$. The Gaussian ' +
+      'filter has the width $s$, and $\\eta$ is the step size.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'sharpness/lpf-sgd',
@@ -85,7 +91,6 @@ export default {
     {
       headline: 'Gaussian noise in the weights finds flatter minima',
       theorem: 'sharpness/lpf-sgd-valley',
-      ruleOf: 'sharpness/lpf-sgd',
       label: 'LPF-SGD',
       ...inValley({ s: 0.3 }, 'each step uses one Gaussian perturbation with standard deviation 0.3'),
       ...VALLEY_TEXTS,

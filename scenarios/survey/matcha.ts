@@ -25,6 +25,18 @@ export default {
   name: 'MATCHA',
   group: 'Decentralized',
   rank: 200,
+  rule: {
+    equations: [
+      'y^i_k = x^i_k - \\eta\\, g_i(x^i_k)',
+      'x^i_{k+1} = y^i_k + \\alpha \\sum_{j \\in A^i_k} W_{ij} (y^j_k - y^i_k)',
+    ],
+    explanation:
+      'Node $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$ of its own loss, and $\\eta$ is' +
+      ' the step size. The mixing matrix $W$ is doubly stochastic, and zero between nodes without a link. The' +
+      ' links are divided into matchings, each of which is active with its own probability. After its local ' +
+      'step to $y^i$, a node mixes with the set $A^i_k$ of its active neighbors, and $\\alpha$ scales the ' +
+      'weights.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'decentralized/matcha',
@@ -95,6 +107,7 @@ export default {
       note: 'Two cliques of 16 nodes and a bridge form 16 matchings, of which one is active on average. The bridge has the probability 0.42 instead of 1/16.',
       caveat: 'The figure shows gossip alone, without gradients, and with an equal budget of matchings.',
       retuning: 'The ablation already has the link weight with the best contraction factor.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

@@ -16,11 +16,23 @@ export default {
   name: 'Momentum',
   group: 'Gradient methods',
   rank: 30,
+  rule: {
+    equations: [
+      '\\text{Heavy ball: } x_{k+1} = x_k - \\eta\\, g(x_k) + \\beta (x_k - x_{k-1})',
+      '\\text{Nesterov: } x_{k+1} = y_k - \\eta\\, g(y_k),\\; y_k = x_k + \\beta (x_k - x_{k-1})',
+    ],
+    explanation:
+      'The gradient $g$ is exact or stochastic, $\\eta$ is the step size, $\\beta$ the momentum, and $y$ the ' +
+      'extrapolated point. In the convex cell, $\\beta$ grows toward 1 with $k$. The PL cell writes the heavy ' +
+      'ball with a moving average of the gradients. The unified method of the non-convex cell contains both ' +
+      'rules.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'momentum/nesterov-strongly-convex',
       order: 'linear, √κ',
       note: 'exact gradients',
+      variant: 'Nesterov',
       rate: {
         on: on(stronglyConvex({ flattest: 0.005 })),
         ...linearRate(300),
@@ -31,12 +43,14 @@ export default {
       theorem: 'momentum/nesterov-convex',
       order: '1/k²',
       note: 'exact gradients',
+      variant: 'Nesterov',
       rate: acceleration,
     },
     pl: {
       theorem: 'momentum/stochastic-pl',
       order: 'linear + floor',
       baseline: 'SGD’s bound',
+      variant: 'heavy ball',
       rate: {
         on: on(pl(), faintNoise, { beta: 0.5, alpha: 0.2 }),
         ...linearRate(320),
@@ -46,6 +60,7 @@ export default {
     'non-convex': {
       theorem: 'momentum/unified-nonconvex',
       order: '1/√T',
+      variant: 'unified momentum',
       rate: {
         on: ({ T }) => on(nonConvex(), noise(0.4), { beta: 0.9, s: 0, alpha: 1 / (5.1 * Math.sqrt(T)) }),
         ...againstT(64, 16_384),
@@ -70,6 +85,7 @@ export default {
       note: 'A Huber function with 48 curvatures from 1e-9 to 1, and the step size 1/L.',
       caveat: 'The gradients are exact. On any fixed quadratic, both methods eventually converge linearly.',
       retuning: 'Gradient descent stays above the bound with any stable step size.',
+      survivesRetuning: true,
     },
   ],
   sweeps: [

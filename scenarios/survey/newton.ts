@@ -19,17 +19,28 @@ export default {
   name: 'Newton',
   group: 'Second order',
   rank: 70,
+  rule: {
+    equations: [
+      '\\text{Newton: } x_{k+1} = x_k - H_k^{-1} g_k',
+      '\\text{Cubic Newton: } x_{k+1} = x_k + \\operatorname*{argmin}_d \\left( g_k^\\top d + \\tfrac12 d^\\top H_k d + \\tfrac{M}{6} \\|d\\|^3 \\right)',
+    ],
+    explanation:
+      'The gradient is $g_k = \\nabla f(x_k)$, and the Hessian is $H_k = \\nabla^2 f(x_k)$. The parameter $M$ ' +
+      'penalizes the length of the step $d$.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'second-order/newton-local-quadratic',
       order: 'quadratic',
       note: 'near the minimizer',
+      variant: 'near the minimizer',
       rate: oneStep,
     },
     convex: {
       theorem: 'second-order/cubic-regularization-convex',
       order: '1/k²',
       note: 'cubic regularization',
+      variant: 'cubic Newton',
       rate: {
         on: on(logisticTail({ margin: 22 })),
         ...againstK(1e4),
@@ -41,6 +52,7 @@ export default {
       claim: 'linear',
       order: 'linear',
       note: 'cubic regularization with the fixed parameter M; superlinear once the gap is small',
+      variant: 'cubic Newton',
       rate: {
         on: on(wavySquares({ weights: [1, 0.7, 0.5], start: [30, 20, 10] })),
         ...linearRate(16),
@@ -52,6 +64,7 @@ export default {
       claim: 'published',
       order: '1/k^(4/3)',
       note: 'cubic regularization with the fixed parameter M',
+      variant: 'cubic Newton',
       rate: {
         on: on(logarithmicWell({ m: 1e4 })),
         ...againstK(2000),
@@ -71,6 +84,7 @@ export default {
       note: 'A quadratic with 4 curvatures from 0.5 to 1, plus a cubic term in each coordinate. The gradient step has the size 1.',
       caveat: 'The gain is local, and the figure does not count the cost of solving a linear system in each step.',
       retuning: 'With any step size, a gradient step shrinks the distance only by a constant factor.',
+      survivesRetuning: true,
     },
   ],
 } satisfies MethodRow;

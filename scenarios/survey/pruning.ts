@@ -38,7 +38,7 @@ export function perturbation(original: Network, changed: Network, inputs: Matrix
 }
 
 const pruning = ({ width }: NetworkSize): Finding => ({
-  headline: 'Removing small weights hardly changes the output',
+  headline: 'Small weights matter less to the output than random ones',
   theorem: 'model-compression/pruning-network-perturbation-bound',
   label: 'small weights',
   ablation: 'random weights',

@@ -87,6 +87,7 @@ const quantization = ({ width }: NetworkSize): Finding => ({
     'The error is measured on the images that define the feedback, before the activation. The grid has no ends. ' +
     'The errors of the weights do not fall, and the gain is smaller for less correlated inputs, such as the pixels.',
   retuning: 'A finer grid lowers both errors by the same factor.',
+  survivesRetuning: true,
 });
 
 export default {

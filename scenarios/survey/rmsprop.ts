@@ -11,12 +11,25 @@ export default {
   name: 'RMSProp',
   group: 'Adaptive step sizes',
   rank: 50,
+  rule: {
+    equations: [
+      'v_{k+1} = \\beta v_k + (1 - \\beta) g_k^2',
+      'x_{k+1} = x_k - \\frac{\\eta_k\\, g_k}{\\sqrt{v_{k+1}} + \\varepsilon}',
+    ],
+    explanation:
+      '$g_k$ is a stochastic gradient at $x_k$, or the gradient of the $k$-th loss in a regret bound. All ' +
+      'operations are coordinatewise. The average $v$ starts at 0 and has the decay factor $\\beta$, $\\eta_k$ ' +
+      'is the step size, and $\\varepsilon$ the damping. In the regret bounds, $\\beta$ tends to 1, the step ' +
+      'size and the damping decay, and the iterates are projected onto a box. SC-RMSProp omits the square ' +
+      'root. The non-convex cell has $\\varepsilon$ under the root, and corrects the bias of $v$ as Adam does.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'adaptive/sc-rmsprop',
       claim: 'regret',
       order: 'regret log T',
       note: 'the variant SC-RMSProp, on a box',
+      variant: 'SC-RMSProp',
       rate: {
         on: on(alternatingTargets, largestSequence('beta'), { c: 0.9, alpha: '(2 - c)*Ginf^2/mu', delta: 1 }),
         ...againstK(1e4),
@@ -28,6 +41,7 @@ export default {
       claim: 'regret',
       order: 'regret √T',
       note: 'β tends to 1; on a box',
+      variant: 'β tends to 1',
       rate: {
         on: on(alternatingSlopes, largestSequence('beta'), { c: 0.9, alpha: 1, delta: 0.01 }),
         ...againstK(1e4),
@@ -56,7 +70,6 @@ export default {
     {
       headline: 'Forgetting old gradients keeps the steps from vanishing',
       theorem: 'adam/unbounded-gradients',
-      ruleOf: 'adaptive/rmsprop-convex',
       label: 'RMSProp',
       ablation: 'no forgetting',
       without: 'forgetting',

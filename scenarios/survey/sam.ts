@@ -12,6 +12,13 @@ export default {
   name: 'SAM',
   group: 'Seeking flat minima',
   rank: 100,
+  rule: {
+    equations: ['y_k = x_k + \\rho \\frac{g_k(x_k)}{\\|g_k(x_k)\\|}', 'x_{k+1} = x_k - \\eta\\, g_k(y_k)'],
+    explanation:
+      'Both steps use the gradient $g_k$ of the same mini-batch. The ascent step to $y_k$ has the radius ' +
+      '$\\rho$, and $\\eta$ is the step size. The unnormalized variant has $y_k = x_k + \\rho\\, g_k(x_k)$, where' +
+      ' $\\rho$ tends to 0. In the convex cell, both gradients have the same additive noise.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'sharpness/sam-minibatch-pl',
@@ -19,6 +26,7 @@ export default {
       implied: true,
       order: '1/k',
       note: 'unnormalized ascent step that tends to 0',
+      variant: 'unnormalized',
       rate: {
         on: on(stronglyConvex({ d: 2, tilt: 4 }), uniformSampling({}), { b: 1 }),
         ...againstK(2000),
@@ -31,6 +39,7 @@ export default {
       order: '1/√T + floor',
       baseline: 'SGD’s bound + penalty',
       note: 'normalized ascent step; both gradients have the same noise, which excludes general mini-batches',
+      variant: 'shared noise',
       rate: {
         on: ({ T }) => on(convex(), noise(0.4), { eta: 2 / Math.sqrt(T), rho: 0.3 / pow(T, 1 / 4) }),
         ...againstT(16, 4096),
@@ -42,6 +51,7 @@ export default {
       claim: 'rate',
       order: '1/k',
       note: 'unnormalized ascent step that tends to 0',
+      variant: 'unnormalized',
       rate: {
         on: on(pl({ d: 2, tilt: 4 }), uniformSampling({}), { b: 1 }),
         ...againstK(2000),
@@ -54,6 +64,7 @@ export default {
       claim: 'rate',
       order: '1/√T',
       note: 'unnormalized ascent step that tends to 0',
+      variant: 'unnormalized',
       rate: {
         on: on(nonConvex({ tilt: 1 }), uniformSampling({}), { b: 1 }),
         ...againstT(64, 16_384),

@@ -15,10 +15,17 @@ export default {
   name: 'SGD',
   group: 'Gradient methods',
   rank: 20,
+  rule: {
+    equations: ['x_{k+1} = x_k - \\eta_k\\, g(x_k)'],
+    explanation:
+      'The stochastic gradient $g(x)$ has the mean $\\nabla f(x)$, and $\\eta_k$ is the step size. The strongly' +
+      ' convex cell projects each iterate onto a convex set.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'sgd/strongly-convex-distance-1-over-t',
       order: '1/k',
+      variant: 'projected',
       rate: {
         on: on(product('parabola-single-box', { d: 64 }), noise(1, 64)),
         ...againstK(4000),

@@ -11,6 +11,12 @@ export default {
   name: 'SmoothOut',
   group: 'Seeking flat minima',
   rank: 130,
+  rule: {
+    equations: ['x_{k+1} = x_k - \\eta\\, g(x_k + u_k)'],
+    explanation:
+      'The coordinates of the perturbation $u_k$ are independent and uniform on $[-a, a]$ for a radius $a$, ' +
+      '$g(x)$ is a stochastic gradient at $x$, and $\\eta$ is the step size.',
+  },
   cells: {
     'strongly-convex': {
       theorem: 'sharpness/smoothout',
@@ -78,7 +84,6 @@ export default {
     {
       headline: 'Uniform noise in the weights finds flatter minima',
       theorem: 'sharpness/smoothout-valley',
-      ruleOf: 'sharpness/smoothout',
       label: 'SmoothOut',
       ...inValley({ s: 0.3 }, 'each step uses one uniform perturbation with standard deviation 0.3'),
       ...VALLEY_TEXTS,

@@ -1,14 +1,14 @@
 /**
  * `npm run rates [-- PATTERN...] [--data]`: measures the given rates, or repeats the stored ones, writes the results in theorems/_data/rates.json,
- * and draws the picture of docs/index.md from them. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
+ * and leaves the cells of the survey to `survey:store`. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
+import { cellsOf } from '../../src/api/declaredDemos.js';
 import { library } from '../../src/api/handbook.js';
 import { countRates, reproduce } from '../../src/api/reproduce.js';
 import type { DemoOptions } from '../../src/api/reproduction.js';
-import { reproductionSvg } from '../../src/plots/reproduction.js';
 import { isMovedToData, type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 const ON_DATA = [
@@ -17,7 +17,6 @@ const ON_DATA = [
   'momentum/unified-nonconvex',
   'adam/nonconvex-momentum',
 ];
-const PICTURE = [{ id: 'momentum/nesterov-convex' }, { id: 'stability/sgd-convex-uniform', model: 'logistic' }];
 
 const { values, positionals } = parseArgs({
   options: { data: { type: 'boolean', default: false } },
@@ -28,7 +27,10 @@ const isStored = (id: string): boolean => storedRates.some((rate) => rate.id ===
 const ids = positionals.length > 0 ? positionals.flatMap((pattern) => matchingIds(pattern, all)) : all.filter(isStored);
 
 function optionsFor(id: string): DemoOptions[] {
-  if (!values.data) return Array.from({ length: countRates(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex }));
+  if (!values.data)
+    return Array.from({ length: countRates(library.theorems[id]) }, (_, demoIndex) => ({ demoIndex })).slice(
+      cellsOf(id).length,
+    );
   return ON_DATA.includes(id) ? (['logistic', 'mlp'] as const).map((model) => ({ data: 'fashion-mnist', model })) : [];
 }
 
@@ -48,11 +50,3 @@ writeFileSync(
   new URL('../../theorems/_data/rates.json', import.meta.url),
   `[\n${rates.map((rate) => JSON.stringify(rate)).join(',\n')}\n]\n`,
 );
-
-const panels = PICTURE.flatMap(({ id, model }) =>
-  rates
-    .filter((rate) => rate.id === id && rate.demoIndex === 0 && rate.data?.model === model)
-    .map((rate) => ({ ...rate, title: library.theorems[id].title })),
-);
-writeFileSync(new URL('../../docs/picture.svg', import.meta.url), reproductionSvg(panels));
-writeFileSync(new URL('../../docs/picture-dark.svg', import.meta.url), reproductionSvg(panels, { theme: 'dark' }));

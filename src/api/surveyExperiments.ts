@@ -13,7 +13,9 @@ export interface ExperimentCurve extends Reproduction {
 }
 
 /** The result of an experiment. Its `status` is the worst of all its curves. */
-export interface ExperimentResult extends ExperimentCurve, Pick<Finding, 'headline' | 'ablation' | 'retuning'> {
+export interface ExperimentResult
+  extends ExperimentCurve,
+    Pick<Finding, 'headline' | 'ablation' | 'retuning' | 'survivesRetuning'> {
   /** What the figure does not show. */
   readonly caveat: string;
   /** Further methods on the same axes. */
@@ -30,7 +32,7 @@ export type ExperimentEntry = ({ readonly method: string } | { readonly topic: s
 };
 
 export function runFinding(row: string, finding: Finding, seed: number, control?: Control): ExperimentEntry {
-  const { headline, ablation, caveat, retuning } = finding;
+  const { headline, ablation, caveat, retuning, survivesRetuning } = finding;
   const measure = (curve: FindingCurve): ExperimentCurve => ({
     label: curve.label,
     ...runDemo(trustedDemo(curve), { seed }, control),
@@ -43,6 +45,6 @@ export function runFinding(row: string, finding: Finding, seed: number, control?
     schema: 'boundlab/survey@2',
     ...(isMethodRow(row) ? { method: row } : { topic: row }),
     seed,
-    experiment: { headline, ...main, status, reason, ablation, caveat, retuning, others },
+    experiment: { headline, ...main, status, reason, ablation, caveat, retuning, survivesRetuning, others },
   };
 }

@@ -88,13 +88,17 @@ function visibleValues({ points }: ExperimentPlot, curves: readonly Curve[], isL
   return curves.flatMap((curve) => valuesOf(curve).filter((y) => y > (curve.dash === 'dot' ? 0 : floor)));
 }
 
+/** Returns the curve whose bound a figure draws. The bound that is loosest at the end holds for all curves. */
+export function loosestCurve<Plot extends CurvePlot>(curves: readonly Plot[]): Plot {
+  const lastBound = (curve: Plot): number => curve.points.at(-1)?.bound ?? -Infinity;
+  return curves.reduce((a, b) => (lastBound(b) > lastBound(a) ? b : a));
+}
+
 function curvesOf({ label, points, ablation, controls, others }: ExperimentPlot, theme: Theme): Curve[] {
   const measured = (all: readonly { x: number; measured: number | null }[]) =>
     all.map(({ x, measured }) => ({ x, y: measured }));
   const extraColor = (i: number): string => theme.series[2 + (i % (theme.series.length - 2))];
-  // Further methods have bounds of their own. One that is looser at the end is the one that holds for all curves.
-  const lastBound = (curve: CurvePlot): number => curve.points.at(-1)?.bound ?? -Infinity;
-  const loosest = others.reduce((a, b) => (lastBound(b) > lastBound(a) ? b : a), { label, points });
+  const loosest = loosestCurve([{ label, points }, ...others]);
   const bound = loosest.points.map(({ x, bound }) => ({ x, y: bound }));
   const boundLabel = loosest.points === points || others.length === 0 ? 'bound' : 'largest bound';
   const [first, ...further] = controls.map((control) => ({ label: control.name, points: measured(control.points) }));

@@ -27,12 +27,12 @@ export interface Finding extends FindingCurve {
   readonly headline: string;
   /** The label of the ablation's curve, in at most 16 characters. */
   readonly ablation?: string;
-  /** The theorem whose update rule the report shows for the row. Default: `theorem`, if it has a method. */
-  readonly ruleOf?: string;
   /** What the figure does not show. */
   readonly caveat: string;
   /** Whether the ablation does as well as the method with other parameters, or that this was not tried. */
   readonly retuning?: string;
+  /** Set if the finding stands when the ablation is retuned, or if there is nothing to tune. */
+  readonly survivesRetuning?: true;
   /** Further methods on the same axes. Each is tested against its own bound. */
   readonly others?: readonly FindingCurve[];
 }
@@ -62,8 +62,17 @@ interface Row {
   readonly sweeps?: readonly SurveyExperiment[];
 }
 
+/** An update rule as a textbook prints it. */
+export interface UpdateRule {
+  /** The equations, in LaTeX. */
+  readonly equations: readonly string[];
+  /** Defines every symbol except x, k and f, and states the variants. Formulas stand between dollar signs. */
+  readonly explanation: string;
+}
+
 /** A row of the grid of methods by setting. */
 export interface MethodRow extends Row {
+  readonly rule: UpdateRule;
   readonly cells: Readonly<Partial<Record<SurveySetting, SurveyCell>>>;
   /** Further claims of the cells. They are tested, but have no measured rate. */
   readonly otherTheorems?: readonly (CellTheorem & { readonly setting: SurveySetting })[];

@@ -9,8 +9,8 @@ import { prose } from './prose.js';
 /** Describes a problem that lacks an assumption. */
 const LACKING: Readonly<Record<string, string>> = {
   convex: 'f not convex',
-  smooth: 'f with a kink',
-  'sublevel-smooth': 'f with a kink',
+  smooth: 'too much curvature',
+  'sublevel-smooth': 'too much curvature',
   'strongly-convex': 'a flat direction',
   'quadratic-growth': 'a flat direction',
   pl: 'a plateau',
@@ -44,7 +44,7 @@ const LACKING: Readonly<Record<string, string>> = {
 /** The largest length of a label, in characters. */
 const SHORT = 36;
 
-/** Returns a label such as 'f with a kink', 'h beyond 1' or 'without momentum'. */
+/** Returns a label such as 'too much curvature', 'h beyond 1' or 'without momentum'. */
 export function ablationLabel({ drops, why }: Pick<Ablation, 'drops' | 'why'>, { parameters }: Theorem): string {
   const rule = Object.hasOwn(parameters, drops) ? hypothesisOf(parameters[drops]) : undefined;
   if (rule?.kind === 'range' && numeralValue(rule.high) !== Infinity)

@@ -73,7 +73,9 @@ export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, set
 /** Returns the hypotheses that the ablations of a claim remove. */
 function droppedFrom({ ablations, claims }: Theorem, claim: Claim): string[] {
   const own = ablations.filter(({ claim: index = 0, anyClaim }) => anyClaim || claims[index] === claim);
-  return [...new Set(own.map(({ drops }) => drops.replaceAll('==', '=')))];
+  // An ablation that changes the method removes no hypothesis.
+  const ofHypotheses = own.filter((ablation) => !ablation.method && !ablation.with);
+  return [...new Set(ofHypotheses.map(({ drops }) => drops.replaceAll('==', '=')))];
 }
 
 /** Returns the assumptions, without those that follow from others and have no ablation. */
