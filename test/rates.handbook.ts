@@ -5,6 +5,7 @@ import { cellsOf } from '../src/api/declaredDemos.js';
 import { reproduce } from '../src/api/reproduce.js';
 import { selectRows, surveyRows } from '../src/api/surveyRows.js';
 import { isMovedToData, storedRates } from '../src/web/data/storedRates.js';
+import { cellRates } from '../src/web/data/survey.js';
 import { library } from './support/library.js';
 import { byRun } from './support/nightly.js';
 import { expectStored } from './support/storedRates.js';
@@ -16,15 +17,9 @@ const demos = selectRows([])
 const CENTRAL = [
   'composite/subgradient-fixed-step',
   'decentralized/gossip-linear-consensus',
-  'gd/convex-last-iterate-exact',
-  'gd/nonconvex-min-gradient',
-  'gd/pl-linear',
-  'gd/strongly-convex-distance',
   'generalization/vc-uniform-deviation',
-  'momentum/nesterov-convex',
   'momentum/nesterov-strongly-convex',
   'operators/halpern',
-  'second-order/newton-local-quadratic',
   'sgd/pl-constant-step',
   'sharpness/sam-pl-linear',
   'stability/sgd-convex-uniform',
@@ -34,9 +29,15 @@ const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)
 const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
 
 it('stores figures for at least 45 theorems, and for each further sweep of a row', () => {
-  expect(new Set(stored.map(({ id }) => id)).size).toBeGreaterThanOrEqual(45);
+  expect(
+    new Set([...stored, ...cellRates(Object.keys(library.theorems), undefined)].map(({ id }) => id)).size,
+  ).toBeGreaterThanOrEqual(45);
   const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
   expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));
+});
+
+it('leaves the rates of the cells to the results of the survey', () => {
+  expect(stored.filter(({ id, demoIndex }) => demoIndex < cellsOf(id).length).map(({ id }) => id)).toEqual([]);
 });
 
 describe.each(selected)('demonstration $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {

@@ -33,7 +33,17 @@ it('shows a property test that passes, and that fails for a faster rate', () => 
       encoding: 'utf8',
     });
   expect(run(code)).toMatchObject({ status: 0, stderr: '' });
-  expect(run(code.replace('^k', '^(3*k)')).stderr).toContain('violated');
+  const faster = code.replace(/property\((.*?)\)/, "property(withClaim($1, 'E[gap] <= nu/(gamma + k + 1)^2'))");
+  expect(run(`import { withClaim } from 'boundlab';${faster}`).stderr).toContain('violated');
+});
+
+it('quotes the file and the stored rate of its cell', () => {
+  const id = 'sgd/bottou-curtis-nocedal-decaying';
+  const [, excerpt] = /```text\n([^`]*)```/.exec(readme)!;
+  for (const line of excerpt.split('\n')) expect(read(`theorems/${id}.ts`)).toContain(line);
+  const { rate } = JSON.parse(read('scenarios/survey/results/cells.json'))[`sgd:pl:${id}`];
+  for (const slope of [rate.fitted, rate.boundSlope]) expect(readme).toContain(`exponent −${(-slope).toFixed(2)}`);
+  expect(readme).toContain(`k = ${rate.points.at(-1).x.toLocaleString('en')}`);
 });
 
 it('finds a counterexample in its first example', () => {

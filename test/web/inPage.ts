@@ -22,7 +22,6 @@ export const GO = `async (hash, seen = 'h1') => {
 export const OPEN_FOLDS = `new Promise((done) => {
   for (const fold of document.querySelectorAll('details')) fold.open = true;
   // Folds say that they opened a moment later, and formulas are fitted in the frame after that.
-  setTimeout(() => requestAnimationFrame(() => setTimeout(done)));
 })`;
 
 export const IS_WIDE = 'document.documentElement.scrollWidth > document.documentElement.clientWidth';
@@ -62,9 +61,8 @@ export interface FirstScreen {
   readonly id: string;
   readonly sentence: string;
   readonly source: string;
-  /** The vertical positions, in pixels, of the end of the statement and of the start of the figure. */
+  /** The vertical position, in pixels, of the end of the statement. */
   readonly statementEnds: number;
-  readonly figureBegins: number;
   readonly figureName: string;
   /** Names of three letters and more in its formula. */
   readonly description: readonly string[];
@@ -75,11 +73,9 @@ export interface FirstScreen {
 export const wordsIn = (within: string): string =>
   `[...document.querySelectorAll('${within} mi')].map((one) => one.textContent).filter((name) => /[a-z]{3}/i.test(name))`;
 
-/** Visits theorems with the engine held back, since their first screens must not depend on it. */
+/** Visits theorems, and waits for the figure of each. */
 export const firstScreens = (ids: readonly string[]): string => `(async () => {
   const all = [];
-  const later = setTimeout;
-  window.setTimeout = (work, pause) => (pause > 200 ? 0 : later(work, pause));
   const text = (part) => document.querySelector(part)?.textContent ?? '';
   for (const id of ${JSON.stringify(ids)}) {
     location.hash = '#/theorem/' + id;
@@ -91,14 +87,12 @@ export const firstScreens = (ids: readonly string[]): string => `(async () => {
       sentence: text('.sentence'),
       source: text('.credit'),
       statementEnds: Math.max(...ends) + scrollY,
-      figureBegins: (document.querySelector('.measured-rate svg') ?? figure).getBoundingClientRect().top + scrollY,
       figureName: figure.getAttribute('aria-label'),
       description: ${wordsIn('.claim .formula')},
       cutOff: ${cutOff('main')},
       isWide: ${IS_WIDE},
     });
   }
-  window.setTimeout = later;
   return all;
 })()`;
 

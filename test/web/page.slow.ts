@@ -70,14 +70,7 @@ const QUERIES = {
   'why does momentum help': 'momentum/nesterov-convex-simplified',
   'largest stable learning rate': 'gd/edge-of-stability-quadratic',
 };
-const IN_TABLE = [
-  'lower-bounds/nonsmooth-convex',
-  'lower-bounds/smooth-convex',
-  'schedule/linear-decay-misspecified-peak',
-  'momentum/ogm',
-  'momentum/triple-momentum',
-];
-const SHOWN = [...new Set([...IDS, ...DRAWN, ...REFUTED, ...Object.values(QUERIES), ...IN_TABLE, ADAM])];
+const SHOWN = [...new Set([...IDS, ...DRAWN, ...REFUTED, ...Object.values(QUERIES), ADAM])];
 
 /** Timeouts in milliseconds, which allow for a busy machine. */
 vi.setConfig({ testTimeout: 300_000 });
@@ -139,10 +132,9 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/theorem', '.stage svg'],
   ['#/search?q', '.theorems'],
   ['#/ask', 'textarea'],
-  ['#/known', '.known b'],
+  ['#/break', '.hero svg'],
   ['#/false', '.false-claims'],
-  ['#/rates', '.rate-figures svg'],
-  ['#/', '.cards'],
+  ['#/', '.theorems'],
 ];
 
 /** Opens a view in the light theme, and waits until it has loaded. */
@@ -170,7 +162,7 @@ async function isInView(locator: Locator): Promise<boolean> {
 }
 
 const VIEWS = [
-  ...['#/', '#/ask', '#/search?q=plateau', '#/known', '#/rates', '#/false'],
+  ...['#/', '#/ask', '#/search?q=plateau', '#/false'],
   ...[`#/theorem/${EXACT}`, `#/theorem/${SINGLE}`, `#/theorem/${ERRATUM}`],
 ];
 
@@ -246,7 +238,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
       expect(await answers.allTextContents()).toEqual([
         expect.stringMatching(id === SINGLE ? /^Is it true\?No counterexample found/ : /^Is it true\?Proved/),
         expect.stringMatching(/^Is it tight\?./),
-        expect.stringMatching(/^(?:What breaks it\?|How long to a )./),
+        expect.stringMatching(/^What breaks it\?./),
       ]);
       const said = await page.evaluate<string>("document.querySelector('main').innerText");
       for (const word of ['sensitivity', 'quantifier']) expect(said.toLowerCase()).not.toContain(word);
@@ -339,7 +331,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
 
   it('7. moves nothing but its figure while a slider moves', async () => {
     await open('#/');
-    const others = 'h1, h2, .hero :is(.verdict, .pull, button, .figure), .cards, #book';
+    const others = 'h1, h2, .hero :is(.verdict, .pull, button, .figure)';
     const steps = Array.from({ length: 20 }, (_, i) => 0.5 + i * 0.08);
     expect(await page.evaluate(movedBy('.hero input[type=range]', others, steps))).toEqual([]);
   });
@@ -351,7 +343,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     await page.locator('.stage svg').waitFor();
     await page.emulateMedia({ media: 'print', colorScheme: 'light' });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
-    for (const part of ['.claim .formula', '.symbols', '.answers', '.measured-rate svg'])
+    for (const part of ['.claim .formula', '.symbols', '.answers', '.rates svg'])
       await soon(() => isInView(page.locator(part).first()), part).toBe(true);
     expect(await page.locator('details:not([open])').count()).toBe(0);
     // That Lean checked it is a piece of a sentence, on paper too.
@@ -459,14 +451,12 @@ describe.skipIf(!browser)('the page of a theorem', () => {
     }
   });
 
-  it('begins its figure within the first 900 pixels of a phone, and cuts no formula off', async () => {
+  it('cuts no formula off on a phone', async () => {
     await open('#/false', PHONE);
     const screens = await page.evaluate<FirstScreen[]>(
       firstScreens([...new Set([...DRAWN.slice(0, 12), ...IDS, ADAM])]),
     );
-    expect(
-      screens.filter(({ figureBegins, cutOff, isWide }) => figureBegins >= 900 || cutOff.length > 0 || isWide),
-    ).toEqual([]);
+    expect(screens.filter(({ cutOff, isWide }) => cutOff.length > 0 || isWide)).toEqual([]);
   });
 
   it('breaks the longest formulas into lines on a phone without losing symbols, and joins them on a wide screen', async () => {
@@ -528,26 +518,6 @@ describe.skipIf(!browser)('the page of a theorem', () => {
     await expectStruck(false);
   });
 
-  it.each([
-    [EXACT, '0.001'],
-    [NOISY, '0.1'],
-  ])(
-    'says of %s how long it takes to a gap of %s and with which step, and shows a run that is there',
-    async (id, gap) => {
-      await open(`#/theorem/${id}`);
-      const answer = page.locator('.answers > div').last();
-      await answer.getByRole('combobox').selectOption(gap);
-      const [, steps] = /(\d+) steps?With . = [\d.]+,/.exec((await answer.locator('b, p').allTextContents()).join(''))!;
-      const before = await page.locator('.stage').getAttribute('data-answer');
-      await answer.getByRole('button', { name: 'Show' }).click();
-      await soon(() => page.locator('.stage output').allTextContents()).toContain(`T = ${steps}`);
-      await soon(() => page.locator('.stage').getAttribute('data-answer')).not.toBe(before);
-      const last = async (): Promise<number> =>
-        Number(/It ends at ([\d.]+)\./.exec((await page.locator('.stage svg').getAttribute('aria-label'))!)?.[1]);
-      await soon(last).toBeLessThanOrEqual(Number(gap));
-    },
-  );
-
   it('shows its proof, and a Lean file only if Lean accepted it', async () => {
     await open(`#/theorem/${EXACT}`);
     expect(await page.locator('.argument .by').allTextContents()).toEqual([
@@ -594,7 +564,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
 
 describe.skipIf(!browser)('the search field', () => {
   it('is reached by / from every page, and Enter finds theorems', async () => {
-    const views = ['#/', `#/theorem/${EXACT}`, '#/known', '#/false'];
+    const views = ['#/', `#/theorem/${EXACT}`, '#/break', '#/false'];
     for (const [i, [typed, id]] of Object.entries(QUERIES).entries()) {
       await open(views[i % views.length]);
       await page.keyboard.press('/');
@@ -653,8 +623,7 @@ describe.skipIf(!browser)('the search field', () => {
 
   it('is linked from the first page, and shows the function that attains its answer', async () => {
     await open('#/');
-    expect(await page.locator('.cards h2').allTextContents()).toEqual(['Ask', 'What is known']);
-    await page.getByRole('button', { name: 'Infer the bound' }).click();
+    await page.getByRole('link', { name: 'Check your bound' }).click();
     await summary('Tight bound');
     expect(await page.locator('.result-of svg .curve').count()).toBe(1);
     // No Lean has run: the point is open.
@@ -682,40 +651,6 @@ describe.skipIf(!browser)('the search field', () => {
   });
 });
 
-describe.skipIf(!browser)('the table of rates', () => {
-  const exact = (row: string): Locator => page.locator('.known tr', { hasText: row }).locator('td').first();
-
-  it("uses the reader's numbers, and links to the theorems", async () => {
-    await open('#/known?k=1000&c=100&s=0.1');
-    expect(await exact('PL and smooth').locator('b').textContent()).toBe('2.9 × 10⁻⁷');
-    expect(await exact('PL and smooth').locator('.promise').getAttribute('href')).toBe(
-      '#/theorem/gd/pl-linear?claim=1',
-    );
-    expect(await exact('Strongly convex').textContent()).toContain('< 10⁻¹²');
-    await page.getByRole('slider', { name: 'Steps' }).press('Home');
-    expect(await exact('Strongly convex').textContent()).toMatch(/0\.0\d/);
-    await exact('Strongly convex').locator('.promise').click();
-    await page.locator('.claim').waitFor();
-    // "Back" leads to where one was.
-    await page.goBack();
-    await page.locator('.known').waitFor();
-  });
-
-  it('marks optimal rates, and links to their lower bounds', async () => {
-    await open('#/known');
-    const marks = ['G-Lipschitz', 'Convex and L-smooth', 'PL and smooth'].map((row) =>
-      exact(row).locator('.mark').textContent(),
-    );
-    expect(await Promise.all(marks)).toEqual([
-      'no method does better',
-      'best up to a constant',
-      'no lower bound matches',
-    ]);
-    await exact('G-Lipschitz').locator('.mark').click();
-    await soon(() => page.locator('h1').textContent()).toBe(theorems['lower-bounds/nonsmooth-convex'].title);
-  });
-});
-
 describe.skipIf(!browser)('false claims', () => {
   it('are called published only if they have a source', async () => {
     await open('#/false');
@@ -736,24 +671,6 @@ describe.skipIf(!browser)('links from other versions', () => {
     if (hash.startsWith('#/theorem/gd/convex-last-iterate') && !hash.includes('?'))
       expect(await page.locator(`a[href="#/theorem/${EXACT}"]`).count()).toBeGreaterThan(0);
     if (title === HEADLINE) await soon(() => page.locator('.stage .verdict b').textContent()).not.toBe('');
-  });
-});
-
-describe.skipIf(!browser)('the book', () => {
-  it('goes from question to question', async () => {
-    await open('#/known');
-    const book = page.locator('#book');
-    const chapter = book.locator('.contents button').last();
-    await chapter.click();
-    expect(await chapter.textContent()).toContain(await book.locator('h3').textContent());
-    expect(await book.locator('.leads').count()).toBeGreaterThan(0);
-    expect(await book.locator('.leads a').count()).toBeGreaterThan(0);
-  });
-
-  it('leads from a theorem to the next', async () => {
-    await open(`#/theorem/${EXACT}`);
-    await page.locator('.neighbours a[rel=next]').click();
-    await soon(() => page.url()).not.toContain(EXACT);
   });
 });
 

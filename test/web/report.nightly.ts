@@ -1,4 +1,4 @@
-/** Tests the size of the report of the whole handbook, which needs a simulated figure for every theorem. */
+/** Tests the size of the report of the whole handbook. */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/catalog/areas.js';
-import { seriesOf } from '../../src/api/seriesData.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { conjuncts } from '../../src/language/ir/traverse.js';
 import { formulaText } from '../../src/language/print/formula.js';
@@ -8,13 +7,12 @@ import { check } from '../../src/testing/check.js';
 import type { Verdict } from '../../src/testing/verdict.js';
 import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
 import { firstClaim } from '../../src/web/data/data.js';
-import { downsample } from '../../src/web/data/downsample.js';
 import { prose } from '../../src/web/data/prose.js';
 import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { library } from '../support/library.js';
 import { everyNth } from '../support/nightly.js';
-import { expectWithin } from './session/opened.js';
+import { answer, expectWithin } from './session/opened.js';
 
 const judged = [
   'gd/convex-last-iterate-exact',
@@ -26,13 +24,13 @@ const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, li
 const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts };
 const whole = reportData({ ...input, ids });
-// Simulating the figures takes most of the time, so only the text of the claims is always built for every theorem.
 const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...everyNth(5, ids)])] });
 const texts = ids.map((id) => ({
   id,
   claims: claimEntries(id, library.theorems[id], verdicts.get(id), input),
 }));
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;
+const openingOf = (id: string) => answer(id, { claim: firstClaim(entryOf(id).claims), isBrief: true });
 const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
 
 describe('reportData', () => {
@@ -42,6 +40,13 @@ describe('reportData', () => {
       expect(math, title).toMatch(/^<math.*<\/math>$/s);
       expect(whole.areas.map(({ key }) => key)).toContain(area);
     }
+  });
+
+  it('marks its grid and its curves as stored, and warns of theorems without a verdict', () => {
+    expect(whole.survey!.summary).toMatch(/^Stored/);
+    expect(whole.survey!.warning).toContain('did not finish');
+    const figures = [...whole.rates, ...Object.values(whole.rows).flatMap(({ experiments }) => experiments)];
+    expect(figures.filter(({ isStored }) => !isStored)).toEqual([]);
   });
 
   it('survives JSON', () => {
@@ -66,7 +71,7 @@ describe('reportData', () => {
 });
 
 describe('theoremEntries', () => {
-  it('describes the claim, the symbols and the figure of every theorem', () => {
+  it('describes the claim and the symbols of every theorem', () => {
     for (const { id, claims } of texts) {
       expect(claims.length, id).toBe(library.theorems[id].claims.length);
       for (const { symbols, terms } of claims) {
@@ -77,7 +82,6 @@ describe('theoremEntries', () => {
         ).toEqual([]);
       }
     }
-    for (const { id, opening } of entries) expect('none' in opening ? opening.none : '', id).toBe('');
   });
 
   it('gives every theorem a statement and an argument of at most four lines', () => {
@@ -89,12 +93,17 @@ describe('theoremEntries', () => {
     }
   });
 
-  it('names every axis in words', () => {
-    for (const { id, opening } of entries) if (!('none' in opening)) expect(opening.axis, id).toMatch(/\w{4,}.* /);
-  });
+  it('opens every theorem within its hypotheses, with at most 8 controls and an axis in words', () => {
+    for (const { id } of entries) {
+      const opening = openingOf(id);
+      expectWithin(opening);
+      expect(opening.axis, id).toMatch(/\w{4,}.* /);
+    }
+  }, 600_000);
 
-  it('opens every theorem within its hypotheses, with at most 8 controls', () => {
-    for (const { opening } of entries) if (!('none' in opening)) expectWithin(opening);
+  it('states no part of the method as a hypothesis, and calls no quadratic a kink', () => {
+    const ids = ['sgd/bottou-curtis-nocedal-decaying', 'momentum/nesterov-convex'];
+    expect(JSON.stringify(theoremEntries({ ...input, ids }))).not.toMatch(/given the decay|f with a kink/);
   });
 
   it('stays within 80 kB for any theorem', () => {
@@ -103,25 +112,19 @@ describe('theoremEntries', () => {
 
   it('shows a theorem without a verdict as not checked, and a known false claim with its counterexample', () => {
     expect(entryOf('gd/pl-linear')).toMatchObject({ state: 'not checked', verdict: undefined });
-    const { state, refutation, opening } = entryOf('momentum/heavy-ball-counterexample');
+    const { state, refutation } = entryOf('momentum/heavy-ball-counterexample');
     expect(state).toBe('refuted');
     expect(refutation!.ratio).toBeGreaterThan(1);
     expect(refutation!.command).toMatch(/^boundlab run momentum\/heavy-ball-counterexample /);
     // The page opens on the true claim.
+    const opening = openingOf('momentum/heavy-ball-counterexample');
     expect(opening).toMatchObject({ claim: 0, reading: { worst: expect.anything() } });
-    expect(opening).not.toHaveProperty('reading.violated');
+    expect(opening.reading.violated).toBeUndefined();
   });
 
   it('opens a claim where its bound is attained', () => {
-    const { opening } = entryOf('gd/convex-last-iterate-exact');
-    if ('none' in opening) throw new Error(opening.none);
-    // Numbers are kept to six digits.
+    const opening = openingOf('gd/convex-last-iterate-exact');
     expect(Math.abs(opening.reading.worst!.ratio - 1)).toBeLessThan(2e-6);
-  });
-
-  it('shows a single comparison among those along a slider', () => {
-    const { opening } = entryOf('compression/qsgd-variance');
-    expect('none' in opening ? 0 : opening.sweep!.at.length).toBeGreaterThan(1);
   });
 
   it('writes a proof as sentences and as LaTeX', () => {
@@ -182,21 +185,6 @@ describe('scriptText', () => {
     const text = scriptText('return "</script><!--" + `</Script>` + /<\\/script/.source');
     expect(text).not.toMatch(/<(?:\/script|!--)/i);
     expect(new Function(text)()).toBe('</script><!--</Script><\\/script');
-  });
-});
-
-describe('thinned', () => {
-  it('keeps the first and the last row, and at most so many', () => {
-    const id = 'gd/convex-last-iterate-exact';
-    const series = seriesOf(id, library.theorems[id], library, { horizon: 1000, params: { h: 1 } });
-    const thin = downsample(series, 40);
-    const { at } = thin;
-    expect(at[0]).toBe(series.at[0]);
-    expect(at.at(-1)).toBe(1000);
-    expect(at.length).toBeLessThanOrEqual(40);
-    const rows = [thin, thin.measured].flatMap((part) => Object.values(part).filter((value) => Array.isArray(value)));
-    for (const column of rows) expect([0, at.length]).toContain(column.length);
-    expect([...at]).toEqual(at.toSorted((a, b) => a - b));
   });
 });
 

@@ -1,0 +1,165 @@
+/** Tests the page of `survey` in a real browser. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import axe from 'axe-core';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { library } from '../../src/api/handbook.js';
+import type { SurveyResult } from '../../src/api/survey.js';
+import { surveyKey } from '../../src/api/surveyRows.js';
+import { listSurvey } from '../../src/api/surveyTheorems.js';
+import { compress } from '../../src/cli/compress.js';
+import { report } from '../../src/web/data/report.js';
+import { storedResults } from '../../src/web/data/storedSurvey.js';
+import { surveyOfRun } from '../../src/web/data/survey.js';
+import { onePage } from '../../src/web/onePage.js';
+import { boundlab, start } from '../cli/boundlab.js';
+import { hasChromium, startChromium } from '../support/browser.js';
+import { IS_POSIX } from '../support/platform.js';
+import { cutOff, IS_WIDE, OPEN_FOLDS } from './inPage.js';
+
+const browser = hasChromium('the survey’s page') ? await startChromium() : undefined;
+const folder = mkdtempSync(join(tmpdir(), 'boundlab-survey-'));
+let page: Page;
+
+afterAll(async () => {
+  await browser?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+async function open(file: string, hash = '#/', width = 1280): Promise<void> {
+  await page?.close();
+  page = await browser!.newPage({ offline: true, viewport: { width, height: 800 } });
+  await page.goto(pathToFileURL(join(folder, file)).href + hash);
+  await page.locator('h1').waitFor();
+}
+
+const cell = (row: string, column: number) => page.locator(`tr:has(th a[href="#/survey/${row}"]) .cell`).nth(column);
+const textOf = (selector: string) => page.locator(selector).first().textContent();
+
+describe.skipIf(!browser)('a run of one row', () => {
+  beforeAll(async () => {
+    expect((await boundlab(['survey', 'sgd', '--plot', 'sgd.html', '--workers', '1'], folder)).status).toBe(0);
+  }, 300_000);
+
+  it('says that it is partial, and has less than 4 MB', async () => {
+    await open('sgd.html');
+    expect(await textOf('.warning')).toMatch(/^This run covers 1 of/);
+    expect(readFileSync(join(folder, 'sgd.html')).length).toBeLessThan(4e6);
+  });
+
+  it('leads from a cell to all the evidence by the keyboard', async () => {
+    await open('sgd.html');
+    await cell('sgd', 2).press('Enter');
+    await page.getByText('The whole proof').waitFor();
+    await page.evaluate(OPEN_FOLDS);
+    const expected = [
+      'the PL inequality',
+      'The measured rate: SGD, PL',
+      'concave dents',
+      "property('sgd/bottou",
+      'Theorem 4.7',
+      'export default theorem',
+    ];
+    for (const text of expected) expect(await textOf('main')).toContain(text);
+    expect(await page.locator('.scenarios tbody tr').count()).toBeGreaterThan(1);
+  });
+
+  it('shows a method with its rule, five cells, and the source of its dashed line', async () => {
+    await open('sgd.html', '#/survey/sgd');
+    expect(await textOf('.rule')).toContain('xk+1=xk−ηk');
+    expect(await page.locator('.cell').count()).toBe(5);
+    expect(await textOf('.dashed-line')).toMatch(/≤.*Theorem 4\.7/s);
+    expect(await page.locator('.curves > svg').getAttribute('aria-label')).toContain('the bound ends at');
+  });
+
+  it.each([
+    ['#/', 1280, 'light'],
+    ['#/', 390, 'dark'],
+    ['#/survey/sgd', 1280, 'dark'],
+    ['#/survey/sgd', 390, 'light'],
+  ] as const)('satisfies axe and fits at %s, %i pixels, %s', async (hash, width, colorScheme) => {
+    await open('sgd.html', hash, width);
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await page.evaluate(axe.source);
+    const { violations } = await page.evaluate<axe.AxeResults>('axe.run()');
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`)).toEqual([]);
+    expect(await page.evaluate(IS_WIDE)).toBe(false);
+    expect(await page.evaluate(cutOff('main'))).toEqual([]);
+  });
+});
+
+describe.skipIf(!browser)('the states of a cell', () => {
+  const rows = ['gd', 'adagrad', 'newton', 'al-dsgd'];
+  const changes: Readonly<Record<string, object>> = {
+    'gd/strongly-convex-distance': { verdict: undefined, rate: undefined },
+    'gd/convex-last-iterate-exact': { verdict: undefined },
+    'gd/pl-linear': { rate: { ...storedResults.cells['gd:pl:gd/pl-linear'].rate, status: 'slower' } },
+    'gd/nonconvex-min-gradient': { stored: true },
+    // This claim is not the principal one of its cell.
+    'adaptive/adagrad-norm-damped-regret': { verdict: 'violated' },
+    'second-order/newton-local-quadratic': { verdict: 'inconclusive' },
+    'second-order/cubic-regularization-nonconvex': { rate: undefined, vacuous: true },
+  };
+
+  beforeAll(async () => {
+    const entries = listSurvey(rows).map((entry) => ({
+      ...entry,
+      seed: 1,
+      ...storedResults.cells[surveyKey(entry)],
+      ...changes[entry.id],
+    }));
+    const survey = surveyOfRun(rows, [{ entries } as unknown as SurveyResult]);
+    const ids = ['gd/nonconvex-min-gradient', 'decentralized/al-dsgd'];
+    const content = report({ library, ids, seed: 1, level: 'default', verdicts: [], survey }, { version: '0' });
+    const built = (name: string): string => readFileSync(`dist/report/${name}`, 'utf8');
+    const parts = { script: built('page.js'), styles: built('page.css'), engine: '' };
+    writeFileSync(join(folder, 'states.html'), onePage(content, parts, compress));
+    await open('states.html');
+  }, 300_000);
+
+  it.each([
+    ['gd', 0, /not run/],
+    ['gd', 1, /k−1\.00.*not tested/],
+    ['gd', 2, /0\.9\d+k.*failed/],
+    ['gd', 3, /published, proved.*stored/],
+    ['adagrad', 1, /failed/],
+    ['adagrad', 2, /^no theorem$/],
+    ['adagrad', 3, /vacuous/],
+    ['newton', 0, /inconclusive/],
+    ['newton', 1, /published, tested.*cubic Newton/],
+    ['newton', 3, /no rate measured.*weak test/],
+    ['al-dsgd', 0, /ours, tested.*measured.*from PL · no gain/],
+    ['al-dsgd', 1, /only T varied.*note\s\d/],
+  ])('says in words: %s, column %i, %s', async (row, column, expected) => {
+    expect(await cell(row, column).textContent()).toMatch(expected);
+  });
+
+  it('names the failed rows at the top, and prints the notes on the rates', async () => {
+    expect(await textOf('.warning')).toMatch(/^Failed: GD; AdaGrad\. Inconclusive: Newton\./);
+    expect(await textOf('.multiples')).toContain('Only T is varied');
+  });
+
+  it.each([
+    ['gd', 3, 'A stored rate: GD, non-convex'],
+    ['al-dsgd', 0, 'The measured rate: AL-DSGD, strongly convex'],
+    ['al-dsgd', 2, 'The measured rate: AL-DSGD, PL'],
+  ])('opens %s, column %i, with "%s"', async (row, column, heading) => {
+    await open('states.html');
+    await cell(row, column).click();
+    expect(await textOf('.rates h2')).toBe(heading);
+  });
+});
+
+it.runIf(browser && IS_POSIX)('writes the page of an interrupted run, which does not pass', async () => {
+  const { process: child, ended } = start(['survey', 'gd', 'matcha', '--plot', 'part.html', '--workers', '1'], folder);
+  child.stdout?.once('data', () => child.kill('SIGINT'));
+  expect((await ended).status).toBe(130);
+  await open('part.html');
+  expect(await textOf('.warning')).toContain('This run is incomplete');
+  expect(await textOf('main')).not.toContain('PASS');
+  expect(await cell('matcha', 1).textContent()).toContain('not tested');
+});
