@@ -2,7 +2,7 @@
 
 import type { Reproduction } from '../api/reproduction.js';
 import { pow } from '../numerics/pow.js';
-import { element, round, text } from './svgText.js';
+import { element, round, text, textWidth } from './svgText.js';
 
 export type CellCurves = Pick<Reproduction, 'xLabel' | 'yLabel' | 'xScale' | 'yScale' | 'points'>;
 
@@ -22,8 +22,12 @@ export const CURVE_STYLE = { fill: 'none', 'stroke-width': 2, 'stroke-linejoin':
 
 const AXES = element('path', { d: `M.5 0V${HEIGHT - 0.5}H${WIDTH}`, fill: 'none', stroke: 'var(--line)' });
 
-const label = (words: string, x: number, y: number, anchor: string): string =>
-  text(words, x, y, 9.5, { fill: 'var(--muted)', 'text-anchor': anchor });
+/** A text that could be wider than the plot is condensed. */
+function label(words: string, x: number, y: number, anchor: string): string {
+  const size = 9.5;
+  const condensed = textWidth(words, size) > WIDTH && { textLength: WIDTH - 8, lengthAdjust: 'spacingAndGlyphs' };
+  return text(words, x, y, size, { fill: 'var(--muted)', 'text-anchor': anchor, ...condensed });
+}
 
 export const emptyPlot = (remark: string): string => AXES + label(remark, WIDTH / 2, HEIGHT / 2 + 3, 'middle');
 

@@ -11,9 +11,9 @@ export const GO = `async (hash, seen = 'h1') => {
     await until(() => !left.isConnected);
   };
   // A view that stays would keep what was turned in it.
-  const kindOf = (of) => /^#\\/(theorem|ask|search|known|false)/.exec(of)?.[1];
+  const kindOf = (of) => /^#\\/(theorem|ask|search|break|false)/.exec(of)?.[1];
   const [here, there] = [location.hash, hash].map(kindOf);
-  const detour = ['false', 'ask', 'known'].find((kind) => kind !== here && kind !== there);
+  const detour = ['false', 'ask', 'break'].find((kind) => kind !== here && kind !== there);
   if (here === there || !here || !there) await move('#/' + detour);
   await move(hash);
   await until(() => document.querySelector(seen));

@@ -134,7 +134,7 @@ const SEEN: readonly (readonly [view: string, element: string])[] = [
   ['#/ask', 'textarea'],
   ['#/break', '.hero svg'],
   ['#/false', '.false-claims'],
-  ['#/', '.theorems'],
+  ['#/', '#all'],
 ];
 
 /** Opens a view in the light theme, and waits until it has loaded. */
