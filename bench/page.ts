@@ -30,9 +30,9 @@ export async function pageBench(): Promise<string> {
     const address = pathToFileURL(file).href;
     const rows = [
       ['first paint', median(await repeated(OPENED, () => firstPaint(browser, address))), 500],
-      ['a link to a theorem, to its figure', median(await repeated(OPENED, () => firstFigure(browser, address))), 500],
-      ['slider to figure, on the main thread', median(await onPage(browser, address, timeSlider)), 16],
-      ['"Break it" to the verdict', await onPage(browser, address, timeBreakIt), 1000],
+      ['a link to a theorem, to its rate', median(await repeated(OPENED, () => firstFigure(browser, address))), 500],
+      ['slider to figure, on the main thread', median(await onPage(browser, `${address}#/break`, timeSlider)), 16],
+      ['"Break it" to the verdict', await onPage(browser, `${address}#/break`, timeBreakIt), 1000],
       ['typed question to sharp bound', median(await onPage(browser, `${address}#/ask`, timeQuestions)), 1000],
     ] as const;
     const shown = rows.map(([what, ms, goal]) => [what, ms.toFixed(1), `< ${goal}`]);
@@ -75,7 +75,7 @@ const firstPaint = (browser: Browser, address: string): Promise<number> =>
 async function firstFigure(browser: Browser, address: string): Promise<number> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
   await context.addInitScript(`window.drawn = (async () => {
-    while (!document.querySelector('.stage .figure svg path')) await new Promise(requestAnimationFrame);
+    while (!document.querySelector('.rates svg path')) await new Promise(requestAnimationFrame);
     return performance.now();
   })()`);
   const page = await context.newPage();

@@ -1,7 +1,6 @@
 /** Draws a measured curve under its bound, small enough for a cell of the survey's grid. */
 
 import type { Reproduction } from '../api/reproduction.js';
-import { pow } from '../numerics/pow.js';
 import { element, round, text, textWidth } from './svgText.js';
 
 export type CellCurves = Pick<Reproduction, 'xLabel' | 'yLabel' | 'xScale' | 'yScale' | 'points'>;
@@ -88,4 +87,4 @@ export function cellPlot(curves: CellCurves, color: string): string {
 }
 
 const factorHtml = (decades: number): string =>
-  decades < 3 ? `×${Number(pow(10, decades).toPrecision(1))}` : `×10<sup>${Math.round(decades)}</sup>`;
+  decades < 3 ? `×${Number((10 ** decades).toPrecision(1))}` : `×10<sup>${Math.round(decades)}</sup>`;

@@ -22,6 +22,7 @@ export const GO = `async (hash, seen = 'h1') => {
 export const OPEN_FOLDS = `new Promise((done) => {
   for (const fold of document.querySelectorAll('details')) fold.open = true;
   // Folds say that they opened a moment later, and formulas are fitted in the frame after that.
+  setTimeout(() => requestAnimationFrame(() => setTimeout(done)));
 })`;
 
 export const IS_WIDE = 'document.documentElement.scrollWidth > document.documentElement.clientWidth';

@@ -7,11 +7,6 @@ export function rounded(x: number): number {
   return Number.isFinite(x) ? Number(x.toPrecision(5)) : x;
 }
 
-/** Rounds all values of a record. */
-export function mapped(named: Readonly<Record<string, number>>): Record<string, number> {
-  return Object.fromEntries(Object.entries(named).map(([name, value]) => [name, rounded(value)]));
-}
-
 /** Rounds a picture to four digits, a tenth of a pixel. The values of a contour plot need only three. */
 export function roundedPicture<P extends Picture>(picture: P): P {
   const short = withDigits(picture, 4);
