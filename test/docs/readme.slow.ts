@@ -33,11 +33,8 @@ it('shows a property test that passes, and that fails for a faster rate', () => 
       encoding: 'utf8',
     });
   expect(run(code)).toMatchObject({ status: 0, stderr: '' });
-  const faster = code.replace(
-    /property\((.*?)\)/,
-    "property(handbook.get($1).withClaim('E[gap] <= nu/(gamma + k + 1)^2'))",
-  );
-  expect(run(`import { handbook } from 'boundlab';${faster}`).stderr).toContain('violated');
+  const faster = code.replace(/property\((.*?)\)/, "property(theorem($1).withClaim('E[gap] <= nu/(gamma + k + 1)^2'))");
+  expect(run(`import { theorem } from 'boundlab';${faster}`).stderr).toContain('violated');
 });
 
 it('quotes the file and the stored rate of its cell', () => {
