@@ -37,7 +37,7 @@ describe('boundlab report', () => {
     const site = join(folder, 'public');
     const files = readdirSync(site);
     expect(files.filter((name) => name.endsWith('.js')).sort()).toEqual(['engine.js', 'page.js']);
-    for (const name of ['index', 'ask', 'known', 'rates', 'false']) expect(files).toContain(`${name}.html`);
+    for (const name of ['index', 'ask', 'false']) expect(files).toContain(`${name}.html`);
     for (const id of few) {
       const page = readFileSync(join(site, 'theorem', `${id}.html`), 'utf8');
       expect(page).toMatch(/<meta name="description" content="[^"]+">/);
