@@ -61,8 +61,8 @@ export default {
   otherTheorems: [
     {
       setting: 'generalization',
-      theorem: 'stability/sgd-convex-uniform',
-      claim: 'full batch',
+      theorem: 'stability/gd-convex',
+      claim: 'gap',
       order: 'ηT/n',
       after: 'hardt2016',
       note: 'convex losses',
