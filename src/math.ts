@@ -11,7 +11,6 @@ export * from './library/experiments/matrices.js';
 export * from './library/experiments/normalMean.js';
 export * from './library/experiments/outcomes.js';
 export * from './library/experiments/training.js';
-export * from './library/experiments/trainTestGap.js';
 export * from './library/experiments/vectors.js';
 export { binomial } from './numerics/binomial.js';
 export { chiSquare } from './numerics/chiSquare.js';

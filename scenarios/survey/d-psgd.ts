@@ -15,7 +15,7 @@ import {
   stronglyConvex,
   unequal,
 } from './shared/problems.js';
-import { againstNT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstNT, linearRate } from './shared/sweeps.js';
 
 export default {
   name: 'D-PSGD',
@@ -70,8 +70,9 @@ export default {
     generalization: {
       theorem: 'stability/decentralized-sgd-per-node',
       claim: 'gap',
-      order: 'ηT/(Mn)',
-      note: 'convex losses, M nodes of n examples; tested on rings',
+      order: 'ηT/(nm)',
+      note: 'convex losses, n nodes of m examples',
+      rate: againstExamples('m', ring, { eta: '0.2/L', r: 1 }),
     },
   },
   findings: [

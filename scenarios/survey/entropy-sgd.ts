@@ -5,7 +5,7 @@ import { pow } from 'boundlab/math';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { localEntropyCurvature } from './shared/localEntropy.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
 
 export default {
   name: 'Entropy-SGD',
@@ -99,6 +99,7 @@ export default {
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
+      rate: againstExamples('n', { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 5, T: 16 }),
     },
   },
   findings: [

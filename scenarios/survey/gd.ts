@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { spectralDented, spectralQuadratic } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, pl, stronglyConvex } from './shared/problems.js';
-import { againstK, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstK, linearRate } from './shared/sweeps.js';
 
 export default {
   name: 'GD',
@@ -52,20 +52,21 @@ export default {
       },
     },
     generalization: {
-      theorem: 'stability/gd-distance',
-      order: 'ηT/n',
-      after: 'hardt2016',
-      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
-    },
-  },
-  otherTheorems: [
-    {
-      setting: 'generalization',
       theorem: 'stability/gd-convex',
       claim: 'gap',
       order: 'ηT/n',
       after: 'hardt2016',
       note: 'convex losses',
+      rate: againstExamples('n', { eta: '2/L', T: 4 }),
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/gd-distance',
+      order: 'ηT/n',
+      after: 'hardt2016',
+      note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
   ],
   findings: [

@@ -5,7 +5,7 @@ import { tabulate } from 'boundlab/math';
 import { coordinateSigns, gaussian, spectralSoftAbsolute, tiltedQuadratics } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { faintNoise, noise, noisyLopsidedSquare, nonConvex, pl, product, wideConvex } from './shared/problems.js';
-import { againstK, againstNT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstK, againstNT, linearRate } from './shared/sweeps.js';
 
 /** Two workers that pull in opposite directions, from next to the minimizer. */
 const unequalWorkers = product('dent-tilted-free', {
@@ -88,9 +88,10 @@ export default {
     generalization: {
       theorem: 'stability/local-sgd-convex',
       claim: 'gap',
-      order: 'ηT/(Mn)',
+      order: 'ηT/(nm)',
       baseline: 'SGD’s bound',
-      note: 'convex losses, M nodes of n examples',
+      note: 'convex losses, n nodes of m examples',
+      rate: againstExamples('m', { n: 4, eta: '0.2/L', H: 10 }),
     },
   },
   findings: [

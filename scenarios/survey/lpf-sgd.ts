@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { pow } from 'boundlab/math';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
 import { inValley, VALLEY_TEXTS } from './shared/valley.js';
 
 export default {
@@ -64,20 +64,21 @@ export default {
       },
     },
     generalization: {
-      theorem: 'stability/lpf-sgd',
-      claim: 'stable',
-      order: 'T^q/n, q < 1',
-      note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
-    },
-  },
-  otherTheorems: [
-    {
-      setting: 'generalization',
       theorem: 'stability/lpf-sgd-convex',
       claim: 'gap',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses',
+      rate: againstExamples('n', { eta: '0.2/L', s: 0.1, T: 80 }),
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/lpf-sgd',
+      claim: 'stable',
+      order: 'T^q/n, q < 1',
+      note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
     },
     {
       setting: 'generalization',

@@ -17,7 +17,7 @@ import {
   stronglyConvex,
   unequal,
 } from './shared/problems.js';
-import { againstNT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstNT, linearRate } from './shared/sweeps.js';
 
 const CLIQUE = 16;
 
@@ -86,9 +86,10 @@ export default {
     generalization: {
       theorem: 'stability/matcha-convex',
       claim: 'gap',
-      order: 'ηT/(Mn)',
+      order: 'ηT/(nm)',
       baseline: 'D-PSGD’s bound',
-      note: 'convex losses, M nodes of n examples, nonnegative mixing weights',
+      note: 'convex losses, n nodes of m examples, nonnegative mixing weights',
+      rate: againstExamples('m', ring, { eta: '0.2/L', alpha: 0.75, H: 2 }),
     },
   },
   findings: [

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { spectralQuadratic } from 'boundlab/scenarios';
 import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstK, againstT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT, linearRate } from './shared/sweeps.js';
 
 const acceleration: LabeledDemo = {
   on: on(convex({ d: 48, flattest: 1e-9 })),
@@ -72,6 +72,7 @@ export default {
       claim: 'gap',
       order: '1/n',
       note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
+      rate: againstExamples('n', { mu: '0.02*K', R: 10, eta: '0.2/K', beta: 0.001 }),
     },
   },
   findings: [

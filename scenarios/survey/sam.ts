@@ -5,7 +5,7 @@ import { pow } from 'boundlab/math';
 import { uniformSampling } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 import { inValley, VALLEY_TEXTS } from './shared/valley.js';
 
 export default {
@@ -72,16 +72,19 @@ export default {
       },
     },
     generalization: {
-      theorem: 'generalization/pac-bayes-sam',
-      claim: 'risk',
-      order: '√(d/n)',
-      note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+      theorem: 'stability/sam-convex',
+      claim: 'gap',
+      order: 'η(T + ρT²)/n',
+      baseline: 'SGD’s bound + penalty',
+      note: 'convex losses',
+      rate: againstExamples('n', { eta: '0.2/L', rho: 0.05 }),
     },
   },
   otherTheorems: [
     {
       setting: 'generalization',
       theorem: 'stability/sam-strongly-convex',
+      after: 'tan2025',
       claim: 'uniform',
       order: '1/n',
       note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
@@ -100,11 +103,10 @@ export default {
     },
     {
       setting: 'generalization',
-      theorem: 'stability/sam-convex',
-      claim: 'gap',
-      order: 'η(T + ρT²)/n',
-      baseline: 'SGD’s bound + penalty',
-      note: 'convex losses',
+      theorem: 'generalization/pac-bayes-sam',
+      claim: 'risk',
+      order: '√(d/n)',
+      note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
     },
   ],
   findings: [

@@ -2,8 +2,9 @@
 
 import { on } from 'boundlab';
 import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { largestSequence } from '../../theorems/sequences.js';
 import { noise, nonConvex, pl, product } from './shared/problems.js';
-import { againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 
 const decayingSteps: LabeledDemo = {
   on: on(pl({ d: 64 }), noise(1, 64), { beta: '2/mu', gamma: 'beta*L - 1' }),
@@ -60,6 +61,7 @@ export default {
       claim: 'gap',
       order: 'ηT/n',
       note: 'convex losses',
+      rate: againstExamples('n', { ...largestSequence('eta'), 'eta.fraction': 0.1 }),
     },
   },
   otherTheorems: [

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { pow } from 'boundlab/math';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
 import { inValley, VALLEY_TEXTS } from './shared/valley.js';
 
 export default {
@@ -69,6 +69,7 @@ export default {
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses',
+      rate: againstExamples('n', { eta: '0.2/L', a: 0.2, T: 100 }),
     },
   },
   otherTheorems: [

@@ -7,11 +7,13 @@ import { symbolText } from '../simulation/describe.js';
 import type { Curve } from './curves.js';
 import { describePart, Problem } from './problem/problem.js';
 import { captionOf, type MeasuredCurve } from './resultTable.js';
-import { IGNORES_PENALTY, NO_NOISE, type Outcome, OWN_SAMPLING } from './runCurves.js';
+import { IGNORES_PENALTY, NO_NOISE, type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.js';
+import { sizesOf } from './trainingRuns.js';
 
 const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared', 'pilot run': 'estimated' };
 const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];
 
+const isTrained = ({ noise }: MeasuredCurve): boolean => noise === OWN_TRAINING_SET;
 const mostRuns = (curves: readonly MeasuredCurve[]): number => Math.max(...curves.map(({ runs }) => runs));
 
 export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], seed: number): string[] {
@@ -36,7 +38,8 @@ export function describeProblem(on: Problem, curves: readonly MeasuredCurve[], s
     Network: [describePart(parts, 'network')],
     Compressor: [describePart(parts, 'compressor')],
     Noise: [
-      on.noise,
+      !curves.every(isTrained) && on.noise,
+      curves.some(isTrained) && OWN_TRAINING_SET,
       ignoring.length > 0 && `not used by ${ignoring.join(' and ')}`,
       sampling.length > 0 && `separate sampling in ${sampling.join(' and ')}`,
       runs > 1 && `mean of ${runs} runs with its 95% interval, seed ${seed}`,
@@ -74,9 +77,18 @@ function rangeText(outcomes: readonly Outcome[], read: (outcome: Outcome) => num
   return [...new Set([outcomes[0], outcomes.at(-1)!].map((outcome) => shortValue(read(outcome))))].join(' to ');
 }
 
+/** States the sizes of the training sets, if the runs draw any. */
+export function describeTraining(outcomes: readonly Outcome[]): string[] {
+  const sizes = outcomes.flatMap(({ plan }) => (plan.underTest.theorem.training ? sizesOf(plan) : []));
+  const counts = sizes.map(({ n, m }) => n * m);
+  const range = new Set([Math.min(...counts), Math.max(...counts)]);
+  return counts.length > 0 ? [`each run draws ${[...range].join(' to ')} training examples`] : [];
+}
+
 /** Lists the parameters of a curve from its first to its last run, and marks those that the user did not give. */
 export function describeParameters(curve: Curve, outcomes: readonly Outcome[], on: Problem): string[] {
   const parts = (outcomes[0].alone ? ofMethod(curve, outcomes) : ofTheorem(curve, outcomes, on)).filter(Boolean);
+  parts.push(...describeTraining(outcomes));
   const { underTest, testCase } = outcomes[0].plan;
   const arbitrary = describeArbitraryValues(underTest, testCase);
   return [

@@ -1,32 +1,94 @@
 /** Runs a demonstration on Fashion-MNIST or on the user's data, in place of its own problem. */
 
 import { DefinitionError } from '../common/errors.js';
+import type { Theorem } from '../definitions/theorem.js';
 import type { LabeledData } from '../reproduce/classifiers.js';
 import { population } from '../reproduce/dataProblem.js';
-import { fitSweep } from '../reproduce/decay.js';
+import { fitSweep, measureDecay } from '../reproduce/decay.js';
 import { DEFAULT_RUNS, type Demo } from '../reproduce/definition.js';
 import { assumesMinimizer, isStochastic, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
 import { testBound } from '../reproduce/rules.js';
 import { shortValue } from '../reproduce/setting.js';
 import { Sweep } from '../reproduce/sweep.js';
+import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { type Control, fractionReporter, reporter } from './control.js';
 import type { DataWithLoss } from './data.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 import type { Problem } from './problem/problem.js';
-import { problemOfFile, problemOfImages, scenariosOf } from './problem/realData.js';
+import { populationOfImages, problemOfFile, problemOfImages, scenariosOf, withRing } from './problem/realData.js';
 import { type DemoOptions, describeSweep, type Measurement, NOT_MEASURED, type Reproduction } from './reproduction.js';
-import { FITTED_LENGTHS, sweepOn } from './sweepOn.js';
+import { FITTED_LENGTHS, type SweepOnOptions, sweepOn } from './sweepOn.js';
+import { USUAL_WORKERS } from './trainingRuns.js';
+
+type DataUsed = NonNullable<Reproduction['data']>;
 
 /** Real data follow no power law, so the slope is not tested. The bound is tested only if the constants are certified. */
 export function measureOnData(given: Demo, options: DemoOptions, control?: Control): Measurement {
+  if (given.underTest.theorem.training)
+    return typeof options.data === 'object'
+      ? sweepTraining(given.underTest, options, control)
+      : measureOnImages(given, options, control);
   const { demo, data, on } = chooseProblem(given, options, control);
-  if (on) return measureOn(on, demo, data, options, control);
-  const { seed = 1, runs = demo.spec.experiment ? (demo.spec.runs ?? DEFAULT_RUNS) : 1 } = options;
+  const { seed = 1, runs = 1 } = options;
+  const T = HORIZONS[isStochastic(demo) ? 'stochastic' : 'exact'];
+  if (on) return measureOn(on, demo, data, { sweep: { T }, seed, runs }, control);
   const sweep = new Sweep(demo, { seed, runs, report: fractionReporter(control) });
   const fit = fitSweep(sweep);
-  const excess = data.constants === 'certified' ? testBound(sweep, fit) : undefined;
-  const measurement: Measurement = { status: 'measured', ...excess, ...describeSweep(sweep, fit, []), data };
-  return data.constants === 'unknown' ? withoutBound(measurement) : measurement;
+  return { status: 'measured', ...testBound(sweep, fit), ...describeSweep(sweep, fit, []), data };
+}
+
+const describePopulation = (name: string, model: DataUsed['model']): DataUsed => ({
+  name,
+  model,
+  constants: model === 'mlp' ? 'unknown' : 'certified',
+  approximate: false,
+});
+
+/** Runs a written demonstration on generalization. Only in a cell of the survey is the slope tested. */
+function measureOnImages(given: Demo, options: DemoOptions, control?: Control): Measurement {
+  const { seed = 1, runs = given.spec.runs ?? DEFAULT_RUNS, model = given.spec.model ?? 'logistic' } = options;
+  const data = describePopulation(String(options.data ?? 'fashion-mnist'), model);
+  const demo = moveToPopulation(given, population(loadData(data.name), model));
+  const sampling = { seed, runs, report: fractionReporter(control) };
+  if (demo.isTrusted && data.constants === 'certified') {
+    const { sweep, fit, judgment } = measureDecay(demo, sampling);
+    return { ...judgment, ...describeSweep(sweep, fit, []), data };
+  }
+  const sweep = new Sweep(demo, sampling);
+  const fit = fitSweep(sweep);
+  const measurement: Measurement = { status: 'measured', ...describeSweep(sweep, fit, []), data };
+  return data.constants === 'certified' ? { ...measurement, ...testBound(sweep, fit) } : withoutBound(measurement);
+}
+
+/** The largest training set, the iterations at each size, the range of the horizon, and the number of runs. */
+const TRAINING = { examples: 4800, steps: 500, horizons: [10, 10_000], runs: 8 } as const;
+
+/** Measures a claim on generalization against the size of the training set, or with the index 1 against T. */
+export function sweepTraining(underTest: TheoremUnderTest, options: DemoOptions, control?: Control): Measurement {
+  const { data = 'fashion-mnist', model = 'logistic', demoIndex = 0, seed, runs = TRAINING.runs } = options;
+  expectDataForModel(data, options.model);
+  const { parameters, training, fixedValues = {} } = underTest.theorem;
+  const isFile = typeof data !== 'string';
+  const examples = isFile ? problemOfFile(data, control) : populationOfImages(loadData(data), model);
+  const described = isFile ? describePopulation(data.input.name ?? 'data', data.loss) : describePopulation(data, model);
+  const size = training!.hasWorkers ? 'm' : 'n';
+  const workers = training!.hasWorkers ? Number(fixedValues.n ?? USUAL_WORKERS) : 1;
+  const most = Math.floor(Math.min(TRAINING.examples, examples.constants.n / 2) / workers);
+  const sweep: SweepOnOptions =
+    demoIndex === 0 && hasFreeSize(underTest.theorem)
+      ? { sweep: { [size]: [Math.ceil(most / 30), most] }, steps: TRAINING.steps }
+      : { sweep: { T: TRAINING.horizons } };
+  // With a network, n is its number of nodes.
+  const on = parameters.n ? examples : withRing(examples);
+  const measured = measureOn(on, { underTest, spec: {} }, described, { ...sweep, seed, runs }, control);
+  // The constants of the problem are those of the mean of all rows. The setting has those of the theorem.
+  return described.constants === 'certified' ? { ...measured, constants: {} } : withoutBound(measured);
+}
+
+/** Tests whether the size of the training set can be swept. */
+export function hasFreeSize({ training, parameters, fixedValues = {} }: Theorem): boolean {
+  const size = training?.hasWorkers ? 'm' : 'n';
+  return size in parameters && parameters[size].kind !== 'formula' && !(size in fixedValues);
 }
 
 const withoutBound = (measurement: Measurement): Measurement => ({
@@ -47,27 +109,27 @@ function loadData(name: string): LabeledData {
   });
 }
 
-/** @returns With `on`, the problem on which the horizon is to be swept. */
-function chooseProblem(
-  demo: Demo,
-  { data: name = demo.spec.model && 'fashion-mnist', model: chosen }: DemoOptions,
-  control?: Control,
-): { demo: Demo; data: NonNullable<Reproduction['data']>; on?: Problem } {
+function expectDataForModel(
+  name: DemoOptions['data'],
+  chosen: DemoOptions['model'],
+): asserts name is NonNullable<DemoOptions['data']> {
   if (name === undefined || (typeof name !== 'string' && chosen !== undefined))
     throw new DefinitionError({
       where: 'model',
       problem: name === undefined ? 'a model needs a data set' : 'the model for a data file is set by --loss',
       advice: 'Use --model with --data fashion-mnist.',
     });
+}
+
+/** @returns With `on`, the problem on which the horizon is to be swept. */
+function chooseProblem(
+  demo: Demo,
+  { data: name = demo.spec.model && 'fashion-mnist', model: chosen }: DemoOptions,
+  control?: Control,
+): { demo: Demo; data: DataUsed; on?: Problem } {
+  expectDataForModel(name, chosen);
   if (typeof name !== 'string') return onUserData(demo, name, control);
   const model = chosen ?? demo.spec.model ?? 'logistic';
-  if (demo.spec.experiment && demo.spec.model) {
-    const constants = model === 'logistic' ? 'certified' : 'unknown';
-    return {
-      demo: moveToPopulation(demo, population(loadData(name), model)),
-      data: { name, model, constants, approximate: false },
-    };
-  }
   reporter(control)('computing the constants of the model');
   const hasMinimizer = assumesMinimizer(demo);
   const constants = model === 'logistic' ? 'certified' : 'estimated';
@@ -108,19 +170,14 @@ const HORIZONS = { exact: [1, 1000], stochastic: [20, 20_000] } as const;
 /** Measures the claim of a demonstration as the library's `reproduce` does with the option `on`. */
 function measureOn(
   on: Problem,
-  demo: Demo,
-  data: NonNullable<Reproduction['data']>,
-  { seed = 1, runs = 1 }: DemoOptions,
+  demo: Pick<Demo, 'underTest' | 'spec'>,
+  data: DataUsed,
+  options: SweepOnOptions,
   control?: Control,
 ): Measurement {
   const subject = { ...demo.underTest, displayName: demo.underTest.id, isUserTheorem: false };
-  const sweep = { T: HORIZONS[isStochastic(demo) ? 'stochastic' : 'exact'] };
-  const { curves, rows, xLabel, yLabel, setting } = sweepOn(
-    on,
-    { [subject.id]: subject },
-    { sweep, seed, runs },
-    control,
-  );
+  const [variable] = Object.keys(options.sweep!);
+  const { curves, rows, xLabel, yLabel, setting } = sweepOn(on, { [subject.id]: subject }, options, control);
   const [{ status, note, fitted, interval, boundSlope }] = curves;
   const isExact = data.constants === 'certified' && !data.approximate;
   const isExcess = isExact && (status === 'bound exceeded' || status === 'inconclusive');
@@ -129,14 +186,14 @@ function measureOn(
     ...NOT_MEASURED,
     ...(isExcess ? { status, reason: note! } : { status: 'measured' }),
     ...(!isExcess && note !== null && (hasBound ? { note } : { caveat: `no bound applies: ${note}` })),
-    variable: 'T',
+    variable,
     measure: rows[0].measure,
     xLabel,
     yLabel: demo.spec.yLabel ?? yLabel,
     fitted,
     interval,
     boundSlope,
-    fittedPoints: FITTED_LENGTHS,
+    fittedPoints: variable === 'T' ? FITTED_LENGTHS : rows.length,
     points: rows.map(({ x, value, bound, low, high }) => ({
       x,
       measured: value,

@@ -51,8 +51,9 @@ const DEMO_STEPS = 100;
 export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun | undefined {
   const declared = declaredDemos(underTest.theorem).at(0)?.(underTest);
   if (!declared) return undefined;
-  const { experiment, model } = declared.spec;
-  const demo = experiment && model ? moveToPopulation(declared, population(loadFashionMnist(), model)) : declared;
+  const { model } = declared.spec;
+  const demo =
+    underTest.theorem.training && model ? moveToPopulation(declared, population(loadFashionMnist(), model)) : declared;
   const { swept, values, spec } = demo;
   if (spec.observe) return undefined;
   const { [swept]: sweptValue, ...others } = Object(given.params) as Record<string, number>;
@@ -64,9 +65,8 @@ export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): Chose
   const [{ instance, parameters }] = demo.casesAt(value);
   const defaults = { ...(underTest.theorem.method && { T: DEMO_STEPS }), ...parameters };
   const params = withDefaults(underTest.theorem.parameters, fixed, defaults);
-  // `demo.underTest` is the theorem reduced to the demonstrated claim. It is used only if the demonstration replaces the
-  // theorem's `experiment`, the code that computes the measured values.
-  const chosen = spec.experiment ? demo.underTest : underTest;
+  // Only the theorem of the moved demonstration knows the population.
+  const chosen = demo === declared ? underTest : demo.underTest;
   const testCase = completeTestCase(chosen, { instance, params, outside: true }, 1);
   if (!given.outside && ruledOut(chosen, testCase) !== undefined) return undefined;
   return { underTest: chosen, testCase, runs: spec.runs ?? DEFAULT_RUNS };

@@ -6,7 +6,7 @@ import type { CostUnit } from '../reproduce/cost.js';
 import type { MeasureChoice } from '../reproduce/sharedMeasure.js';
 import type { Control } from './control.js';
 import { type Curves, caveatOf, joinNotes, listCurves } from './curves.js';
-import { captionOfRuns, describeParameters, describeProblem } from './describeRuns.js';
+import { captionOfRuns, describeParameters, describeProblem, describeTraining } from './describeRuns.js';
 import { validateOptions } from './optionFields.js';
 import { Problem } from './problem/problem.js';
 import { type MeasuredCurve, type TableWithIterates, tabulate } from './resultTable.js';
@@ -129,7 +129,10 @@ function runOn(
     ...all.flatMap((curve, i) => describeParameters(curve, [outcomes[i]], on)),
     ...(maxPoints < MAX_POINTS ? [`The memory for the iterates limits each run to ${maxPoints} points.`] : []),
   ];
-  const caption = captionOfRuns(on, curves, [[`d = ${on.dimension}`, ...details].join(', ')]);
+  const caption = captionOfRuns(on, curves, [
+    [`d = ${on.dimension}`, ...details].join(', '),
+    ...describeTraining(outcomes),
+  ]);
   const labels = { title: on.title, xLabel: AXIS_LABELS[axis], yLabel: shared.title, setting, caption };
   const table = tabulate(
     { ...labels, variable: axis === 'iterations' ? 'k' : axis, measure: shared.name, seed },

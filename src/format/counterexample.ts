@@ -53,6 +53,7 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
     formula,
     formulaData,
     initialPoint,
+    trainingSets,
     points = {},
     sequences = {},
     constants,
@@ -75,7 +76,7 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
     const dimension = axis === 'objective' && initialPoint ? `, dimension ${initialPoint.length}` : '';
     return [
       [
-        axis,
+        axis === 'objective' && trainingSets ? 'population' : axis,
         `${titles[axis]}${dimension}`,
         ...(axis === 'objective' && formula ? [formula] : []),
         ...fieldsOf((axis === 'objective' && formulaData) || component.instance),
@@ -86,6 +87,7 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
   const hasStart = initialPoint && !Object.hasOwn(points, notation?.iterate ?? 'x');
   return [
     ...componentRows,
+    ['training', ...(trainingSets ?? [])],
     // The data of a system of indexed equations is only the source of its arbitrary values.
     ['data', ...(notation?.count ? [] : fieldsOf(components.own))],
     ['start', ...(hasStart ? formatFields([[startText(notation), initialPoint]]) : [])],

@@ -68,9 +68,7 @@ export interface DemoSpec {
   readonly runs?: number;
   /** The number of points, evenly spaced on the horizontal axis. Default 13 for `k`, and otherwise 7. */
   readonly points?: number;
-  /** Replaces an experiment that enumerates all outcomes by one that returns unbiased estimates of the same symbols. */
-  readonly experiment?: { readonly observe: unknown; readonly shape?: object };
-  /** Runs on Fashion-MNIST with this model, as `--data` does. With an `experiment`, each image is one component. */
+  /** Runs on Fashion-MNIST with this model, as `--data` does. For a claim on generalization, the images are the population. */
   readonly model?: 'logistic' | 'mlp';
   /** What a reader must know, such as the window in which the rate holds. */
   readonly note?: string;

@@ -48,6 +48,7 @@ export function parseReading(text: string): ReadingFields {
   const roles = splitItems(take(PHRASES.notation)).map((item) => item.split(' '));
   for (const role of roles) if (role.length !== 2) reject(role.join(' '), 'a role and its symbol');
   const notation: ReadingFields['notation'] = { ...counting, ...recordOfEntries(roles as [string, string][]) };
+  if (lines.length > 1 && lines.at(-1)!.startsWith(PHRASES.training)) lines.pop();
   if (lines.length > 1 && lines.at(-1)!.startsWith(`${PHRASES.conditioning}E_`)) lines.pop();
   const claims = lines.map((line) => {
     const [claim, ...lists] = line.split(PHRASES.ofClaim);

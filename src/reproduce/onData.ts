@@ -26,13 +26,13 @@ export const assumesMinimizer = ({ underTest, where }: Demo): boolean =>
     ({ requirement }) => requirement.fact === 'minimizer',
   );
 
-/** Gives the experiment of a demonstration a population of real examples. Its sweep and its parameters are unchanged. */
+/** Gives a demonstration on generalization a population of real examples. Its sweep and its parameters are unchanged. */
 export function moveToPopulation(demo: Demo, objective: ScenarioInstance): Demo {
   const underTest = withScenarios(demo.underTest, [objective]);
   const casesAt = (value: number): TestCase[] => [
     resolveDeclaredCase(underTest, { ...demo.declaredAt!(value), objective }),
   ];
-  return { ...demo, underTest, casesAt, isTrusted: false };
+  return { ...demo, underTest, casesAt };
 }
 
 const ADVICE = 'Choose a theorem on smooth or convex functions, such as sgd/nonconvex-fixed-step.';

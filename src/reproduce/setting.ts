@@ -24,7 +24,7 @@ export function shortValue(value: number): string {
 }
 
 export function describeSetting(sweep: Sweep): string[] {
-  const { underTest, casesAt, values, spec } = sweep.demo;
+  const { underTest, casesAt, values } = sweep.demo;
   const { instance } = sweep.lastTestCase();
   const { objective } = buildSetup(underTest, instance);
   const title = (axis: Axis) => instance[axis] && underTest.library.scenarios[instance[axis].scenario].title;
@@ -32,7 +32,7 @@ export function describeSetting(sweep: Sweep): string[] {
     Problem: [
       title('objective'),
       objective && `d = ${objective.dim}`,
-      objective?.components && `${spec.experiment ? 'population of' : 'n ='} ${objective.components.length}`,
+      objective?.components && `${underTest.theorem.training ? 'population of' : 'n ='} ${objective.components.length}`,
       casesAt(values[0]).length > 1 && 'hardest scale at each point',
     ],
     Network: [title('network')],

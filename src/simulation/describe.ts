@@ -59,7 +59,7 @@ export function statedValues(
   theorem: Theorem,
   values: Readonly<Record<string, number>>,
 ): Readonly<Record<string, number>> {
-  if (theorem.proposals.families.length === 0) return values;
+  if (theorem.proposals.families.length === 0 && !theorem.training) return values;
   const own = Object.entries(values).filter(([name]) => !isOfFamily(theorem, name));
   return { ...Object.fromEntries(own), ...derivedValues(theorem, values) };
 }

@@ -1,6 +1,8 @@
 /** Collects the titles and symbol values that a report needs to describe a test case to a reader. */
 
+import type { Theorem } from '../definitions/theorem.js';
 import { notationField } from '../language/print/notation.js';
+import type { Scalar } from '../numerics/spaces/space.js';
 import { AXES } from '../problems/assumption.js';
 import { derivedValues, symbolText } from '../simulation/describe.js';
 import { effortOf } from '../simulation/effort.js';
@@ -8,6 +10,7 @@ import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest }
 import { isOfFamily } from '../simulation/hypotheses.js';
 import { requirementsOf } from '../simulation/registry.js';
 import { TestRunner } from '../simulation/testRunner.js';
+import { fixedPair, PROBE, trainingSizes } from '../simulation/training.js';
 import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.js';
 import type { CaseDescription } from './verdict.js';
 
@@ -52,10 +55,36 @@ export function describeCase(
     ...(formulaData && { formulaData }),
     ...notationField(theorem.notation),
     titles: Object.fromEntries(titles),
+    ...(theorem.training && { trainingSets: describeSets(theorem, setup.objective!.components!.length, scope) }),
     ...(initialPoint && { initialPoint }),
     ...(Object.keys(points).length > 0 && { points }),
     ...(Object.keys(sequences).length > 0 && { sequences }),
     constants: valuesOf([...assumed, ...mentioned].filter((symbol) => !parameters.includes(symbol))),
     parameters: { ...valuesOf(declared), ...derivedValues(theorem, scope as never) },
   };
+}
+
+/** The largest number of examples of a training set that are listed. */
+const LISTED = 12;
+
+/** Names the examples by their losses f_1, f_2, ... in the population, which has `count` of them. */
+function describeSets(theorem: Theorem, count: number, scope: Readonly<Record<string, Scalar>>): string[] {
+  const { n, m } = trainingSizes(theorem, scope, floatField);
+  const size = n * m;
+  const { exampleAt, replaced, replacement, probe } = fixedPair(count, size, scope, floatField);
+  const loss = (example: number): string => `f_${example + 1}`;
+  const listed = Array.from({ length: Math.min(size, LISTED) }, (_, position) => loss(exampleAt(position)));
+  const drawn = theorem.measures.filter(({ training }) => training && training.set !== 'fixed');
+  const fixed = theorem.measures.filter(({ training }) => training?.set === 'fixed');
+  const purpose = fixed.length > 0 ? `for ${drawn.map(({ symbol }) => symbol).join(' and ')}, ` : '';
+  const lines: string[] = [];
+  if (fixed.length > 0)
+    lines.push(
+      `S = (${listed.join(', ')}${size > LISTED ? ', ...' : ''})`,
+      `S′ = S with ${loss(replacement)} at position ${replaced + 1}`,
+    );
+  if (PROBE in theorem.parameters) lines.push(`the test example z has the loss ${loss(probe)}`);
+  if (drawn.length > 0) lines.push(`${purpose}each example of S is drawn uniformly from the population`);
+  if (m > 1) lines.push(`each worker has ${m} consecutive examples`);
+  return lines;
 }

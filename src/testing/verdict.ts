@@ -26,6 +26,8 @@ export interface TightnessRecord {
 
 /** What a report needs, besides the instance, to describe a test case. */
 export interface CaseDescription {
+  /** In a claim about generalization, lines that describe the training sets. The objective is then the population. */
+  readonly trainingSets?: readonly string[];
   /** The title of each component's scenario. */
   readonly titles: Readonly<Partial<Record<Axis, string>>>;
   /** The objective as a formula in the fields of the instance, if its scenario gives one. */

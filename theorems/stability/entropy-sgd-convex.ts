@@ -1,11 +1,6 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
 import { entropySgd } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, SEPARATION } from './symbols.js';
-
-const method = entropySgd({ eta: 'eta', gamma: 'gamma', tau: 'tau', alpha: 'alpha', eps: 'eps', M: 'K' });
-const runs = neighbouringDatasetRuns(method);
 
 export default theorem({
   title: 'Generalization of Entropy-SGD, smooth convex',
@@ -14,13 +9,10 @@ export default theorem({
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
   source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
 
-  setting: 'Let Entropy-SGD run for $T$ outer iterations on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
-  assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  experiment: runs,
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: entropySgd({ M: 'K' }),
   where: ['gamma > 0', '0 < eta <= 1/gamma', '0 < tau <= 1/(gamma + L/2)', '0 < alpha <= 1', 'eps >= 0', 'K ∈ ℕ'],
   symbols: {
-    gap: GAP,
-    separation: SEPARATION,
     gamma: '$\\gamma$ scope [F/X^2]',
     tau: '$\\tau$ step size of the Langevin steps [X^2/F]',
     alpha: '$\\alpha$ weight of the newest Langevin iterate [1]',
@@ -29,34 +21,31 @@ export default theorem({
   },
   claims: {
     gap: {
-      claim: 'E[gap] <= 2*G^2*eta*T/n',
-      samplingBound: '-G^2*eta*T <= gap <= ∞',
+      claim: 'E[genGap] <= 2*G^2*eta*k/n',
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
       tightness: { 0.49: opposedLosses() },
       mutants: {
-        '2*G^2*eta*T/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
-        '2*G^2*eta/n': 'claims a bound that does not grow with the number T of iterations',
+        '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
+        '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
       },
     },
     distance: {
-      claim: 'E[separation] <= 2*G*eta*T/n',
-      samplingBound: '0 <= separation <= ∞',
+      claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same thermal noise',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
       tightness: { 0.99: opposedLosses() },
-      mutants: { 'G*eta*T/n': 'halves the bound on the distance of the two runs' },
+      mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
   proofIdea:
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
-  testRanges: { T: '1..3', K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
+  testRanges: { K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
 
   notes:
-    'The bound is ours, and does not grow with the number of Langevin steps. The tests use one example in each ' +
-    'inner loop, and the demonstration a new one in each Langevin step. The argument covers both. ' +
+    'The bound is ours, and does not grow with the number of Langevin steps. Each of them draws a new example. ' +
     'Chaudhari et al. compare the stability with that of SGD on non-convex losses (arXiv version 5, Lemma 2 and ' +
     'equation (9)). That statement cannot be tested. It rests on a saddle-point approximation, so it holds only ' +
     'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], ' +
@@ -67,7 +56,8 @@ export default theorem({
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 function opposedLosses() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), {
+    n: 3,
     eta: 0.25,
     gamma: 4,
     tau: 0.2,

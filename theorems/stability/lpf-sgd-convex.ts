@@ -1,10 +1,5 @@
-import { method, on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
+import { on, theorem } from 'boundlab';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, SEPARATION } from './symbols.js';
-
-const lpfSgd = method({ title: 'LPF-SGD', steps: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'] })({ eta: 'eta' });
-const runs = neighbouringDatasetRuns(lpfSgd);
 
 export default theorem({
   title: 'Stability of LPF-SGD, smooth convex',
@@ -13,34 +8,27 @@ export default theorem({
     'expected generalization gap of at most $\\frac{2G^2\\eta T}{n}$, for any size of the perturbation',
   source: ['hardt2016, for the argument', 'bisla2022, for the method'],
 
-  setting:
-    'Let SGD take its gradients at randomly perturbed weights, on $L$-smooth, $G$-Lipschitz convex losses and two ' +
-    'samples that differ in one example. Let $\\eta \\le 2/L$.',
-  assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  experiment: runs,
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'],
   where: ['s >= 0', '0 < eta <= 2/L'],
   symbols: {
     s: 'standard deviation of the perturbation of each weight [X]',
-    gap: GAP,
-    separation: SEPARATION,
   },
   claims: {
     distance: {
-      claim: 'E[separation] <= 2*G*eta*T/n',
-      samplingBound: '0 <= separation <= ∞',
+      claim: 'E[argStability] <= 2*G*eta*k/n',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
       attainedAt: opposedLosses(),
-      mutants: { 'G*eta*T/n': 'halves the bound on the distance of the two runs' },
+      mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
     gap: {
-      claim: 'E[gap] <= 2*G^2*eta*T/n',
-      samplingBound: '-G^2*eta*T <= gap <= ∞',
+      claim: 'E[genGap] <= 2*G^2*eta*k/n',
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
       tightness: { 0.49: opposedLosses() },
-      mutants: { '2*G^2*eta*T/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
+      mutants: { '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
   },
 
@@ -49,27 +37,19 @@ export default theorem({
     'increase their distance. The replaced example has probability $1/n$, and adds at most $2\\eta G$.',
   without: {
     convex: {
-      counterexample: on(hilltops({ linearTerms: [0, 1, -1], start: 0 }), runs({ sample: [1, 0], by: 2, test: 1 }), {
-        eta: '2/L',
-        s: 0,
-        T: 7,
-      }),
+      counterexample: on(hilltops({ linearTerms: [1, 0, -1], start: 0 }), { n: 2, eta: '2/L', s: 0, T: 7 }),
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
-  testRanges: { T: '1..3', s: '[0, 2]' },
+  testRanges: { s: '[0, 2]' },
 
   notes:
-    'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, which is ' +
-    'how it is tested. For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
+    'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations. ' +
+    'For the benefit of smoothing on non-convex losses, see stability/lpf-sgd.',
   tier: 'core',
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 function opposedLosses() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
-    eta: '1/L',
-    s: 1,
-    T: 3,
-  });
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), { n: 3, eta: '1/L', s: 1, T: 3 });
 }

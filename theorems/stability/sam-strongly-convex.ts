@@ -1,14 +1,5 @@
-import { method, on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
+import { on, theorem } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
-import { STABILITY } from './symbols.js';
-
-// The experiment uses one example for both gradients of an iteration.
-const sam = method({
-  title: 'Unnormalized SAM with weight decay',
-  steps: ['y = x + rho*(g(x) + mu*x)', 'x+ = x - eta*(g(y) + mu*y)'],
-})({ eta: 'eta' });
-const runs = neighbouringDatasetRuns(sam).but({ weightDecay: 'mu' });
 
 export default theorem({
   title: 'Uniform stability of unnormalized SAM, strongly convex',
@@ -17,11 +8,8 @@ export default theorem({
     '$\\epsilon \\le \\frac{2G^2}{nq}(1 - (1 - \\eta q)^T)$, where $q = \\frac{(1 + \\mu\\rho)\\mu L}{\\mu + L}$',
   source: 'tan2025, Theorem 5',
 
-  setting:
-    'Let unnormalized SAM run on $\\mu$-strongly convex, $L$-smooth losses, on two samples that differ in one ' +
-    'example. Let the losses be $G$-Lipschitz on a ball that contains the iterates and the ascent points.',
-  assumes: ['finite-sum', 'convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
-  experiment: runs,
+  assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
+  method: ['c ~ 1..n', 'y = x + rho*(∇f_c(x) + mu*x)', 'x+ = x - eta*(∇f_c(y) + mu*y)'],
   where: [
     'mu > 0',
     'L = K + mu',
@@ -37,16 +25,17 @@ export default theorem({
     L: 'smoothness constant of the losses with weight decay [F/X^2]',
     G: 'Lipschitz constant of these losses on the ball [F/X]',
     q: 'contraction of a step, divided by the step size [F/X^2]',
-    stability: STABILITY,
   },
   claims: {
     uniform: {
-      claim: 'E[stability] <= 2*G^2*(1 - (1 - eta*q)^T)/(n*q)',
-      samplingBound: '0 <= stability <= ∞',
-      standing: 'tan2025, Theorem 5',
+      claim: 'E[G*argStability] <= 2*G^2*(1 - (1 - eta*q)^k)/(n*q)',
+      summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
+      standing:
+        'derived: As in the source, a step on a common example contracts the distance by 1 - eta q. The replaced example adds at most 2 eta B (1 + mu rho) <= 2 eta G, with probability 1/n. The sum of this series implies the uniform stability in its Theorem 5.',
       tightness: { 0.26: opposedLosses() },
       mutants: {
-        'G^2*(1 - (1 - eta*q)^T)/(2*n*q)': 'divides the stability constant by 4',
+        'G^2*(1 - (1 - eta*q)^k)/(2*n*q)': 'divides the stability constant by 4',
+        '2*G^2*(1 - (1 - eta*q)^k)/(n^2*q)': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*eta*G^2/n': 'counts only the last draw of the replaced example',
       },
     },
@@ -55,7 +44,7 @@ export default theorem({
   proofIdea:
     'A step on a common example contracts the distance of the runs by $1 - \\eta q$. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$. Sum the geometric series, and multiply by $G$.',
-  testRanges: { T: '1..3', mu: '[0.01*K, 10*K]' },
+  testRanges: { mu: '[0.01*K, 10*K]' },
 
   notes:
     'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains all ' +
@@ -66,8 +55,8 @@ export default theorem({
   tier: 'core',
 });
 
-/** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */
+/** All examples have f_i(x) = x. The replacement has f_i(x) = -x. */
 function opposedLosses() {
   const losses = linearLosses({ examples: [[1], [-1]], L: 8, start: [0] });
-  return on(losses, runs({ sample: [0, 0, 0], by: 1, test: 1 }), { mu: 1, rho: 0.001, eta: 0.15, T: 6 });
+  return on(losses, { n: 3, mu: 1, rho: 0.001, eta: 0.15, T: 6 });
 }

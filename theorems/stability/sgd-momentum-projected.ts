@@ -1,13 +1,5 @@
-import { method, on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
+import { on, theorem } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, STABILITY } from './symbols.js';
-
-const heavyBall = method({
-  title: 'SGD with momentum, projected onto a ball',
-  steps: ['y = x + beta*(x - x-) - eta*(g(x) + mu*x)', 'x+ = R/max(R, |y|)*y'],
-})({ eta: 'eta' });
-const runs = neighbouringDatasetRuns(heavyBall).but({ weightDecay: 'mu' });
 
 export default theorem({
   title: 'Uniform stability of projected SGD with momentum, strongly convex',
@@ -16,11 +8,8 @@ export default theorem({
     '$\\beta < q/3$, projected heavy-ball SGD is uniformly stable with $\\epsilon \\le \\frac{2\\eta G^2}{n(q - 3\\beta)}$',
   source: 'ramezani2024, Theorem 18',
 
-  setting:
-    'Let projected SGD with heavy-ball momentum $\\beta$ run on two samples that differ in one example. Let the ' +
-    'losses be $\\mu$-strongly convex, $L$-smooth and $G$-Lipschitz on a ball.',
-  assumes: ['finite-sum', 'convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
-  experiment: runs,
+  assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
+  method: ['y = x + beta*(x - x-) - eta*(∇f_i(x) + mu*x)', 'x+ = R/max(R, |y|)*y'],
   where: [
     'mu > 0',
     'R > 0',
@@ -35,14 +24,13 @@ export default theorem({
     L: 'smoothness constant of the losses with weight decay [F/X^2]',
     G: 'Lipschitz constant of these losses on the ball [F/X]',
     q: 'contraction of a gradient step [1]',
-    stability: STABILITY,
-    gap: GAP,
   },
   claims: {
     uniform: {
-      claim: 'E[stability] <= 2*eta*G^2/(n*(q - 3*beta))',
-      samplingBound: '0 <= stability <= ∞',
-      standing: 'ramezani2024, Theorem 18',
+      claim: 'E[G*argStability] <= 2*eta*G^2/(n*(q - 3*beta))',
+      summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
+      standing:
+        'derived: The expected distances satisfy d+ <= (1 - q + beta) d + beta d- + 2 eta B/n, so they stay below 2 eta B/(n (q - 2 beta)). This implies the uniform stability in Theorem 18 of the source.',
       tightness: { 0.17: opposedLosses(0.5, 5) },
       mutants: {
         'eta*G^2/(3*n*(q - 3*beta))': 'divides the stability constant by 6',
@@ -53,11 +41,16 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'E[gap] <= 2*eta*G^2/(n*(q - 3*beta))',
-      samplingBound: '-B*R <= gap <= ∞',
+      claim: 'E[genGap] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'the expected generalization gap, which is at most the uniform stability constant',
       standing: 'ramezani2024, Theorem 18',
-      mutants: { 'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16' },
+      mutants: {
+        'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16',
+        '2*eta*G^2/(n^2*(q - 3*beta))': {
+          counterexample: on(opposedLosses(0.5, 1), { n: 100 }),
+          reason: 'claims a bound of order 1/n^2 instead of 1/n',
+        },
+      },
     },
   },
 
@@ -65,7 +58,7 @@ export default theorem({
     'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
     'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$.',
-  testRanges: { T: '1..3', mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
+  testRanges: { mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
 
   notes:
     'The source allows any compact convex set. Here it is the ball of radius R, and the losses are f_i(x) + mu/2 |x|^2 ' +
@@ -74,8 +67,8 @@ export default theorem({
   tier: 'core',
 });
 
-/** All examples have f_i(x) = x. The replacement, which is also the test example, has f_i(x) = -x. */
+/** All examples have f_i(x) = x. The replacement has f_i(x) = -x. */
 function opposedLosses(eta: number, T: number) {
   const losses = linearLosses({ examples: [[1], [-1]], L: 2, start: [0] });
-  return on(losses, runs({ sample: [0, 0, 0], by: 1, test: 1 }), { mu: 1, R: 1, eta, beta: 0.001, T });
+  return on(losses, { n: 3, mu: 1, R: 1, eta, beta: 0.001, T });
 }

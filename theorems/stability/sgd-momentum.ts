@@ -1,20 +1,12 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, SEPARATION } from './symbols.js';
-
-const heavy = (lambda: string) => neighbouringDatasetRuns(sgdWithWeightDecay({ lambda, beta: 'beta' }));
-const sgd = heavy('mu');
 
 export default theorem({
   title: 'Stability of SGD with momentum, strongly convex',
   summary:
     'With weight decay $\\mu$ and a step size so small that $\\theta < 1$, two runs of heavy-ball SGD on ' +
     'neighboring samples stay within $\\frac{2G}{\\mu n} \\cdot \\frac{1 + \\theta}{1 - \\theta}$ in expectation',
-  setting:
-    'Let SGD with weight decay $\\mu$ and heavy-ball momentum $\\beta < 1$ run on $L$-smooth, $G$-Lipschitz convex ' +
-    'losses, on two samples that differ in one example. Let $\\eta(L + \\mu) \\le 1 - \\beta$ and $\\theta < 1$.',
   notes:
     'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
     'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
@@ -23,20 +15,17 @@ export default theorem({
   source: ['ramezani2024', 'attia2021'],
   tier: 'core',
 
-  assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  experiment: sgd,
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: sgdWithWeightDecay({ lambda: 'mu', beta: 'beta' }),
   parameters: { beta: '[0, 1)' },
   where: ['mu > 0', '0 < eta <= (1 - beta)/(L + mu)', 'theta = (2 + L/mu)*beta*eta*(L + mu)/(1 - beta)^2'],
   when: 'theta < 1',
   symbols: {
-    gap: GAP,
     theta: '$\\theta$ relative effect of the momentum',
-    separation: SEPARATION,
   },
   claims: {
     distance: {
-      claim: 'E[separation] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
-      samplingBound: '0 <= separation <= ∞',
+      claim: 'E[argStability] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
       standing: 'derived: docs/explanation/derivations.md#stability-with-momentum',
       tightness: { 0.99: signs(0) },
       mutants: {
@@ -45,13 +34,15 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'E[gap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
-      samplingBound: '-G^2/mu*(1 + theta)/(1 - theta) <= gap <= ∞',
+      claim: 'E[genGap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
       summary: 'the expected generalization gap',
       standing:
         'derived: The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
       tightness: { 0.49: signs(0) },
-      mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound without momentum' },
+      mutants: {
+        'G^2/(2*mu*n)': 'a quarter of the bound without momentum',
+        '2*G^2/(mu*n^2)*(1 + theta)/(1 - theta)': 'claims a bound of order 1/n^2 instead of 1/n',
+      },
     },
   },
   proofIdea:
@@ -62,14 +53,13 @@ export default theorem({
     '$\\|d\\|$ so far. So that is at most $\\theta$ times itself plus $2G(1 + \\theta)/(\\mu n)$.',
 
   testRanges: {
-    T: '1..3',
     beta: '[0, 0.95]',
     mu: '[0.01*L, 10*L]',
     eta: '[0.00001*(1 - beta)/(L + mu), (1 - beta)/(L + mu)]',
   },
   without: {
     'strong convexity': {
-      experiment: heavy('0*mu'),
+      method: sgdWithWeightDecay({ lambda: '0*mu', beta: 'beta' }),
       counterexample: signs(0),
       reason: 'on linear losses without weight decay, the distance of the runs grows with T',
     },
@@ -78,7 +68,8 @@ export default theorem({
 
 /** Linear losses: both examples have the loss w, and the replacement has the loss -w. */
 function signs(beta: number) {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sgd({ sample: [0, 0], by: 1, test: 0 }), {
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), {
+    n: 2,
     eta: '(1 - beta)/(L + mu)',
     mu: '10*L',
     beta,

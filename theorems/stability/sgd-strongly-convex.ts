@@ -1,20 +1,12 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
 import { sgdWithWeightDecay } from 'boundlab/methods';
 import { hilltops, linearLosses } from 'boundlab/scenarios';
-import { GAP, SEPARATION, STABILITY } from './symbols.js';
-
-const method = sgdWithWeightDecay({ lambda: 'mu' });
-const sgd = neighbouringDatasetRuns(method);
 
 export default theorem({
   title: 'Uniform stability of SGD, strongly convex',
   summary:
     'With $\\mu$-strongly convex smooth losses and $\\eta \\le 1/(L + \\mu)$, SGD on $n$ examples is uniformly ' +
     'stable with $\\epsilon \\le \\frac{2G^2}{\\mu n}$, for any number of iterations',
-  setting:
-    'Let SGD with weight decay $\\mu$ take $T$ steps of at most $1/(L + \\mu)$ on $L$-smooth convex losses with ' +
-    'gradient norms at most $G$, on two samples that differ in one example.',
   notes:
     'The training losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, and stability is measured in ' +
     'f_i. The source has the same bound for projected SGD, because a strongly convex loss is Lipschitz only ' +
@@ -22,59 +14,51 @@ export default theorem({
   source: 'hardt2016, Theorem 3.9',
   tier: 'core',
 
-  assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  experiment: sgd,
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: sgdWithWeightDecay({ lambda: 'mu' }),
   where: ['mu > 0', '0 < eta <= 1/(L + mu)'],
-  symbols: {
-    stability: STABILITY,
-    gap: GAP,
-    separation: SEPARATION,
-  },
   claims: {
     uniform: {
       claim: 'E[stability] <= 2*G^2/(mu*n)',
-      samplingBound: '0 <= stability <= ∞',
       standing: 'derived: The losses f_i are G-Lipschitz, so multiply the second claim by G.',
       tightness: { 0.99: signs(2, 10, 3) },
     },
     finite: {
-      claim: 'E[separation] <= 2*G/(mu*n)*(1 - (1 - eta*mu)^T)',
-      samplingBound: '0 <= separation <= ∞',
-      summary: 'the expected distance of the two runs after T iterations',
+      claim: 'E[argStability] <= 2*G/(mu*n)*(1 - (1 - eta*mu)^k)',
+      summary: 'the expected distance of the two runs after k iterations',
       standing:
         'derived: A step on a common example contracts the distance by 1 - eta mu. With probability 1/n the examples differ, which adds at most 2 eta G. Unroll the recursion.',
       attainedAt: [signs(3, 0.1, 3), signs(2, 10, 3)],
       mutants: {
-        'G/(mu*n)*(1 - (1 - eta*mu)^T)': 'half the bound',
-        '2*G/(mu*n^2)*(1 - (1 - eta*mu)^T)': 'an extra factor 1/n',
+        'G/(mu*n)*(1 - (1 - eta*mu)^k)': 'half the bound',
+        '2*G/(mu*n^2)*(1 - (1 - eta*mu)^k)': 'an extra factor 1/n',
       },
     },
     gap: {
-      claim: 'E[gap] <= 2*G^2/(mu*n)',
-      samplingBound: '-G^2/mu <= gap <= ∞',
+      claim: 'E[genGap] <= 2*G^2/(mu*n)',
       summary: 'the expected generalization gap',
       standing:
         'derived: Uniform stability bounds the expected generalization gap: see stability/replace-one-identity.',
       tightness: { 0.49: signs(2, 10, 3) },
-      mutants: { 'G^2/(2*mu*n)': 'a quarter of the bound' },
+      mutants: {
+        'G^2/(2*mu*n)': 'a quarter of the bound',
+        '2*G^2/(mu*n^2)': 'claims a bound of order 1/n^2 instead of 1/n',
+      },
     },
   },
   proofIdea:
     'A step on the same loss leaves at most $1 - \\eta\\mu$ of the distance of the runs. The replaced example adds ' +
     '$2\\eta G/n$ on average. That is a geometric series.',
 
-  testRanges: { T: '1..3', mu: '[0.01*L, 10*L]' },
+  testRanges: { mu: '[0.01*L, 10*L]' },
   without: {
     convex: {
-      counterexample: on(
-        hilltops({ linearTerms: [0, 0.5, -0.5], start: 0 }),
-        sgd({ sample: [1, 0, 0], by: 2, test: 1 }),
-        {
-          eta: '1/(L + mu)',
-          mu: '0.01*L',
-          T: 6,
-        },
-      ),
+      counterexample: on(hilltops({ linearTerms: [0.5, 0, -0.5], start: 0 }), {
+        n: 2,
+        eta: '1/(L + mu)',
+        mu: '0.01*L',
+        T: 6,
+      }),
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
@@ -82,13 +66,5 @@ export default theorem({
 
 /** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
 function signs(n: number, q: number, T: number) {
-  return on(
-    linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
-    sgd({ sample: Array(n).fill(0), by: 1, test: 0 }),
-    {
-      eta: '1/(L + mu)',
-      mu: `${q}*L`,
-      T,
-    },
-  );
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), { n, eta: '1/(L + mu)', mu: `${q}*L`, T });
 }

@@ -1,11 +1,6 @@
 import { on, theorem } from 'boundlab';
-import { neighbouringDatasetRuns } from 'boundlab/math';
 import { smoothOut } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
-import { GAP, SEPARATION } from './symbols.js';
-
-const method = smoothOut({ eta: 'eta', a: 'a' });
-const runs = neighbouringDatasetRuns(method);
 
 export default theorem({
   title: 'Generalization of SmoothOut, smooth convex',
@@ -14,49 +9,40 @@ export default theorem({
     'most $\\frac{2G^2\\eta T}{n}$',
   source: ['hardt2016, for the argument', 'wen2018, for the method'],
 
-  setting: 'Let SmoothOut run with $\\eta \\le 2/L$ on $n$ examples with $L$-smooth, $G$-Lipschitz convex losses.',
-  assumes: ['finite-sum', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  experiment: runs,
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+  method: smoothOut,
   where: ['0 < eta <= 2/L', 'a >= 0'],
-  symbols: { gap: GAP, separation: SEPARATION, a: 'largest perturbation of a coordinate [X]' },
+  symbols: { a: 'largest perturbation of a coordinate [X]' },
   claims: {
     gap: {
-      claim: 'E[gap] <= 2*G^2*eta*T/n',
-      samplingBound: '-G^2*eta*T <= gap <= ∞',
+      claim: 'E[genGap] <= 2*G^2*eta*k/n',
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
       tightness: { 0.49: opposedLosses() },
       mutants: {
-        '2*G^2*eta*T/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
-        '2*G^2*eta/n': 'claims a bound that does not grow with the number T of iterations',
+        '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
+        '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
       },
     },
     distance: {
-      claim: 'E[separation] <= 2*G*eta*T/n',
-      samplingBound: '0 <= separation <= ∞',
+      claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same perturbations',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
       attainedAt: opposedLosses(),
-      mutants: { 'G*eta*T/n': 'halves the bound on the distance of the two runs' },
+      mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
   proofIdea:
     'Both runs use the same perturbations, so a common example does not increase their distance. The replaced ' +
     'example has probability $1/n$, and adds at most $2\\eta G$.',
-  testRanges: { T: '1..3', a: '[0, 2]' },
+  testRanges: { a: '[0, 2]' },
 
-  notes:
-    'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations, ' +
-    'which is how it is tested.',
+  notes: 'The bound is that of SGD, and its extension is ours. It holds for each fixed sequence of perturbations.',
   tier: 'core',
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
 function opposedLosses() {
-  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), runs({ sample: [0, 0, 0], by: 1, test: 0 }), {
-    eta: 1,
-    a: 1,
-    T: 3,
-  });
+  return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), { n: 3, eta: 1, a: 1, T: 3 });
 }

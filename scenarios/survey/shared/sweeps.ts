@@ -3,6 +3,7 @@ import { on } from 'boundlab';
 import { pow } from 'boundlab/math';
 import type { CaseInput } from '../../../src/definitions/caseSpec.js';
 import type { DemoSpec } from '../../../src/reader/demoSpec.js';
+import type { LabeledDemo } from '../../../src/reader/surveyRow.js';
 
 type Sweep = DemoSpec & { readonly xLabel: string };
 
@@ -34,6 +35,18 @@ export const againstNT = (fewest: number, caseAt: (n: number, T: number) => Case
   sweep: { nT: [16 * pow(fewest, 4), 16 * pow(8, 4)] },
   points: 4,
   xLabel: 'steps of all workers',
+});
+
+/** The generalization gap on real data, against the number n of examples, or the number m of each of 4 workers. */
+export const againstExamples = (size: 'n' | 'm', ...parts: Parameters<typeof on>): LabeledDemo => ({
+  on: on({ T: size === 'n' ? 200 : 50 }, ...parts),
+  model: 'logistic',
+  sweep: size === 'n' ? { n: [16, 1296] } : { m: [4, 324] },
+  points: 5,
+  runs: 12,
+  xLabel: size === 'n' ? 'training examples' : 'training examples of each worker',
+  yLabel: 'test minus training loss',
+  note: 'Logistic regression on the ten classes of Fashion-MNIST. Each run draws its own training set.',
 });
 
 export const SHORT_STEPS =

@@ -4,15 +4,12 @@ import { DefinitionError, InstanceError } from '../../common/errors.js';
 import { formatNumber } from '../../common/layout.js';
 import { extensionOf } from '../../common/lazy.js';
 import { checkFields } from '../../common/validateFields.js';
-import type { Measure } from '../../definitions/measure.js';
-import { plainKernels } from '../../numerics/kernels.js';
 import { hash } from '../../numerics/random.js';
-import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
 import type { Axis } from '../../problems/assumption.js';
 import type { Facts } from '../../problems/facts.js';
 import { WHOLE_SPACE } from '../../problems/functions/sets.js';
 import { record, sample } from '../../problems/generators.js';
-import type { Network, Noise, Objective, Problem } from '../../problems/problem.js';
+import type { Network, Noise, Problem } from '../../problems/problem.js';
 import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
 import type { Scenario } from '../../problems/scenario.js';
 import type { Prices } from '../../reproduce/cost.js';
@@ -63,8 +60,8 @@ export interface ProblemParts {
   readonly batch?: number;
   /** The rows, the penalty and so on, in a few words each. */
   readonly details?: readonly string[];
-  /** The measures that only this problem has. */
-  readonly measures?: readonly Measure[];
+  /** Builds the problem without its workers and their network, if the rows are split among them at random. */
+  readonly pooled?: () => ProblemParts;
   /** Set if a stochastic method cannot afford a full gradient in every iteration for its measure. */
   readonly isLarge?: boolean;
 }
@@ -170,34 +167,6 @@ function withGraph(parts: ProblemParts, { components }: Problem, graph: Graph): 
   const network = buildNetwork(graph, components!.length);
   const title = `${typeof graph === 'string' ? graph : 'your'} graph, rho = ${shortValue(network.facts.mixing[0])}`;
   return withPart(parts, 'network', title, network);
-}
-
-/** Returns the measures `trainingLoss`, `testLoss` and their difference `testGap`, or none if no row is held out. */
-export function heldOutMeasures(
-  { training, heldOut }: Rows,
-  lossOn: (rows: readonly number[]) => Objective,
-): Measure[] {
-  if (heldOut.length === 0) return [];
-  const difference = (
-    symbol: string,
-    title: string,
-    added: readonly number[],
-    subtracted?: readonly number[],
-  ): Measure => ({
-    symbol,
-    title,
-    dimension: 'F',
-    latex: `\\text{${title}}`,
-    start() {
-      const [first, second] = [added, subtracted].map((rows) => rows && lossOn(rows).float64(plainKernels));
-      return (x) => floatField.of(first!.value(floatsOf(x)) - (second?.value(floatsOf(x)) ?? 0));
-    },
-  });
-  return [
-    difference('trainingLoss', 'training loss', training),
-    difference('testLoss', 'test loss', heldOut),
-    difference('testGap', 'test minus training loss', heldOut, training),
-  ];
 }
 
 function withScenario(parts: ProblemParts, host: Problem, axis: Axis, { scenario: name, ...given }: ScenarioChoice) {

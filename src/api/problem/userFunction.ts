@@ -12,11 +12,19 @@ import { allFacts, impliedProperties, requirementsOf } from '../../simulation/re
 import { type Control, reporter } from '../control.js';
 import { library } from '../handbook.js';
 import { expectDimension, oraclesOf } from '../problems.js';
-import { heldOutMeasures, type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
+import { type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
 import { buildPenalty, type Penalty, type PenaltyOptions, withPenalty } from './penalty.js';
-import { arrangeRows, describeRows, ROW_OPTIONS, type RowOptions, type Rows, shardWeight } from './rows.js';
+import {
+  arrangeRows,
+  describeRows,
+  ROW_OPTIONS,
+  type RowOptions,
+  type Rows,
+  shardWeight,
+  withoutWorkers,
+} from './rows.js';
 
-/** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all training rows. */
+/** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all rows. */
 export type Loss = (w: Float64Array, rows: readonly number[]) => readonly [value: number, gradient: ArrayLike<number>];
 
 /** The options of `Problem.fromFunction`. */
@@ -57,15 +65,17 @@ export function functionParts(loss: Loss, options: FunctionOptions, control?: Co
     reject(`${ofRows ? `"${ofRows}" needs` : 'mini-batches need'} the number of examples`, 'Give it as "examples".');
   const start = Array.from(options.start ?? reject('the initial point "start" is missing'));
   const dim = start.length;
-  const rows: Rows = examples > 0 ? arrangeRows(examples, options) : { training: [], heldOut: [] };
+  const rows: Rows = examples > 0 ? arrangeRows(examples, options) : { count: 0 };
+  const allRows = Array.from({ length: examples }, (_, row) => row);
   const { facts, noiseFacts } = declaredFacts(options);
   const compute = validated(loss, dim);
   const lossOn = (subset: readonly number[], factor = 1) => new MeanLoss(compute, dim, subset, factor);
-  const groups = rows.shards?.map((shard) => shard.map((position) => rows.training[position]));
+  const groups = rows.shards;
   const components =
-    groups?.map((group) => lossOn(group, shardWeight(group, rows))) ?? rows.training.map((row) => lossOn([row]));
-  const sum = examples > 0 && { components, facts: { ...facts, 'finite-sum': [components.length] } };
-  const smooth: Problem = { dim, start, facts, objective: cached(lossOn(rows.training)), ...sum };
+    groups?.map((group) => lossOn(group, shardWeight(group, rows))) ?? allRows.map((row) => lossOn([row]));
+  const dataSet = groups ? undefined : { lossOn, meanOf: lossOn };
+  const sum = examples > 0 && { components, dataSet, facts: { ...facts, 'finite-sum': [components.length] } };
+  const smooth: Problem = { dim, start, facts, objective: cached(lossOn(allRows)), ...sum };
   const penalty = buildPenalty(options, dim);
   const { problem, accuracy } = withOptimum(penalty ? withPenalty(smooth, penalty) : smooth, penalty, options, control);
   if (examples > 0) expectMean((subset) => compute(Float64Array.from(start), subset));
@@ -77,10 +87,11 @@ export function functionParts(loss: Loss, options: FunctionOptions, control?: Co
     const single = size === 1 && !groups ? UNIFORM_SAMPLING : undefined;
     return {
       ...single,
+      batch: size,
       facts: { unbiased: [], ...single?.facts, ...noiseFacts },
       // The Euclidean norm bounds the maximum norm.
       constants: norm === undefined ? {} : { Ginf: norm },
-      float64: () => (x, out, random) => sample(rows.training, 1, x, out, random),
+      float64: () => (x, out, random) => sample(allRows, 1, x, out, random),
       ofComponent:
         groups && (() => (i, x, out, random) => sample(groups[i], shardWeight(groups[i], rows), x, out, random)),
     };
@@ -90,10 +101,11 @@ export function functionParts(loss: Loss, options: FunctionOptions, control?: Co
     instance: {},
     source: 'function',
     accuracy,
-    examples: rows.training.length || undefined,
+    examples: examples || undefined,
     shards: rows.shards,
     details: [...(examples > 0 ? describeRows(rows, options) : []), ...(penalty ? [penalty.title] : [])],
-    measures: heldOutMeasures(rows, lossOn),
+    // Declared constants are about the workers, and need not hold for single examples.
+    pooled: options.constants ? undefined : withoutWorkers(options, (changed) => functionParts(loss, changed)),
   };
   return withOptions(withPart(base, 'objective', title, problem), options, batchesOf);
 }

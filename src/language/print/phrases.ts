@@ -12,5 +12,7 @@ export const PHRASES = {
   ofClaim: ', also assuming ',
   /** Starts the last line, which only explains the conditional expectations. */
   conditioning: 'here ',
+  /** Starts a line after all others, which only defines the measures of generalization. */
+  training: 'here f is the mean loss on a training set of ',
   defaults: ' [by default: ',
 } as const;

@@ -15,11 +15,9 @@ import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Stream, Streams } from '../../numerics/random.js';
 import { matrices } from '../../numerics/spaces/matrices.js';
-import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
+import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
 import { slowestMode } from '../../numerics/spectrum.js';
 import type { InstanceGenerator } from '../../problems/generators.js';
-import type { Oracle } from '../../problems/oracle.js';
-import { sampledFrom } from '../../problems/oracles/draw.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
 import { stepMap } from '../methods/stepMap.js';
 import { apply, stationaryCovariance } from './matrices.js';
@@ -70,12 +68,6 @@ export interface LongRunBehavior {
 export interface PathOptions {
   /** The initial point. Default 0. */
   readonly start?: readonly number[];
-  /** The indices of the components whose mean the method minimizes. */
-  readonly examples?: readonly number[];
-  /** For each iteration, the position in `examples` that it uses. Default: uniform sampling. */
-  readonly order?: readonly number[];
-  /** Divides `examples` equally among workers. The gradient of component i is then that of a random example of worker i. */
-  readonly workers?: number;
   /** The number of iterations. Default: the horizon T. */
   readonly steps?: number;
   /** The source of the method's random numbers. Default: the streams of the run. */
@@ -277,19 +269,16 @@ class Context<V> implements ExperimentContext<V> {
     countWork(WORK.start);
     const { machine, number } = this;
     const { streams = this.streams } = options;
-    const { start = new Array<number>(number('d')).fill(0), examples, order, workers, steps = number('T') } = options;
+    const { start = new Array<number>(number('d')).fill(0), steps = number('T') } = options;
     const { space, oracle, vectorFrom } = machine();
     const x = vectorFrom(start);
-    let k = 0;
-    const onSample = examples ? sampled(oracle, space, examples, order && (() => order[k % order.length])) : oracle;
-    const on = examples && workers ? divided(onSample, examples, workers, streams.of('workers')) : onSample;
     const started = method.init(
-      { space, oracle: on, start: vectorFrom(start), streams },
+      { space, oracle, start: vectorFrom(start), streams },
       this.schedules(method, parameters) as never,
     );
     const step = typeof started === 'function' ? started : started.step;
     visit?.(x);
-    for (; k < steps; k++) {
+    for (let k = 0; k < steps; k++) {
       step(x, k);
       visit?.(x);
     }
@@ -348,37 +337,4 @@ function limitOf(M: Rows, b: readonly number[], from: readonly number[], rate: n
   let z = [...from];
   for (; left > 0; left--) z = addScaled(apply(power, z), 1, added);
   return z;
-}
-
-/** Returns the oracle of the mean of some components. Its stochastic gradient is the gradient of one of them. */
-function sampled(oracle: Oracle, space: Space, examples: readonly number[], position?: () => number): Oracle {
-  const one = space.zeros();
-  let counts: Map<number, number> | undefined;
-  const next = (stream: Stream): number => examples[position ? position() : stream.index(examples.length)];
-  return Object.assign(Object.create(oracle) as Oracle, {
-    sample: (x: Vector, out: Vector, stream: Stream) => oracle.component(next(stream), x, out),
-    newSample: () => sampledFrom({ value: oracle.componentValue, gradient: oracle.component }, next),
-    gradient(x: Vector, out: Vector) {
-      space.scale(out, space.scalar.of(0));
-      counts ??= countOccurrences(examples);
-      for (const [example, count] of counts) {
-        oracle.component(example, x, one);
-        space.addScaled(out, space.scalar.div(space.scalar.of(count), space.scalar.of(examples.length)), one);
-      }
-    },
-  });
-}
-
-function countOccurrences(examples: readonly number[]): Map<number, number> {
-  const counts = new Map<number, number>();
-  for (const example of examples) counts.set(example, (counts.get(example) ?? 0) + 1);
-  return counts;
-}
-
-/** Returns an oracle whose components are workers. Each samples from its own part of the examples. */
-function divided(oracle: Oracle, examples: readonly number[], workers: number, random: Stream): Oracle {
-  const perWorker = examples.length / workers;
-  const component: Oracle['component'] = (worker, x, out) =>
-    oracle.component(examples[worker * perWorker + random.index(perWorker)], x, out);
-  return Object.create(oracle, { components: { value: workers }, component: { value: component } });
 }

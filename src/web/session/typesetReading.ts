@@ -17,12 +17,12 @@ const CONNECTIVE = new RegExp(
   `(; | when |\\bfor (?:all )?|^${PHRASES.hypotheses}|^${PHRASES.definitions}|${PHRASES.condition})`,
 );
 
-/** The theorem must have been stated with one claim, which is then the last line. */
+/** The theorem must have been stated with one claim, which only explanations follow. */
 export function typesetReading(theorem: Theorem): ReadingLine[] {
   const lines = theorem.reading();
   return lines.map((line, i) => {
     const [text, mark] = line.split(PHRASES.defaults);
-    const isClaim = i === lines.length - 1;
+    const isClaim = i === lines.findLastIndex((other) => !other.startsWith(PHRASES.conditioning));
     return { html: typesetLine(text), defaults: mark && typesetLine(mark.slice(0, -1)), isClaim };
   });
 }
