@@ -200,7 +200,7 @@ test.each([
   ['distributed/local-sgd-identical-strongly-convex', { M: 64, H: 32 }],
   ['distributed/minibatch-sgd-convex', { M: 64, b: 128 }],
   ['distributed/minibatch-sgd-nonconvex', { M: 64, b: 128 }],
-  ['stability/sgd-nonconvex-decaying-step', { m: 100 }],
+  ['stability/sgd-nonconvex-decaying-step', { n: 100 }],
 ])('a run of %s accepts %j', (id, params) => {
   expect(completeTestCase(theoremUnderTest(id, library.theorems[id], library), { params }, 1).parameters).toMatchObject(
     params,

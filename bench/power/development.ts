@@ -1,12 +1,10 @@
 /** The false theorems on which the search may be tuned. */
 
 import type { MethodContext } from '../../src/definitions/methodContext.js';
-import { neighbouringDatasetRuns } from '../../src/math.js';
-import { adjacentLeaderSgd, grawa, lbfgs, matcha, smoothOut } from '../../src/methods.js';
+import { adjacentLeaderSgd, grawa, lbfgs, matcha } from '../../src/methods.js';
 import type { Oracle } from '../../src/problems/oracle.js';
 import { method } from '../../src/simulation/defineMethod.js';
-import { type Mixing, nodes } from '../../theorems/stability/nodes.js';
-import { editRule, editText, type FalseTheorem, replaceMethod, rewriteMethod } from './falseTheorem.js';
+import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.js';
 
 function withOracle(context: MethodContext, changes: Partial<Oracle>): MethodContext {
   return { ...context, oracle: Object.create(context.oracle, Object.getOwnPropertyDescriptors(changes)) };
@@ -31,8 +29,6 @@ const leadersWithoutGossip = method({
     return run;
   },
 });
-
-const periodicSum: Mixing = (to, from, { t, number }) => ((t + 1) % number('H') === 0 ? 1 : Number(to === from));
 
 const NO_SYNCHRONIZATION = { 'x+ if mod(k + 1, H) = 0 else y_i': 'y_i' };
 const NO_SECOND_MOMENT = { 'beta2*v + g(x)^2': '(1 - beta2^(k + 1))/(1 - beta2)*g(x)^2' };
@@ -75,7 +71,7 @@ export const DEVELOPMENT_SET: readonly FalseTheorem[] = [
     id: 'stability/local-sgd-convex',
     claim: 'distance',
     change: 'the server adds the models',
-    edit: () => ({ experiment: nodes(periodicSum) }),
+    edit: editRule({ 'mean_i y_i': 'sum_i y_i if mod(k + 1, H) = 0 else mean_i y_i' }),
     reason: 'The distance doubles in each round: 14 against 6 at T = 3.',
   },
   {
@@ -110,10 +106,7 @@ export const DEVELOPMENT_SET: readonly FalseTheorem[] = [
     id: 'stability/smoothout-convex',
     claim: 'gap',
     change: 'momentum 0.9',
-    edit: () => {
-      const withMomentum = rewriteMethod(smoothOut, { 'x+ = x': 'x+ = x + 0.9*(x - x-)' });
-      return { experiment: neighbouringDatasetRuns(withMomentum({ eta: 'eta', a: 'a' })) };
-    },
+    edit: editRule({ 'x+ = x': 'x+ = x + 0.9*(x - x-)' }),
     reason: 'On linear losses the gap is 1.13 times the bound at T = 4.',
   },
   {

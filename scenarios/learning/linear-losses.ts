@@ -1,7 +1,7 @@
 import { lengthOf } from '../../src/numerics/gram.js';
 import { linear } from '../../src/problems/functions/linear.js';
 import { mean } from '../../src/problems/functions/sum.js';
-import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -35,5 +35,23 @@ export const linearLosses = scenario({
         'lipschitz@each': [Math.max(...examples.map((z) => (z.length === 1 ? Math.abs(z[0]) : lengthOf(z))))],
       },
     };
+  },
+});
+
+/**
+ * The 2d losses `x_j` and `-x_j`. Two random examples are nearly always orthogonal, so few runs determine the mean
+ * generalization gap.
+ */
+export const axisLosses = scenario({
+  title: 'Linear losses along the axes',
+  formula: 'f_i(x) = x_i if i <= d else -x_{i-d}',
+  satisfies: linearLosses.satisfies.join(' '),
+  demoOnly: true,
+  instance: record({ d: integer(1, 32) }),
+
+  build({ d }) {
+    const start = new Array<number>(d).fill(0);
+    const examples = [1, -1].flatMap((sign) => start.map((_, j) => start.with(j, sign)));
+    return linearLosses.build({ examples, L: 1, start });
   },
 });

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { unevenSlopes } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
-import { againstK } from './shared/sweeps.js';
+import { againstExamples, againstK } from './shared/sweeps.js';
 
 export default {
   name: 'AdaGrad',
@@ -49,8 +49,22 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
+    generalization: {
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'gap',
+      order: 'αT²/n',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
+      rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 1, B: 1, T: 100 }),
+    },
   },
   otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'uniform',
+      order: 'T/n',
+      note: 'any bounded losses, within one epoch',
+    },
     {
       setting: 'non-convex',
       theorem: 'adaptive/adagrad-norm-any-step-size',

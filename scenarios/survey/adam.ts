@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { huber, reddiLosses, spike } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { alternatingSlopes, noise, nonConvex } from './shared/problems.js';
-import { againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 
 export default {
   name: 'Adam, AMSGrad',
@@ -48,8 +48,22 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
+    generalization: {
+      theorem: 'stability/adam-sampling',
+      claim: 'gap',
+      order: 'αT²/n',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
+      rate: againstExamples('n', { alpha: 0.01, eps: 0.1, beta1: 0.9, beta2: 0.99, B: 1, T: 100 }),
+    },
   },
   otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/adam-sampling',
+      claim: 'uniform',
+      order: 'T/n',
+      note: 'any bounded losses, within one epoch',
+    },
     {
       setting: 'non-convex',
       theorem: 'adam/nonconvex-epsilon',

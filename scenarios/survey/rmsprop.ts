@@ -5,7 +5,7 @@ import { huber, noNoise } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { largestSequence } from '../../theorems/sequences.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
-import { againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 
 export default {
   name: 'RMSProp',
@@ -57,8 +57,22 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
+    generalization: {
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'gap',
+      order: 'αT²/n',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
+      rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 0.9, B: 1, T: 100 }),
+    },
   },
   otherTheorems: [
+    {
+      setting: 'generalization',
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'uniform',
+      order: 'T/n',
+      note: 'any bounded losses, within one epoch',
+    },
     {
       setting: 'non-convex',
       theorem: 'adaptive/rmsprop-nonconvex-epsilon',

@@ -266,11 +266,11 @@ describe('a method without a theorem', () => {
 
 describe('a sweep over the problem', () => {
   it('builds each problem as the constructor does', () => {
-    const options = { ...classification, heldOut: 20 };
-    const measured = { steps: 30, measure: 'testGap' };
+    const options = { ...classification, l1: 0.1 };
+    const measured = { steps: 30, measure: 'loss' };
     const on = Problem.fromData(X, classes, options);
-    const swept = reproduce('gradientDescent', { on, sweep: { trainingSize: [5, 40] }, ...measured });
-    const small = Problem.fromData(X, classes, { ...options, trainingSize: 5 });
+    const swept = reproduce('gradientDescent', { on, sweep: { l1: [0.01, 0.1] }, ...measured });
+    const small = Problem.fromData(X, classes, { ...options, l1: 0.01 });
     expect(swept.rows[0].value).toBe(run('gradientDescent', { on: small, ...measured }).curves[0].last);
     expect(statuses(swept)).toEqual(['measured']);
   });
@@ -305,8 +305,6 @@ describe('invalid input', () => {
     [{ workers: 61 }, /workers/],
     [{ network: 'ring' }, /network.*workers/],
     [{ workers: 2, network: [[1]] }, /network/],
-    [{ heldOut: 60 }, /heldOut.*fewer/],
-    [{ heldOut: 10, trainingSize: 55 }, /trainingSize.*at most 50/],
   ])('names the option and the remedy for the problem %o', (options, message) => {
     expect(() => Problem.fromData(X, classes, { ...classification, ...options })).toThrow(message);
   });
@@ -314,7 +312,6 @@ describe('invalid input', () => {
   const on = Problem.fromData(X, classes, classification);
   it.each<[Parameters<typeof run>[0], object, RegExp]>([
     ['nesterov', { steps: 1, passes: 1 }, /steps and passes.*axis/],
-    ['nesterov', { measure: 'testLoss' }, /heldOut/],
     ['nesterov', { passes: 0.5 }, /passes.*Allow more/],
     ['sgd', {}, /Did you mean "stochasticGradientDescent"/],
     ['x+ = x - a*∇f(x)', {}, /a has no value.*\.at/],

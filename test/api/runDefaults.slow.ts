@@ -52,8 +52,8 @@ it('measures the train/test gap with 1,000 examples and 10,000 iterations', () =
     runs: 10,
   });
   expect(constants).toMatchObject({ n: 1000, T: 10_000 });
-  expect(rows[0].claims[0]!.ratio).toBeGreaterThan(0);
-  expect(rows[0].claims[0]!.ratio).toBeLessThan(1);
+  expect(rows.at(-1)!.claims[0]!.ratio).toBeGreaterThan(0);
+  expect(rows.at(-1)!.claims[0]!.ratio).toBeLessThan(1);
 });
 
 const withClaims = Object.keys(library.theorems).filter((id) => library.theorems[id].claims.length > 0);

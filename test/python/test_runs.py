@@ -100,8 +100,8 @@ def test_reports_the_errors_of_a_measure():
 
 
 def test_an_unknown_option_is_named_next_to_the_python_options():
-    with pytest.raises(bl.DefinitionError, match='"heldOut".*lower_bound.*held_out'):
-        bl.Problem.from_function(lambda w: (w @ w, 2 * w), [1], heldOut=1)
+    with pytest.raises(bl.DefinitionError, match='"lowerBound".*lower_bound.*workers'):
+        bl.Problem.from_function(lambda w: (w @ w, 2 * w), [1], lowerBound=1)
     with pytest.raises(bl.DefinitionError, match='"l1".*noise'):
         bl.Problem.from_assumptions(["convex"], l1=1)
 
@@ -132,7 +132,7 @@ def test_the_optimum_of_a_function_is_computed_once():
 
 
 def test_an_optimizer_in_python_is_a_curve_with_a_cost(python):
-    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", held_out=0.2, noise={"batch": 5})
+    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", noise={"batch": 5})
     step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="1/L")
     curves = {"code": step, "rule": bl.method("x+ = x - g(x)/L")}
     rows = bl.run(curves, on, gradients=100, runs=2, measure="testLoss").to_pandas()
@@ -148,9 +148,9 @@ def test_sweeps_the_learning_rate_of_an_optimizer():
     assert [row["value"] for row in rows] == pytest.approx([(1 - row["x"]) ** 4 / 2 for row in rows])
 
 
-def test_sweeps_an_option_by_its_python_name(python):
-    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", ridge=0.1, held_out=100)
-    rows = bl.reproduce("nesterov", on, sweep={"training_size": [10, 400]}, steps=5, measure="testGap").rows
+def test_sweeps_the_size_of_the_training_set(python):
+    on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", ridge=0.1)
+    rows = bl.reproduce("nesterov", on, sweep={"n": [10, 400]}, steps=5, measure="genGap").rows
     assert [rows[0]["gradients"], rows[-1]["gradients"]] == [50, 2000]
 
 

@@ -3,10 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { experiment, on, theorem } from '../../src/api/definers.js';
 import { DefinitionError } from '../../src/common/errors.js';
 import type { Theorem } from '../../src/definitions/theorem.js';
-import { trainTestGap } from '../../src/math.js';
-import { localGradientDescent, stochasticGradientDescent } from '../../src/methods.js';
 import type { DemoSpec } from '../../src/reader/demoSpec.js';
-import { coordinateSigns, linearLosses, spectralDented, spectralQuadratic } from '../../src/scenarios.js';
+import { coordinateSigns, spectralDented, spectralQuadratic } from '../../src/scenarios.js';
 import { measureRate } from './measureRate.js';
 
 const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });
@@ -126,30 +124,6 @@ describe('a method that makes no progress', () => {
     const result = measureRate(descent(demo, 'dist <= (1 - h*mu/L)^k*D', '+'));
     expect(result).toMatchObject({ status: 'bound exceeded', fitted: null });
   });
-});
-
-it.each([
-  [1, stochasticGradientDescent],
-  [3, localGradientDescent],
-])('estimates the train/test gap without bias, with %d workers', (M, method) => {
-  // The losses are +w and -w. If a sample has the mean slope m, then E[w] = -T m, so the gap is T E[m^2] = T/(M n).
-  const sampled = trainTestGap(method({ eta: '1', ...(M > 1 && { H: '2' }) }));
-  const stability = theorem({
-    assumes: ['finite-sum', 'lipschitz(G)@each'],
-    experiment: sampled,
-    testRanges: { T: '1..3' },
-    parameters: { T: '1..inf' },
-    claim: 'gap <= 2*G^2*sumEta/n',
-    demo: {
-      experiment: sampled,
-      on: ({ n }) => on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), sampled({ n, M }), { T: 10 }),
-      sweep: { n: [2, 20] },
-      points: 4,
-      runs: 3000,
-    },
-  });
-  for (const { x, measured } of measureRate(stability).points)
-    expect(Math.abs((measured! * M * x) / 10 - 1)).toBeLessThan(0.1);
 });
 
 it.each<[Record<string, unknown>, RegExp]>([

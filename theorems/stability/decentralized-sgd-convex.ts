@@ -28,7 +28,7 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/(n*m)',
       standing:
         'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
-      attainedAt: [flip(1, 0.5), flip(3, 0.1)],
+      attainedAt: [flip(1, 0.5), flip(2, 0.1)],
       mutants: {
         'G*eta*k/(n*m)': 'half the bound',
       },

@@ -6,10 +6,10 @@ export default theorem({
   summary:
     'With $n$ nodes of $m$ examples each, a doubly stochastic mixing matrix and $\\eta \\le 2/L$, every node has an ' +
     'expected generalization gap of at most $\\frac{2\\eta G^2 T}{nm}$',
-  source: 'richards2020, Lemma 13 and Proposition 18',
+  source: 'richards2020, Lemma 13',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
-  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = x_r+', 'w_i+ = W_{r,i} + sum_j w_j*W_ji'],
+  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = sum_j (1 if j = r else 0)*x_j+'],
   where: ['r ∈ {1, ..., n}', '0 < eta <= 2/L'],
   symbols: { m: 'number of examples per node', r: 'index of the observed node' },
   claims: {
@@ -23,17 +23,10 @@ export default theorem({
         '2*eta*G^2/(n*m)': 'claims a bound that does not grow with the number of iterations',
       },
     },
-    distance: {
-      claim: 'E[argStability] <= 2*eta*G/m*max_i w_i',
-      summary: 'the effect of a replaced example spreads according to the powers of the mixing matrix',
-      standing: 'richards2020, Proposition 18',
-      attainedAt: opposedLosses(1),
-      mutants: { '2*eta*G*k/(n*m)': 'assumes that a replaced example affects all nodes equally' },
-    },
     node: {
       claim: 'E[argStability] <= 2*G*eta*k/m',
       summary: 'a node is at least as stable as without communication',
-      standing: 'derived: In the second claim, each entry of a power of W is at most 1.',
+      standing: 'derived: In stability/decentralized-sgd-influence, each entry of a power of W is at most 1.',
       mutants: { '4/3*G*eta*k/m': 'claims two thirds of the bound on the distance' },
     },
   },
@@ -44,7 +37,7 @@ export default theorem({
     'over the position of the replaced example, and each row of a power of $W$ sums to 1.',
   without: {
     convex: {
-      claim: 'E[argStability] <= 2*eta*G/m*max_i w_i',
+      claim: 'E[argStability] <= 2*G*eta*k/m',
       counterexample: on(hilltops({ linearTerms: [0.1, 0, -0.1], start: 0 }), pair({ weight: 0.5 }), {
         m: 1,
         T: 8,
@@ -58,7 +51,7 @@ export default theorem({
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +
     'empirical risk is the mean over all n m examples. The stability of a node depends on the graph, but the bound ' +
-    'on its gap does not. The tests use symmetric mixing matrices. The number w_i is the entry (r, i) of W + ... + W^k. The source has w_i for the node i with the replaced example, and the second claim takes the worst node.',
+    'on its gap does not. The tests use symmetric mixing matrices.',
   tier: 'core',
 });
 

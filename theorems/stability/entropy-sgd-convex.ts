@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { entropySgd } from 'boundlab/methods';
-import { linearLosses } from 'boundlab/scenarios';
+import { axisLosses, linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Generalization of Entropy-SGD, smooth convex',
@@ -24,7 +24,7 @@ export default theorem({
       claim: 'E[genGap] <= 2*G^2*eta*k/n',
       standing:
         'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
-      tightness: { 0.49: opposedLosses() },
+      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 32 }), { n: 1, T: 1 }) },
       mutants: {
         '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
@@ -34,11 +34,12 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same thermal noise',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
-      tightness: { 0.99: opposedLosses() },
+      tightness: { 0.99: on(opposedLosses(), { n: 1 }) },
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
+  examples: opposedLosses(),
   proofIdea:
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { hilltops, linearLosses } from 'boundlab/scenarios';
+import { axisLosses, hilltops, linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Stability of LPF-SGD, smooth convex',
@@ -19,7 +19,7 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
-      attainedAt: opposedLosses(),
+      attainedAt: on(opposedLosses(), { n: 1 }),
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
     gap: {
@@ -27,11 +27,12 @@ export default theorem({
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
-      tightness: { 0.49: opposedLosses() },
+      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 32 }), { n: 1, T: 1 }) },
       mutants: { '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
   },
 
+  examples: opposedLosses(),
   proofIdea:
     'Both runs use the same perturbations, and a shifted convex loss is convex. So a common example does not ' +
     'increase their distance. The replaced example has probability $1/n$, and adds at most $2\\eta G$.',

@@ -41,13 +41,13 @@ export default theorem({
     'most $2\\eta G$ with probability $1/m$.',
   without: {
     alpha: {
-      parameters: { alpha: '[0, 4]' },
-      counterexample: on(contradictingLabels({ rows: [[2]], minimizer: [0], start: [0] }), pair({ weight: 0.9 }), {
-        m: 1,
+      parameters: { alpha: '[0, 2]' },
+      counterexample: on(contradictingLabels({ rows: [[2]], minimizer: [0], start: [4] }), pair({ weight: 0.9 }), {
+        m: 8,
         H: 1,
-        alpha: 4,
-        eta: '2/L',
-        T: 4,
+        alpha: 2,
+        eta: '0.02/L',
+        T: 64,
       }),
       reason: 'if a node gives itself a negative weight, mixing can increase the sum of the distances',
     },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { smoothOut } from 'boundlab/methods';
-import { linearLosses } from 'boundlab/scenarios';
+import { axisLosses, linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Generalization of SmoothOut, smooth convex',
@@ -18,7 +18,7 @@ export default theorem({
       claim: 'E[genGap] <= 2*G^2*eta*k/n',
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
-      tightness: { 0.49: opposedLosses() },
+      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 32 }), { n: 1, T: 1 }) },
       mutants: {
         '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
@@ -28,11 +28,12 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same perturbations',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
-      attainedAt: opposedLosses(),
+      attainedAt: on(opposedLosses(), { n: 1 }),
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
+  examples: opposedLosses(),
   proofIdea:
     'Both runs use the same perturbations, so a common example does not increase their distance. The replaced ' +
     'example has probability $1/n$, and adds at most $2\\eta G$.',

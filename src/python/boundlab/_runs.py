@@ -9,7 +9,7 @@ from ._codec import Callback
 from ._engine import call
 from ._method import Method, method
 from ._optimizer import Optimizer
-from ._problem import OPTION_NAMES, Problem, recipe, reference
+from ._problem import Problem, recipe, reference
 from ._results import Results
 from ._theorem import Theorem, TheoremAt
 
@@ -109,7 +109,8 @@ def reproduce(
         By default the assumptions select the problem, the bound selects the sweep, and controls are run too.
     sweep : dict, default {"T": [10, 10000]}
         With `on`: one variable with its first and last value. It is "T", "gradients", "passes" or "rounds", a parameter of
-        the methods, or an option of the problem such as "workers", "batch", "l1" or "training_size".
+        the methods, or an option of the problem such as "workers", "batch" or "l1". With a measure such as "genGap",
+        "n" is the size of the training set.
     steps, gradients, passes, rounds : optional
         Unless the length is swept: the cost after which the value is measured. By default 1000 steps.
     runs : int, optional
@@ -132,8 +133,6 @@ def reproduce(
     >>> rate.status, round(rate.fitted, 1)
     ('same rate', -1.0)
     """
-    if isinstance(sweep, Mapping):
-        sweep = {OPTION_NAMES.get(name, name): ends for name, ends in sweep.items()}
     problems = None if on is None else _problems_to_json(on, recipe)
     own = {"on": problems, "sweep": sweep, "measure": _measure_to_json(measure)}
     length = {"steps": steps, "gradients": gradients, "passes": passes, "rounds": rounds}

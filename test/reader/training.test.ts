@@ -1,0 +1,48 @@
+/** Tests how a claim about generalization is read, and which ones are refused. */
+import { expect, it } from 'vitest';
+import { experiment } from '../../src/library/experiments/experiment.js';
+import { parseReading } from '../../src/reader/parseReading.js';
+import { theorem } from '../../src/reader/theorem.js';
+
+const SGD = {
+  assumes: ['smooth(L)@each'],
+  method: 'x+ = x - eta*∇f_i(x)',
+  where: ['0 < eta <= 2/L'],
+  claim: 'E[genGap] <= k/n',
+} as const;
+
+it('defines the quantity in a reading that can be read back', () => {
+  const reading = theorem(SGD).reading();
+  expect(reading.at(-1)).toMatch(/training set of n examples; genGap is the population risk minus f/);
+  expect(
+    theorem(parseReading(reading.join('\n')))
+      .reading()
+      .slice(-2),
+  ).toEqual(reading.slice(-2));
+});
+
+it('admits a written condition on each loss', () => {
+  expect(theorem({ ...SGD, assumes: ['smooth(L)@each', 'f_i(x) >= 0'] }).training).toBeDefined();
+});
+
+it.each<[object, RegExp]>([
+  [{ assumes: ['smooth(L)'] }, /every training set/],
+  [{ assumes: ['smooth(L)@each', 'f_i(x) <= 2*f(x)'] }, /every training set/],
+  [{ assumes: ['smooth(L)@each', 'mean_i |∇f_i(x)|^4 <= B'] }, /every training set/],
+  [{ claim: 'E[genGap + gap] <= k/n' }, /excessRisk/],
+  [{ claim: 'E[genGap + |x - x*|^3] <= k/n' }, /excessRisk/],
+  [{ claim: 'E[genGap - stability] <= 0' }, /onAverageStability/],
+  [{ claim: 'E[testGap] <= k/n' }, /genGap/],
+])('refuses %j', (changes, advice) => {
+  expect(() => theorem({ ...SGD, ...changes })).toThrow(advice);
+});
+
+it.each(['moved <= T', 'E[moved^2] <= T', 'P[moved <= T] >= 1/2'])(
+  'rejects "%s", which mistakes the estimate of an experiment for its expectation',
+  (claim) => {
+    const sampled = experiment({ estimates: ['moved'], run: (_, { random }) => ({ moved: random.uniform() }) });
+    expect(() => theorem({ experiment: sampled, parameters: { T: '1..3' }, claim })).toThrow(
+      'only estimates the expectation',
+    );
+  },
+);

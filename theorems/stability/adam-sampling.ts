@@ -1,0 +1,65 @@
+import { on, theorem } from 'boundlab';
+import { adam } from 'boundlab/methods';
+import { linearLosses } from 'boundlab/scenarios';
+
+const opposedLosses = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), {
+  n: 4,
+  B: 1,
+  alpha: 1,
+  eps: 1,
+  beta1: 0,
+  beta2: 0,
+  T: 1,
+});
+
+export default theorem({
+  title: 'Stability of Adam within one epoch',
+  summary: 'On $n$ examples with any losses in $[0, B]$, $k$ steps are uniformly stable with $\\epsilon \\le 2Bk/n$',
+  source: 'lei2023, Theorem 16 and Corollary 17',
+
+  assumes: ['lipschitz(G)@each', 'uniform-sampling'],
+  method: adam,
+  where: ['B > 0', 'alpha > 0', 'eps > 0', '0 <= beta1 < 1', '0 <= beta2 < 1'],
+  symbols: {
+    B: 'range of the losses [F]',
+    alpha: '$\\alpha$ step size [X]',
+    eps: '$\\varepsilon$ regularizer of the denominator [F/X]',
+  },
+  claims: {
+    uniform: {
+      claim: 'E[min(B, stability)] <= 2*B*k/n',
+      standing: 'lei2023, Corollary 17',
+      tightness: { 0.49: opposedLosses },
+      mutants: { '2*B*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
+    },
+    gap: {
+      claim: 'E[genGap] <= alpha*G^2/eps*k*(k + 1)/n',
+      summary: 'the expected generalization gap on unbounded losses',
+      standing:
+        'derived: The corrected first moment is an average of gradients, so a step has a length of at most alpha G/eps. Step t differs between the two runs only if the replaced example was among the first t draws, which has probability at most t/n. Sum over t <= k, and multiply by G.',
+      mutants: {
+        'alpha*G^2/eps*k*(k + 1)/n^2': {
+          counterexample: on(opposedLosses, { n: 8 }),
+          reason: 'claims a bound of order 1/n^2 instead of 1/n',
+        },
+      },
+    },
+  },
+
+  proofIdea:
+    'The two runs are equal until the replaced example is drawn. In $k$ steps, this has probability at most $k/n$.',
+  without: {
+    'one example in each step': {
+      method: 'x+ = x - alpha*∇f(x)/(sqrt(∇f(x)^2) + eps)',
+      counterexample: on(opposedLosses, { alpha: 100, eps: 10 }),
+      reason: 'a full gradient depends on the replaced example from the first step on',
+    },
+  },
+  testRanges: { B: '[0.01, 10]', alpha: '[0.01, 10]' },
+
+  notes:
+    'The first bound holds for every method that sees only the examples that it draws, and says ' +
+    'nothing after half an epoch. For losses in [0, B] its minimum has no effect. The second bound is ours. Neither ' +
+    'shows a benefit of adaptive step sizes.',
+  tier: 'core',
+});

@@ -1,0 +1,35 @@
+import { theorem } from 'boundlab';
+
+export default theorem({
+  title: 'On-average stability of asynchronous SGD, smooth convex',
+  summary:
+    'On nonnegative convex $L$-smooth losses and a set of diameter $r$, the delay $\\tau$ adds ' +
+    '$2eL^2r^2\\eta^2\\tau k$ to the mean squared distance of two runs',
+  source: 'deng2024, Theorem 1',
+
+  assumes: ['convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)', 'uniform-sampling'],
+  method: [
+    'i = 1..tau + 1',
+    'y = x - eta*g(z_{tau+1}) - x0',
+    'x+ = x0 + r/max(r, 2*|y|)*y',
+    'z_i+ = x+ if i = 1 else z_{i-1}',
+  ],
+  where: ['tau ∈ ℕ_0', '0 < eta <= 1/(2*L)', 'r > 2*D'],
+  symbols: { tau: '$\\tau$ delay in iterations', r: 'diameter of the feasible ball [X]' },
+  claim:
+    'E[onAverageStability^2] <= 16*exp(1)*L*(1 + k/n)/n*(eta*D^2 + (4*L*r^2 + 2*S)*k*eta^2) + 2*exp(1)*L^2*r^2*k*tau*eta^2',
+  standing: 'deng2024, Theorem 1',
+
+  proofIdea:
+    'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +
+    'bounds the gradient of the replaced example by its loss, so no Lipschitz constant is needed.',
+  mutants: {
+    '16*exp(1)*L*(1 + k/n)/n*eta*D^2': 'keeps only the term of the initial distance',
+  },
+
+  notes:
+    'The source allows non-increasing step sizes, varying delays and other sets. Here the set is a ball around the ' +
+    'initial point that contains the minimizer of the risk. Subtracting its minimum from each loss makes it ' +
+    'nonnegative, and the least risk is then at most S. The term of the delay does not fall with n, and the bound ' +
+    'exceeds the trivial one, r^2, unless the step size is small.',
+});
