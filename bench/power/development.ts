@@ -104,10 +104,10 @@ export const DEVELOPMENT_SET: readonly FalseTheorem[] = [
   },
   {
     id: 'stability/smoothout-convex',
-    claim: 'gap',
+    claim: 'distance',
     change: 'momentum 0.9',
     edit: editRule({ 'x+ = x': 'x+ = x + 0.9*(x - x-)' }),
-    reason: 'On linear losses the gap is 1.13 times the bound at T = 4.',
+    reason: 'On linear losses the distance is 2.26 times the bound at T = 4.',
   },
   {
     id: 'distributed/easgd-nonconvex',

@@ -57,7 +57,7 @@ export default {
       order: 'ηT/n',
       after: 'hardt2016',
       note: 'convex losses',
-      rate: againstExamples('n', { eta: '2/L', T: 4 }),
+      rate: { ...againstExamples('n', { eta: '2/L', T: 3 }), sweep: { n: [4, 500] } },
     },
   },
   otherTheorems: [

@@ -69,7 +69,7 @@ export default {
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses',
-      rate: againstExamples('n', { eta: '0.2/L', s: 0.1, T: 80 }),
+      rate: againstExamples('n', { eta: '0.2/L', s: 0.1, T: 60 }),
     },
   },
   otherTheorems: [

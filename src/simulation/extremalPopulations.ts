@@ -15,6 +15,7 @@ const POPULATIONS = [
     sizes: [
       { n: 1, T: 1 },
       { n: 1, T: 4 },
+      { n: 1, T: 128 },
       { n: 2, T: 3 },
       { n: 3, T: 2 },
       { n: 64, T: 1 },

@@ -32,6 +32,14 @@ it.each<[object, RegExp]>([
   [{ claim: 'E[genGap + gap] <= k/n' }, /excessRisk/],
   [{ claim: 'E[genGap + |x - x*|^3] <= k/n' }, /excessRisk/],
   [{ claim: 'E[genGap - stability] <= 0' }, /onAverageStability/],
+  [
+    {
+      assumes: ['smooth(L)@each', 'doubly-stochastic'],
+      method: 'x_i+ = sum_j W_ij*x_j - ∇f_i(x_i; ξ_i)/(r*L)',
+      where: ['r ∈ {1, ..., n}'],
+    },
+    /number of nodes/,
+  ],
   [{ claim: 'E[testGap] <= k/n' }, /genGap/],
 ])('refuses %j', (changes, advice) => {
   expect(() => theorem({ ...SGD, ...changes })).toThrow(advice);

@@ -12,12 +12,12 @@ export default theorem({
   method: [
     'y_{i,0} = x_0, i = 1..n',
     'y_{i,k+1} = sum_{j=1}^{n} W_{i,j}*(y_{j,k} - eta*∇f_j(y_{j,k}; ξ_{j,k})), i = 1..n',
-    'x_{k+1} = y_{r,k+1}',
+    'x_{k+1} = y_{min(r, n),k+1}',
     'w_{i,0} = 0, i = 1..n',
-    'w_{i,k+1} = W_{r,i} + sum_{j=1}^{n} w_{j,k}*W_{j,i}, i = 1..n',
+    'w_{i,k+1} = W_{min(r, n),i} + sum_{j=1}^{n} w_{j,k}*W_{j,i}, i = 1..n',
   ],
-  where: ['m ∈ ℕ', 'r ∈ {1, ..., n}', '0 < eta <= 2/L'],
-  symbols: { m: 'number of examples per node', r: 'index of the observed node' },
+  where: ['m ∈ ℕ', 'r ∈ ℕ', '0 < eta <= 2/L'],
+  symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
   claims: {
     distance: {
       claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} w_{i,k}',

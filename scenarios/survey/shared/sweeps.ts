@@ -41,9 +41,9 @@ export const againstNT = (fewest: number, caseAt: (n: number, T: number) => Case
 export const againstExamples = (size: 'n' | 'm', ...parts: Parameters<typeof on>): LabeledDemo => ({
   on: on({ T: size === 'n' ? 200 : 50 }, ...parts),
   model: 'logistic',
-  sweep: size === 'n' ? { n: [16, 1296] } : { m: [4, 324] },
-  points: 5,
-  runs: 12,
+  sweep: size === 'n' ? { n: [8, 4096] } : { m: [2, 1024] },
+  points: 4,
+  runs: 8,
   xLabel: size === 'n' ? 'training examples' : 'training examples of each worker',
   yLabel: 'test minus training loss',
   note: 'Logistic regression on the ten classes of Fashion-MNIST. Each run draws its own training set.',
