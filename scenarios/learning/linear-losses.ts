@@ -47,7 +47,7 @@ export const axisLosses = scenario({
   formula: 'f_i(x) = x_i if i <= d else -x_{i-d}',
   satisfies: linearLosses.satisfies.join(' '),
   demoOnly: true,
-  instance: record({ d: integer(1, 32) }),
+  instance: record({ d: integer(1, 128) }),
 
   build({ d }) {
     const start = new Array<number>(d).fill(0);

@@ -13,14 +13,14 @@ export default theorem({
     'y_{i,0} = x_0, i = 1..n',
     'y_{i,k+1} = sum_{j=1}^{n} W_{i,j}*(y_{j,k} - eta*∇f_j(y_{j,k}; ξ_{j,k})), i = 1..n',
     'x_{k+1} = y_{min(r, n),k+1}',
-    'w_{i,0} = 0, i = 1..n',
-    'w_{i,k+1} = W_{min(r, n),i} + sum_{j=1}^{n} w_{j,k}*W_{j,i}, i = 1..n',
+    'A_{i,j,0} = 0, i = 1..n, j = 1..n',
+    'A_{i,j,k+1} = W_{i,j} + sum_{l=1}^{n} A_{i,l,k}*W_{l,j}, i = 1..n, j = 1..n',
   ],
   where: ['m ∈ ℕ', 'r ∈ ℕ', '0 < eta <= 2/L'],
   symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
   claims: {
     distance: {
-      claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} w_{i,k}',
+      claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} A_{min(r, n),i,k}',
       summary: 'the effect of a replaced example spreads according to the powers of the mixing matrix',
       standing: 'richards2020, Proposition 18',
       attainedAt: opposedLosses(1),
@@ -44,7 +44,7 @@ export default theorem({
   },
 
   notes:
-    'The number w_i is the entry (r, i) of W + ... + W^k. The source has w_i for the node i with the replaced ' +
+    'The matrix A is W + ... + W^k. The source has its entry (r, i) for the node i with the replaced ' +
     'example, and this claim takes the worst node. For the generalization gap, see stability/decentralized-sgd-per-node.',
   tier: 'core',
 });

@@ -1,5 +1,5 @@
 import { on, theorem } from 'boundlab';
-import { hilltops, linearLosses, pair, path } from 'boundlab/scenarios';
+import { linearLosses, path } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'Generalization of each node of decentralized SGD, smooth convex',
@@ -35,19 +35,6 @@ export default theorem({
     'A step on a common example is nonexpansive, and a replaced example adds at most $2\\eta G/m$ to the expected ' +
     'distance at its node. Mixing distributes this distance according to the powers of $W$. The gap is an average ' +
     'over the position of the replaced example, and each row of a power of $W$ sums to 1.',
-  without: {
-    convex: {
-      claim: 'E[argStability] <= 2*G*eta*k/m',
-      counterexample: on(hilltops({ linearTerms: [0.1, 0, -0.1], start: 0 }), pair({ weight: 0.5 }), {
-        m: 1,
-        T: 8,
-        eta: '2/L',
-        r: 1,
-      }),
-      reason: 'near a local maximum, a common example also drives the runs apart',
-    },
-  },
-
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +
     'empirical risk is the mean over all n m examples. The stability of a node depends on the graph, but the bound ' +

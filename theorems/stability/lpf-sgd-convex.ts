@@ -27,7 +27,7 @@ export default theorem({
       summary: 'the expected generalization gap',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability, and hence the expected gap.',
-      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 32 }), { n: 1, T: 1 }) },
+      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 128 }), { n: 1, T: 1 }) },
       mutants: { '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
   },

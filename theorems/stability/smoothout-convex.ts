@@ -18,7 +18,7 @@ export default theorem({
       claim: 'E[genGap] <= 2*G^2*eta*k/n',
       standing:
         'derived: The argument of stability/lpf-sgd-convex does not depend on the distribution of the perturbations.',
-      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 32 }), { n: 1, T: 1 }) },
+      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 128 }), { n: 1, T: 1 }) },
       mutants: {
         '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
