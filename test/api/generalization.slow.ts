@@ -107,6 +107,10 @@ describe('the survey', () => {
     for (const cell of cells) expect(cellDemo(cell).underTest.mentioned).toContain('genGap');
   });
 
+  it.each(cells)('finds the order of the bound for $method', (cell) => {
+    expect(runDemo(cellDemo(cell), {}).status).toBe('same rate');
+  });
+
   it('does not fail on a gap that is too small to measure', () => {
     const cell = cells.find((other) => other.theorem === 'stability/gd-convex')!;
     const rate = { ...cell.rate!, on: on({ eta: 1e-30, T: 1 }), runs: 2 };

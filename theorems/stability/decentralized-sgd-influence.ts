@@ -24,7 +24,13 @@ export default theorem({
       summary: 'the effect of a replaced example spreads according to the powers of the mixing matrix',
       standing: 'richards2020, Proposition 18',
       attainedAt: opposedLosses(1),
-      mutants: { '2*eta*G*k/(n*m)': 'assumes that a replaced example affects all nodes equally' },
+      mutants: {
+        '2*eta*G*k/(n*m)': 'assumes that a replaced example affects all nodes equally',
+        '2*eta*G/m^2*max_{i<=n} A_{min(r, n),i,k}': {
+          counterexample: on(opposedLosses(1), { m: 2, T: 1 }),
+          reason: 'claims a bound of order 1/m^2 instead of 1/m',
+        },
+      },
     },
   },
 
