@@ -41,7 +41,10 @@ export default theorem({
       tightness: { 0.49: signs(0) },
       mutants: {
         'G^2/(2*mu*n)': 'a quarter of the bound without momentum',
-        '2*G^2/(mu*n^2)*(1 + theta)/(1 - theta)': 'claims a bound of order 1/n^2 instead of 1/n',
+        '2*G^2/(mu*n^2)*(1 + theta)/(1 - theta)': {
+          counterexample: on(signs(0), { n: 4, T: 2 }),
+          reason: 'claims a bound of order 1/n^2 instead of 1/n',
+        },
       },
     },
   },
