@@ -27,6 +27,9 @@ const POPULATIONS = [
   },
 ];
 
+/** Longer runs are also sampled, if they cannot be enumerated. */
+const LONGEST_ENUMERATED = 4;
+
 /** Returns the test cases that satisfy the hypotheses of a theorem on generalization. All else in them is random. */
 export function extremalPopulations(underTest: TheoremUnderTest, seed: number): Entry[] {
   const { id, library, theorem } = underTest;
@@ -44,7 +47,13 @@ export function extremalPopulations(underTest: TheoremUnderTest, seed: number): 
       const fixed = { T, ...(theorem.parameters[size]?.kind === 'range' && { [size]: n }) };
       const parameters = chooseParameters(underTest, instance, hash(seed, i), fixed);
       if (!parameters || ruledOut(underTest, { instance, parameters }) !== undefined) return [];
-      return [{ testCase: { instance, parameters }, scenario: objective.scenario, origin: 'short' }];
+      return [
+        {
+          testCase: { instance, parameters },
+          scenario: objective.scenario,
+          origin: T > LONGEST_ENUMERATED ? 'extremal' : 'short',
+        },
+      ];
     }),
   );
 }

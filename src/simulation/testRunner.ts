@@ -28,7 +28,7 @@ export interface Entry {
   readonly testCase: TestCase;
   readonly scenario: string;
   /** 'drawn' if it is random, 'tight' for the theorem's examples, and 'case' if it was given explicitly. */
-  readonly origin: 'drawn' | 'short' | 'tight' | 'case' | 'worst';
+  readonly origin: 'drawn' | 'short' | 'extremal' | 'tight' | 'case' | 'worst';
 }
 
 /** One sample path with its probability. Moments give a single path whose rows are already expectations. */

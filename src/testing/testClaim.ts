@@ -141,7 +141,7 @@ function sortByNovelty(entries: readonly Entry[]): Entry[] {
 
 /** Orders test cases for sampling: the theorem's examples first, then the generated ones, round-robin over the scenarios. */
 function samplingOrder(entries: readonly Entry[]): Entry[] {
-  const examples = entries.filter(({ origin }) => origin === 'tight' || origin === 'case');
+  const examples = entries.filter(({ origin }) => ['tight', 'case', 'extremal'].includes(origin));
   const counts = new Map<string, number>();
   const generated = sortByNovelty(entries.filter(({ origin }) => origin === 'drawn')).map((entry) => {
     const round = counts.get(entry.scenario) ?? 0;

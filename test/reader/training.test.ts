@@ -38,7 +38,7 @@ it.each<[object, RegExp]>([
       method: 'x_i+ = sum_j W_ij*x_j - ∇f_i(x_i; ξ_i)/(r*L)',
       where: ['r ∈ {1, ..., n}'],
     },
-    /number of nodes/,
+    /Assume finite-sum/,
   ],
   [{ claim: 'E[testGap] <= k/n' }, /genGap/],
 ])('refuses %j', (changes, advice) => {

@@ -38,7 +38,10 @@ export const againstNT = (fewest: number, caseAt: (n: number, T: number) => Case
 });
 
 /** The generalization gap on real data, against the number n of examples, or the number m of each of 4 workers. */
-export const againstExamples = (size: 'n' | 'm', ...parts: Parameters<typeof on>): LabeledDemo => ({
+export const againstExamples = (
+  size: 'n' | 'm',
+  ...parts: (CaseInput | Record<string, number | string>)[]
+): LabeledDemo => ({
   on: on({ T: size === 'n' ? 200 : 50 }, ...parts),
   model: 'logistic',
   sweep: size === 'n' ? { n: [8, 4096] } : { m: [2, 1024] },
