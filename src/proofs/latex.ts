@@ -164,6 +164,8 @@ export function proofLatex(
   region: readonly string[],
   remaindersOf?: (statement: ProofStatement, proof: Proof) => Remainders,
 ): string {
+  const coupled = theorem.coupledRuns?.(theorem, claim);
+  if (coupled) return proofLatex(coupled, coupled.claims[0], proof, region, remaindersOf);
   const printer = new ProofPrinter(theorem, claim);
   const { statement } = printer;
   printer.remainders = remaindersOf?.(statement, proof);
