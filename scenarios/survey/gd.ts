@@ -63,7 +63,8 @@ export default {
   otherTheorems: [
     {
       setting: 'generalization',
-      theorem: 'stability/gd-distance',
+      theorem: 'stability/gd-convex',
+      claim: 'distance',
       order: 'ηT/n',
       after: 'hardt2016',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',

@@ -82,7 +82,8 @@ export default {
     },
     {
       setting: 'generalization',
-      theorem: 'stability/lpf-sgd-distance',
+      theorem: 'stability/lpf-sgd-convex',
+      claim: 'distance',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',

@@ -74,7 +74,8 @@ export default {
     },
     {
       setting: 'generalization',
-      theorem: 'stability/sgd-distance',
+      theorem: 'stability/sgd-convex-uniform',
+      claim: 'distance',
       order: 'ηT/n',
       after: 'hardt2016',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',

@@ -75,7 +75,8 @@ export default {
   otherTheorems: [
     {
       setting: 'generalization',
-      theorem: 'stability/smoothout-distance',
+      theorem: 'stability/smoothout-convex',
+      claim: 'distance',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',

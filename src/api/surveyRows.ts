@@ -14,9 +14,11 @@ export const isMethodRow = (row: string): boolean => 'cells' in surveyRows[row];
 export const rowOf = (position: { readonly method: string } | { readonly topic: string }): string =>
   'method' in position ? position.method : position.topic;
 
-/** Identifies a theorem in a cell or a topic. */
-export const surveyKey = (position: SurveyPosition): string =>
-  'topic' in position ? `${position.topic}:${position.id}` : `${position.method}:${position.setting}:${position.id}`;
+/** Identifies a claim in a cell or a topic. */
+export function surveyKey(position: SurveyPosition): string {
+  const place = 'topic' in position ? [position.topic] : [position.method, position.setting];
+  return [...place, position.id, position.claim ?? []].flat().join(':');
+}
 
 /**
  * Returns the keys of the named rows in the order of the survey. Without a name, it returns all.

@@ -79,3 +79,15 @@ it('gives both runs the same perturbation', () => {
   const [rule] = stated.coupledRuns!(stated, stated.claims[0]).reading();
   expect(rule).toMatch(/\(x_k \+ a\*\(2\*u_k - 1\)\).*\(y_k \+ a\*\(2\*u_k - 1\)\)/);
 });
+
+it.each([
+  ['the coupled runs', 'c', 'E[|x - y|] <= 2*G*eta*k/n', 'proved'],
+  ['independent indices', 'e', 'E[|x - y|] <= 2*G*eta*k/n', 'not found'],
+  ['the second moment', 'c', 'E[|x - y|^2] <= (2*G*eta*k/n)^2', 'not found'],
+])('judges the proof for two explicit runs, with %s', (_, index, claim, status) => {
+  const draws = [...new Set(['c', index])].map((name) => `${name} ~ 1..n`);
+  const updates = ['x+ = x - eta*∇f_c(x)', `y+ = y - eta*(v if c = 1 else ∇f_${index}(y))`];
+  const assumes = ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
+  const rule = ['y0 = x0', ...draws, 'any v: |v| <= G', ...updates];
+  expect(outcomeOf(stability({ assumes, method: rule, claim, proof: OF_SGD })).status).toBe(status);
+});

@@ -47,16 +47,14 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Edits>>>> = {
       [`sharpness/lpf-sgd#${claim}`, { 'no factor d': { 's^2*d': 's^2' } }],
     ]),
   ),
-  'stability/sgd-distance': {
+  'stability/sgd-convex-uniform#distance': {
     'a smaller constant': { '2*G/n': '1.99*G/n' },
     'the order 1/n^2': { 'G/n': 'G/n^2' },
     'step sizes up to 3/L': { '2/L': '3/L' },
     'non-convex losses': { '"convex@each",': '' },
-    'a bound on every run': { 'E[|x - y|]': '|x - y|' },
-    'the second moment': { 'E[|x - y|] <= 2*G/n*sum_{j<k} eta_j': 'E[|x - y|^2] <= (2*G/n*sum_{j<k} eta_j)^2' },
-    'independent indices': { '"c ~ 1..n"': '"c ~ 1..n","e ~ 1..n"', '∇f_c(y': '∇f_e(y' },
+    'a bound on every run': { 'E[argStability]': 'argStability', '∇f_i(x)': 'g(x)' },
   },
-  'stability/gd-distance': { 'half the bound': { '2*G/N': 'G/N' } },
+  'stability/gd-convex#distance': { 'half the bound': { '2*G*': 'G*' } },
   'adaptive/adagrad-norm-damped-regret': {
     'no term eta': { '+ eta)': '+ 0)' },
     'the step size of the previous round': { '∇l(x)/sqrt(s+)': '∇l(x)/sqrt(s)' },
@@ -70,7 +68,7 @@ function statusAfter(key: string, edits: Edits): string {
   const spec = specOf(library.theorems[id])! as unknown as Spec;
   const { claim, proof, assumes = [] } = name ? spec.claims[name] : { claim: spec.claim, proof: spec.proof };
   const { parameters, where, when } = spec;
-  const method = 'rule' in spec.method ? spec.method.rule : spec.method;
+  const method = Object(spec.method).rule ?? spec.method;
   // The text of a configured method lacks the values of its parameters.
   const isConfigured = Object.hasOwn(spec.method, 'with');
   let text = JSON.stringify({ assumes: [...spec.assumes!, ...assumes], method, parameters, where, when, claim, proof });

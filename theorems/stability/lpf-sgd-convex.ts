@@ -19,6 +19,16 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       standing:
         'derived: Give both runs the same perturbations. A shifted loss is still convex and L-smooth, so a step on a common example is nonexpansive. The replaced example has probability 1/n and adds at most 2 eta G to the distance.',
+      proof: {
+        norms: true,
+        invariant: '|x - y| <= 2*G*eta*k/n',
+        step: {
+          'nonexpansive-step@drawn(c_k, x + s*u_k, y + s*u_k, eta) when c_k != 1': '1',
+          'triangle(1, x - y, -eta, ∇f_{c_k}(x + s*u_k), eta, v_k) when c_k = 1': '1',
+          'lipschitz@drawn(c_k, query(k, 1)) when c_k = 1': 'eta',
+          'condition when c_k = 1': 'eta',
+        },
+      },
       attainedAt: on(opposedLosses(), { n: 1 }),
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },

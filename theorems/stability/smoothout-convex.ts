@@ -28,6 +28,16 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same perturbations',
       standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
+      proof: {
+        norms: true,
+        invariant: '|x - y| <= 2*G*eta*k/n',
+        step: {
+          'nonexpansive-step@drawn(c_k, x + a*(2*u_k - 1), y + a*(2*u_k - 1), eta) when c_k != 1': '1',
+          'triangle(1, x - y, -eta, ∇f_{c_k}(x + a*(2*u_k - 1)), eta, v_k) when c_k = 1': '1',
+          'lipschitz@drawn(c_k, query(k, 1)) when c_k = 1': 'eta',
+          'condition when c_k = 1': 'eta',
+        },
+      },
       attainedAt: on(opposedLosses(), { n: 1 }),
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },

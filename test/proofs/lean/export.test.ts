@@ -30,12 +30,12 @@ describe('the export to Lean', () => {
   });
 
   it('writes the stability theorem that the documentation shows', () => {
-    const id = 'stability/sgd-distance';
-    expect(text(id, id)).toContain(documentedStatements()[1]);
+    const id = 'stability/sgd-convex-uniform';
+    expect(text(id, id, 3)).toContain(documentedStatements()[1]);
   });
 
   it('adds the lemmas about norms only to a file that uses them', () => {
-    expect(text('stability', 'stability/gd-distance')).toContain('theorem norm_add_le');
+    expect(text('stability', 'stability/gd-convex', 1)).toContain('theorem norm_add_le');
     expect(leanFile(text(), true)).not.toContain('norm_add_le');
   });
 

@@ -19,8 +19,8 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
   'online/ogd-fixed-step': { 'steeper losses': ['‖ ≤ G', '‖ ≤ 100 * G'] },
   'operators/krasnoselskii-mann': { 'half the bound': ['≤ 2 * D * sqrt', '≤ D * sqrt'] },
   'stability/expansivity': { 'half the expansion': ['(1 + eta * L) ^ k', '(1 + eta * L / 2) ^ k'] },
-  'stability/gd-distance': { 'half the bound': ['2 * G / N', 'G / N'] },
-  'stability/sgd-distance': {
+  'stability/gd-convex': { 'half the bound': ['2 * G * eta', 'G * eta'] },
+  'stability/sgd-convex-uniform': {
     'half the bound': ['2 * G / (n : R)', 'G / (n : R)'],
     'longer steps': ['eta k ≤ 2 / L', 'eta k ≤ 3 / L'],
   },
@@ -28,7 +28,12 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
 
 const TIMEOUT = 1_200_000;
 
-const exported = (id: string): string => exportClaim(id, library.theorems[id], 0).text!;
+function exported(id: string): string {
+  const theorem = library.theorems[id];
+  const firstProved = theorem.claims.findIndex(({ proof }) => proof);
+  return exportClaim(id, theorem, firstProved).text!;
+}
+
 const answer = (text: string) => checkWithLean(leanFile(text));
 
 describe.skipIf('why' in findLean())('Lean', { timeout: TIMEOUT }, () => {

@@ -21,7 +21,7 @@ describe('the export to Lean', () => {
     ['adaptive/rmsprop-nonconvex-epsilon', 'entrywise operations on vectors'],
     ['distributed/local-sgd-pl', '"mod(k + 1, H)"'],
     ['sharpness/smoothout', 'expectations over the random vector u'],
-    ['stability/lpf-sgd-distance', 'expectations over the random vector u'],
+    ['stability/lpf-sgd-convex', 'expectations over the random vector u'],
   ])('refuses %s', (id, subject) => {
     expect(exportClaim(id, library.theorems[id], 0).reason).toBe(`the export does not translate ${subject}`);
   });
