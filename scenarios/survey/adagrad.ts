@@ -53,6 +53,7 @@ export default {
       theorem: 'stability/rmsprop-sampling',
       claim: 'gap',
       order: 'αT²/n',
+      variant: 'step length only',
       note: 'any Lipschitz losses; the bound uses only the length of a step',
       rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 1, B: 1, T: 100 }),
     },
@@ -63,6 +64,7 @@ export default {
       theorem: 'stability/rmsprop-sampling',
       claim: 'uniform',
       order: 'T/n',
+      variant: 'one epoch',
       note: 'any bounded losses, within one epoch',
     },
     {

@@ -52,6 +52,7 @@ export default {
       theorem: 'stability/adam-sampling',
       claim: 'gap',
       order: 'αT²/n',
+      variant: 'step length only',
       note: 'any Lipschitz losses; the bound uses only the length of a step',
       rate: againstExamples('n', { alpha: 0.01, eps: 0.1, beta1: 0.9, beta2: 0.99, B: 1, T: 100 }),
     },
@@ -62,6 +63,7 @@ export default {
       theorem: 'stability/adam-sampling',
       claim: 'uniform',
       order: 'T/n',
+      variant: 'one epoch',
       note: 'any bounded losses, within one epoch',
     },
     {

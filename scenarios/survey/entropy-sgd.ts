@@ -98,6 +98,7 @@ export default {
       claim: 'gap',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
+      variant: 'convex losses',
       note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
       rate: againstExamples('n', { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 3, T: 20 }),
     },

@@ -48,7 +48,7 @@ export default {
       rate: {
         on: on(spectralDented({ d: 16, spread: 1e6, start: 1 }), { eta: '1/L' }),
         ...againstK(1e4),
-        yLabel: 'least squared gradient',
+        yLabel: 'best squared gradient',
       },
     },
     generalization: {
@@ -56,6 +56,7 @@ export default {
       claim: 'gap',
       order: 'ηT/n',
       after: 'hardt2016',
+      variant: 'convex losses',
       note: 'convex losses',
       rate: { ...againstExamples('n', { eta: '2/L', T: 3 }), sweep: { n: [4, 500] } },
     },
@@ -67,6 +68,7 @@ export default {
       claim: 'distance',
       order: 'ηT/n',
       after: 'hardt2016',
+      variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
   ],

@@ -90,6 +90,7 @@ export default {
       claim: 'gap',
       order: 'ηT/(nm)',
       baseline: 'SGD’s bound',
+      variant: 'convex losses',
       note: 'convex losses, n nodes of m examples',
       rate: againstExamples('m', { n: 4, eta: '0.2/L', H: 10 }),
     },

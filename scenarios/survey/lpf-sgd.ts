@@ -68,6 +68,7 @@ export default {
       claim: 'gap',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
+      variant: 'convex losses',
       note: 'convex losses',
       rate: againstExamples('n', { eta: '0.2/L', s: 0.1, T: 60 }),
     },
@@ -78,6 +79,7 @@ export default {
       theorem: 'stability/lpf-sgd',
       claim: 'stable',
       order: 'T^q/n, q < 1',
+      variant: 'linear models',
       note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
     },
     {
@@ -86,6 +88,7 @@ export default {
       claim: 'distance',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
+      variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
   ],

@@ -88,6 +88,7 @@ export default {
       claim: 'gap',
       order: 'ηT/(nm)',
       baseline: 'D-PSGD’s bound',
+      variant: 'convex losses',
       note: 'convex losses, n nodes of m examples, nonnegative mixing weights',
       rate: againstExamples('m', ring, { eta: '0.2/L', alpha: 0.75, H: 2 }),
     },

@@ -71,6 +71,7 @@ export default {
       theorem: 'stability/sgd-momentum-projected',
       claim: 'gap',
       order: '1/n',
+      variant: 'strongly convex',
       note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
       rate: againstExamples('n', { mu: '0.02*K', R: 10, eta: '0.2/K', beta: 0.001 }),
     },

@@ -68,7 +68,7 @@ export default {
       rate: {
         on: on(logarithmicWell({ m: 1e4 })),
         ...againstK(2000),
-        yLabel: 'least squared gradient',
+        yLabel: 'best squared gradient',
       },
     },
   },

@@ -61,6 +61,7 @@ export default {
       theorem: 'stability/rmsprop-sampling',
       claim: 'gap',
       order: 'αT²/n',
+      variant: 'step length only',
       note: 'any Lipschitz losses; the bound uses only the length of a step',
       rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 0.9, B: 1, T: 100 }),
     },
@@ -71,6 +72,7 @@ export default {
       theorem: 'stability/rmsprop-sampling',
       claim: 'uniform',
       order: 'T/n',
+      variant: 'one epoch',
       note: 'any bounded losses, within one epoch',
     },
     {

@@ -1,8 +1,9 @@
 /** SAM: the theorem and the experiment of each cell, and the ablation. */
 
 import { on } from 'boundlab';
-import { pow } from 'boundlab/math';
+import { mean, normalCdf, pow } from 'boundlab/math';
 import { uniformSampling } from 'boundlab/scenarios';
+import type { ObservationContext } from '../../src/reader/demoSpec.js';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT } from './shared/sweeps.js';
@@ -76,6 +77,7 @@ export default {
       claim: 'gap',
       order: 'η(T + ρT²)/n',
       baseline: 'SGD’s bound + penalty',
+      variant: 'convex losses',
       note: 'convex losses',
       rate: againstExamples('n', { eta: '0.2/L', rho: 0.05 }),
     },
@@ -87,6 +89,7 @@ export default {
       after: 'tan2025',
       claim: 'uniform',
       order: '1/n',
+      variant: 'strongly convex',
       note: 'unnormalized SAM, strongly convex losses; tested with weight decay, and G on a ball that contains the run',
     },
     {
@@ -106,6 +109,7 @@ export default {
       theorem: 'generalization/pac-bayes-sam',
       claim: 'risk',
       order: '√(d/n)',
+      variant: 'PAC-Bayes',
       note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
     },
   ],
@@ -117,5 +121,45 @@ export default {
       ...inValley({ rho: 0.3 }, 'the radius is 0.3'),
       ...VALLEY_TEXTS,
     },
+    {
+      headline: 'The PAC-Bayes bound needs thousands of examples',
+      theorem: 'generalization/pac-bayes-sam',
+      label: 'test error',
+      observe: observePacBayes,
+      sweep: { n: [200, 51_200] },
+      points: 5,
+      runs: 2,
+      xLabel: 'training examples',
+      yLabel: 'probability of an error',
+      note: 'A linear classifier with 197 weights of norm 1 tells shoes from the other images of Fashion-MNIST. Its weights are the mean of the training images times their labels, with ρ = 0.1 and δ = 0.05.',
+      caveat:
+        'The bound holds however the weights were found, and these do not come from SAM. The largest training error in the ball is replaced by an upper bound: the share of examples that some point of the ball misclassifies.',
+    },
   ],
 } satisfies MethodRow;
+
+const SHOES = [5, 7, 9];
+
+/** Computes both sides of the PAC-Bayes bound. The images are the population, so the risk is exact. */
+function observePacBayes(sizes: readonly number[], { data, kernels, random, bound, assume }: ObservationContext) {
+  const rho = 0.1;
+  const examples = data.rows.map((row, i) => {
+    const example = kernels.copyIn(row);
+    const label = SHOES.includes(data.labels[i]) ? 1 : -1;
+    kernels.scale(example, label / Math.sqrt(kernels.dot(example, example)));
+    return example;
+  });
+  const k = examples[0].length;
+  const sides = sizes.map((n) => {
+    const sample = Array.from({ length: n }, () => random.index(examples.length));
+    const weights = kernels.floats(k);
+    for (const i of sample) kernels.addScaled(weights, 1, examples[i]);
+    kernels.scale(weights, 1 / Math.sqrt(kernels.dot(weights, weights)));
+    const margins = examples.map((example) => kernels.dot(weights, example));
+    const risk = mean(margins.map((margin) => Number(margin <= 0)));
+    assume(risk <= mean(margins.map((margin) => normalCdf(-margin / rho))), 'noise does not decrease the risk');
+    const ballMax = mean(sample.map((i) => Number(margins[i] <= rho)));
+    return { risk, bound: bound({ ballMax, n, k, rho, delta: 0.05, length: 1 }) };
+  });
+  return { method: sides.map(({ risk }) => risk), bound: sides.map((side) => side.bound) };
+}

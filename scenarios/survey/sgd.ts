@@ -6,6 +6,7 @@ import { largestSequence } from '../../theorems/sequences.js';
 import { noise, nonConvex, pl, product } from './shared/problems.js';
 import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 
+/** The problem `pl` is scenarios/pl/ripples.ts. The noise has the total variance 1. */
 const decayingSteps: LabeledDemo = {
   on: on(pl({ d: 64 }), noise(1, 64), { beta: '2/mu', gamma: 'beta*L - 1' }),
   ...againstK(8000),
@@ -60,6 +61,7 @@ export default {
       theorem: 'stability/sgd-convex-uniform',
       claim: 'gap',
       order: 'ηT/n',
+      variant: 'convex losses',
       note: 'convex losses',
       rate: againstExamples('n', { ...largestSequence('eta'), 'eta.fraction': 0.1 }),
     },
@@ -70,6 +72,7 @@ export default {
       theorem: 'stability/sgd-nonconvex-decaying-step',
       claim: 'uniform',
       order: 'T^q/n, q < 1',
+      variant: 'decaying steps',
       note: 'non-convex losses in [0, 1], step sizes c/t',
     },
     {
@@ -78,6 +81,7 @@ export default {
       claim: 'distance',
       order: 'ηT/n',
       after: 'hardt2016',
+      variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
   ],

@@ -47,7 +47,7 @@ export const againstExamples = (
   sweep: size === 'n' ? { n: [8, 4096] } : { m: [2, 1024] },
   points: 4,
   runs: 8,
-  xLabel: size === 'n' ? 'training examples' : 'training examples of each worker',
+  xLabel: size === 'n' ? 'training examples' : 'examples per worker',
   yLabel: 'test minus training loss',
   note: 'Logistic regression on the ten classes of Fashion-MNIST. Each run draws its own training set.',
 });

@@ -13,7 +13,7 @@ const LACKING: Readonly<Record<string, string>> = {
   'sublevel-smooth': 'too much curvature',
   'strongly-convex': 'a flat direction',
   'quadratic-growth': 'a flat direction',
-  pl: 'a plateau',
+  pl: 'a flatter loss',
   kl: 'a plateau',
   'bounded-below': 'no lower bound on f',
   lipschitz: 'gradient norms above G',
