@@ -1,7 +1,7 @@
 import { lengthOf } from '../../src/numerics/gram.js';
 import { linear } from '../../src/problems/functions/linear.js';
 import { mean } from '../../src/problems/functions/sum.js';
-import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
+import { filter, generatedAs, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
 import { scenario } from '../../src/problems/scenario.js';
 
 /**
@@ -47,11 +47,12 @@ export const axisLosses = scenario({
   formula: 'f_i(x) = x_i if i <= d else -x_{i-d}',
   satisfies: linearLosses.satisfies.join(' '),
   demoOnly: true,
-  instance: record({ d: integer(1, 128) }),
+  instance: record({ d: generatedAs(integer(1, 4), integer(1, 128)) }),
 
   build({ d }) {
     const start = new Array<number>(d).fill(0);
     const examples = [1, -1].flatMap((sign) => start.map((_, j) => start.with(j, sign)));
-    return linearLosses.build({ examples, L: 1, start });
+    // The mean is 0, and a sum of the losses would consist of rounding errors.
+    return { ...linearLosses.build({ examples, L: 1, start }), objective: linear(start) };
   },
 });
