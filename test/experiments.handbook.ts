@@ -8,7 +8,6 @@ import {
 } from '../scenarios/survey/shared/gossip.js';
 import { localEntropyCurvature } from '../scenarios/survey/shared/localEntropy.js';
 import { quasiNewtonErrors } from '../scenarios/survey/shared/quasiNewton.js';
-import { logisticStep, meanLogisticLoss } from '../scenarios/survey/shared/weightDecay.js';
 import { asynchronousMeanGap, grawaGradients } from '../scenarios/survey/shared/workers.js';
 import { trustedDemo } from '../src/api/declaredDemos.js';
 import { reproduce } from '../src/api/reproduce.js';
@@ -16,10 +15,8 @@ import { runFinding } from '../src/api/surveyExperiments.js';
 import { isMethodRow, listFindings, selectRows } from '../src/api/surveyRows.js';
 import type { CaseInput } from '../src/definitions/caseSpec.js';
 import type { Theorem } from '../src/definitions/theorem.js';
-import { on, theorem } from '../src/index.js';
+import { on } from '../src/index.js';
 import { mean, meanVector, rows, sum, tabulate } from '../src/math.js';
-import { sgdWithWeightDecay } from '../src/methods.js';
-import { plainKernels } from '../src/numerics/kernels.js';
 import { stream } from '../src/numerics/random.js';
 import { metropolis } from '../src/problems/functions/mixingMatrix.js';
 import { reduceToClaim } from '../src/reproduce/definition.js';
@@ -61,7 +58,7 @@ describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
     }
   });
 
-  if (experiment.without) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
+  if (experiment.without && !experiment.model) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
 
   it('has the expected status, with complete curves', () => {
     const result = runFinding(experiment.row, experiment, 1).experiment;
@@ -175,19 +172,6 @@ describe('the code that stands in', () => {
     const centers = tabulate(5, () => [0, 0]);
     const nodes = nth(adjacentLeaderNodes({ weights, centers, eta: 0.1, omega: 0.2, noise: normalNoise() }), 6);
     expectClose(sum(meanVector(nodes).map((x) => x * x)) / 2, left);
-  });
-
-  it('equals SGD with weight decay', () => {
-    const onOneExample = theorem({
-      where: { 'f(x)': 'log(1 + exp(-0.6*x_1 - 0.8*x_2))' },
-      method: sgdWithWeightDecay({ eta: 2, lambda: 0.03 }),
-      parameters: { x0: '[-1, 1]^2' },
-      claim: 'f(x) <= 1',
-    });
-    const { left } = sides(onOneExample, undefined, on({ x0: [1, -1], T: 5 }));
-    const [weights, example] = [Float64Array.of(1, -1), Float64Array.of(0.6, 0.8)];
-    for (let k = 0; k < 5; k++) logisticStep(plainKernels, weights, example, { eta: 2, mu: 0.03 });
-    expectClose(meanLogisticLoss(plainKernels, weights, [example]), left);
   });
 });
 

@@ -53,7 +53,7 @@ export default {
       variant: 'fixed graph',
       rate: {
         on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { omega1: 0.003, omega2: 0.003, eta: 0.015 }),
-        ...linearRate(4500),
+        ...linearRate(2400),
         yLabel: 'optimality gap',
       },
     },

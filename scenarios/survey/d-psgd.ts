@@ -35,7 +35,7 @@ export default {
       order: 'linear + floor',
       rate: {
         on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { eta: 0.015 }),
-        ...linearRate(4500),
+        ...linearRate(2400),
         yLabel: 'optimality gap',
       },
     },

@@ -1,56 +1,25 @@
 /** Generalization: the theorems and experiments of this topic. */
 
 import { on } from 'boundlab';
-import { tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
 import type { Finding, TopicRow } from '../../src/reader/surveyRow.js';
-import { logisticStep, meanLogisticLoss } from './shared/weightDecay.js';
-
-const T_SHIRT = 0;
-
-const SHIRT = 6;
-
-/** The images of two classes, times their labels. They have norm 1, so the loss has G = 1 and L = 1/4. */
-function shirts({ data, kernels }: ObservationContext): Float64Array[] {
-  return data.rows.flatMap((row, i) => {
-    const label = data.labels[i];
-    if (label !== T_SHIRT && label !== SHIRT) return [];
-    const example = kernels.copyIn(row);
-    kernels.scale(example, (label === T_SHIRT ? 1 : -1) / Math.sqrt(kernels.dot(example, example)));
-    return [example];
-  });
-}
-
-function observeWeightDecay(horizons: readonly number[], context: ObservationContext) {
-  const { kernels, random, bound } = context;
-  const [n, decay] = [200, 0.03];
-  const population = shirts(context);
-  const sample = tabulate(n, () => population[random.index(population.length)]);
-  const gaps = (mu: number): number[] => {
-    const weights = kernels.floats(sample[0].length);
-    let k = 0;
-    return horizons.map((horizon) => {
-      for (; k < horizon; k++) logisticStep(kernels, weights, sample[random.index(n)], { eta: 2, mu });
-      return meanLogisticLoss(kernels, weights, population) - meanLogisticLoss(kernels, weights, sample);
-    });
-  };
-  return { method: gaps(decay), bound: horizons.map(() => bound({ G: 1, mu: decay, n })), ablation: gaps(0) };
-}
 
 const weightDecay: Finding = {
-  headline: 'With weight decay, long training does not overfit',
+  headline: 'With weight decay, the gap stops growing',
   theorem: 'stability/sgd-strongly-convex',
   label: 'weight decay',
   ablation: 'no weight decay',
   claim: 'gap',
-  observe: observeWeightDecay,
-  sweep: { T: [100, 4e4] },
-  runs: 8,
+  without: 'decay',
+  on: on({ n: 100, mu: '0.4*L', eta: '1/(L + mu)' }),
+  model: 'logistic',
+  sweep: { k: [10, 3000] },
+  points: 7,
   yScale: 'linear',
   xLabel: 'iterations',
   yLabel: 'test minus training loss',
-  note: 'Logistic regression on 200 images of T-shirts and shirts, scaled to norm 1. SGD has the step size 2 and the weight decay 0.03.',
-  caveat: 'A small gap is not a small test loss: early stopping without weight decay reaches a lower one.',
+  note: 'Logistic regression on 100 images of Fashion-MNIST. SGD has the weight decay μ = 0.4·L and the step size 1/(L + μ).',
+  caveat:
+    'A small gap is not a small test loss: a weight decay as strong as this one also limits what the model can fit.',
   retuning: 'Other step sizes were not tried without weight decay.',
 };
 

@@ -45,7 +45,7 @@ export default {
       order: 'linear + floor',
       rate: {
         on: on(stronglyConvex(LOPSIDED), faintNoise, ring, { m: 2, alpha: 0.5, eta: 0.004 }),
-        ...linearRate(18_000),
+        ...linearRate(9000),
         yLabel: 'optimality gap',
       },
     },

@@ -12,9 +12,10 @@ import type { Expr } from '../language/ir/nodes.js';
 import { type Streams, streamsByRun, watchedStreams } from '../numerics/random.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
-import { Ensemble } from './ensemble.js';
+import { checkpoints, Ensemble } from './ensemble.js';
 import { CERTAIN, enumeratePaths, type PathProbability, type PathStreams } from './enumerate.js';
 import {
+  buildSetup,
   type Observed,
   type Precision,
   type Prepared,
@@ -219,9 +220,14 @@ export class TestRunner {
   }
 
   private prepare(testCase: TestCase, mode: Parameters<typeof prepare>[2]): Prepared {
-    return getOrCompute(this.prepared, this.cacheKey(testCase, mode), () =>
-      prepare(this.underTest, testCase, mode, this.transform),
-    );
+    return getOrCompute(this.prepared, this.cacheKey(testCase, mode), (): Prepared => {
+      const { underTest } = this;
+      const prepared = prepare(underTest, testCase, mode, this.transform);
+      if (!underTest.theorem.training || !buildSetup(underTest, testCase.instance).objective?.dataSet) return prepared;
+      // On a data set, one value of the generalization gap costs as much as thousands of iterations.
+      const few = [0, ...checkpoints(testCase.parameters.T)];
+      return { ...prepared, run: (streams, at = few, ...others) => prepared.run(streams, at, ...others) };
+    });
   }
 }
 

@@ -45,13 +45,13 @@ it('uses a tight instance only for the horizon that it was built for', () => {
   );
 });
 
-it('measures the train/test gap with 1,000 examples and 100 iterations', () => {
+it('measures the train/test gap with 1,000 examples and 10,000 iterations', () => {
   const { constants, rows } = simulateTestCase('stability/sgd-convex-uniform', {
     set: { n: 1000 },
-    steps: 100,
+    steps: 10_000,
     runs: 10,
   });
-  expect(constants).toMatchObject({ n: 1000, T: 100 });
+  expect(constants).toMatchObject({ n: 1000, T: 10_000 });
   expect(rows.at(-1)!.claims[0]!.ratio).toBeGreaterThan(0);
   expect(rows.at(-1)!.claims[0]!.ratio).toBeLessThan(1);
 });

@@ -52,6 +52,12 @@ export default theorem({
 
   testRanges: { mu: '[0.01*L, 10*L]' },
   without: {
+    'weight decay': {
+      name: 'decay',
+      method: 'x+ = x - eta*g(x)',
+      counterexample: signs(2, 10, 3),
+      reason: 'the distance of the two runs grows with every use of the replaced example',
+    },
     convex: {
       counterexample: on(hilltops({ linearTerms: [0.5, 0, -0.5], start: 0 }), {
         n: 2,

@@ -49,7 +49,6 @@ export const againstExamples = (
   runs: 8,
   xLabel: size === 'n' ? 'training examples' : 'examples per worker',
   yLabel: 'test minus training loss',
-  note: 'Logistic regression on the ten classes of Fashion-MNIST. Each run draws its own training set.',
 });
 
 export const SHORT_STEPS =

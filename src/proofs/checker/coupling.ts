@@ -1,9 +1,8 @@
 /** Tests that the two runs in a proof of stability are those of the method. */
 
-import type { Expr } from '../../language/ir/nodes.js';
+import type { Expr, UpdateRule } from '../../language/ir/nodes.js';
 import { contains, expressionsOf, references, subexpressions } from '../../language/ir/traverse.js';
 import { reject } from './field.js';
-import type { ProofStatement } from './statement.js';
 
 const isOracle = ({ op }: Expr): boolean => op === 'oracle';
 const statesOf = (expr: Expr) =>
@@ -12,9 +11,9 @@ const statesOf = (expr: Expr) =>
 /**
  * Both runs share their parameters, so no parameter or hypothesis may depend on a run or on the losses.
  *
- * @param statement - Its rule begins with the second initial point, and ends with the two updates.
+ * @param rule - Begins with the second initial point, and ends with the two updates.
  */
-export function expectSharedParameters({ rule, claim, allFormulas }: ProofStatement): void {
+export function expectSharedParameters(rule: UpdateRule, claim: Expr, allFormulas: readonly Expr[]): void {
   const updates = rule.statements.slice(-2).map(expressionsOf);
   const isOwnRun = updates.every((formulas) => {
     const calls = formulas
