@@ -3,7 +3,8 @@
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
 import { annotationsIn, type Block, type Proof, type ReadFile, TexDocument } from '../language/tex/document.js';
 import { readProof } from '../language/tex/proof.js';
-import { isAnnotated, readStatement } from '../language/tex/statement.js';
+import { isAnnotated, isOnlySetting, readStatement } from '../language/tex/statement.js';
+import { expectOwnSymbols } from '../language/tex/symbols.js';
 import { type TheoremJson, theoremFromJson } from '../reader/json.js';
 import { type PaperLink, paperError, readLinks } from './proofLinks.js';
 
@@ -16,8 +17,10 @@ export type PaperStatement = {
   readonly line: number;
   /** The links of the displayed chains in its proofs. */
   readonly links: readonly PaperLink[];
+  /** A proof is ignored if `% boundlab: ignore` is above it. */
+  readonly proof: 'found' | 'ignored' | 'missing';
 } & (
-  | { readonly status: 'not-annotated' }
+  | { readonly status: 'not-annotated' | 'skipped' }
   | { readonly status: 'unread'; readonly error: ErrorFacts }
   | { readonly status: 'read'; readonly json: TheoremJson }
 );
@@ -42,10 +45,13 @@ export function readPaper(file: string, read: ReadFile): PaperStatement[] {
     const number =
       document.statements.filter(({ environment }) => environment === block.environment).indexOf(block) + 1;
     const label = block.label ?? `${block.environment} ${number}`;
-    const links = document.proofs
-      .filter((proof) => statementOf(proof) === block)
-      .flatMap(({ block: proof }) => readLinks(readProof(proof, block, document), proof.file, `proof of ${label}`));
-    return { label, file: block.file, line: block.line, links, ...statusOf(block, document, label) };
+    const all = document.proofs.flatMap((proof) => (statementOf(proof) === block ? proof.block : []));
+    const proofs = all.filter(({ annotations }) => !annotations.some(({ keyword }) => keyword === 'ignore'));
+    const links = proofs.flatMap((proof) =>
+      readLinks(readProof(proof, block, document), proof.file, `proof of ${label}`),
+    );
+    const proof = proofs.length > 0 ? 'found' : all.length > 0 ? 'ignored' : 'missing';
+    return { label, file: block.file, line: block.line, links, proof, ...statusOf(block, document, label) };
   });
   return [...statements, ...document.proofs.filter((proof) => !statementOf(proof)).flatMap(withoutStatement)];
 }
@@ -58,13 +64,15 @@ function withoutStatement({ block: { file, line, annotations, content } }: Proof
     problem: 'this proof has annotations, but does not follow an annotated statement',
     advice: 'Name the statement in its title, as in \\begin{proof}[Proof of Theorem~\\ref{LABEL}].',
   });
-  return [{ label: 'proof', file, line, links: [], status: 'unread', error: paperError(error) }];
+  return [{ label: 'proof', file, line, links: [], proof: 'found', status: 'unread', error: paperError(error) }];
 }
 
 function statusOf(block: Block, document: TexDocument, title: string) {
   if (!isAnnotated(block, document)) return { status: 'not-annotated' } as const;
   try {
     const { claims, ...fields } = readStatement(block, document);
+    if (isOnlySetting(block)) return { status: 'skipped' } as const;
+    expectOwnSymbols(fields, claims, `${block.file}:${block.line}`);
     const numbered = Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, { claim }]));
     const claimFields = claims.length > 1 ? { claims: numbered } : { claim: claims[0] };
     // The symbols L, mu and G of a paper can mean anything.

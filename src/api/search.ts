@@ -84,6 +84,7 @@ function updateClaim(claim: ClaimVerdict, { best, verdict }: SearchRound): Claim
     reason: undefined,
     vacuous: undefined,
     leftSideIsZero: undefined,
+    zeroTerms: undefined,
     insensitiveConstants: undefined,
   };
 }

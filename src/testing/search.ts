@@ -147,12 +147,12 @@ interface Climber {
 }
 
 /**
- * Selects the claims to search. The ratio of an equality gives no direction, so equalities are included only with a
- * large budget.
+ * Selects the claims to search. The ratio of an equality gives no direction, so equalities are included only on
+ * request.
  */
-export function targets(claims: readonly Claim[], work = 0): Target[] {
+export function targets(claims: readonly Claim[], withEqualities = false): Target[] {
   const isTarget = ({ is, expected }: Claim): boolean =>
-    expected === 'holds' && is !== '<=>' && (is !== '=' || work >= MIN_WIDE_WORK);
+    expected === 'holds' && is !== '<=>' && (is !== '=' || withEqualities);
   return claims.flatMap((claim, index) => (isTarget(claim) && !isQualitativeLimit(claim) ? [{ index, claim }] : []));
 }
 

@@ -107,6 +107,8 @@ export interface ClaimVerdict {
   readonly vacuous?: true;
   /** Set if the left side was 0 on every instance, so that any nonnegative bound would have passed. */
   readonly leftSideIsZero?: true;
+  /** The terms of a side that were 0 in every test, so that their factors are untested. The handbook has no such list. */
+  readonly zeroTerms?: readonly string[];
   /** The result for a claim with an unspecified constant. */
   readonly order?: OrderResult;
   /** The numbers in the bound that can be halved and doubled without any test failing. They are generous, or wrong. */

@@ -3,20 +3,27 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { type PaperStatement, readPaper } from '../../api/paper.js';
-import { formatTheoremFile } from '../../api/theoremJson.js';
+import { formatTheoremFile, type TheoremJson } from '../../api/theoremJson.js';
 import { BoundlabError, formatError } from '../../common/errors.js';
 import { joinSections, plural } from '../../common/layout.js';
 import { explainVerdict, headline } from '../../format/explain.js';
 import type { Verdict } from '../../testing/verdict.js';
 import { type CheckRunOptions, checkAll } from '../checkRunner.js';
-import { withChecksumLine } from '../checksums.js';
+import { checksum, withChecksumLine } from '../checksums.js';
 import { saveCounterexamples } from '../counterexampleFile.js';
 import { FILE_FORMATS } from '../fileFormats.js';
 import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import { formatArguments } from '../inlineTheorem.js';
 import { type JUnitCase, junitFile, type Report } from '../junit.js';
 import { buildWorkspace } from '../loadTheoremFiles.js';
-import { type CheckTheorems, type LinkResult, linkDetails, resultsOfLinks, theoremsOf } from '../proofLinks.js';
+import {
+  type CheckTheorems,
+  type LinkResult,
+  linkDetails,
+  linkHeadline,
+  resultsOfLinks,
+  theoremsOf,
+} from '../proofLinks.js';
 import { errorText } from '../serializeError.js';
 import { stdout } from '../streams.js';
 import { type Interruption, printIncomplete } from '../taskRunner.js';
@@ -28,7 +35,7 @@ export interface StatementResult {
   readonly label: string;
   readonly file: string;
   readonly line: number;
-  readonly verdict: Verdict['verdict'] | 'unread' | 'not-annotated';
+  readonly verdict: Verdict['verdict'] | 'unread' | 'skipped' | 'not-annotated';
   /** The statement as it was understood. It is empty if the statement was not read. */
   readonly reading: readonly string[];
   /** Why the statement could not be read. */
@@ -37,6 +44,8 @@ export interface StatementResult {
   readonly check?: Verdict;
   /** The links of the displayed chains in its proof, if it has any. They do not affect `verdict`. */
   readonly links?: readonly LinkResult[];
+  /** Set if an annotated statement has no proof, or if no link of its proof was tested. */
+  readonly proof?: 'missing' | 'untested';
 }
 
 export interface PaperOptions extends CheckRunOptions {
@@ -63,14 +72,14 @@ export async function checkPapers(paths: readonly string[], options: PaperOption
       options.write,
       annotated.map(({ json }, i) => [ids[i], formatTheoremFile(json)]),
     );
-  const checker = new PaperChecker(options);
+  const checker = new PaperChecker(options, new Map(annotated.map(({ json }, i) => [json, ids[i]])));
   const links = statements.flatMap((statement) => statement.links);
   const reportOn = await checker.check([...annotated.map(({ json }) => json), ...theoremsOf(links)]);
   const ofLinks = await resultsOfLinks(links, reportOn, checker.check);
   const results = statements.flatMap((statement) => {
     const [result] = resultOf(statement, reportOn(statement.status === 'read' ? statement.json : undefined));
     const own = statement.links.flatMap((link) => ofLinks.get(link) ?? []);
-    return result ? { ...result, ...(own.length > 0 && { links: own }) } : [];
+    return result ? { ...result, ...(own.length > 0 && { links: own }), proof: proofProblem(statement, own) } : [];
   });
   const { left, failure, signal } = checker.interruption;
   if (options.json) for (const result of results) stdout().write(`${JSON.stringify(result)}\n`);
@@ -85,21 +94,27 @@ export async function checkPapers(paths: readonly string[], options: PaperOption
 /** Checks theorems in several rounds, and saves their counterexamples. After an interruption it checks no more. */
 class PaperChecker {
   interruption: Interruption = { left: 0 };
-  private readonly titles: string[] = [];
 
-  constructor(private readonly options: PaperOptions) {}
+  constructor(
+    private readonly options: PaperOptions,
+    private readonly statementIds: ReadonlyMap<TheoremJson, string>,
+  ) {}
+
+  /** An id determines the random test cases, so the id of a link must not depend on its position. */
+  private idOf(json: TheoremJson): string {
+    return this.statementIds.get(json) ?? `link-${checksum(JSON.stringify({ ...json, title: undefined }))}`;
+  }
 
   check: CheckTheorems = async (theorems) => {
     const { signal, failure } = this.interruption;
     if (theorems.length === 0 || signal || failure) return () => undefined;
-    this.titles.push(...theorems.map(({ title }) => title!));
-    const ids = distinctNames(this.titles).slice(-theorems.length);
-    const inline = theorems.map((json, i) => ({ id: ids[i], json, displayName: formatArguments(json) }));
+    const byId = new Map(theorems.map((json) => [this.idOf(json), json]));
+    const inline = [...byId].map(([id, json]) => ({ id, json, displayName: formatArguments(json) }));
     const workspace = await buildWorkspace({ files: [], inline });
-    const { reports, ...interruption } = await checkAll(ids, workspace, this.options, undefined);
+    const { reports, ...interruption } = await checkAll([...byId.keys()], workspace, this.options, undefined);
     this.interruption = interruption;
     const saved = saveCounterexamples(reports, workspace, this.options.out);
-    return (json) => saved.find(({ id }) => id === ids[theorems.indexOf(json!)]);
+    return (json) => json && saved.find(({ id }) => id === this.idOf(json));
   };
 }
 
@@ -156,13 +171,24 @@ function writeTheoremFiles(folder: string, files: readonly (readonly [name: stri
 function resultOf(statement: PaperStatement, report: Report | undefined): StatementResult[] {
   const { label, file, line } = statement;
   const base = { schema: 'boundlab/statement@1', label, file, line, reading: [] } as const;
-  if (statement.status === 'not-annotated') return [{ ...base, verdict: 'not-annotated' }];
   if (statement.status === 'unread')
     return [{ ...base, verdict: 'unread', reason: formatError(new BoundlabError(statement.error)) }];
+  if (statement.status !== 'read') return [{ ...base, verdict: statement.status }];
   if (!report) return [];
   if ('error' in report) return [{ ...base, verdict: 'unread', reason: errorText(label, report.error) }];
   return [{ ...base, verdict: report.verdict.verdict, reading: report.verdict.reading, check: report.verdict }];
 }
+
+function proofProblem({ status, proof }: PaperStatement, links: readonly LinkResult[]): StatementResult['proof'] {
+  if (status === 'not-annotated' || proof === 'ignored') return undefined;
+  if (proof === 'missing') return proof;
+  return links.every(({ verdict }) => verdict === 'unread' || verdict === 'skipped') ? 'untested' : undefined;
+}
+
+const PROOF_PROBLEMS = {
+  missing: 'No proof was found. It must follow the statement, or have its \\ref in the title.',
+  untested: 'No link of the proof was tested.',
+};
 
 type Result = StatementResult | LinkResult;
 
@@ -176,7 +202,12 @@ function statusOf(results: readonly StatementResult[]): number {
   const all = [...results, ...linksIn(results)];
   if (countOf(all, 'violated') > 0) return EXIT.failed;
   if (countOf(results, 'unread') > 0) return EXIT.usage;
-  return countOf(all, 'inconclusive') > 0 || countOf(results, 'holds') === 0 ? EXIT.inconclusive : EXIT.passed;
+  const isUntested = results.some(
+    ({ proof, verdict }) => proof === 'untested' || (proof === 'missing' && verdict === 'skipped'),
+  );
+  return isUntested || countOf(all, 'inconclusive') > 0 || countOf(all, 'holds') === 0
+    ? EXIT.inconclusive
+    : EXIT.passed;
 }
 
 /** Returns a text such as '3 statements: 2 passed, 1 violated'. */
@@ -196,14 +227,17 @@ const detailsOf = ({ label, reason, check }: StatementResult): string | undefine
 
 function formatResults(results: readonly StatementResult[], isVerbose = false): string {
   const lines = results.flatMap((result) => {
-    const { file, line, label, verdict, check, reading, links = [] } = result;
+    const { file, line, label, verdict, check, reading, proof, links = [] } = result;
     const word = check && headline(check).label === 'PROVED' ? 'holds (proved)' : verdict.replace('-', ' ');
     const details = verdict === 'holds' && !isVerbose ? reading : (detailsOf(result)?.split('\n') ?? []);
     const ofLinks = links.flatMap((link, i) => [
-      `${link.file}:${link.line}: ${linkName(label, i)}: ${link.verdict}`,
+      `${link.file}:${link.line}: ${linkName(label, i)}: ${linkHeadline(link)}`,
       ...indented(linkDetails(link, isVerbose)),
     ]);
-    return [`${file}:${line}: ${label}: ${word}`, ...indented(details), ...ofLinks];
+    const replacements = new Set(links.flatMap((link) => link.replacements));
+    const notes = [...replacements].map((text) => `Replaced in the proof: ${text}`);
+    if (proof) notes.push(PROOF_PROBLEMS[proof]);
+    return [`${file}:${line}: ${label}: ${word}`, ...indented([...details, ...notes]), ...ofLinks];
   });
   const links = linksIn(results);
   const [first] = results;
@@ -225,11 +259,18 @@ function formatResults(results: readonly StatementResult[], isVerbose = false): 
   ]);
 }
 
+const JUNIT_KINDS = {
+  holds: undefined,
+  violated: 'failure',
+  unread: 'error',
+  inconclusive: 'skipped',
+  skipped: 'skipped',
+  'not-annotated': 'skipped',
+} as const;
+
 function junitCases(result: StatementResult): JUnitCase[] {
   const { file, line, label, verdict, check, links = [] } = result;
-  const kind = ({ violated: 'failure', unread: 'error', inconclusive: 'skipped', 'not-annotated': 'skipped' } as const)[
-    verdict as 'unread'
-  ];
+  const kind = JUNIT_KINDS[verdict];
   const reason = kind && { kind, message: `${file}:${line}: ${verdict}`, text: detailsOf(result) };
   const ofLinks = links.map((link, i): JUnitCase => {
     const message = `${link.file}:${link.line}: ${link.verdict}`;

@@ -8,6 +8,7 @@
 import type { Annotation } from './document.js';
 import { RELATIONS } from './formulas.js';
 import { childrenOf, isMacro, sourceOf, type TexNode } from './nodes.js';
+import { isReason, TEXT_COMMANDS } from './remarks.js';
 import type { Row } from './rows.js';
 
 /** A relation of a chain, with the side that follows it. */
@@ -39,7 +40,6 @@ const LOGICAL = [
   'Leftrightarrow',
   'Longleftrightarrow',
 ];
-const TEXT = ['text', 'mbox', 'textrm', 'textnormal', 'textit', 'textup'];
 const OPERATORS = ['+', '-', '\\cdot', '\\times'];
 const OPENING = ['(', '[', '\\{', '\\lbrace', '\\lbrack', '\\langle'];
 const CLOSING = [')', ']', '\\}', '\\rbrace', '\\rbrack', '\\rangle'];
@@ -142,10 +142,11 @@ function relationAt(nodes: readonly TexNode[], position: number): { text: string
 function withoutRemark(tokens: readonly Token[]): readonly Token[] {
   const isColumn = (i: number): boolean => tokens[i].text === '&' && tokens[i + 1]?.text === '&';
   const isText = (i: number): boolean =>
-    isSpace(tokens[i]) && isMacro(tokens[i + 1]?.node, ...TEXT) && tokens.slice(i + 3).every(isPunctuation);
+    isSpace(tokens[i]) && isMacro(tokens[i + 1]?.node, ...TEXT_COMMANDS) && tokens.slice(i + 3).every(isPunctuation);
   const start = tokens.findIndex((_, i) => i > 0 && (isColumn(i) || isText(i)));
   const isCondition = tokens.slice(start).some(({ node, isRelation }) => isRelation || isMacro(node, ...LOGICAL));
-  return start < 0 || isCondition ? tokens : tokens.slice(0, start);
+  if (start < 0 || isCondition) return tokens;
+  return isReason(tokens.slice(start).map(({ node }) => node)) ? tokens.slice(0, start) : tokens;
 }
 
 /** Removes the final punctuation. The dot of `\right.` is none. */
@@ -161,6 +162,7 @@ function hasSecondPart(tokens: readonly Token[]): boolean {
   const isOperand = (token?: Token): boolean =>
     token !== undefined && !token.isRelation && !OPERATORS.includes(token.text);
   return tokens.some((token, i) => {
+    if (isMacro(token.node, 'tag')) return true;
     if (token.depth > 0) return false;
     const neighbors = [
       tokens.slice(0, i).findLast((other) => !isSpace(other)),
@@ -168,7 +170,7 @@ function hasSecondPart(tokens: readonly Token[]): boolean {
     ];
     if (isSpace(token)) return token.text !== '~' && neighbors.every(isOperand);
     // `\text{Var}(z)` is a function.
-    if (isMacro(token.node, ...TEXT)) return !['(', '[', '_', '^', '\\left'].includes(tokens[i + 2]?.text);
+    if (isMacro(token.node, ...TEXT_COMMANDS)) return !['(', '[', '_', '^', '\\left'].includes(tokens[i + 2]?.text);
     return [',', ';'].includes(token.text) || isMacro(token.node, ...LOGICAL);
   });
 }

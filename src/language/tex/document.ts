@@ -6,6 +6,7 @@ import { Macros } from './macros.js';
 import {
   childrenOf,
   environmentOf,
+  isBlank,
   isFormula,
   isMacro,
   ROW_BREAK,
@@ -66,6 +67,8 @@ export class TexDocument {
   readonly labelled = new Map<string, Block>();
   /** The titles of the environments that `\newtheorem` defines. */
   private readonly titles = new Map<string, string>();
+  /** The statements by the commands that print them again. */
+  private readonly restatable = new Map<string, Block>();
   private readonly loading: string[] = [];
   private isInPreamble: boolean;
   private fileCount = 0;
@@ -121,10 +124,13 @@ export class TexDocument {
       const node = nodes[i];
       const annotation = annotationOf(node);
       if (annotation) (this.isInPreamble ? this.shared : above).push(annotation);
-      if (node.type === 'comment' || node.type === 'whitespace' || node.type === 'parbreak') continue;
+      if (isBlank(node)) continue;
       let statement: Block | undefined;
       if (isMacro(node, 'iffalse')) i = endOfHidden(nodes, i);
-      else if (node.type === 'macro') this.macros.define(nodes, i) || this.command(nodes, i, file);
+      else if (node.type === 'macro' && this.restatable.has(node.content)) {
+        takeArguments(nodes, i + 1, 's');
+        statement = this.restatable.get(node.content);
+      } else if (node.type === 'macro') this.macros.define(nodes, i) || this.command(nodes, i, file);
       else if (environmentOf(node) === 'proof') this.proof(node, file, above, previous ?? enclosing);
       else if (environmentOf(node) !== undefined || isFormula(node)) statement = this.block(node, file, above);
       else this.visit(childrenOf(node), file);
@@ -170,7 +176,8 @@ export class TexDocument {
     const name = environmentOf(node) ?? 'equation';
     if (name === 'comment' || name === 'verbatim') return undefined;
     if (name === 'document') this.isInPreamble = false;
-    const environment = name === 'restatable' ? sourceOf(takeArguments(content, 0, 'o m m')[1]) : name;
+    const [, environment = name, command] =
+      name === 'restatable' ? takeArguments(content, 0, 'o m m').map(sourceOf) : [];
     const title = this.titles.get(environment) ?? environment;
     const isStatementLike = this.isStatementLike(environment);
     const annotations = [...above, ...(isStatementLike ? annotationsIn(content) : [])];
@@ -194,6 +201,7 @@ export class TexDocument {
     const isStatement = CLAIMING.test(title) || (isStatementLike && !STATING.test(title) && annotations.length > 0);
     const statement = isStatement ? block : undefined;
     if (statement) this.statements.push(statement);
+    if (statement && command) this.restatable.set(command, statement);
     this.visit([...content], file, statement);
     return statement;
   }

@@ -12,6 +12,9 @@ export const isMacro = (
   ...names: readonly string[]
 ): node is Ast.Macro & { readonly matched: never } => node?.type === 'macro' && names.includes(node.content);
 
+export const isBlank = ({ type }: TexNode): boolean =>
+  type === 'whitespace' || type === 'parbreak' || type === 'comment';
+
 /** Returns the name of an environment without its star, and undefined for another node. */
 export function environmentOf(node: TexNode): string | undefined {
   if (node.type !== 'environment' && node.type !== 'mathenv') return undefined;

@@ -1,21 +1,21 @@
 /** Reads the links of the displayed chains in a proof, each with the hypotheses and the definitions in force there. */
 
-import { BoundlabError, FormulaError } from '../../common/errors.js';
+import { BoundlabError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { scriptsOf } from '../check/targets.js';
 import { allNodes, bareName, type Node } from '../syntax/ast.js';
 import { parseExpression } from '../syntax/parser.js';
-import { parseStatements } from '../syntax/statements.js';
-import { tokenize } from '../syntax/tokenStream.js';
 import { type Chain, type ChainStep, chainsOf } from './chains.js';
 import { type Annotation, annotationOf, type Block, endOfHidden, type TexDocument } from './document.js';
 import { mathText } from './formulas.js';
 import { childrenOf, environmentOf, isFormula, isMacro, type TexNode } from './nodes.js';
+import { parseReplacement } from './replacements.js';
 import { rowsOf } from './rows.js';
-import { annotationFormula, readSetting, type StatementSetting } from './statement.js';
+import { annotationFormula, readOwnSetting, readSetting, type StatementSetting } from './statement.js';
+import { hasSymbol, statementsIn, unlessInvalid } from './symbols.js';
 
 /** One relation of a chain with its two sides. */
-export type LinkText = { readonly line: number; readonly text: string } & (
+export type LinkText = { readonly line: number; readonly text: string; readonly replacements: readonly string[] } & (
   | { readonly status: 'skipped' }
   | { readonly status: 'unread'; readonly error: BoundlabError }
   | {
@@ -23,8 +23,7 @@ export type LinkText = { readonly line: number; readonly text: string } & (
       readonly setting: StatementSetting;
       /** The definitions of the proof that the link uses. */
       readonly definitions: readonly Definition[];
-      /** The link with its conditions. */
-      readonly claim: string;
+      readonly conditions: readonly Condition[];
       /** The relation of the first side of the chain to the right side, if that is another claim. */
       readonly claimFromStart?: string;
     }
@@ -35,18 +34,23 @@ interface Definition {
   readonly text: string;
 }
 
-const KEYWORDS = ['assume', 'where', 'when', 'ignore'];
+interface Condition {
+  readonly text: string;
+  /** The η of `η = 1/L`. */
+  readonly assigned?: string;
+}
+
+const OF_SETTING = ['assume', 'method', 'where', 'replace'];
+const KEYWORDS = [...OF_SETTING, 'alone', 'when', 'ignore'];
 
 const DIRECTIONS: Readonly<Record<string, readonly string[]>> = {
   '\\le': ['\\le', '\\leq', '\\leqslant', '\\leqq', '≤'],
   '\\ge': ['\\ge', '\\geq', '\\geqslant', '\\geqq', '≥'],
 };
 
-/** Returns the links of a proof in the order of the text. A proof with `% boundlab: ignore` above it has none. */
+/** Returns the links of a proof in the order of the text. */
 export function readProof(proof: Block, statement: Block, document: TexDocument): LinkText[] {
-  return proof.annotations.some(({ keyword }) => keyword === 'ignore')
-    ? []
-    : new ProofReader(proof, statement, document).read();
+  return new ProofReader(proof, statement, document).read();
 }
 
 class ProofReader {
@@ -56,6 +60,8 @@ class ProofReader {
   private readonly definitions: Definition[] = [];
   /** The annotations for the next display. */
   private pending: Annotation[] = [];
+  /** The comments after `alone`, which are the whole setting of the next display. */
+  private own?: Annotation[];
   private cached?: { readonly count: number; readonly setting: StatementSetting };
 
   constructor(
@@ -71,7 +77,16 @@ class ProofReader {
   }
 
   private annotate(annotation: Annotation): void {
-    (['assume', 'where'].includes(annotation.keyword) ? this.hypotheses : this.pending).push(annotation);
+    const { keyword, text } = annotation;
+    if (keyword === 'alone' && !text) this.own = [];
+    else if (!OF_SETTING.includes(keyword) || (keyword === 'method' && !this.own)) this.pending.push(annotation);
+    else (this.own ?? this.hypotheses).push(annotation);
+  }
+
+  /** The replacements in force, with the latest first. */
+  private get replacements(): string[] {
+    const all = [...this.document.shared, ...this.statement.annotations, ...this.hypotheses, ...(this.own ?? [])];
+    return all.flatMap(({ keyword, text }) => (keyword === 'replace' ? text : [])).toReversed();
   }
 
   private visit(nodes: readonly TexNode[]): void {
@@ -96,16 +111,21 @@ class ProofReader {
     const line = node.position?.start.line ?? this.proof.line;
     const isDisplayed = node.type !== 'inlinemath';
     const annotations = isDisplayed ? this.pending.splice(0) : [];
+    const { replacements } = this;
+    const { macros } = this.document;
     try {
-      for (const chain of chainsOf(rowsOf(node, this.document.macros, this.at(line))))
+      const rules = replacements.map((text) => parseReplacement(text, macros, this.at(line)));
+      for (const chain of chainsOf(rowsOf(node, macros, rules, this.at(line))))
         for (const position of chain.steps.keys()) {
           const isDefinition = this.define(chain, position);
           if (isDisplayed && !isDefinition) this.links.push(this.link(chain, position, annotations));
         }
     } catch (error) {
       if (!(error instanceof BoundlabError)) throw error;
-      if (isDisplayed) this.links.push({ line, text: mathText(childrenOf(node)), status: 'unread', error });
+      if (isDisplayed)
+        this.links.push({ line, text: mathText(childrenOf(node)), replacements, status: 'unread', error });
     }
+    if (isDisplayed) this.own = undefined;
   }
 
   private at = (line: number): string => `${this.proof.file}:${line}`;
@@ -124,8 +144,9 @@ class ProofReader {
       const name = definedName(parsed(target));
       if (!name) continue;
       const text = relationText(target, '=', value);
+      if (this.own) this.own.push({ keyword: 'where', text });
       // A value for a symbol of the statement, such as the step size, affects every later link.
-      if (this.isOfStatement(name)) this.hypotheses.push({ keyword: 'where', text });
+      else if (this.isOfStatement(name)) this.hypotheses.push({ keyword: 'where', text });
       else this.definitions.push({ name, text });
       return true;
     }
@@ -134,17 +155,17 @@ class ProofReader {
 
   private isOfStatement(name: string): boolean {
     const { assumes, method = '', where } = this.setting();
-    return [...assumes, method, ...where].some((text) =>
-      unlessInvalid(() => tokenize({ text: text.split('@')[0], where: 'proof' }, true))?.some(
-        (token) => token.text === name,
-      ),
-    );
+    return [...assumes, method, ...where].some((text) => hasSymbol(text, name));
   }
 
   private link(chain: Chain, position: number, ofDisplay: readonly Annotation[]): LinkText {
     const step = chain.steps[position];
     const left = sideBefore(chain, position);
-    const base = { line: step.line, text: relationText(left, step.relation, step.side) };
+    const base = {
+      line: step.line,
+      text: relationText(left, step.relation, step.side),
+      replacements: this.replacements,
+    };
     const annotations = [...ofDisplay, ...step.annotations];
     if (annotations.some(({ keyword }) => keyword === 'ignore')) return { ...base, status: 'skipped' };
     try {
@@ -154,16 +175,14 @@ class ProofReader {
       const conditions = annotations.map(({ text }) =>
         annotationFormula(`$${text}$`, this.document.macros, this.at(step.line)),
       );
-      const withConditions = (text: string): string => [text, ...conditions].reduce(withCondition);
-      const fromStart = position > 0 ? relationFromStart(chain, position) : undefined;
       const texts = [...conditions, ...[chain.start, left, step.side].map(mathText)];
       return {
         ...base,
         status: 'read',
         setting,
-        definitions: this.definitionsFor(texts),
-        claim: withConditions(base.text),
-        claimFromStart: fromStart && withConditions(fromStart),
+        definitions: this.own ? [] : this.definitionsFor(texts),
+        conditions: conditions.map(parseCondition),
+        claimFromStart: position > 0 ? relationFromStart(chain, position) : undefined,
       };
     } catch (error) {
       if (!(error instanceof BoundlabError)) throw error;
@@ -173,6 +192,12 @@ class ProofReader {
 
   private expectConditions(annotations: readonly Annotation[], { line }: ChainStep): void {
     const other = annotations.find(({ keyword }) => keyword !== 'when');
+    if (other?.keyword === 'method' || other?.keyword === 'alone')
+      throw new BoundlabError({
+        where: this.at(line),
+        problem: `"${other.keyword}" cannot be used in this way`,
+        advice: 'Above the display, write % boundlab: alone, and then each part of its setting on a line of its own.',
+      });
     if (other)
       throw new BoundlabError({
         where: this.at(line),
@@ -190,7 +215,10 @@ class ProofReader {
       throw new BoundlabError({ where: this.at(line), problem, advice });
     };
     if (chain.problem)
-      reject(chain.problem, 'Give each chain its own rows, and state a condition with % boundlab: when FORMULA.');
+      reject(
+        chain.problem,
+        'Give each chain its own rows. State a condition with % boundlab: when FORMULA, and remove a remark with % boundlab: replace REMARK =>',
+      );
     if (isDefinition) reject('neither side of this definition is a name', 'Write NAME := FORMULA.');
     const left = position === 0 && relation === '=' ? parsed(chain.start) : undefined;
     const name = left?.kind === 'name' ? left.name : undefined;
@@ -206,6 +234,7 @@ class ProofReader {
   }
 
   private setting(): StatementSetting {
+    if (this.own) return readOwnSetting(this.proof, this.document, this.own);
     const count = this.hypotheses.length;
     if (this.cached?.count !== count)
       this.cached = { count, setting: readSetting(this.statement, this.document, this.hypotheses) };
@@ -229,8 +258,14 @@ const sideBefore = ({ start, steps }: Chain, position: number): TexNode[] => ste
 const relationText = (left: readonly TexNode[], relation: string, right: readonly TexNode[]): string =>
   `$${[mathText(left).slice(1, -1), relation, mathText(right).slice(1, -1)].join(' ')}$`;
 
+function parseCondition(text: string): Condition {
+  const node = unlessInvalid(() => parseExpression({ text, where: 'proof' }));
+  const isEquation = node?.kind === 'binary' && node.operator === '=';
+  return { text, assigned: isEquation ? bareName(node.left) : undefined };
+}
+
 /** @param count - The number of this condition, from 1. */
-const withCondition = (claim: string, condition: string, count: number): string =>
+export const withCondition = (claim: string, condition: string, count: number): string =>
   `${claim.slice(0, -1)} \\text{ ${count === 1 ? 'when' : 'and'} } (${condition.slice(1, -1)})$`;
 
 /** Returns `a <= c` for `a = b <= c`, unless the chain changes its direction. */
@@ -238,16 +273,6 @@ function relationFromStart({ start, steps }: Chain, position: number): string | 
   const relations = steps.slice(0, position + 1).flatMap(({ relation }) => (relation === '=' ? [] : relation));
   const direction = Object.keys(DIRECTIONS).find((sign) => relations.every((one) => DIRECTIONS[sign].includes(one)));
   return direction && relationText(start, relations.length === 0 ? '=' : direction, steps[position].side);
-}
-
-/** Returns undefined instead of an error, which the check of the link reports. */
-function unlessInvalid<T>(parse: () => T): T | undefined {
-  try {
-    return parse();
-  } catch (error) {
-    if (error instanceof FormulaError) return undefined;
-    throw error;
-  }
 }
 
 const parsed = (side: readonly TexNode[]): Node | undefined =>
@@ -260,9 +285,7 @@ function definedName(node: Node | undefined): string | undefined {
 }
 
 const assignedNames = (text: string): string[] =>
-  (unlessInvalid(() => parseStatements({ text, where: 'proof' })) ?? []).flatMap((line) =>
-    line.kind === 'assign' ? (definedName(line.target) ?? []) : [],
-  );
+  statementsIn(text).flatMap((line) => (line.kind === 'assign' ? (definedName(line.target) ?? []) : []));
 
 function namesIn(text: string): string[] {
   const root = unlessInvalid(() => parseExpression({ text, where: 'proof' }));

@@ -5,7 +5,18 @@ import { WITH_IGNORED_ARGUMENT } from '../syntax/commands.js';
 import { type Annotation, annotationOf } from './document.js';
 import { RELATIONS } from './formulas.js';
 import type { Macros } from './macros.js';
-import { childrenOf, displayContent, environmentOf, isMacro, sourceOf, type TexNode, takeArguments } from './nodes.js';
+import {
+  childrenOf,
+  displayContent,
+  environmentOf,
+  isBlank,
+  isMacro,
+  sourceOf,
+  type TexNode,
+  takeArguments,
+} from './nodes.js';
+import { isReason, TEXT_COMMANDS } from './remarks.js';
+import { applyReplacements, type Replacement } from './replacements.js';
 
 export interface Row {
   readonly line: number;
@@ -21,19 +32,17 @@ const INNER_ALIGNMENTS = ['aligned', 'split', 'gathered', 'multlined'];
 
 const WITHOUT_MEANING = ['nonumber', 'notag', 'qedhere', 'displaybreak', 'MoveEqLeft', 'displaystyle', ...',;:!> \n'];
 
-const isBlank = ({ type }: TexNode): boolean => type === 'whitespace' || type === 'parbreak' || type === 'comment';
-
 const lineOf = (node: TexNode): number => node.position?.start.line ?? 0;
 
 /** A comment on the line of a row belongs to that row, and one on a line of its own to the next row. */
-export function rowsOf(display: TexNode, macros: Macros, where: string): Row[] {
+export function rowsOf(display: TexNode, macros: Macros, replacements: readonly Replacement[], where: string): Row[] {
   const nodes = displayContent(display).flatMap((node) =>
     INNER_ALIGNMENTS.includes(environmentOf(node) ?? '') ? childrenOf(node) : node,
   );
   const rows = splitAtBreaks(nodes)
     .map((content) => ({
       content: content.filter((node) => !isBlank(node)),
-      mathematics: mathematicsOf(content, macros, where),
+      mathematics: mathematicsOf(content, macros, replacements, where),
     }))
     .filter(({ mathematics }) => mathematics.nodes.length > 0);
   const comments = nodes.flatMap((node) => {
@@ -63,13 +72,16 @@ function splitAtBreaks(original: readonly TexNode[]): TexNode[][] {
   return rows;
 }
 
+/** A tag that may state a condition stays. */
 function withoutLabels(original: readonly TexNode[]): TexNode[] {
   const nodes = [...original];
   const remaining: TexNode[] = [];
   for (let i = 0; i < nodes.length; i++) {
     const node = nodes[i];
-    if (node.type === 'macro' && WITH_IGNORED_ARGUMENT.has(node.content)) takeArguments(nodes, i + 1, 's m');
-    else if (!isMacro(node, ...WITHOUT_MEANING)) remaining.push(node);
+    if (node.type === 'macro' && WITH_IGNORED_ARGUMENT.has(node.content)) {
+      const [, content] = takeArguments(nodes, i + 1, 's m');
+      if (node.content === 'tag' && !isReason(content)) remaining.push(node, { type: 'group', content });
+    } else if (!isMacro(node, ...WITHOUT_MEANING)) remaining.push(node);
   }
   return remaining;
 }
@@ -78,14 +90,20 @@ function withoutLabels(original: readonly TexNode[]): TexNode[] {
 const LINE = 'boundlabline';
 
 /** The text of a macro and of some displays is parsed as prose, in which a string may have several signs. */
-function mathematicsOf(content: readonly TexNode[], macros: Macros, where: string): Pick<Row, 'nodes' | 'lines'> {
+function mathematicsOf(
+  content: readonly TexNode[],
+  macros: Macros,
+  replacements: readonly Replacement[],
+  where: string,
+): Pick<Row, 'nodes' | 'lines'> {
   const marked = content.flatMap((node, i) => {
     const isRelation = isMacro(node, ...RELATIONS, 'overset', 'stackrel') || ['=', '<', '>'].includes(sourceOf([node]));
     const isMarked = isRelation && sourceOf(content.slice(i - 1, i)) !== ':';
     return isMarked ? [...parseMathMinimal(`\\${LINE}{${lineOf(node)}}`), node] : node;
   });
   const expanded = parseMathMinimal(sourceOf(macros.expand(marked, where)));
-  const all = withoutLabels(expanded.filter((node) => !isBlank(node)));
+  const replaced = applyReplacements(expanded, replacements, [LINE, 'tag', 'operatorname', ...TEXT_COMMANDS]);
+  const all = withoutLabels(replaced.filter((node) => !isBlank(node)));
   const marks = [...all.keys()].filter((i) => isMacro(all[i], LINE));
   return {
     nodes: all.filter((_, i) => !marks.includes(i) && !marks.includes(i - 1)),

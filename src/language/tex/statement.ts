@@ -27,7 +27,7 @@ export interface StatementText extends StatementSetting {
   readonly claims: readonly string[];
 }
 
-const KEYWORDS = ['assume', 'method', 'where', 'claim', 'ignore'];
+const KEYWORDS = ['assume', 'method', 'where', 'claim', 'ignore', 'replace'];
 const REFERENCE = new RegExp(String.raw`^\\(?:${REFERENCE_COMMANDS.join('|')})\s*\{([^{}]*)\}$`);
 
 /** Tests whether a statement is to be checked. */
@@ -35,9 +35,17 @@ export const isAnnotated = ({ annotations }: Block, { shared }: TexDocument): bo
   (annotations.length > 0 || shared.length > 0) &&
   !annotations.some(({ keyword, text }) => keyword === 'ignore' && !text);
 
+const NO_CLAIM: Annotation = { keyword: 'claim', text: 'none' };
+
+const isNoClaim = ({ keyword, text }: Annotation): boolean => keyword === NO_CLAIM.keyword && text === NO_CLAIM.text;
+
+/** Tests for `claim none`: the comments are the whole setting of the proof, and the printed statement is not read. */
+export const isOnlySetting = ({ annotations }: Block): boolean => annotations.some(isNoClaim);
+
 /** @throws {@link BoundlabError} if an annotation is invalid, or a formula cannot be classified. */
 export function readStatement(statement: Block, document: TexDocument): StatementText {
-  return new StatementReader(statement, document).read();
+  const block = isOnlySetting(statement) ? { ...statement, content: [] } : statement;
+  return new StatementReader(block, document).read(document.shared);
 }
 
 /**
@@ -50,6 +58,17 @@ export function readSetting(statement: Block, document: TexDocument, added: read
     { ...statement, annotations: [...statement.annotations, ...added] },
     document,
   );
+  return setting;
+}
+
+/** Returns the setting that some comments of a proof state, without those of the statement and the preamble. */
+export function readOwnSetting(
+  proof: Block,
+  document: TexDocument,
+  annotations: readonly Annotation[],
+): StatementSetting {
+  const block = { ...proof, content: [], annotations: [NO_CLAIM, ...annotations] };
+  const { claims: _, ...setting } = new StatementReader(block, document).read([]);
   return setting;
 }
 
@@ -79,10 +98,10 @@ class StatementReader {
     this.at = `${statement.file}:${statement.line}`;
   }
 
-  read(): StatementText {
-    const { statement, document } = this;
+  read(ofPreamble: readonly Annotation[]): StatementText {
+    const { statement } = this;
     const hasOwnMethod = statement.annotations.some(({ keyword }) => keyword === 'method');
-    const shared = document.shared.filter(({ keyword }) => !(hasOwnMethod && keyword === 'method'));
+    const shared = ofPreamble.filter(({ keyword }) => !(hasOwnMethod && keyword === 'method'));
     for (const annotation of [...shared, ...statement.annotations]) this.apply(annotation);
     for (const text of [...this.where, ...this.formulasOf(statement).map((formula) => formula.text)])
       for (const one of parseStatements({ text, where: this.at }))
@@ -98,7 +117,7 @@ class StatementReader {
         if (formula === main && isBound && !isGiven) this.claims.push(text);
         else if (!(isBound && (formula === main || this.claims.includes(text)))) this.where.push(text);
       }
-    if (this.claims.length === 0)
+    if (this.claims.length === 0 && !isOnlySetting(statement))
       this.reject('no formula of the statement is a claim', 'Add % boundlab: claim FORMULA.');
     // A statement without assumptions is about sequences of numbers, whose recurrences are definitions.
     const lines = this.method ?? (this.assumes.length > 0 ? findRecurrences(this.where, this.at) : []);
@@ -121,6 +140,7 @@ class StatementReader {
         `"${keyword}" is not an annotation`,
         didYouMean(keyword, KEYWORDS).trim() || `Write one of ${KEYWORDS.join(', ')}.`,
       );
+    if (keyword === 'replace' || isNoClaim({ keyword, text })) return;
     const items = splitAtCommas(text);
     const blocks = items.every((item) => REFERENCE.test(item)) ? items.flatMap((item) => this.blocksOf(item)) : [];
     const formulas = (): string[] =>
@@ -230,7 +250,7 @@ function isBound(statement: StatementNode, defined: ReadonlySet<string>): boolea
 }
 
 /** Tests for a norm, a sum, an expectation or a function value. `L(1 + c)` is a product of numbers. */
-function isOfRun(node: Node): boolean {
+export function isOfRun(node: Node): boolean {
   if (node.kind === 'call')
     return !isScalarFunction(node.callee.name) && node.args.some(({ kind }) => kind !== 'binary');
   return ['bars', 'inner', 'derivative', 'reduce', 'bracket', 'conditionalMean'].includes(node.kind);

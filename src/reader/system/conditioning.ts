@@ -28,6 +28,8 @@ type Mean = NodeOf<'conditionalMean'>;
 
 const isMean = (node: Node): node is Mean => node.kind === 'conditionalMean';
 
+const meansIn = (roots: readonly Node[]): Mean[] => roots.flatMap((root) => allNodes(root)).filter(isMean);
+
 const isFiltration = ({ given }: Mean): boolean => given !== undefined && FILTRATIONS.includes(given.name);
 
 /** The time of a draw that precedes the step in question by an unknown amount. */
@@ -61,16 +63,45 @@ class Conditions {
     private readonly counter: string,
   ) {
     this.inner = steppedSymbols(this.methodLines).filter((symbol) => symbol !== counter);
-    const roots = [...text.claims.flatMap(({ tree }) => claimNodes(tree)), ...text.lines.flatMap(sidesOf)];
+    const ofLines = text.lines.flatMap(sidesOf);
+    // Each claim is read as it would be without the others.
+    const claims = text.claims.map(({ tree }) => [...claimNodes(tree), ...ofLines]);
+    const conventions = claims.flatMap((roots) => this.conventionOf(roots) ?? []);
+    this.filtrationOffset = conventions[0]?.offset ?? 0;
+    const other = conventions.find(({ offset }) => offset !== this.filtrationOffset);
+    if (other)
+      fail(
+        other.mean.span,
+        `${spanText(other.mean.given!.span)} would include the sample with its index in one claim, but not in another`,
+        ...givenRun(other.mean, counter),
+      );
+    this.expectAllConditional(claims);
+  }
+
+  /** Returns the meaning of F_k in some formulas, if they have it. */
+  private conventionOf(roots: readonly Node[]): { mean: Mean; offset: number } | undefined {
     const reaches = roots.flatMap((root) =>
       allNodes(root).flatMap((node) => (isMean(node) ? this.reach(node, root) : [])),
     );
-    expectOneAverages(reaches, counter);
-    this.filtrationOffset = offsetOfFiltration(
+    expectOneAverages(reaches, this.counter);
+    const offset = offsetOfFiltration(
       reaches.filter(({ mean }) => isFiltration(mean)),
-      counter,
+      this.counter,
     );
     expectOwnConvention(reaches.filter(({ mean }) => !mean.given));
+    const mean = meansIn(roots).find(isFiltration);
+    return mean && { mean, offset };
+  }
+
+  /** A conditional expectation limits the tests of all claims to short runs, and to noise with few outcomes. */
+  private expectAllConditional(claims: readonly (readonly Node[])[]): void {
+    const plain = claims.filter((roots) => !meansIn(roots).some((mean) => this.timesOf(mean)));
+    if (plain.length > 0 && plain.length < claims.length)
+      fail(
+        plain[0][0].span,
+        'this claim would be tested only on short runs, because another claim has a conditional expectation',
+        'State it as a theorem of its own.',
+      );
   }
 
   private get methodLines(): Line[] {
