@@ -76,12 +76,14 @@ export function insertAnswer(path: string, text: string, answer: AskResult): str
 export function insertProof(
   path: string,
   text: string,
-  claim: Pick<Claim, 'left' | 'is' | 'right' | 'notation'>,
+  claim: Pick<Claim, 'left' | 'is' | 'right' | 'notation' | 'original'>,
   proof: Proof,
 ): string {
   const field = source(proof.length === 1 ? proof[0] : proof);
   const matches = sourceStrings(path, text).filter(({ raw, field, isFieldValue }) => {
     if (field !== 'claim' || !isFieldValue) return false;
+    // LaTeX is printed in another form, and its backslashes are escaped in the file.
+    if (raw.replaceAll(/\\(.)/g, '$1') === claim.original?.text) return true;
     const inside = raw.replace(/ when .*$/, '');
     return inside === claimText(claim) || hasSameLeftSide(inside, claim);
   });

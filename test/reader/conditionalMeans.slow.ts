@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { compile } from '../../src/language/ir/formula.js';
 import { seededStreams } from '../../src/numerics/random.js';
+import { theoremFromJson } from '../../src/reader/json.js';
 import { floatField, prepare } from '../../src/simulation/experiment.js';
 import { drawTestCase, scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { roundTripChanges } from '../support/roundTrip.js';
@@ -103,6 +104,17 @@ describe('a conditional expectation', () => {
     [{ where: ['q ~ 0..T'], claim: 'E_k[f(x_{q+1})]^2 <= 1' }, 'it is not clear how much of q is known'],
   ])('is refused in %j', (text, message) => {
     expect(() => stated({ ...SGD, ...text })).toThrow(message);
+  });
+});
+
+describe('a second claim', () => {
+  it.each([
+    ['E[f(x_{k+1}) | F_{k-1}]^2 <= f(x_k)^2', 'in one claim, but not in another'],
+    ['E_k[f(x_k)]^2 <= 1', 'already known'],
+    ['|x_k - x_0| <= 1', 'tested only on short runs'],
+  ])('is refused if the first would change the reading or the tests of %s', (claim, message) => {
+    const claims = { first: { claim: 'E[f(x_{k+1}) | F_k]^2 <= f(x_k)^2' }, second: { claim } };
+    expect(() => theoremFromJson({ ...SGD, claims })).toThrow(message);
   });
 });
 

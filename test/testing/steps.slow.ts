@@ -91,3 +91,13 @@ it('does not let the means of both sides support a conditional claim', () => {
   const verdict = verdictOf({ assumes: ['smooth(L)'], method, claim: 'E_k[f(x_{k+1})] <= f(x_k) + L*d/2' });
   expect(verdict.verdict).toBe('inconclusive');
 });
+
+it('searches for a counterexample to an equation in a quick check', () => {
+  const verdict = verdictOf({
+    ...SGD,
+    method: 'x_{k+1} = x_k - eta*∇f(x_k)',
+    assumes: ['smooth(L)'],
+    claim: '|x_{k+1} - x_k| = eta*|∇f(x_k)|',
+  });
+  expect(verdict.stages.search).toBe('holds');
+});

@@ -46,7 +46,11 @@ export function applyReplacements(
       : replacements.find(({ from }) => keyOf(from) === keyOf(nodes.slice(i, i + from.length)));
     if (match) result.push(...structuredClone(match.to));
     else if (isProtected || node.type !== 'group') result.push(node);
-    else result.push({ ...node, content: applyReplacements(childrenOf(node), replacements, protectedCommands) });
+    else {
+      // A group is parsed as prose, in which one string may have several symbols.
+      const content = parseMathMinimal(sourceOf(childrenOf(node)));
+      result.push({ ...node, content: applyReplacements(content, replacements, protectedCommands) });
+    }
     i += match?.from.length ?? 1;
   }
   return result;

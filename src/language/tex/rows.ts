@@ -102,7 +102,7 @@ function mathematicsOf(
     return isMarked ? [...parseMathMinimal(`\\${LINE}{${lineOf(node)}}`), node] : node;
   });
   const expanded = parseMathMinimal(sourceOf(macros.expand(marked, where)));
-  const replaced = applyReplacements(expanded, replacements, [LINE, 'tag', 'operatorname', ...TEXT_COMMANDS]);
+  const replaced = applyReplacements(expanded, replacements, [LINE, 'tag', 'operatorname', 'mathrm', ...TEXT_COMMANDS]);
   const all = withoutLabels(replaced.filter((node) => !isBlank(node)));
   const marks = [...all.keys()].filter((i) => isMacro(all[i], LINE));
   return {

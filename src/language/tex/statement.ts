@@ -103,10 +103,7 @@ class StatementReader {
     const hasOwnMethod = statement.annotations.some(({ keyword }) => keyword === 'method');
     const shared = ofPreamble.filter(({ keyword }) => !(hasOwnMethod && keyword === 'method'));
     for (const annotation of [...shared, ...statement.annotations]) this.apply(annotation);
-    for (const text of [...this.where, ...this.formulasOf(statement).map((formula) => formula.text)])
-      for (const one of parseStatements({ text, where: this.at }))
-        if (one.kind === 'assign' && one.target.kind === 'name' && one.target.subscripts.length > 0)
-          this.quantities.add(one.target.name);
+    this.findQuantities();
     const formulas = this.formulasOf(statement).map((formula) => ({ ...formula, pieces: this.piecesOf(formula.text) }));
     // Hypotheses come first, and a claim is displayed if any is. A formula on the run that is neither is rejected later.
     const candidates = formulas.filter(({ pieces }) => pieces.some(({ isBound }) => isBound));
@@ -123,6 +120,13 @@ class StatementReader {
     const lines = this.method ?? (this.assumes.length > 0 ? findRecurrences(this.where, this.at) : []);
     const where = [...new Set(this.where)].filter((text) => !lines.includes(text));
     return { assumes: this.assumes, method: lines.join('\n') || undefined, where, claims: this.claims };
+  }
+
+  private findQuantities(): void {
+    for (const text of [...this.where, ...this.formulasOf(this.statement).map((formula) => formula.text)])
+      for (const line of parseStatements({ text, where: this.at }))
+        if (line.kind === 'assign' && line.target.kind === 'name' && line.target.subscripts.length > 0)
+          this.quantities.add(line.target.name);
   }
 
   private reject(problem: string, advice?: string): never {

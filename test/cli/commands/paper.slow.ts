@@ -9,7 +9,7 @@ import { everyNth } from '../../support/nightly.js';
 import { IS_POSIX } from '../../support/platform.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
-const PAPER = exampleFiles('latex')[0].text;
+const PAPER = exampleFiles('latex').find(({ name }) => name === 'paper.tex')!.text;
 const expected: Record<string, object> = JSON.parse(read('test/cli/papers/expected.json'));
 
 async function checkPaper(text: string, ...options: string[]) {
@@ -36,6 +36,12 @@ describe('check paper.tex', () => {
   it('writes a theorem file that can be checked', async () => {
     const { folder } = await checkPaper(PAPER, '--write', 'bounds');
     expect(await boundlab(['check', './bounds/thm-gd.ts', '--quick'], folder)).toMatchObject({ status: 0 });
+  });
+
+  it('writes a theorem file to which a proof can be added', { timeout: 120_000 }, async () => {
+    const { folder } = await checkPaper(PAPER, '--write', 'bounds');
+    expect(await boundlab(['prove', './bounds/thm-gd.ts', '--write'], folder)).toMatchObject({ status: 0 });
+    expect(readFileSync(join(folder, 'bounds/thm-gd.ts'), 'utf8')).toContain('proof:');
   });
 
   it('shows how to annotate a paper that has no annotations', async () => {

@@ -93,3 +93,35 @@ describe('the report on a proof', () => {
     expect(status).toBe(0);
   });
 });
+
+const CASES: { id: string; paper: string[]; links: string[]; status: number }[] = JSON.parse(
+  read('test/cli/proofs/cases.json'),
+);
+
+describe('each link', { timeout: 120_000 }, () => {
+  const paperWith = (...displays: string[]): string => tex`% boundlab: claim none
+% boundlab: assume L-smooth, unbiased, bounded-variance(\sigma^2)
+% boundlab: method g_t = \nabla f(x_t; \xi_t); x_{t+1} = x_t - g_t/L
+\begin{lemma} \end{lemma} \begin{proof} ${displays.join('\n')} \end{proof}`;
+
+  it.each(CASES)('gets its own verdict in the case $id', async ({ paper, links, status }) => {
+    const ended = await checkPaper(paper.join('\n'), '--json');
+    expect(jsonLines<StatementResult>(ended)[0].links!.map(({ verdict }) => verdict)).toEqual(links);
+    expect(ended.status).toBe(status);
+  });
+
+  it('holds in the analysis of Adam, except for the telescoping step', async () => {
+    const links = await linksOf(read('test/cli/proofs/adam.tex'));
+    expect(links).toHaveLength(11);
+    expect(links.filter(({ verdict }) => verdict !== 'holds')).toMatchObject([{ line: 26, verdict: 'violated' }]);
+  });
+
+  it('has the same test cases at every position, and reports its ratio and its zero terms', async () => {
+    const display = tex`\[ \|x_{t+1}\| \le 2\|x_t\| + 3\|g_t\|/L + \|\mathbb{E}_t[g_t] - \nabla f(x_t)\|/L \]`;
+    const [alone] = await linksOf(paperWith(display));
+    const [, second] = await linksOf(paperWith(tex`\[ L \le 2L \]`, display));
+    expect(alone.tightness).toBeCloseTo(0.5, 1);
+    expect(second.tightness).toBe(alone.tightness);
+    expect(alone.warnings).toEqual([tex`the term \|\mathbb{E}_t[g_t]-\nabla f(x_t)\|/L was 0 in every test`]);
+  });
+});

@@ -1,5 +1,6 @@
 /** Tests which links are extracted from the displays of a proof. */
 
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readPaper } from '../../../src/api/paper.js';
 
@@ -31,11 +32,16 @@ describe('a display', () => {
     ['brackets over two rows', align(tex`2L &\le 2\big(L \\`, tex`& - 0\big)`), [tex`5: 2L\le2\big(L-0\big)`]],
     ['a second chain', align(tex`2L &\le 3L \\`, tex`-L &\le L`), [tex`5: 2L\le3L`, tex`6: -L\leL`]],
     ['a reason beside a row', align(tex`2L &\stackrel{(a)}{\le} 3L \quad\text{by (1)} \tag{2}`), [tex`5: 2L\le3L`]],
+    ['a reference in a tag', align(tex`2L &\le 3L \tag{Lemma~\ref{lem:descent}}`), [tex`5: 2L\le3L`]],
     ['a relation inside brackets', tex`\[ \sum_{j=0}^{t} \eta \ge \eta \]`, [tex`5: \sum_{j=0}^{t}\eta\ge\eta`]],
   ])('with %s is split into its links', (_, proof, links) => expect(summaryOf(proof)).toEqual(links));
 
   it.each([
     ['a condition', tex`\[ t \le t^2 \quad \text{for all } t \ge 1 \]`],
+    ['a condition in words', tex`\[ t \le t^2 \quad \text{for large iterations} \]`],
+    ['a condition in a tag', tex`\[ t \le t^2 \tag{$t > 0$} \]`],
+    ['a condition after a reason', align(tex`t &\le t^2 && \text{by (1), if it is large}`)],
+    ['an undefined D', tex`\[ \|x_t - x^*\| \le D \]`],
     ['an implication', tex`\[ t \ge 1 \implies t \le t^2 \]`],
     ['two formulas', tex`\[ 2L \le 3L, \qquad L \le 2L \]`],
     ['a row that may be a factor', align(tex`2L &\le 3 \\`, tex`& L`)],
@@ -53,7 +59,6 @@ describe('a display', () => {
   it('has its other links read if one is not', () => {
     const links = linksOf(align(tex`2L &\le 3L \\`, tex`&\le \unknown \\`, tex`L &\le 2L`));
     expect(links.map(({ status }) => status)).toEqual(['read', 'unread', 'read']);
-    expect(links[0]).toMatchObject({ json: links[2].status === 'read' && links[2].json });
   });
 });
 
@@ -118,5 +123,46 @@ describe('a proof', () => {
   it('is reported if it has comments but no statement', () => {
     const [, proof] = statementsOf(`${STATEMENT}Text. \\begin{proof}\n% boundlab: where c > 0\n${PROOF}`);
     expect(proof).toMatchObject({ label: 'proof', line: 4, status: 'unread' });
+  });
+});
+
+describe('the theorem of a link', () => {
+  const theoremsOf = (...lines: string[]) =>
+    linksOf(lines.join('\n')).map((link) => (link.status === 'read' ? link.json : undefined));
+  const DESCENT = tex`\[ f(x_{t+1}) \le f(x_t) \]`;
+  const CHOICE = `% boundlab: when \\eta = 1/(3L)\n${DESCENT}`;
+  const ALONE = tex`% boundlab: alone
+% boundlab: where a, b \in \mathbb{R}^d
+% boundlab: replace x_t => a
+\[ \|x_t + b\| \le \|x_t\| + \|b\| \]`;
+
+  it('is the same with any neighbors', () => {
+    const displays = [DESCENT, CHOICE, ALONE, tex`\[ \mathbb{E}_t[f(x_{t+1})] \ge f^* \]`, tex`\[ L \le \unknown \]`];
+    const alone = new Map(displays.map((display) => [display, theoremsOf(display)[0]]));
+    const property = fc.property(fc.shuffledSubarray(displays), (some) => {
+      expect(theoremsOf(...some)).toEqual(some.map((display) => alone.get(display)));
+    });
+    fc.assert(property, { numRuns: 10 });
+  });
+
+  it('has only its own hypotheses after "alone"', () => {
+    expect(theoremsOf(ALONE)).toMatchObject([
+      { assumes: [], method: undefined, claim: tex`$\|a+b\| \le \|a\|+\|b\|$` },
+    ]);
+  });
+
+  it('defines a parameter that a condition sets, but not the counter', () => {
+    const [choice, start] = theoremsOf(CHOICE, '% boundlab: when t = 0', DESCENT);
+    expect(choice!.claim).not.toContain('when');
+    expect(start!.claim).toContain('when');
+  });
+
+  it.each([tex`D = \|x_0 - x^*\|`, tex`\|x_0 - x^*\|^2 \le D^2`])('has the D of %s', (hypothesis) => {
+    expect(theoremsOf(`% boundlab: where ${hypothesis}`, tex`\[ \|x_t - x^*\| \le D \]`)[0]).toBeDefined();
+  });
+
+  it('has whole symbols replaced, also inside braces', () => {
+    const links = linksOf(`% boundlab: replace g => f\n${tex`\[ \frac{2g(x_t)}{2} \ge g^* \quad\text{using (1)} \]`}`);
+    expect(links).toMatchObject([{ status: 'read', text: tex`$\frac{2f(x_t)}{2} \ge f^*$`, replacements: ['g => f'] }]);
   });
 });
