@@ -10,7 +10,7 @@ const QUICK = '--quick --workers 1';
 
 function project() {
   const folder = emptyFolder();
-  writeText(folder, 'paper.tex', exampleFiles('latex')[0].text);
+  writeText(folder, 'paper.tex', exampleFiles('latex').find(({ name }) => name === 'paper.tex')!.text);
   writeText(folder, 'cheap.ts', CHEAP_THEOREM);
   return {
     folder,

@@ -293,22 +293,22 @@ function readingOf(body: string): readonly string[] {
 }
 
 describe('a display', () => {
-  const ALIGNED = tex`f(x_t) &\le f(x_0) \nonumber\\ &\quad + L D^2. \label{rate}`;
-  const CENTERED = tex`f(x_t) &\le& f(x_0) \\ && + L D^2.`;
+  const ALIGNED = tex`f(x_t) &\le f(x_0) \nonumber\\ &\quad + L T^2. \label{rate}`;
+  const CENTERED = tex`f(x_t) &\le& f(x_0) \\ && + L T^2.`;
 
   it.each([
-    ...['equation', 'equation*', 'displaymath', 'dmath', 'gather'].map((name) => [name, `${BOUND} + L D^2.`]),
+    ...['equation', 'equation*', 'displaymath', 'dmath', 'gather'].map((name) => [name, `${BOUND} + L T^2.`]),
     ...['align', 'align*', 'flalign'].map((name) => [name, ALIGNED]),
     ...['alignat', 'alignat*', 'xalignat', 'xxalignat'].map((name) => [name, `{2}${ALIGNED}`]),
     ['eqnarray', CENTERED],
-    ['eqnarray*', tex`\lefteqn{f(x_t)} \\ &\le& f(x_0) + L D^2`],
+    ['eqnarray*', tex`\lefteqn{f(x_t)} \\ &\le& f(x_0) + L T^2`],
     ['IEEEeqnarray', `{rCl}${CENTERED}`],
-    ['multline', tex`f(x_t) \displaybreak[0]\\ \shoveleft{\le f(x_0)} \\[2pt] + L D^2`],
+    ['multline', tex`f(x_t) \displaybreak[0]\\ \shoveleft{\le f(x_0)} \\[2pt] + L T^2`],
     ['subequations', environment('align', ALIGNED)],
     ['equation', environment('split', ALIGNED)],
     ['equation', environment('aligned', `[t]${ALIGNED}`)],
     ['equation', environment('alignedat', `{2}${ALIGNED}`)],
-    ['equation', environment('gathered', tex`${BOUND} \\ + L D^2`)],
+    ['equation', environment('gathered', tex`${BOUND} \\ + L T^2`)],
   ])('%s with %s has its claim', (name, body) =>
     expect(readingOf(theorem(environment(name, body))).slice(2)).toEqual(['f(x_t) <= f(x_0) + L*D^2']),
   );
