@@ -178,7 +178,7 @@ describe('a statement', () => {
     ],
     ['claims an order', theorem(tex`Let $e_t = f(x_t) - f^*$. Then $e_t = O(1/t)$.`), { claim: ['$e_t = O(1/t)$'] }],
     ['prefers an annotated claim', theorem(undefined, note(`claim ${WEAKER}`)), { claim: [`$${WEAKER}$`], where: [] }],
-    ['accepts a claim in ASCII', theorem('', note('claim gap <= Delta')), { claim: ['gap <= Delta'] }],
+    ['accepts a claim in ASCII', theorem('', note('claim gap <= L')), { claim: ['gap <= L'] }],
     [
       'splits an annotated claim',
       theorem('', note('claim f(x_t) <= f(x_0) + c, c = 1')),
@@ -310,12 +310,12 @@ describe('a display', () => {
     ['equation', environment('alignedat', `{2}${ALIGNED}`)],
     ['equation', environment('gathered', tex`${BOUND} \\ + L T^2`)],
   ])('%s with %s has its claim', (name, body) =>
-    expect(readingOf(theorem(environment(name, body))).slice(2)).toEqual(['f(x_t) <= f(x_0) + L*D^2']),
+    expect(readingOf(theorem(environment(name, body))).slice(2)).toEqual(['f(x_t) <= f(x_0) + L*T^2']),
   );
 
   it('has one formula in each pair of columns', () => {
-    const columns = environment('align', tex`f(x_t) &\le f(x_0) & \|x_t - x^*\| &\le D`);
-    expect(readingOf(theorem(columns)).slice(2)).toEqual(['f(x_t) <= f(x_0)', '|x_t - x*| <= D']);
+    const columns = environment('align', tex`f(x_t) &\le f(x_0) & \|x_t - x^*\| &\le L`);
+    expect(readingOf(theorem(columns)).slice(2)).toEqual(['f(x_t) <= f(x_0)', '|x_t - x*| <= L']);
   });
 
   it('keeps a hypothesis in the text between its rows', () => {
