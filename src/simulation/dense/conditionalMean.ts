@@ -65,6 +65,7 @@ export class Conditioning<E extends Forkable<E>> {
   private readonly pasts: Past<E>[] = [];
   /** The expectations inside the one that is being computed, if they are the same in all its outcomes. */
   private readonly invariants = new Map<string, DenseValue>();
+  private latestInner?: Required<Time> & { readonly outer: Past<E>; readonly past: Past<E> };
 
   constructor(
     private readonly run: E,
@@ -93,8 +94,7 @@ export class Conditioning<E extends Forkable<E>> {
 
   private enumerate(A: Field, compute: (evaluation: E) => DenseValue, time: Time): DenseValue {
     const outer = this.pastAt(time.k);
-    const past = time.step === undefined ? outer : this.extended(outer);
-    if (time.step !== undefined) this.states.ofInnerStep(past.evaluation, time.k, time.step);
+    const past = time.step === undefined ? outer : this.innerPastAt(outer, time.k, time.step);
     let value: DenseValue;
     let mean: DenseValue | undefined;
     const run = (others: Streams): void => {
@@ -112,6 +112,16 @@ export class Conditioning<E extends Forkable<E>> {
     };
     enumeratePaths(this.enclosing ? MAX_INNER_OUTCOMES : MAX_OUTCOMES, run, visit);
     return mean!;
+  }
+
+  /** The terms of a sum over workers have the same past, which is computed only once. */
+  private innerPastAt(outer: Past<E>, k: number, step: number): Past<E> {
+    const latest = this.latestInner;
+    if (latest?.outer === outer && latest.k === k && latest.step === step) return latest.past;
+    const past = this.extended(outer);
+    this.states.ofInnerStep(past.evaluation, k, step);
+    this.latestInner = { outer, k, step, past };
+    return past;
   }
 
   private pastAt(k: number): Past<E> {
