@@ -97,8 +97,9 @@ const ONLY_IN_RULES = [
 ];
 
 it('gives the same iterates in both evaluators', () => {
+  // With another claim, the sizes of a training set would be those of the population.
   const rules = Object.entries(library.theorems).filter(
-    ([, { method, problem, isLemma }]) => method?.checked && !problem && !isLemma,
+    ([, { method, problem, isLemma, training }]) => method?.checked && !problem && !isLemma && !training,
   );
   const distinct = new Map(rules.toReversed().map(([id, theorem]) => [theorem.method!.title, { id, theorem }]));
   const [compared, failed]: string[][] = [[], []];

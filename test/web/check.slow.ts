@@ -11,8 +11,13 @@ import { FIELDS, type TheoremForm } from '../../src/web/session/askProtocol.js';
 import { boundlab, writeText } from '../cli/boundlab.js';
 import { PAGES, splitWords, withoutLongSearch } from '../cli/examples.js';
 import { hasChromium, startChromium } from '../support/browser.js';
+import { library } from '../support/library.js';
 
-const COMMANDS = [...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? []))];
+const DOCUMENTED = [
+  ...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? [])),
+];
+/** The form takes a method, and not the id of a theorem. */
+const COMMANDS = DOCUMENTED.filter((command) => !Object.hasOwn(library.theorems, splitWords(command)[0]));
 
 /** Distributes the arguments of a command over the fields. It throws if a flag has no counterpart in the page. */
 function formOf(command: string): TheoremForm {
