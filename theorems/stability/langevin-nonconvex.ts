@@ -30,6 +30,7 @@ export default theorem({
   proofIdea:
     'The thermal noise makes the laws of two runs overlap. Each step adds $O(\\beta\\eta G^2/n^2)$ to their squared ' +
     'Hellinger distance, and that distance limits the difference of the means of a bounded loss.',
+  examples: on(twoWaves, { n: 2, beta: 1, eta: 0.15, T: 4 }),
   mutants: {
     'G*C/(100*n)*sqrt(beta*eta*k)': {
       counterexample: on(twoWaves, { beta: 1, eta: 0.15, T: 2 }),
