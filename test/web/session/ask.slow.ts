@@ -12,7 +12,7 @@ const withoutTags = (html = ''): string => html.replaceAll(/<[^>]*>/g, '');
 
 describe('the reading of a form', () => {
   it.each(Object.entries({ ...QUESTIONS, ...STATEMENTS }))('typesets the claim of the example "%s"', (_, form) => {
-    expect(read(form).statement!.reading.at(-1)!.html).toMatch(/^<math/);
+    expect(read(form).statement!.reading.find(({ isClaim }) => isClaim)!.html).toMatch(/^<math/);
   });
 
   it('keeps the horizon of a claim, and marks the defaults', () => {
