@@ -8,7 +8,10 @@ import { everyNth } from '../support/nightly.js';
 const GD = 'gd/convex-last-iterate-exact';
 
 it('runs the demonstration by default, with its noise, momentum and workers', () => {
-  expect(simulateTestCase('sgd/nonconvex-fixed-step').constants).toMatchObject({ d: 100, sigma2: 100 });
+  expect(simulateTestCase('sgd/nonconvex-fixed-step').constants).toMatchObject({
+    d: 8,
+    sigma2: expect.closeTo(0.16, 6),
+  });
   expect(simulateTestCase('momentum/unified-nonconvex').params.beta).toBe(0.9);
   expect(simulateTestCase('distributed/local-sgd-identical-convex').params.M).toBeGreaterThan(1);
 });

@@ -42,7 +42,9 @@ it.each(proved)('never exceeds the bound of $id for any value of a parameter', (
   expect(curves[0]).toMatchObject({ status: 'within bound' });
   for (const name of Object.keys(stated.parameters).filter((symbol) => !isOfFamily(stated, symbol)))
     for (const factor of [0.5, 3]) {
-      const value = factor * Number(rows[0][name]);
+      const scaled = factor * Number(rows[0][name]);
+      const isTrainingSize = stated.training && name === 'n';
+      const value = isTrainingSize ? Math.ceil(scaled) : scaled;
       try {
         const changed = run(stated.at({ [name]: value }), options);
         expect(changed.rows[0][name]).toBeCloseTo(value, 8);
