@@ -134,9 +134,10 @@ function conditionTexts({ run, system, claims, notation }: CheckedTheorem, print
 
 /** A method of the library may have a variable or a parameter with the name of another symbol of the theorem. */
 function nameIn({ spec, method, definitions }: Run, { name, role }: Pick<Variable, 'name' | 'role'>): string {
-  if ('statements' in spec.method || !method.method.checked) return name;
+  if ('statements' in spec.method) return name;
   const formula = ownValue(method.with, name) ?? ownValue(method.method.parameters, name)?.[1] ?? name;
-  const isOfMethod = role === 'state' || role === 'local' || (role === 'schedule' && formula !== name);
+  const isVariable = method.method.checked && (role === 'state' || role === 'local');
+  const isOfMethod = isVariable || (role === 'schedule' && formula !== name);
   const usedNames = [...spec.parameters, ...spec.constants, ...Object.keys(spec.where), ...definitions.names];
   return isOfMethod && usedNames.includes(name) ? `${name}Method` : name;
 }
