@@ -136,8 +136,9 @@ function conditionTexts({ run, system, claims, notation }: CheckedTheorem, print
 function nameIn({ spec, method, definitions }: Run, { name, role }: Pick<Variable, 'name' | 'role'>): string {
   if ('statements' in spec.method) return name;
   const formula = ownValue(method.with, name) ?? ownValue(method.method.parameters, name)?.[1] ?? name;
-  const isVariable = method.method.checked && (role === 'state' || role === 'local');
-  const isOfMethod = isVariable || (role === 'schedule' && formula !== name);
+  const isAssigned = role === 'schedule' && formula !== name;
+  if (!method.method.checked) return isAssigned && spec.parameters.includes(name) ? `${name}Method` : name;
+  const isOfMethod = role === 'state' || role === 'local' || isAssigned;
   const usedNames = [...spec.parameters, ...spec.constants, ...Object.keys(spec.where), ...definitions.names];
   return isOfMethod && usedNames.includes(name) ? `${name}Method` : name;
 }
