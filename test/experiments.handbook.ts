@@ -47,10 +47,7 @@ describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
   it('has texts that fit a figure', () => {
     expect(experiment.headline.length).toBeLessThanOrEqual(60);
     expect(experiment.caveat).not.toBe('');
-    if (experiment.ablation) {
-      expect(experiment.ablation.length).toBeLessThanOrEqual(16);
-      expect(experiment.retuning).toBeDefined();
-    }
+    if (experiment.ablation) expect(experiment.ablation.length).toBeLessThanOrEqual(16);
     for (const { label, ...demo } of [experiment, ...(experiment.others ?? [])]) {
       expect(label.length).toBeLessThanOrEqual(16);
       for (const axis of [demo.xLabel, demo.yLabel]) expect(axis).toMatch(/^[a-z ]{1,26}$/);

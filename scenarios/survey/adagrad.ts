@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { unevenSlopes } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
-import { againstExamples, againstK } from './shared/sweeps.js';
+import { againstExamples, againstK, logGrid } from './shared/sweeps.js';
 
 export default {
   name: 'AdaGrad',
@@ -58,6 +58,13 @@ export default {
       rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 1, B: 1, T: 100 }),
     },
   },
+  emptyCells: {
+    pl: {
+      reason: 'no source read',
+      source: 'xie2020',
+      note: 'Xie, Wu and Ward treat AdaGrad-Norm under the PL inequality. We could not read that paper, or one on this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'generalization',
@@ -96,8 +103,7 @@ export default {
       note: '1,000 linear losses on a cube, from its worst corner. The slope of coordinate i alternates in sign, and has a size of about 1/i.',
       caveat:
         'The problem is chosen for AdaGrad. On a fixed sum of absolute values with these scales, one tuned step size can be better.',
-      retuning: 'In high dimensions, one step size stays above the bound even if it is tuned.',
-      survivesRetuning: true,
+      retune: { eta: logGrid(0.001, 20) },
     },
   ],
 } satisfies MethodRow;

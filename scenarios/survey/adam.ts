@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { huber, reddiLosses, spike } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { alternatingSlopes, noise, nonConvex } from './shared/problems.js';
-import { againstExamples, againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 
 export default {
   name: 'Adam, AMSGrad',
@@ -57,6 +57,18 @@ export default {
       rate: againstExamples('n', { alpha: 0.01, eps: 0.1, beta1: 0.9, beta2: 0.99, B: 1, T: 100 }),
     },
   },
+  emptyCells: {
+    'strongly-convex': {
+      reason: 'no source read',
+      source: 'wang2020sadam',
+      note: 'The variant SAdam is for strongly convex losses. We could not read that paper.',
+    },
+    pl: {
+      reason: 'no source read',
+      source: 'xie2020',
+      note: 'Xie, Wu and Ward treat AdaGrad-Norm under the PL inequality. We could not read that paper, or one on this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'generalization',
@@ -91,15 +103,16 @@ export default {
         }),
       sweep: { T: [1000, 1e5] },
       points: 5,
+      runs: 2,
       xLabel: 'length of the run',
       yLabel: 'mean squared gradient',
       note: 'The Huber function from 1, with the noise 4 in one of five steps and −1 otherwise. A run of T steps has ε = 1, β₂ = 0.1 and the step size 1 − β₁ = 1/√T.',
       caveat:
         'The bias needs a short memory: with β₂ = 0.99, RMSProp does as well as Adam. The bound does not favor Adam over SGD.',
-      retuning: 'Without momentum, the bias remains with smaller and with larger step sizes.',
+      retune: { eta: logGrid(5e-4, 0.05), beta2: [0.1, 0.99] },
     },
     {
-      headline: 'Remembering large gradients repairs Adam',
+      headline: 'The running maximum repairs Adam with a short memory',
       theorem: 'adam/amsgrad-regret',
       label: 'AMSGrad',
       ablation: 'no maximum',
@@ -112,7 +125,7 @@ export default {
       note: 'Linear losses on [−1, 1] with the slopes 3, −1 and −1 in turn. The step sizes are 0.5/√k, with β₁ = 0 and β₂ = 0.1.',
       caveat:
         'The losses are built to defeat Adam with this short memory. The figure does not show that AMSGrad trains networks better.',
-      retuning: 'Other parameters were not tried for Adam.',
+      retune: { alpha: logGrid(0.02, 5), beta2: [0.1, 0.99] },
     },
   ],
 } satisfies MethodRow;

@@ -109,6 +109,13 @@ export default {
       },
     },
   },
+  emptyCells: {
+    generalization: {
+      reason: 'no source read',
+      source: 'he2024',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
+    },
+  },
   findings: [
     {
       headline: 'No bound that we know favors the leaders',
@@ -127,7 +134,6 @@ export default {
       ],
       caveat:
         'This is an observation, and a large weight can hurt with unequal data. Our bound grows with the weight of the leaders, and covers only far smaller weights. We have not seen the paper’s theorem, and did not try its changing graphs.',
-      retuning: 'Other step sizes were not tried.',
     },
   ],
 } satisfies MethodRow;

@@ -34,6 +34,28 @@ export default {
       },
     },
   },
+  emptyCells: {
+    convex: {
+      reason: 'no source read',
+      source: 'powell1976',
+      note: 'Powell treats convex functions with an inexact line search. We could not read that paper.',
+    },
+    pl: {
+      reason: 'no source read',
+      source: 'powell1976',
+      note: 'Powell’s analysis needs convexity. We could read no bound under the PL inequality alone.',
+    },
+    'non-convex': {
+      reason: 'can fail',
+      source: 'berahas2016',
+      note: 'Without a safeguard such as cautious updates, BFGS can fail on non-convex functions, as Berahas et al. note in their Section 3.2.',
+    },
+    generalization: {
+      reason: 'no source read',
+      source: 'hardt2016',
+      note: 'The stability analysis of SGD does not cover this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'strongly-convex',
@@ -50,14 +72,15 @@ export default {
       label: 'BFGS',
       ablation: 'no update',
       claim: 'sharper',
-      observe(kappas, { bound }) {
+      observe(kappas, { bound, retuned }) {
         const n = 10;
-        const iterations = (memory: number) =>
-          kappas.map((kappa) => countIterations(quasiNewtonErrors(illConditioned(n, kappa), memory, 'unit')));
+        const iterations = (memory: number, eta = 1) =>
+          kappas.map((kappa) => countIterations(quasiNewtonErrors(illConditioned(n, kappa), memory, 'unit', eta)));
         return {
           method: iterations(Number.POSITIVE_INFINITY),
           bound: kappas.map((kappa) => guaranteedIterations((k) => bound({ kappa, n, k, lambda_0: 1 }))),
           ablation: iterations(0),
+          ...retuned(({ eta }) => iterations(0, eta)),
         };
       },
       sweep: { kappa: [10, 1e4] },
@@ -66,8 +89,7 @@ export default {
       yLabel: 'iterations needed',
       note: 'A quadratic in 10 dimensions, with unit steps from the matrix I/L. Iterations are counted until the error has fallen by a factor of a million.',
       caveat: 'The theorem is about quadratics, and its number of iterations grows in proportion to the dimension.',
-      retuning: 'Without the update, the best constant step size only halves the number of iterations.',
-      survivesRetuning: true,
+      retune: { eta: [0.5, 1, 1.5, 1.9, 1.99, 1.9998, 2.1] },
     },
   ],
 } satisfies MethodRow;

@@ -15,7 +15,7 @@ import {
   stronglyConvex,
   unequal,
 } from './shared/problems.js';
-import { againstExamples, againstNT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstNT, linearRate, logGrid } from './shared/sweeps.js';
 
 export default {
   name: 'D-PSGD',
@@ -85,7 +85,7 @@ export default {
       without: 'gossip',
       on: ({ spectralGap }) =>
         on(
-          tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 }),
+          tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0.1 }),
           pair({ weight: spectralGap / 2 }),
           noNoise({ sigma2: 0 }),
           {
@@ -97,12 +97,10 @@ export default {
       points: 5,
       xLabel: 'spectral gap',
       yLabel: 'final optimality gap',
-      note: 'Two nodes have a parabola that is 4 times flatter on one side, plus x or minus x. They take 20,000 exact gradient steps of size 0.002.',
+      note: 'Two nodes have a parabola that is 4 times flatter on one side, plus x or minus x. They take 20,000 exact gradient steps of size 0.002 from 0.1.',
       caveat:
         'The floor comes only from the unequal data, and the bound is far above it. On a quadratic, the mean of the nodes would have no floor.',
-      retuning:
-        'Retuning has no meaning: without gossip, the nodes reach their own minimizers with any stable step size.',
-      survivesRetuning: true,
+      retune: { eta: logGrid(1e-6, 1) },
     },
   ],
   sweeps: [

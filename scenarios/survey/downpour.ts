@@ -7,7 +7,7 @@ import type { ObservationContext } from '../../src/reader/demoSpec.js';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { LONGEST_DELAYS } from '../../theorems/distributed/orders.js';
 import { faintNoise, noise, nonConvex, pl, stronglyConvex, wideConvex } from './shared/problems.js';
-import { againstT, linearRate } from './shared/sweeps.js';
+import { againstT, linearRate, logGrid } from './shared/sweeps.js';
 import { asynchronousMeanGap } from './shared/workers.js';
 
 const WORKERS = 4;
@@ -75,6 +75,13 @@ export default {
       },
     },
   },
+  emptyCells: {
+    generalization: {
+      reason: 'no source read',
+      source: 'hardt2016',
+      note: 'The stability analysis of SGD does not cover this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'non-convex',
@@ -96,6 +103,12 @@ export default {
       order: 'q^(k/τ)+floor',
       note: 'round-robin order with the delay τ; q < 1 depends on L/μ',
     },
+    {
+      setting: 'convex',
+      theorem: 'distributed/async-sgd-arbitrary-delay-convex',
+      order: '√(M/T)',
+      note: 'M workers with arbitrary delays; Lipschitz losses',
+    },
   ],
   findings: [
     {
@@ -110,8 +123,7 @@ export default {
       note: 'Four workers minimize |x| from 1, with the noise ±1, for 10,000 units of time. Three of them need one unit for a gradient.',
       caveat:
         'Time is simulated, communication is free, and all workers have the same data. Without a slow worker, waiting is no worse.',
-      retuning: 'With a very slow worker, waiting stays above the bound even with a tuned step size.',
-      survivesRetuning: true,
+      retune: { eta: logGrid(0.01, 5) },
     },
   ],
   sweeps: [
@@ -150,7 +162,7 @@ function arrivalOrder(slowdown: number): number[] {
   return arrivals;
 }
 
-function observeSlowWorker(slowdowns: readonly number[], { random, bound }: ObservationContext) {
+function observeSlowWorker(slowdowns: readonly number[], { random, bound, retuned }: ObservationContext) {
   // The step sizes minimize the leading terms of the bounds, for D = 1 and G^2 = 2.
   const asynchronous = slowdowns.map((slowdown) => {
     const arrivals = arrivalOrder(slowdown);
@@ -162,14 +174,16 @@ function observeSlowWorker(slowdowns: readonly number[], { random, bound }: Obse
     };
   });
   // Waiting for all amounts to one slow worker with a mini-batch.
-  const synchronous = slowdowns.map((slowdown) => {
-    const rounds = tabulate(Math.floor(DURATION / slowdown), () => 0);
-    const eta = 1 / Math.sqrt((1 + 1 / WORKERS) * rounds.length);
-    return asynchronousMeanGap(rounds, eta, () => mean(tabulate(WORKERS, () => random.sign())));
-  });
+  const synchronous = (tunedEta?: number) =>
+    slowdowns.map((slowdown) => {
+      const rounds = tabulate(Math.floor(DURATION / slowdown), () => 0);
+      const eta = tunedEta ?? 1 / Math.sqrt((1 + 1 / WORKERS) * rounds.length);
+      return asynchronousMeanGap(rounds, eta, () => mean(tabulate(WORKERS, () => random.sign())));
+    });
   return {
     method: asynchronous.map((run) => run.gap),
     bound: asynchronous.map((run) => run.bound),
-    ablation: synchronous,
+    ablation: synchronous(),
+    ...retuned(({ eta }) => synchronous(eta)),
   };
 }

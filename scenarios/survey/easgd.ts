@@ -3,7 +3,7 @@
 import { on } from 'boundlab';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, noisyLopsidedSquare, nonConvex, stronglyConvex } from './shared/problems.js';
-import { againstNT, againstT, linearRate } from './shared/sweeps.js';
+import { againstNT, againstT, linearRate, logGrid } from './shared/sweeps.js';
 
 export default {
   name: 'EASGD',
@@ -49,9 +49,21 @@ export default {
       },
     },
   },
+  emptyCells: {
+    pl: {
+      reason: 'no source read',
+      source: 'zhang2015',
+      note: 'We could read no bound under the PL inequality for this method. The citation is the paper that introduced it.',
+    },
+    generalization: {
+      reason: 'no source read',
+      source: 'zhang2015',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
+    },
+  },
   findings: [
     {
-      headline: 'With an elastic pull, more workers mean less noise',
+      headline: 'At a fixed step size, the pull lets more workers cut noise',
       theorem: 'distributed/easgd-strongly-convex',
       label: 'EASGD',
       ablation: 'no pull',
@@ -61,11 +73,13 @@ export default {
       sweep: { p: [1, 100] },
       settles: true,
       points: 5,
+      runs: 2,
       xLabel: 'workers',
       yLabel: 'squared distance',
       note: 'Parabolas in 4 dimensions that are 4 times flatter on one side, with noise of variance 1, the step size 0.02, α = 0.2 and β = 0.9. The error of the center is averaged over the second half of 2,000 steps from the minimizer.',
-      caveat: 'All workers have the same data. On a quadratic, the mean of independent workers would do as well.',
-      retuning: 'Other step sizes were not tried for the workers without a pull.',
+      caveat:
+        'All workers have the same data. On a quadratic, the mean of independent workers would do as well. The runs start at the minimizer, so a shorter step always lowers the error.',
+      retune: { eta: logGrid(0.001, 0.1) },
     },
   ],
 } satisfies MethodRow;

@@ -103,6 +103,16 @@ export default {
       rate: againstExamples('n', { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 3, T: 20 }),
     },
   },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/local-entropy-curvature',
+      claim: 'valleys',
+      order: 'Lγ/(L + γ)',
+      partial: true,
+      note: 'the curvature of the local entropy',
+    },
+  ],
   findings: [
     {
       headline: 'Local entropy caps the curvature at γ',
@@ -110,13 +120,14 @@ export default {
       label: 'local entropy',
       ablation: 'the loss itself',
       claim: 'valleys',
-      observe(curvatures, { bound }) {
+      observe(curvatures, { bound, retuned }) {
         const [gamma, inverseTemperature] = [1, 100];
         const loss = (L: number) => (x: number) => Math.log(Math.cosh(L * x)) / L;
         return {
           method: curvatures.map((L) => localEntropyCurvature(loss(L), gamma, inverseTemperature)),
           bound: curvatures.map((L) => bound({ L, gamma })),
           ablation: curvatures,
+          ...retuned(() => curvatures),
         };
       },
       sweep: { L: [0.1, 100] },
@@ -125,8 +136,7 @@ export default {
       yLabel: 'curvature of the objective',
       note: 'The loss log(cosh(Lx))/L at its minimizer, with the scope γ = 1 and the inverse temperature 100. The local entropy is computed by quadrature.',
       caveat: 'The bound is about the objective of Entropy-SGD. No bound that we know favors the algorithm over SGD.',
-      retuning: 'Retuning has no meaning here, because the loss has no parameter.',
-      survivesRetuning: true,
+      retune: {},
     },
   ],
 } satisfies MethodRow;

@@ -71,6 +71,13 @@ export default {
       variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
+    {
+      setting: 'convex',
+      theorem: 'gd/convex-exact-all-steps',
+      claim: 'moderate',
+      order: '1/k',
+      note: 'step sizes up to 1.4/L',
+    },
   ],
   findings: [
     {
@@ -86,7 +93,7 @@ export default {
       yLabel: 'optimality gap',
       note: 'A quadratic with 100 curvatures from 1e-8 to 1, from the distance 1.',
       caveat: 'The rate 1/k needs curvatures close to 0. On any fixed quadratic, the error eventually falls linearly.',
-      retuning: 'The ablation is only a badly chosen step size: any fixed step size below 2/L converges.',
+      retune: { eta: [0.5, 1, 1.5, 1.9, 2] },
     },
   ],
 } satisfies MethodRow;

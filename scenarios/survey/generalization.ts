@@ -2,9 +2,10 @@
 
 import { on } from 'boundlab';
 import type { Finding, TopicRow } from '../../src/reader/surveyRow.js';
+import { logGrid } from './shared/sweeps.js';
 
 const weightDecay: Finding = {
-  headline: 'With weight decay, the gap stops growing',
+  headline: 'With weight decay, the gap stays small even with long steps',
   theorem: 'stability/sgd-strongly-convex',
   label: 'weight decay',
   ablation: 'no weight decay',
@@ -20,7 +21,7 @@ const weightDecay: Finding = {
   note: 'Logistic regression on 100 images of Fashion-MNIST. SGD has the weight decay μ = 0.4·L and the step size 1/(L + μ).',
   caveat:
     'A small gap is not a small test loss: a weight decay as strong as this one also limits what the model can fit.',
-  retuning: 'Other step sizes were not tried without weight decay.',
+  retune: { eta: logGrid(0.001, 10) },
 };
 
 export default {

@@ -2,10 +2,10 @@
 
 import { on } from 'boundlab';
 import { mean, pow, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
+import type { ObservationContext, Tuning } from '../../src/reader/demoSpec.js';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstT, linearRate, SHORT_STEPS } from './shared/sweeps.js';
+import { againstT, linearRate, logGrid, SHORT_STEPS } from './shared/sweeps.js';
 import { grawaGradients } from './shared/workers.js';
 
 /** The mean inverse gradient norm of the workers, as the claim prints it. */
@@ -82,9 +82,25 @@ export default {
       },
     },
   },
+  emptyCells: {
+    generalization: {
+      reason: 'no source read',
+      source: 'dimlioglu2024',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'strongly-convex',
+      theorem: 'distributed/grawa-quadratic',
+      order: 'linear + floor',
+      partial: true,
+      note: 'quadratics',
+    },
+  ],
   findings: [
     {
-      headline: 'Weighting by gradients ignores a noisy worker',
+      headline: 'At a fixed step size, the weights discount a noisy worker',
       theorem: 'distributed/grawa-quadratic',
       label: 'GRAWA',
       ablation: 'equal weights',
@@ -96,15 +112,15 @@ export default {
       yLabel: 'gradient norm of center',
       note: 'Four workers on a quadratic with 16 curvatures from 0.25 to 1, three of them with noise of size 1. The curves are means over 2,000 steps of size 0.1, with the pull 0.05.',
       caveat:
-        'The bound is the harmonic mean of the workers’ gradient norms. It shows robustness, and not the flatness that the paper aims at. With equal noise, the weights gain little.',
-      retuning: 'Other parameters were not tried with equal weights.',
+        'The bound is the harmonic mean of the workers’ gradient norms. It shows robustness, and not the flatness that the paper aims at. With equal noise, the weights gain little. The runs start at the minimizer, so a shorter step always lowers the error.',
+      retune: { eta: logGrid(1e-5, 0.5), alpha: [0.05, 0.5] },
     },
   ],
 } satisfies MethodRow;
 
-function observeNoisyWorker(deviations: readonly number[], { random, bound }: ObservationContext) {
+function observeNoisyWorker(deviations: readonly number[], { random, bound, retuned }: ObservationContext) {
   const [d, iterations] = [16, 2000];
-  const run = (deviation: number, weighting: 'inverse gradient' | 'equal') => {
+  const run = (deviation: number, weighting: 'inverse gradient' | 'equal', tuning?: Tuning) => {
     const gradients = grawaGradients(
       {
         curvatures: tabulate(d, (j) => 0.25 + (0.75 * j) / (d - 1)),
@@ -112,16 +128,19 @@ function observeNoisyWorker(deviations: readonly number[], { random, bound }: Ob
         noises: [deviation, 1, 1, 1].map((size) => () => (size * random.normal()) / Math.sqrt(d)),
         eta: 0.1,
         alpha: 0.05,
+        ...tuning,
       },
       weighting,
     );
     return tabulate(iterations, () => gradients.next().value);
   };
   const weighted = deviations.map((deviation) => run(deviation, 'inverse gradient'));
-  const equal = deviations.map((deviation) => run(deviation, 'equal'));
+  const equal = (tuning?: Tuning) =>
+    deviations.map((deviation) => mean(run(deviation, 'equal', tuning).map(({ center }) => center)));
   return {
     method: weighted.map((steps) => mean(steps.map(({ center }) => center))),
     bound: weighted.map((steps) => mean(steps.map(({ meanInverse }) => bound({ [MEAN_INVERSE]: meanInverse })))),
-    ablation: equal.map((steps) => mean(steps.map(({ center }) => center))),
+    ablation: equal(),
+    ...retuned(equal),
   };
 }

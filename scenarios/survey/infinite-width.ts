@@ -76,6 +76,6 @@ export default {
   name: 'Infinite width',
   group: 'Networks',
   rank: 250,
-  theorems: [{ theorem: 'networks/ntk-two-layer-lazy-training', claim: 'lazy', after: 'du2019' }],
+  theorems: [{ theorem: 'networks/ntk-two-layer-lazy-training', claim: 'rate', after: 'du2019' }],
   findings: [infiniteWidth],
 } satisfies TopicRow;

@@ -30,6 +30,7 @@ const initialization = ({ width, depth }: NetworkSize): Finding => ({
       method,
       ablation: method.map((square, i) => square * pow(2, depths[i])),
       'variance / 2': method.map((square, i) => square / pow(2, depths[i])),
+      ...context.retuned(({ variance }) => method.map((square, i) => square * pow(variance, depths[i]))),
       bound: depths.map((N) => context.bound({ sigma, N })),
     };
   },
@@ -43,8 +44,7 @@ const initialization = ({ width, depth }: NetworkSize): Finding => ({
   caveat:
     'The theorem’s file covers only networks that are small enough to enumerate, although its derivation holds at ' +
     'any size. ReLU is homogeneous, so the other variances are exact multiples of the same run.',
-  retuning: 'Retuning has no meaning, since the network is not trained.',
-  survivesRetuning: true,
+  retune: { variance: [0.5, 0.8, 1, 1.25, 2] },
 });
 
 export default {

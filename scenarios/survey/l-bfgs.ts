@@ -67,12 +67,25 @@ export default {
       },
     },
   },
+  emptyCells: {
+    convex: {
+      reason: 'no source read',
+      source: 'liu1989',
+      note: 'The classical analysis needs strong convexity. We could read no bound on the gap without it.',
+    },
+    generalization: {
+      reason: 'no source read',
+      source: 'hardt2016',
+      note: 'The stability analysis of SGD does not cover this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'strongly-convex',
       theorem: 'second-order/lbfgs-stochastic-linear',
       claim: 'rate',
       order: 'linear',
+      partial: true,
       note: 'SVRG gradients; pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
     },
     {
@@ -81,24 +94,33 @@ export default {
       order: '1/k',
       note: 'cautious updates; constant exponential in the memory',
     },
+    {
+      setting: 'strongly-convex',
+      theorem: 'second-order/lbfgs-equals-cg',
+      claim: 'rate',
+      order: 'linear, √κ',
+      partial: true,
+      note: 'quadratics, with exact line search',
+    },
   ],
   findings: [
     {
-      headline: 'A short memory turns κ into √κ',
+      headline: 'With a short memory, about √κ iterations suffice',
       theorem: 'second-order/lbfgs-equals-cg',
       label: 'L-BFGS',
       ablation: 'no memory',
       claim: 'rate',
-      observe(kappas, { bound }) {
-        const iterations = (memory: number) =>
+      observe(kappas, { bound, retuned }) {
+        const iterations = (memory: number, relaxation = 1) =>
           kappas.map((kappa) =>
-            countIterations(quasiNewtonErrors(illConditioned(300, kappa), memory, 'exact line search')),
+            countIterations(quasiNewtonErrors(illConditioned(300, kappa), memory, 'exact line search', relaxation)),
           );
         const contraction = (kappa: number) => (Math.sqrt(kappa) - 1) / (Math.sqrt(kappa) + 1);
         return {
           method: iterations(3),
           bound: kappas.map((kappa) => guaranteedIterations((k) => bound({ q: contraction(kappa), k, lambda_0: 1 }))),
           ablation: iterations(0),
+          ...retuned(({ relaxation }) => iterations(0, relaxation)),
         };
       },
       sweep: { kappa: [10, 1000] },
@@ -108,9 +130,8 @@ export default {
       yLabel: 'iterations needed',
       note: 'A quadratic in 300 dimensions, with exact line search and a memory of 3 pairs. Iterations are counted until the error has fallen by a factor of a million.',
       caveat:
-        'On a quadratic with exact line search, L-BFGS equals conjugate gradients. The bound does not extend to other functions.',
-      retuning: 'The ablation already has the best step size in each iteration, by exact line search.',
-      survivesRetuning: true,
+        'On a quadratic with exact line search, L-BFGS equals conjugate gradients. The bound does not extend to other functions. Steepest descent with slightly shortened steps gains most of this.',
+      retune: { relaxation: [0.5, 0.7, 0.8, 0.9, 0.95, 1, 1.5, 1.9] },
     },
   ],
 } satisfies MethodRow;

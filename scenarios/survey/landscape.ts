@@ -16,6 +16,7 @@ import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.
 import { toRows } from './shared/classifier.js';
 import { Network } from './shared/network.js';
 import { gramMatrix, parities, TANH } from './shared/regression.js';
+import { logGrid } from './shared/sweeps.js';
 
 /**
  * Measures the squared loss on the straight path from some output weights to the nearest best ones.
@@ -40,8 +41,8 @@ const localMinima = ({ width }: NetworkSize): Finding => ({
   observe(positions, context) {
     const { data, random, kernels } = context;
     const images = data.rows.slice(0, 4 * width);
-    const relativeLosses = (units: number) => {
-      const variance = (fanIn: number, fanOut: number): number => (fanOut === 1 ? 1 / fanIn : 1);
+    const relativeLosses = (units: number, hiddenVariance = 1) => {
+      const variance = (fanIn: number, fanOut: number): number => (fanOut === 1 ? 1 / fanIn : hiddenVariance);
       const weights = randomWeights([images[0].length, units, 1], random, { variance });
       const features = toRows(new Network(weights, TANH, kernels).forward(images)[0].outputs);
       const [initial, ...losses] = lossesOnPath(features, parities(images.length, context), weights[1][0], [
@@ -55,6 +56,7 @@ const localMinima = ({ width }: NetworkSize): Finding => ({
     return {
       method: wide.losses,
       ablation: relativeLosses(width).losses,
+      ...context.retuned(({ variance }) => relativeLosses(width, variance).losses),
       bound: positions.map((s) => context.bound({ s, 'L(a)': 1 })),
     };
   },
@@ -66,8 +68,7 @@ const localMinima = ({ width }: NetworkSize): Finding => ({
   yLabel: 'loss / initial loss',
   note: `Random tanh units and the squared loss of ${4 * width} images. Only the output weights move. The theorem is an equality.`,
   caveat: 'This is least squares in the last layer. It does not show that the narrow network has a bad local minimum.',
-  retuning: 'Retuning has no meaning, since the narrow network’s path ends at its best output weights.',
-  survivesRetuning: true,
+  retune: { variance: logGrid(0.01, 100) },
 });
 
 export default {

@@ -5,7 +5,7 @@ import { pow, tabulate } from 'boundlab/math';
 import { gaussian, sumOfCosines } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
-import { againstT, linearRate, SHORT_STEPS } from './shared/sweeps.js';
+import { againstT, linearRate, logGrid, SHORT_STEPS } from './shared/sweeps.js';
 
 /** The function sum_j (1 - cos(x_j)), from a maximizer. */
 const hilltop = (d: number) =>
@@ -84,18 +84,26 @@ export default {
       },
     },
   },
+  emptyCells: {
+    generalization: {
+      reason: 'no source read',
+      source: 'teng2019',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'strongly-convex',
       theorem: 'distributed/leader-sgd-one-step',
       claim: 'step',
-      order: 'linear + floor',
-      note: 'one step toward a given leader',
+      order: '1 − ημ',
+      partial: true,
+      note: 'the factor of one step toward a given leader; we saw only a poster, which lacks the limits on the step size',
     },
   ],
   findings: [
     {
-      headline: 'Following the best worker avoids a center between valleys',
+      headline: 'Following the best worker works even with a weak pull',
       theorem: 'distributed/leader-sgd-nonconvex',
       label: 'Leader SGD',
       ablation: 'pull to the mean',
@@ -106,7 +114,7 @@ export default {
       yLabel: 'mean squared gradient',
       note: 'Three workers start on a hilltop of a sum of 8 cosines. The noise has the variance 0.01, the step size is 0.5, and the pull is 0.1.',
       caveat: 'The bound does not favor Leader SGD over SGD: workers without any pull satisfy it too.',
-      retuning: 'A strong pull toward the mean keeps the workers in one valley, and also ends below the bound.',
+      retune: { eta: logGrid(0.01, 1), lambda: [0.01, 0.1, 1] },
     },
   ],
 } satisfies MethodRow;

@@ -5,7 +5,7 @@ import { tabulate } from 'boundlab/math';
 import { coordinateSigns, gaussian, spectralSoftAbsolute, tiltedQuadratics } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { faintNoise, noise, noisyLopsidedSquare, nonConvex, pl, product, wideConvex } from './shared/problems.js';
-import { againstExamples, againstK, againstNT, linearRate } from './shared/sweeps.js';
+import { againstExamples, againstK, againstNT, linearRate, logGrid } from './shared/sweeps.js';
 
 /** Two workers that pull in opposite directions, from next to the minimizer. */
 const unequalWorkers = product('dent-tilted-free', {
@@ -38,7 +38,8 @@ export default {
     'strongly-convex': {
       theorem: 'distributed/fedavg-strongly-convex',
       order: '1/k',
-      variant: 'FedAvg',
+      note: 'the source’s bound G² on the second moment is replaced by the expected maximum along the run',
+      variant: 'FedAvg, measured G',
       rate: {
         on: on(
           tiltedQuadratics({
@@ -97,7 +98,7 @@ export default {
   },
   findings: [
     {
-      headline: 'Occasional averaging divides the noise among the workers',
+      headline: 'At a fixed step size, averaging lets more workers cut noise',
       theorem: 'distributed/local-sgd-identical-convex',
       label: 'Local SGD',
       ablation: 'no averaging',
@@ -106,11 +107,13 @@ export default {
       on: on(noisyLopsidedSquare(0.05), { eta: 0.02, H: 4, T: 3000 }),
       sweep: { M: [1, 100] },
       points: 5,
+      runs: 2,
       xLabel: 'workers',
       yLabel: 'mean optimality gap',
       note: 'Parabolas in 4 dimensions that are 20 times flatter on one side, with noise of variance 1. The workers start at the minimizer, and average after every 4 of 3,000 steps of size 0.02.',
-      caveat: 'All workers have the same data. On a quadratic, one average at the end would do as well.',
-      retuning: 'Other step sizes were not tried for the workers that never synchronize.',
+      caveat:
+        'All workers have the same data. On a quadratic, one average at the end would do as well. The runs start at the minimizer, so a shorter step always lowers the error.',
+      retune: { eta: logGrid(0.001, 0.1) },
     },
   ],
   sweeps: [

@@ -10,6 +10,7 @@ import {
   trainedClassifier,
 } from './shared/classifier.js';
 import { type Matrix, Network } from './shared/network.js';
+import { logGrid } from './shared/sweeps.js';
 
 /** More numbers than this have too many subsets to list. */
 const MAX_SUBSET_SIZE = 20;
@@ -28,10 +29,11 @@ export function countForSubsetSum(target: number, eps: number, draw: () => numbe
   return Number.POSITIVE_INFINITY;
 }
 
-/** The same if at most one number may be kept. */
-function countForOneNumber(target: number, eps: number, draw: () => number): number {
+/** The same if at most one number may be kept. The drawn numbers are multiplied by `range`. */
+function countForOneNumber(target: number, eps: number, draw: () => number, range = 1): number {
+  if (Math.abs(target) >= range) return Number.POSITIVE_INFINITY;
   let count = 0;
-  for (let kept = 0; Math.abs(kept - target) > eps; kept = draw()) count++;
+  for (let kept = 0; Math.abs(kept - target) > eps; kept = range * draw()) count++;
   return count;
 }
 
@@ -61,6 +63,7 @@ const lotteryTickets = ({ width }: NetworkSize): Finding => ({
     return {
       method: quantiles(countForSubsetSum),
       ablation: quantiles(countForOneNumber),
+      ...context.retuned(({ range }) => quantiles((target, eps) => countForOneNumber(target, eps, draw, range))),
       bound: accuracies.map((eps) => context.bound({ eps, delta })),
     };
   },
@@ -75,8 +78,7 @@ const lotteryTickets = ({ width }: NetworkSize): Finding => ({
   caveat:
     'The subsets are found from the trained weights, so this saves no training. The theorem bounds the larger ' +
     'count that serves all targets at once.',
-  retuning: 'Retuning has no meaning, since nothing is trained.',
-  survivesRetuning: true,
+  retune: { range: logGrid(0.1, 2) },
 });
 
 const rewinding = ({ width }: NetworkSize): Finding => ({

@@ -3,9 +3,10 @@
 import { on } from 'boundlab';
 import { pow } from 'boundlab/math';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { oneInfluentialExample } from '../../theorems/stability/smoothedRuns.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
-import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+import { inValley, VALLEY_ABLATION } from './shared/valley.js';
 
 export default {
   name: 'LPF-SGD',
@@ -64,23 +65,30 @@ export default {
       },
     },
     generalization: {
+      theorem: 'stability/lpf-sgd',
+      claim: 'stable',
+      order: 'T^q/n, q < 1',
+      variant: 'as submitted in 2021',
+      note: 'uniform stability for non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
+      rate: {
+        on: ({ n }) => oneInfluentialExample(n),
+        sweep: { n: [4, 256] },
+        points: 4,
+        xLabel: 'training examples',
+        yLabel: 'change of one loss',
+        note: 'LPF-SGD takes one step on a synthetic sample, in which only the replaced example has a large gradient.',
+      },
+    },
+  },
+  otherTheorems: [
+    {
+      setting: 'generalization',
       theorem: 'stability/lpf-sgd-convex',
       claim: 'gap',
       order: 'ηT/n',
       baseline: 'SGD’s bound',
       variant: 'convex losses',
       note: 'convex losses',
-      rate: againstExamples('n', { eta: '0.2/L', s: 0.1, T: 60 }),
-    },
-  },
-  otherTheorems: [
-    {
-      setting: 'generalization',
-      theorem: 'stability/lpf-sgd',
-      claim: 'stable',
-      order: 'T^q/n, q < 1',
-      variant: 'linear models',
-      note: 'non-convex 1-Lipschitz losses with kinks, tested on linear models; as in a 2021 submission of the paper',
     },
     {
       setting: 'generalization',
@@ -91,14 +99,24 @@ export default {
       variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/lpf-sgd-valley',
+      order: '1/k',
+      partial: true,
+      note: 'the sharpness, in one valley',
+    },
   ],
   findings: [
     {
-      headline: 'Gaussian noise in the weights finds flatter minima',
+      headline: 'Gaussian noise finds flatter minima with a stable step size',
       theorem: 'sharpness/lpf-sgd-valley',
       label: 'LPF-SGD',
       ...inValley({ s: 0.3 }, 'each step uses one Gaussian perturbation with standard deviation 0.3'),
-      ...VALLEY_TEXTS,
+      ...VALLEY_ABLATION,
     },
+  ],
+  sweeps: [
+    { theorem: 'stability/lpf-sgd-convex', claim: 'gap', ...againstExamples('n', { eta: '0.2/L', s: 0.1, T: 60 }) },
   ],
 } satisfies MethodRow;

@@ -93,6 +93,16 @@ export default {
       rate: againstExamples('m', ring, { eta: '0.2/L', alpha: 0.75, H: 2 }),
     },
   },
+  otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'decentralized/gossip-matcha',
+      claim: 'consensus',
+      order: 'linear',
+      partial: true,
+      note: 'the consensus error of gossip without gradients',
+    },
+  ],
   findings: [
     {
       headline: 'Favoring the critical link speeds up mixing',
@@ -108,8 +118,7 @@ export default {
       yLabel: 'squared consensus error',
       note: 'Two cliques of 16 nodes and a bridge form 16 matchings, of which one is active on average. The bridge has the probability 0.42 instead of 1/16.',
       caveat: 'The figure shows gossip alone, without gradients, and with an equal budget of matchings.',
-      retuning: 'The ablation already has the link weight with the best contraction factor.',
-      survivesRetuning: true,
+      retune: { alpha: [0.3, 0.5, 0.6, 0.7, 0.8, 0.9, 1] },
     },
   ],
 } satisfies MethodRow;
@@ -126,7 +135,7 @@ function twoCliques(bridgeProbability: number, alpha: number): RandomMatchings {
   };
 }
 
-function observeGossip(rounds: readonly number[], { random, bound }: ObservationContext) {
+function observeGossip(rounds: readonly number[], { random, bound, retuned }: ObservationContext) {
   // The probability 0.42 maximizes the connectivity of the expected graph. Each alpha minimizes its contraction factor.
   const optimized = twoCliques(0.42, 0.5);
   const uniform = twoCliques(1 / CLIQUE, 0.53);
@@ -148,5 +157,6 @@ function observeGossip(rounds: readonly number[], { random, bound }: Observation
     method: errors(optimized),
     bound: rounds.map((k) => bound({ '|M - J|_2': factor, 'tr(S_0)': 1, k })),
     ablation: errors(uniform),
+    ...retuned(({ alpha }) => errors({ ...uniform, alpha })),
   };
 }

@@ -16,7 +16,7 @@ export function highestLosses(A: Net, B: Net, loss: (net: Net) => number) {
 }
 
 const modeConnectivity = ({ width }: NetworkSize): Finding => ({
-  headline: 'A bent path joins two trained networks',
+  headline: 'A bent path has a lower barrier than the unscaled line',
   theorem: 'landscape/dropout-stable-mode-connectivity',
   label: 'bent path',
   ablation: 'straight line',
@@ -28,11 +28,16 @@ const modeConnectivity = ({ width }: NetworkSize): Finding => ({
         const network = new Network(initialWeights([units], random, context), RELU, kernels);
         return train(network, { random, steps: 400, hasDropout: true }, context).layers.map(toRows);
       });
-      return highestLosses(A, B, (net) => testLoss(new Network(net, RELU, kernels), context));
+      const loss = (net: Net): number => testLoss(new Network(net, RELU, kernels), context);
+      // Averaging shrinks the logits, which a gain on the output layer can undo.
+      const [hidden, output] = between(A, B, 0.5);
+      const rescaledLine = (gain: number) => loss([hidden, output.map((row) => row.map((weight) => gain * weight))]);
+      return { ...highestLosses(A, B, loss), rescaledLine };
     });
     return {
       method: losses.map(({ path, ends }) => path - ends),
       ablation: losses.map(({ line, ends }) => line - ends),
+      ...context.retuned(({ gain }) => losses.map(({ rescaledLine, ends }) => rescaledLine(gain) - ends)),
       bound: losses.map(({ halves, ends }) => context.bound({ halves }) - ends),
     };
   },
@@ -47,8 +52,8 @@ const modeConnectivity = ({ width }: NetworkSize): Finding => ({
     'test loss on the path, minus that of its worse end.',
   caveat:
     'The path attains the bound by construction, so the finding is that the bound is small. Only the midpoint of ' +
-    'the straight line is measured.',
-  retuning: 'Permuting the units of one network can lower the barrier of the straight line. That was not tried.',
+    'the straight line is measured. With a gain on its outputs, that midpoint is lower than the bent path.',
+  retune: { gain: [0.5, 1, 1.5, 2, 2.5, 3, 4] },
 });
 
 export default {

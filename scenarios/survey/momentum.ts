@@ -86,8 +86,7 @@ export default {
       ...acceleration,
       note: 'A Huber function with 48 curvatures from 1e-9 to 1, and the step size 1/L.',
       caveat: 'The gradients are exact. On any fixed quadratic, both methods eventually converge linearly.',
-      retuning: 'Gradient descent stays above the bound with any stable step size.',
-      survivesRetuning: true,
+      retune: { eta: [0.5, 1, 1.5, 1.9, 1.99, 2, 2.5, 5] },
     },
   ],
   sweeps: [

@@ -72,6 +72,13 @@ export default {
       },
     },
   },
+  emptyCells: {
+    generalization: {
+      reason: 'no source read',
+      source: 'hardt2016',
+      note: 'The stability analysis of SGD does not cover this method.',
+    },
+  },
   findings: [
     {
       headline: 'Each step squares the error',
@@ -83,8 +90,7 @@ export default {
       ...oneStep,
       note: 'A quadratic with 4 curvatures from 0.5 to 1, plus a cubic term in each coordinate. The gradient step has the size 1.',
       caveat: 'The gain is local, and the figure does not count the cost of solving a linear system in each step.',
-      retuning: 'With any step size, a gradient step shrinks the distance only by a constant factor.',
-      survivesRetuning: true,
+      retune: { eta: [0.5, 1, 1.2, 1.3, 1.4, 1.5, 2] },
     },
   ],
 } satisfies MethodRow;

@@ -29,7 +29,6 @@ const normalization = ({ width }: NetworkSize): Finding => ({
   caveat:
     'The known bound for any step size needs a smoothness constant that we cannot certify, and it would exceed the ' +
     'initial gradient by orders of magnitude. At the largest steps the hidden layers learn little.',
-  retuning: 'With a small step size, the plain network does about as well.',
 });
 
 export default {

@@ -56,9 +56,13 @@ const pruning = ({ width }: NetworkSize): Finding => ({
       return perturbation(network, pruned, images);
     };
     const bySize = shares.map((share) => prune(magnitudeMask(network.layers[0], 1 - share)));
+    const randomMasks = shares.map((share) => randomMask(network.layers[0], 1 - share, context.random));
+    const atRandom = (gain: number): number[] =>
+      randomMasks.map((mask) => prune(mask.map((row) => row.map((kept) => gain * kept))).change);
     return {
       method: bySize.map(({ change }) => change),
-      ablation: shares.map((share) => prune(randomMask(network.layers[0], 1 - share, context.random)).change),
+      ablation: atRandom(1),
+      ...context.retuned(({ gain }) => atRandom(gain)),
       bound: bySize.map(({ quantities }) => context.bound(quantities)),
     };
   },
@@ -70,8 +74,8 @@ const pruning = ({ width }: NetworkSize): Finding => ({
   note: `The first layer of a trained classifier with ${width} hidden ReLU units. The largest change over 1,000 test images of norm 1.`,
   caveat:
     'The theorem holds for any mask, so random pruning stays below a larger bound of its own. A change of the ' +
-    'logits need not change the predicted class.',
-  retuning: 'Neither network is trained again after pruning.',
+    'logits need not change the predicted class. No network is trained again; retuning multiplies the kept weights by a gain.',
+  retune: { gain: [0.9, 0.95, 1, 1.05, 1.1, 1.2] },
 });
 
 export default {

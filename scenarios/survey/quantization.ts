@@ -64,14 +64,15 @@ const quantization = ({ width }: NetworkSize): Finding => ({
       diagonal.every((entry) => entry > 0),
       'H is positive definite',
     );
-    const meanErrors = (feedback?: Matrix): number[] =>
+    const meanErrors = (feedback?: Matrix, offset = 0): number[] =>
       spacings.map((spacing) => {
-        const inGridUnits = layer.map((row) => row.map((weight) => weight / spacing));
+        const inGridUnits = layer.map((row) => row.map((weight) => weight / spacing + offset));
         return spacing ** 2 * mean(inGridUnits.map((row) => roundingError(row, H, kernels, feedback)));
       });
     return {
       method: meanErrors(columns),
       ablation: meanErrors(),
+      ...context.retuned(({ offset }) => meanErrors(undefined, offset)),
       bound: spacings.map((spacing) => spacing ** 2 * context.bound({ 'tr(D)': sum(diagonal) })),
     };
   },
@@ -86,8 +87,7 @@ const quantization = ({ width }: NetworkSize): Finding => ({
   caveat:
     'The error is measured on the images that define the feedback, before the activation. The grid has no ends. ' +
     'The errors of the weights do not fall, and the gain is smaller for less correlated inputs, such as the pixels.',
-  retuning: 'A finer grid lowers both errors by the same factor.',
-  survivesRetuning: true,
+  retune: { offset: [-0.5, -0.25, 0, 0.25] },
 });
 
 export default {

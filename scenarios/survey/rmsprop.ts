@@ -5,7 +5,7 @@ import { huber, noNoise } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { largestSequence } from '../../theorems/sequences.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
-import { againstExamples, againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 
 export default {
   name: 'RMSProp',
@@ -66,6 +66,13 @@ export default {
       rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 0.9, B: 1, T: 100 }),
     },
   },
+  emptyCells: {
+    pl: {
+      reason: 'no source read',
+      source: 'xie2020',
+      note: 'Xie, Wu and Ward treat AdaGrad-Norm under the PL inequality. We could not read that paper, or one on this method.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'generalization',
@@ -81,10 +88,16 @@ export default {
       order: '1/k + floor',
       note: 'fixed ε and η ≤ ε/L, which says little for ε = 10⁻⁸',
     },
+    {
+      setting: 'non-convex',
+      theorem: 'adam/unbounded-gradients',
+      order: '1/√T + floor',
+      note: 'the gradient norm and not its square; with bias correction and ε = 0',
+    },
   ],
   findings: [
     {
-      headline: 'Forgetting old gradients keeps the steps from vanishing',
+      headline: 'Forgetting old gradients tolerates a small step size',
       theorem: 'adam/unbounded-gradients',
       label: 'RMSProp',
       ablation: 'no forgetting',
@@ -101,7 +114,7 @@ export default {
       note: 'The Huber function from 3, with exact gradients, the step size 0.001 and β₂ = 0.9. Without forgetting, the method is AdaGrad.',
       caveat:
         'The figure shows tolerance of a small step size. No bound that we know favors RMSProp over a tuned AdaGrad.',
-      retuning: 'With the step size 1, AdaGrad is far better than this run of RMSProp.',
+      retune: { eta: logGrid(0.001, 10) },
     },
   ],
 } satisfies MethodRow;

@@ -7,7 +7,7 @@ import type { ObservationContext } from '../../src/reader/demoSpec.js';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT } from './shared/sweeps.js';
-import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+import { inValley, VALLEY_ABLATION } from './shared/valley.js';
 
 export default {
   name: 'SAM',
@@ -73,13 +73,20 @@ export default {
       },
     },
     generalization: {
-      theorem: 'stability/sam-convex',
-      claim: 'gap',
-      order: 'η(T + ρT²)/n',
-      baseline: 'SGD’s bound + penalty',
-      variant: 'convex losses',
-      note: 'convex losses',
-      rate: againstExamples('n', { eta: '0.2/L', rho: 0.05 }),
+      theorem: 'generalization/pac-bayes-sam',
+      claim: 'risk',
+      order: '√(d/n)',
+      variant: 'PAC-Bayes',
+      note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+      rate: {
+        observe: observePacBayes,
+        sweep: { n: [200, 51_200] },
+        points: 5,
+        runs: 2,
+        xLabel: 'training examples',
+        yLabel: 'test error',
+        note: 'The PAC-Bayes bound holds however the weights were found. These are the mean of the images times their labels, for shoes against the rest. The bound includes the training error in a ball of radius 0.1.',
+      },
     },
   },
   otherTheorems: [
@@ -106,36 +113,31 @@ export default {
     },
     {
       setting: 'generalization',
-      theorem: 'generalization/pac-bayes-sam',
-      claim: 'risk',
-      order: '√(d/n)',
-      variant: 'PAC-Bayes',
-      note: 'd weights, up to logarithms, if noise on them does not decrease the risk; tested on linear classifiers',
+      theorem: 'stability/sam-convex',
+      claim: 'gap',
+      order: 'η(T + ρT²)/n',
+      baseline: 'SGD’s bound + penalty',
+      variant: 'convex losses',
+      note: 'convex losses',
+    },
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/sam-valley',
+      order: '1/k',
+      partial: true,
+      note: 'the sharpness, in one valley',
     },
   ],
   findings: [
     {
-      headline: 'SAM keeps moving to flatter minima',
+      headline: 'SAM moves to flatter minima with a stable step size',
       theorem: 'sharpness/sam-valley',
       label: 'SAM',
       ...inValley({ rho: 0.3 }, 'the radius is 0.3'),
-      ...VALLEY_TEXTS,
-    },
-    {
-      headline: 'The PAC-Bayes bound needs thousands of examples',
-      theorem: 'generalization/pac-bayes-sam',
-      label: 'test error',
-      observe: observePacBayes,
-      sweep: { n: [200, 51_200] },
-      points: 5,
-      runs: 2,
-      xLabel: 'training examples',
-      yLabel: 'probability of an error',
-      note: 'A linear classifier with 197 weights of norm 1 tells shoes from the other images of Fashion-MNIST. Its weights are the mean of the training images times their labels, with ρ = 0.1 and δ = 0.05.',
-      caveat:
-        'The bound holds however the weights were found, and these do not come from SAM. The largest training error in the ball is replaced by an upper bound: the share of examples that some point of the ball misclassifies.',
+      ...VALLEY_ABLATION,
     },
   ],
+  sweeps: [{ theorem: 'stability/sam-convex', claim: 'gap', ...againstExamples('n', { eta: '0.2/L', rho: 0.05 }) }],
 } satisfies MethodRow;
 
 const SHOES = [5, 7, 9];
@@ -158,6 +160,7 @@ function observePacBayes(sizes: readonly number[], { data, kernels, random, boun
     const margins = examples.map((example) => kernels.dot(weights, example));
     const risk = mean(margins.map((margin) => Number(margin <= 0)));
     assume(risk <= mean(margins.map((margin) => normalCdf(-margin / rho))), 'noise does not decrease the risk');
+    // The share of examples that some point of the ball misclassifies bounds the largest training error in the ball.
     const ballMax = mean(sample.map((i) => Number(margins[i] <= rho)));
     return { risk, bound: bound({ ballMax, n, k, rho, delta: 0.05, length: 1 }) };
   });

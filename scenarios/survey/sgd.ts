@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
 import { largestSequence } from '../../theorems/sequences.js';
 import { noise, nonConvex, pl, product } from './shared/problems.js';
-import { againstExamples, againstK, againstT } from './shared/sweeps.js';
+import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 
 /** The problem `pl` is scenarios/pl/ripples.ts. The noise has the total variance 1. */
 const decayingSteps: LabeledDemo = {
@@ -80,14 +80,13 @@ export default {
       theorem: 'stability/sgd-convex-uniform',
       claim: 'distance',
       order: 'ηT/n',
-      after: 'hardt2016',
       variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
   ],
   findings: [
     {
-      headline: 'Decaying steps remove the noise floor',
+      headline: 'Decaying steps need no tuning for the horizon',
       theorem: 'sgd/bottou-curtis-nocedal-decaying',
       label: 'decaying steps',
       ablation: 'constant step',
@@ -95,8 +94,7 @@ export default {
       ...decayingSteps,
       note: 'A non-convex PL function in 64 dimensions, with noise of variance 1. The step sizes decay like 2/(μk), or are constantly 0.1/L.',
       caveat: 'The gain of the decay is that the number of iterations need not be known in advance.',
-      retuning:
-        'On a quadratic, the best constant step size for a given number of iterations also ends below the bound.',
+      retune: { eta: logGrid(1e-4, 1) },
     },
   ],
 } satisfies MethodRow;

@@ -5,7 +5,7 @@ import { pow } from 'boundlab/math';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
-import { inValley, VALLEY_TEXTS } from './shared/valley.js';
+import { inValley, VALLEY_ABLATION } from './shared/valley.js';
 
 export default {
   name: 'SmoothOut',
@@ -83,14 +83,21 @@ export default {
       variant: 'convex losses',
       note: 'convex losses; proved for the distance of two runs, and the step from there to the generalization gap is not checked',
     },
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/smoothout-valley',
+      order: '1/k',
+      partial: true,
+      note: 'the sharpness, in one valley',
+    },
   ],
   findings: [
     {
-      headline: 'Uniform noise in the weights finds flatter minima',
+      headline: 'Uniform noise finds flatter minima with a stable step size',
       theorem: 'sharpness/smoothout-valley',
       label: 'SmoothOut',
       ...inValley({ s: 0.3 }, 'each step uses one uniform perturbation with standard deviation 0.3'),
-      ...VALLEY_TEXTS,
+      ...VALLEY_ABLATION,
     },
   ],
 } satisfies MethodRow;

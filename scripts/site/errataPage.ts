@@ -62,7 +62,7 @@ function erratumSection(erratum: Erratum): string {
   return [
     `### ${source.short}`,
     `**Source.** ${source.text}.`,
-    `**Version.** ${erratum.version}`,
+    `**Version.** ${erratum.seen}`,
     `**Statement.** ${erratum.setting}`,
     codeBlock('text', [erratum.claim, ...conditions]),
     `**Counterexample.** ${erratum.counterexample}`,

@@ -16,6 +16,7 @@ const PROSE_FIELDS: readonly (string | undefined)[] = [
   'note',
   'reason',
   'standing',
+  'seen',
   'source',
 ];
 

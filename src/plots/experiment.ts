@@ -108,7 +108,13 @@ function curvesOf({ label, points, ablation, controls, others }: ExperimentPlot,
     ...(first ? [{ ...first, label: ablation ?? first.label, color: theme.violated }] : []),
     ...others.map((other, i) => ({ label: other.label, color: extraColor(i), points: measured(other.points) })),
     { label, color: theme.measured, points: measured(points) },
-    ...further.map((curve, i): Curve => ({ ...curve, color: extraColor(others.length + i), dash: 'dot' })),
+    ...further.map(
+      (curve, i): Curve => ({
+        ...curve,
+        color: curve.label === 'retuned' ? theme.violated : extraColor(others.length + i),
+        dash: 'dot',
+      }),
+    ),
     ...(hasBound ? [{ label: boundLabel, color: theme.ink, dash: 'dash', points: bound } as const] : []),
   ];
 }

@@ -23,7 +23,7 @@ export interface AsymptoticContext {
   readonly where: string;
 }
 
-const SUPPORTED_FIELDS: readonly string[] = ['claim', 'summary', 'standing', 'assumes', 'mutants'];
+const SUPPORTED_FIELDS: readonly string[] = ['claim', 'summary', 'standing', 'seen', 'assumes', 'mutants'];
 
 /** @throws {@link DefinitionError} for a field that needs an explicit constant, or a mutant that has one. */
 export function asymptoticClaim(
@@ -63,7 +63,7 @@ export function asymptoticClaim(
   return {
     text: spec.claim,
     summary: spec.summary,
-    standing: spec.standing && parseStanding(spec.standing),
+    standing: spec.standing && parseStanding(spec.standing, spec.seen),
     notation,
     accuracy: accuracy?.symbol,
     claim: explicit({}),

@@ -4,6 +4,9 @@ import type { CaseInput } from '../definitions/caseSpec.js';
 import type { Kernels } from '../numerics/kernels.js';
 import type { Stream } from '../numerics/random.js';
 
+/** A value for each parameter of an ablation that is tuned. */
+export type Tuning = Readonly<Record<string, number>>;
+
 /** The inputs of one run of an observation. */
 export interface ObservationContext {
   /** Fashion-MNIST: 10,000 rows of 196 centered pixels and an intercept, whose mean squared norm is 1. */
@@ -24,6 +27,8 @@ export interface ObservationContext {
    * The name must determine it, and it must not be in the memory of `kernels`.
    */
   readonly shared: <Value>(name: string, compute: (random: Stream) => Value) => Value;
+  /** For a finding of the survey: measures the ablation at each point of its grid. Return these curves with the others. */
+  readonly retuned: (measure: (tuning: Tuning) => readonly number[]) => Record<string, readonly number[]>;
 }
 
 /** The scale of an axis of a figure. */

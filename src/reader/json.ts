@@ -20,6 +20,8 @@ export interface ClaimJson {
   readonly summary?: string;
   /** The source that states this claim, or 'derived: ARGUMENT', or 'conjectured'. */
   readonly standing?: string;
+  /** The version of that source with which the claim was compared. */
+  readonly seen?: string;
   /** Properties such as 'convex' and 'smooth(L)', or formulas such as '|∇f(x)| <= G'. */
   readonly assumes?: readonly string[];
   /** A bound on the spread of a sampled quantity, such as 'Var[gap] <= 1'. */
@@ -89,7 +91,7 @@ const checksOf = <K extends keyof typeof THEOREM_FIELDS>(...names: K[]) =>
   Object.fromEntries(names.map((name) => [name, THEOREM_FIELDS[name]])) as Record<K, Check>;
 
 const CLAIM_CHECKS: Readonly<Record<keyof ClaimJson, Check>> = {
-  ...checksOf('claim', 'summary', 'standing', 'assumes', 'proof'),
+  ...checksOf('claim', 'summary', 'standing', 'seen', 'assumes', 'proof'),
   ...checksOf('samplingBound', 'finiteHorizonClaim', 'scale', 'tolerance'),
   mutants: recordOf(text, 'the reason why it is false'),
 };

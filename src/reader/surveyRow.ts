@@ -29,10 +29,11 @@ export interface Finding extends FindingCurve {
   readonly ablation?: string;
   /** What the figure does not show. */
   readonly caveat: string;
-  /** Whether the ablation does as well as the method with other parameters, or that this was not tried. */
-  readonly retuning?: string;
-  /** Set if the finding stands when the ablation is retuned, or if there is nothing to tune. */
-  readonly survivesRetuning?: true;
+  /**
+   * The values over which the ablation is tuned: its step size, and its other obvious parameter. The keys are parameters
+   * of the ablation's method, or are read by `observe` through `context.retuned`. An ablation with a bound needs this.
+   */
+  readonly retune?: Readonly<Record<string, readonly number[]>>;
   /** Further methods on the same axes. Each is tested against its own bound. */
   readonly others?: readonly FindingCurve[];
 }
@@ -49,6 +50,15 @@ export interface NetworkSize {
 export interface SurveyCell extends CellTheorem {
   /** The experiment that measures its rate, on a problem of the cell's class. */
   readonly rate?: LabeledDemo;
+}
+
+/** The reason why a cell has no theorem. */
+export interface EmptyCell {
+  readonly reason: 'no source read' | 'can fail';
+  /** The key in the bibliography of the work in which to look. */
+  readonly source: string;
+  /** One or two sentences on what is known. */
+  readonly note: string;
 }
 
 interface Row {
@@ -74,6 +84,8 @@ export interface UpdateRule {
 export interface MethodRow extends Row {
   readonly rule: UpdateRule;
   readonly cells: Readonly<Partial<Record<SurveySetting, SurveyCell>>>;
+  /** Each setting is either here or in `cells`. */
+  readonly emptyCells?: Readonly<Partial<Record<SurveySetting, EmptyCell>>>;
   /** Further claims of the cells. They are tested, but have no measured rate. */
   readonly otherTheorems?: readonly (CellTheorem & { readonly setting: SurveySetting })[];
 }

@@ -75,6 +75,8 @@ export interface ClaimSpec<P, V = object> {
    * 'conjectured' with an optional remark. A claim with a `proof` counts as proved by machine without this field.
    */
   readonly standing?: Key | `${Key}, ${string}` | `derived: ${string}` | 'conjectured' | `conjectured: ${string}`;
+  /** The version of that source with which the claim was compared, such as 'arXiv v2'. Without it, the claim reads "attributed". */
+  readonly seen?: string;
   /** Assumptions in addition to those of the theorem. */
   readonly assumes?: readonly AssumptionText[];
   /**
@@ -117,7 +119,7 @@ export interface ErratumSpec {
   /** It is a misprint if the source's own proof has the correct formula. */
   readonly kind: 'error' | 'misprint';
   /** The exact version of the source that was read. */
-  readonly version: string;
+  readonly seen: string;
   /** The method and the hypotheses of the statement, and how we read them. */
   readonly setting: string;
   /** A counterexample that a reader can check by hand. */
@@ -272,6 +274,7 @@ export const CLAIM_FIELDS: Readonly<Record<keyof ClaimSpec<Rules>, Check>> = {
     typeof value === 'string' && parseStanding(value)
       ? undefined
       : "a citation such as 'drori2014, Theorem 3.1', 'derived: ARGUMENT' or 'conjectured'",
+  seen: text,
   assumes: listOf(text, "a list such as ['convex', 'smooth(L)']"),
   samplingBound: text,
   finiteHorizonClaim: text,
@@ -315,7 +318,7 @@ export const FALSE_CLAIM_FIELDS: Readonly<Record<keyof FalseClaimSpec, Check>> =
 
 export const ERRATUM_FIELDS: Readonly<Record<keyof ErratumSpec, Check>> = {
   kind: (value) => (value === 'error' || value === 'misprint' ? undefined : "'error' or 'misprint'"),
-  version: text,
+  seen: text,
   setting: text,
   counterexample: text,
   correction: text,

@@ -101,10 +101,17 @@ describe('runs on data', () => {
 });
 
 describe('the survey', () => {
-  const cells = listCells().filter(({ setting }) => setting === 'generalization');
+  const column = listCells().filter(({ setting }) => setting === 'generalization');
+  const cells = column.filter((cell) => cellDemo(cell).underTest.theorem.training);
 
-  it('measures the gap itself in each cell', () => {
+  it('measures the gap itself in each cell that trains a model', () => {
     for (const cell of cells) expect(cellDemo(cell).underTest.mentioned).toContain('genGap');
+  });
+
+  it.each(column.filter((cell) => !cells.includes(cell)))('draws both sides of the computation for $method', (cell) => {
+    const { points } = runDemo(cellDemo(cell), {});
+    expect(points.length).toBeGreaterThanOrEqual(4);
+    for (const { measured, bound } of points) expect(measured).toBeLessThan(bound!);
   });
 
   it.each(cells)('finds the order of the bound for $method', (cell) => {

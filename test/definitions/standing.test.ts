@@ -7,7 +7,7 @@ const SPEC = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L'
 
 it.each([
   [undefined, undefined],
-  ['drori2014, Theorem 3.1', 'published in Drori, Teboulle 2014, Theorem 3.1'],
+  ['drori2014, Theorem 3.1', 'attributed to Drori, Teboulle 2014, Theorem 3.1'],
   ['derived: By the descent lemma.', 'derived: By the descent lemma.'],
   ['conjectured', 'conjectured and only tested'],
 ] as const)('reports the standing %s', (standing, text) => {
@@ -16,7 +16,7 @@ it.each([
 
 it('takes "proved by machine" from the stored proof', () => {
   expect(statement('gd/convex-last-iterate-exact').claims.map(({ standing }) => standing?.text)).toEqual([
-    'published in Drori, Teboulle 2014, Theorem 3.1; proved by machine',
+    'attributed to Drori, Teboulle 2014, Theorem 3.1; proved by machine',
     'proved by machine',
   ]);
 });

@@ -11,6 +11,7 @@ const EMPTY: Record<keyof TheoremJson, readonly unknown[]> = {
   summary: [],
   notes: [],
   standing: [],
+  seen: [],
   claim: [],
   samplingBound: [],
   finiteHorizonClaim: [],

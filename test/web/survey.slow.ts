@@ -127,7 +127,7 @@ describe.skipIf(!browser)('the states of a cell', () => {
     ['gd', 2, /0\.9\d+k.*failed/],
     ['gd', 3, /published, proved.*stored/],
     ['adagrad', 1, /failed/],
-    ['adagrad', 2, /^no theorem$/],
+    ['adagrad', 2, /^no source read; see Xie et al. 2020$/],
     ['adagrad', 3, /vacuous/],
     ['newton', 0, /inconclusive/],
     ['newton', 1, /published, tested.*cubic Newton/],

@@ -35,7 +35,7 @@ export default theorem({
       source: 'kingma2015, Theorem 4.1',
       erratum: {
         kind: 'error',
-        version: 'arXiv:1412.6980v9.',
+        seen: 'arXiv:1412.6980v9.',
         setting:
           'Adam runs on convex losses with bias correction and the step sizes α/√t. We state all three terms of the ' +
           'bound for `beta1 = 0` and ε = 0. The source assumes that the distances between the iterates are bounded. ' +

@@ -21,7 +21,7 @@ export default theorem({
       source: 'mukkamala2017, Theorem 2.1',
       erratum: {
         kind: 'error',
-        version: 'The first author’s copy of the ICML 2017 paper.',
+        seen: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'AdaGrad divides the gradient by `sqrt(v) + delta`, where v is the sum of the squared gradients. The ' +
           'losses are convex, and `Dinf` bounds the distances in each of the d coordinates.',

@@ -22,6 +22,7 @@ export default theorem({
     regret: {
       claim: 'regret <= (Dinf^2/(2*alpha) + alpha*(2 - c)/c)*sum_i (sqrt(k*v[i]) + delta)',
       standing: 'mukkamala2017, Theorem 4.1',
+      seen: 'the first author’s copy',
       tightness: { 0.85: alternating() },
       mutants: {
         'Dinf^2/(2*alpha)*sum_i (sqrt(k*v[i]) + delta)': {

@@ -37,7 +37,7 @@ export default theorem({
       source: 'mukkamala2017, Corollary 3.1',
       erratum: {
         kind: 'error',
-        version: 'The first author’s copy of the ICML 2017 paper.',
+        seen: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'SC-Adagrad divides the gradient by `v + b*exp(-a*v)`, where v is the sum of the squared gradients. The ' +
           'losses are μ-strongly convex. `Ginf` bounds the entries of their gradients, and `Dinf` the distances in ' +

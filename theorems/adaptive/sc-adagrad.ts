@@ -20,6 +20,7 @@ export default theorem({
     regret: {
       claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/2*sum_i log(1 + v[i]/delta)',
       standing: 'mukkamala2017, Theorem 3.1, equation (7)',
+      seen: 'the first author’s copy',
       tightness: { 0.5: damped() },
       mutants: {
         'alpha/2*sum_i log(1 + v[i]/delta)': {

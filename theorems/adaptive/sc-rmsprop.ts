@@ -35,6 +35,7 @@ export default theorem({
     regret: {
       claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/(2*c)*logarithms when k >= 1',
       standing: 'mukkamala2017, Theorem 4.2',
+      seen: 'the first author’s copy',
       tightness: { 0.5: damped() },
       mutants: {
         'alpha/(2*c)*logarithms': {

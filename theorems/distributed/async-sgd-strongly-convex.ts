@@ -18,6 +18,7 @@ export default theorem({
     rate: {
       claim: 'E[|x - x*|^2] <= exp(-eta*mu*k/2)*D^2 + 2*eta*sigma2/mu',
       standing: 'feyzmahdavian2023, Theorem 14',
+      seen: 'JMLR 24',
       mutants: {
         'exp(-eta*mu*k/2)*D^2 + 0.9*eta*sigma2/mu': {
           counterexample: parabola(0.01, 1, { tau: 0, T: 1 }),

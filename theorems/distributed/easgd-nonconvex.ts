@@ -33,6 +33,7 @@ export default theorem({
   claim:
     'E[meanGradSquared] <= 2*Delta/(etaEff*k) + etaEff*L*sigma2/p + 2*(eta*L*zeta)^2*sigma2/(1 - zeta^2) when k >= 1',
   standing: 'wang2021cooperative, Theorem 1',
+  seen: 'JMLR 22',
 
   proofIdea:
     'The elastic step is a gossip step on a star whose hub takes no gradient steps. It preserves the average of all ' +

@@ -31,6 +31,7 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       assumes: ['bounded-below'],
       standing: 'wang2021cooperative, Corollary 2',
+      seen: 'JMLR 22',
       proof: {
         each: ['mod(k, H)'],
         state: ['x = mean_i x_i'],

@@ -32,7 +32,7 @@ export default theorem({
       source: 'berahas2016, Theorem 3.2',
       erratum: {
         kind: 'misprint',
-        version: 'arXiv:1605.06049v2.',
+        seen: 'arXiv:1605.06049v2.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - alpha*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. The source assumes that G² bounds the second moment of the ' +

@@ -31,7 +31,7 @@ export default theorem({
       source: 'mokhtari2015, Theorem 7',
       erratum: {
         kind: 'misprint',
-        version: 'Journal of Machine Learning Research, volume 16 (2015).',
+        seen: 'Journal of Machine Learning Research, volume 16 (2015).',
         setting:
           'The function is μ-strongly convex and L-smooth in d dimensions. The method is L-BFGS with memory m and ' +
           'the step sizes `eps/(k + t0)`. Assumption (23) bounds the second moment of the gradients by G². It can ' +

@@ -32,6 +32,7 @@ export default theorem({
     rate: {
       claim: 'E[gap] <= q^k*Delta when a*mu > 1/(2*N*eta) + 2*eta*b^2*L^2',
       standing: 'moritz2016, Theorem 7',
+      seen: 'AISTATS 2016',
       mutants: {
         '(eta*b^2*L^2/(a*mu - eta*b^2*L^2))^k*Delta': {
           counterexample: parabolas([1], 0.01, 130),

@@ -31,7 +31,7 @@ export default theorem({
       source: 'byrd2016, Theorem 3.2',
       erratum: {
         kind: 'error',
-        version: 'The preprint of 17 February 2015, not the journal version.',
+        seen: 'The preprint of 17 February 2015, not the journal version.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - beta/(k + 1)*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. Our k + 1 is the source’s k. Assumption (3.14) bounds the second ' +

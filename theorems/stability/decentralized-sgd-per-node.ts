@@ -16,6 +16,7 @@ export default theorem({
     gap: {
       claim: 'E[genGap] <= 2*eta*G^2*k/(n*m)',
       standing: 'richards2020, Lemma 13',
+      seen: 'JMLR 21',
       tightness: { 0.49: opposedLosses(2) },
       mutants: {
         '2*eta*G^2*k/(n*m^2)': 'claims a gap of order 1/m^2 instead of 1/m',

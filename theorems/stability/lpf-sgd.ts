@@ -1,36 +1,6 @@
-import { experiment, on, theorem } from 'boundlab';
-import { addScaled, dot, mean, norm, outcomesOrSample, type Rows, rows, tabulate } from 'boundlab/math';
-import { countWork } from '../../src/common/work.js';
-import { smoothed } from './smoothed.js';
-
-/** The work of one iteration of both runs. */
-const WORK_PER_STEP = 250;
-
-/**
- * The smoothed loss is l(w, a) = E[h(<w + s u, a>)] for a standard normal u, unit inputs a, and a piecewise linear h
- * with values in [0, 1]. SGD with step sizes c/t runs on all inputs but the last, and again with the last input in
- * place of the first. The losses are compared on the input `test`.
- */
-const neighbours = experiment({
-  instance: { values: '[0, 1]^3', m: '3..inf', d: '1..3', inputs: '[-1, 1]^(m x d)', start: '[-1, 2]^d', test: '0..3' },
-  testRanges: { m: '3..4' },
-  estimates: ['change'],
-  only: { 'inputs that are not 0': ({ inputs }) => inputs.every((a) => norm(a) > 0.01) },
-  run({ values, inputs, start, test }, { number, random }) {
-    const { value, slope, bend } = smoothed(values, number('s'));
-    const all = inputs.map((a) => a.map((ai) => ai / norm(a)));
-    const n = all.length - 1;
-    const c = number('c');
-    const last = (sample: Rows, order: readonly number[]) =>
-      order.reduce((w, i, t) => addScaled(w, (-c / (t + 1)) * slope(dot(w, sample[i])), sample[i]), start);
-    const orders = outcomesOrSample(tabulate(n, Number), number('T'), random);
-    countWork(WORK_PER_STEP * orders.length * number('T'));
-    const ends = orders.map((order) => [last(all, order), last(all.with(0, all[n]), order)]);
-    const a = all[test % all.length];
-    const changes = ends.map(([w, v]) => Math.abs(value(dot(w, a)) - value(dot(v, a))));
-    return { n, change: mean(changes), curvature: Math.abs(bend(dot(start, all[0]))) };
-  },
-});
+import { on, theorem } from 'boundlab';
+import { rows } from 'boundlab/math';
+import { neighbours, oneInfluentialExample } from './smoothedRuns.js';
 
 export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',
@@ -59,7 +29,8 @@ export default theorem({
     stable: {
       claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      standing: 'bisla2022, proof of Theorem 3 in the supplement of a 2021 submission',
+      standing: 'bisla2022, proof of Theorem 3',
+      seen: 'only the supplement of a 2021 submission, whose numbers these are',
       tightness: { 0.5: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
@@ -71,7 +42,8 @@ export default theorem({
     smooth: {
       claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
-      standing: 'bisla2022, Theorem 1 in the supplement of a 2021 submission',
+      standing: 'bisla2022, Theorem 1',
+      seen: 'only the supplement of a 2021 submission, whose numbers these are',
       tightness: { 0.79: atKink() },
       mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
@@ -118,13 +90,4 @@ export default theorem({
 /** The initial point is at the kink of an absolute value. */
 function atKink() {
   return on(oneInfluentialExample(), neighbours({ values: [1, 0, 1], inputs: rows('1; 1; 1'), start: [1], test: 0 }));
-}
-
-/** A step on the replaced example takes its loss to about 0. The other examples have almost no gradient. */
-function oneInfluentialExample() {
-  return on(neighbours({ values: [0, 1, 1], inputs: rows('1; -1; -1; -1'), start: [0.9], test: 0 }), {
-    s: 0.05,
-    T: 1,
-    c: 1,
-  });
 }

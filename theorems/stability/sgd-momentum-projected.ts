@@ -44,6 +44,7 @@ export default theorem({
       claim: 'E[genGap] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'the expected generalization gap, which is at most the uniform stability constant',
       standing: 'ramezani2024, Theorem 18',
+      seen: 'JMLR 25',
       mutants: {
         'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16',
         '2*eta*G^2/(n^2*(q - 3*beta))': {

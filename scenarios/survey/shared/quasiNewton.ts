@@ -32,11 +32,13 @@ function timesInverseEstimate(pairs: readonly Pair[], gradient: RealVector): Rea
  * Yields the errors after 0, 1, 2, ... iterations.
  *
  * @param memory - The number of pairs to keep: Infinity for BFGS, and 0 for gradient descent.
+ * @param factor - Multiplies each step.
  */
 export function* quasiNewtonErrors(
   problem: Quadratic,
   memory: number,
   stepSize: 'unit' | 'exact line search',
+  factor = 1,
 ): Generator<number, never> {
   const pairs: Pair[] = [];
   let x = problem.start;
@@ -46,7 +48,7 @@ export function* quasiNewtonErrors(
     const direction = timesInverseEstimate(pairs, gradient);
     const length =
       stepSize === 'unit' ? 1 : dot(gradient, direction) / dot(direction, timesHessian(problem, direction));
-    const s = direction.map((entry) => -length * entry);
+    const s = direction.map((entry) => -factor * length * entry);
     x = addScaled(x, 1, s);
     pairs.push({ s, y: timesHessian(problem, s) });
     if (pairs.length > memory) pairs.shift();

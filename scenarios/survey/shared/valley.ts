@@ -1,6 +1,7 @@
 /** The experiment of the methods that seek flat minima. */
 import { on } from 'boundlab';
 import type { LabeledDemo } from '../../../src/reader/surveyRow.js';
+import { logGrid } from './sweeps.js';
 
 /** The three methods with perturbed gradients share the problem, the sweep and the axes. */
 export function inValley(size: Readonly<Record<string, number>>, perturbation: string): LabeledDemo {
@@ -15,8 +16,9 @@ export function inValley(size: Readonly<Record<string, number>>, perturbation: s
   };
 }
 
-export const VALLEY_TEXTS = {
+export const VALLEY_ABLATION = {
   ablation: 'no perturbation',
-  caveat: 'The theorem is about this one function, and says nothing about test error.',
-  retuning: 'Gradient descent with a large, unstable step size also jumps to a flat minimum.',
+  caveat:
+    'The theorem is about this one function, and says nothing about test error. Gradient descent with an unstable step size jumps to a flat minimum at once.',
+  retune: { eta: logGrid(0.1, 10) },
 };
