@@ -1,5 +1,6 @@
 import { experiment, on, theorem } from 'boundlab';
 import { addScaled, dot, identityMatrix, norm, product, tabulate, transpose } from 'boundlab/math';
+import type { Stream } from '../../src/numerics/random.js';
 
 /** Applies Gram-Schmidt orthonormalization, which turns Gaussian rows into a Haar orthogonal matrix. */
 function orthonormal(rows: readonly number[][]): number[][] {
@@ -11,18 +12,22 @@ function orthonormal(rows: readonly number[][]): number[][] {
   return done;
 }
 
-/** The Jacobian of random orthogonal layers, scaled by 1/sqrt(p), whose units are active with probability p. */
+/** Draws the Jacobian of N layers, scaled by 1/sqrt(p), whose n units are active with probability p, and returns its spread. */
+export function drawSpread({ n, N, p }: Record<'n' | 'N' | 'p', number>, random: Stream, orthogonal = true): number {
+  const J = tabulate(N, () => {
+    const drawn = tabulate(n, () => tabulate(n, () => random.normal() / Math.sqrt(n)));
+    const slopes = tabulate(n, () => Number(random.uniform() < p) / Math.sqrt(p));
+    return (orthogonal ? orthonormal(drawn) : drawn).map((row, i) => row.map((w) => slopes[i] * w));
+  }).reduce(product);
+  const off = addScaled(product(J, transpose(J)).flat(), -1, identityMatrix(n).flat());
+  return dot(off, off) / n;
+}
+
 const jacobian = experiment({
   variant: { orthogonal: true },
   run(_, { random, number, variant: { orthogonal } }) {
-    const [n, p] = [number('n'), number('p')];
-    const J = tabulate(number('N'), () => {
-      const drawn = tabulate(n, () => tabulate(n, () => random.normal() / Math.sqrt(n)));
-      const slopes = tabulate(n, () => Number(random.uniform() < p) / Math.sqrt(p));
-      return (orthogonal ? orthonormal(drawn) : drawn).map((row, i) => row.map((w) => slopes[i] * w));
-    }).reduce(product);
-    const off = addScaled(product(J, transpose(J)).flat(), -1, identityMatrix(n).flat());
-    return { spread: dot(off, off) / n };
+    const network = { n: number('n'), N: number('N'), p: number('p') };
+    return { spread: drawSpread(network, random, orthogonal) };
   },
 });
 

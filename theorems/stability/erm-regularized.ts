@@ -81,7 +81,7 @@ export default theorem({
 });
 
 /** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
-function flip(n: number) {
+export function flip(n: number) {
   return on(
     linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
     neighbours({ sample: tabulate(n, () => 0), by: 1, mu: 0.5 }),

@@ -1,0 +1,104 @@
+import { experiment, on, theorem } from 'boundlab';
+import { addScaled, apply, applyTransposed, product, runMethod, solve, tabulate, transpose } from 'boundlab/math';
+import { adaGrad, adam, gradientDescent, rmsProp } from 'boundlab/methods';
+
+const METHODS = [
+  adaGrad({ eta: 0.02 }),
+  rmsProp({ alpha: 0.01, beta2: 0.9, c: 0 }),
+  adam({ alpha: 0.003, beta1: 0.9, beta2: 0.999, eps: 0 }),
+];
+
+const training = experiment({
+  instance: { negatives: '1..4', surplus: '1..4', method: '0..2', steps: '1..40' },
+  variant: { isAdaptive: true },
+  run({ negatives, surplus, method, steps }, { variant }) {
+    const { start, gradient, leastNorm, testError } = privateFeatures(negatives + surplus, negatives);
+    const rule = variant.isAdaptive ? METHODS[method] : gradientDescent({ eta: 0.02 });
+    const weights = runMethod(rule, gradient, start, steps)[steps];
+    const sizes = weights.map(Math.abs);
+    return {
+      spread: Math.max(...sizes) / Math.min(...sizes),
+      missed: Number(isMisclassified(-1, weights)),
+      error: testError(leastNorm),
+    };
+  },
+});
+
+const sevenExamples = on(training({ negatives: 3, surplus: 1, method: 0, steps: 40 }));
+
+export default theorem({
+  title: 'Adaptive methods can overfit where gradient descent generalizes',
+  summary:
+    'On a separable least-squares problem, AdaGrad, RMSProp and Adam misclassify every new negative example, and the ' +
+    'solution of least norm makes no error',
+  source: 'wilson2017, Lemma 3.1 and Section 3.3',
+
+  setting:
+    'Let least squares start at 0, on more positive than negative examples. The features of an example are its label, ' +
+    'two ones, and private features that no other example has: one if it is positive, and five if it is negative.',
+  experiment: training,
+  symbols: {
+    negatives: 'number of negative examples',
+    surplus: 'excess of the positive over the negative examples',
+    method: '0 for AdaGrad, 1 for RMSProp, 2 for Adam',
+    steps: 'number of iterations',
+    spread: 'ratio of the largest to the smallest absolute weight',
+    missed: 'error rate of the adaptive method on new negative examples',
+    error: 'test error of the solution of least norm, the limit of gradient descent',
+  },
+  claims: {
+    adaptive: {
+      claim: 'missed >= 1',
+      standing: 'wilson2017, Section 3.3',
+      mutants: { 'missed <= 0.5': 'claims that half of the new negative examples are classified correctly' },
+      without: {
+        'the adaptive step sizes': {
+          variant: { isAdaptive: false },
+          counterexample: sevenExamples,
+          reason: 'gradient descent gives the label a larger weight than the other features',
+        },
+      },
+    },
+    signs: {
+      claim: 'spread = 1',
+      summary: 'all weights of an adaptive method have the same absolute value',
+      standing: 'wilson2017, Lemma 3.1',
+      mutants: { 'spread >= 1.5': 'claims that the informative feature gets a larger weight' },
+    },
+    leastNorm: {
+      claim: 'error <= 0',
+      summary: 'the solution of least norm classifies every new example correctly',
+      standing: 'wilson2017, Section 3.3',
+      mutants: { 'error >= missed/10': 'claims that the solution of least norm shares some of these errors' },
+    },
+  },
+
+  proofIdea:
+    'The vector $s = \\operatorname{sign}(X^\\top y)$ satisfies $Xs = 4y$. At a multiple of $s$, the gradient is a ' +
+    'multiple of $X^\\top y$, and dividing each coordinate by its size gives a multiple of $s$ again. On a new ' +
+    'example, the two constant features then outweigh the label.',
+  examples: sevenExamples,
+
+  notes:
+    'The methods use exact gradients and no damping. The source states the limit, and its proof shows that every ' +
+    'iterate has equal weights. The tests use short steps, for which the common weight stays positive.',
+});
+
+/** Builds the least-squares problem of the source. */
+export function privateFeatures(positives: number, negatives: number) {
+  const labels = tabulate(positives + negatives, (i) => (i < negatives ? -1 : 1));
+  const owners = labels.flatMap((label, i) => tabulate(3 - 2 * label, () => i));
+  const rows = labels.map((label, i) => [label, 1, 1, ...owners.map((owner) => Number(owner === i))]);
+  return {
+    start: rows[0].map(() => 0),
+    gradient: (w: readonly number[]) => applyTransposed(rows, addScaled(apply(rows, w), -1, labels)),
+    leastNorm: applyTransposed(rows, solve(product(rows, transpose(rows)), labels)),
+    /** The classes have the same frequencies as in the training set. */
+    testError: (w: readonly number[]) => labels.filter((label) => isMisclassified(label, w)).length / labels.length,
+  };
+}
+
+/** A new example has none of the private features of the training set. */
+function isMisclassified(label: number, w: readonly number[]): boolean {
+  return !(label * (label * w[0] + w[1] + w[2]) > 0);
+}
