@@ -66,7 +66,7 @@ export const storedTuning = ({ theorem }: Finding): Tuning | undefined =>
 function runWithRetuning(finding: Finding, seed: number, control?: Control) {
   const tuning = finding.retune && (storedTuning(finding) ?? searchGrid(finding, seed, control));
   const demo = { ...trustedDemo(finding), tunings: tuning && { retuned: tuning } };
-  const curves = runDemo(demo, { seed }, control);
+  const curves = runDemo(demo, { seed, testsOnlyBound: true }, control);
   const last = curves.points.length - 1;
   const end = curves.controls.find(({ name }) => name === 'retuned')?.points[last];
   if (!end || curves.status !== 'separated') return curves;
@@ -80,7 +80,7 @@ export function runFinding(row: string, finding: Finding, seed: number, control?
   const main = runWithRetuning(finding, seed, control);
   const others = (finding.others ?? []).map((curve) => ({
     label: curve.label,
-    ...runDemo(trustedDemo(curve), { seed }, control),
+    ...runDemo(trustedDemo(curve), { seed, testsOnlyBound: true }, control),
   }));
   const withStatus = (expected: Reproduction['status']) => [main, ...others].find(({ status }) => status === expected);
   const { status, reason } = withStatus('bound exceeded') ?? withStatus('inconclusive') ?? main;
