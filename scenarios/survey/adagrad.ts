@@ -3,6 +3,7 @@
 import { on } from 'boundlab';
 import { unevenSlopes } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
 import { againstExamples, againstK, logGrid } from './shared/sweeps.js';
 
@@ -49,14 +50,7 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
-    generalization: {
-      theorem: 'stability/rmsprop-sampling',
-      claim: 'gap',
-      order: 'αT²/n',
-      variant: 'step length only',
-      note: 'any Lipschitz losses; the bound uses only the length of a step',
-      rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 1, B: 1, T: 100 }),
-    },
+    generalization: withinOneEpoch('stability/rmsprop-sampling', { alpha: 0.3, c: 0.01, beta2: 1 }),
   },
   emptyCells: {
     pl: {
@@ -69,16 +63,25 @@ export default {
     {
       setting: 'generalization',
       theorem: 'stability/rmsprop-sampling',
-      claim: 'uniform',
-      order: 'T/n',
-      variant: 'one epoch',
-      note: 'any bounded losses, within one epoch',
+      claim: 'gap',
+      order: 'αT²/n',
+      variant: 'step length only',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
+    },
+    overfitting,
+    {
+      setting: 'non-convex',
+      theorem: 'adaptive/adagrad-norm-nonconvex',
+      claim: 'short',
+      order: '1/k',
+      note: 'AdaGrad-Norm with exact gradients, and an initial step size of at most 1/L',
     },
     {
       setting: 'non-convex',
-      theorem: 'adaptive/adagrad-norm-any-step-size',
+      theorem: 'adaptive/adagrad-norm-nonconvex',
+      claim: 'long',
       order: '1/k',
-      note: 'AdaGrad-Norm with exact gradients',
+      note: 'AdaGrad-Norm with exact gradients, and any larger initial step size',
     },
     {
       setting: 'convex',
@@ -104,6 +107,13 @@ export default {
       caveat:
         'The problem is chosen for AdaGrad. On a fixed sum of absolute values with these scales, one tuned step size can be better.',
       retune: { eta: logGrid(0.001, 20) },
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'gap',
+      ...againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 1, B: 1, T: 100 }),
     },
   ],
 } satisfies MethodRow;

@@ -3,6 +3,7 @@
 import { on } from 'boundlab';
 import { huber, reddiLosses, spike } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, noise, nonConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 
@@ -48,14 +49,7 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
-    generalization: {
-      theorem: 'stability/adam-sampling',
-      claim: 'gap',
-      order: 'αT²/n',
-      variant: 'step length only',
-      note: 'any Lipschitz losses; the bound uses only the length of a step',
-      rate: againstExamples('n', { alpha: 0.01, eps: 0.1, beta1: 0.9, beta2: 0.99, B: 1, T: 100 }),
-    },
+    generalization: withinOneEpoch('stability/adam-sampling', { alpha: 0.1, eps: 0.1, beta1: 0.9, beta2: 0.99 }),
   },
   emptyCells: {
     'strongly-convex': {
@@ -73,11 +67,12 @@ export default {
     {
       setting: 'generalization',
       theorem: 'stability/adam-sampling',
-      claim: 'uniform',
-      order: 'T/n',
-      variant: 'one epoch',
-      note: 'any bounded losses, within one epoch',
+      claim: 'gap',
+      order: 'αT²/n',
+      variant: 'step length only',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
     },
+    overfitting,
     {
       setting: 'non-convex',
       theorem: 'adam/nonconvex-epsilon',
@@ -126,6 +121,13 @@ export default {
       caveat:
         'The losses are built to defeat Adam with this short memory. The figure does not show that AMSGrad trains networks better.',
       retune: { alpha: logGrid(0.02, 5), beta2: [0.1, 0.99] },
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'stability/adam-sampling',
+      claim: 'gap',
+      ...againstExamples('n', { alpha: 0.01, eps: 0.1, beta1: 0.9, beta2: 0.99, B: 1, T: 100 }),
     },
   ],
 } satisfies MethodRow;

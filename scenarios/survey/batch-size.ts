@@ -4,11 +4,29 @@ import { on } from 'boundlab';
 import { coordinateSigns, spectralDented } from 'boundlab/scenarios';
 import type { TopicRow } from '../../src/reader/surveyRow.js';
 
+const NOISE_SCALE = 16;
+
 export default {
   name: 'Batch size',
   group: 'Training',
   rank: 340,
   theorems: [{ theorem: 'sgd/critical-batch-size' }],
+  findings: [
+    {
+      headline: 'Beyond the noise scale, a larger batch gains little',
+      theorem: 'sgd/critical-batch-size',
+      claim: 'best',
+      label: 'one step of SGD',
+      on: ({ B }) => on({ B, A: [[1]], G: [[-3], [5]], eta: 1 / (1 + NOISE_SCALE / B) }),
+      sweep: { B: [4, 256] },
+      points: 5,
+      runs: 200,
+      xLabel: 'batch size',
+      yLabel: 'decrease of the loss',
+      note: 'One step on a parabola, with the best step size for each batch size. The gradients have the mean 1 and the variance 16, so the noise scale is 16. The bound is attained in expectation.',
+      caveat: 'The figure is about a single step. The noise scale grows during training, as the gradient shrinks.',
+    },
+  ],
   sweeps: [
     {
       theorem: 'distributed/local-sgd-identical-nonconvex',

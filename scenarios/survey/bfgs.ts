@@ -2,6 +2,7 @@
 
 import { on } from 'boundlab';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { atMinimizer } from './shared/generalization.js';
 import { stronglyConvex } from './shared/problems.js';
 import { countIterations, guaranteedIterations, illConditioned, quasiNewtonErrors } from './shared/quasiNewton.js';
 import { linearRate } from './shared/sweeps.js';
@@ -33,6 +34,7 @@ export default {
         yLabel: 'optimality gap',
       },
     },
+    generalization: atMinimizer,
   },
   emptyCells: {
     convex: {

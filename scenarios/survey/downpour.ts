@@ -2,7 +2,7 @@
 
 import { on } from 'boundlab';
 import { mean, tabulate } from 'boundlab/math';
-import { noNoise, spectralDented } from 'boundlab/scenarios';
+import { noNoise, spectralDented, tiltedQuadratics } from 'boundlab/scenarios';
 import type { ObservationContext } from '../../src/reader/demoSpec.js';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { LONGEST_DELAYS } from '../../theorems/distributed/orders.js';
@@ -13,6 +13,8 @@ import { asynchronousMeanGap } from './shared/workers.js';
 const WORKERS = 4;
 
 const DURATION = 10_000;
+
+const twoParabolas = tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[3], [-3]], minimizer: [0], start: [1] });
 
 export default {
   name: 'Downpour, async',
@@ -72,6 +74,20 @@ export default {
         on: ({ T }) => on(nonConvex(), noise(0.7), { M: 2, tau: 2, o: 0, eta: 1 / Math.sqrt(T) }),
         ...againstT(64, 16_384),
         yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/async-sgd-convex',
+      order: '1/n + floor',
+      variant: 'on-average stability',
+      note: 'convex losses on a ball, with a constant delay; the bound is on the squared distance of two runs, and its floor is of the order η²τT',
+      rate: {
+        on: on(twoParabolas, { tau: 2, eta: 0.001, r: 2.5, T: 32 }),
+        sweep: { n: [4, 128] },
+        points: 4,
+        runs: 500,
+        xLabel: 'training examples',
+        yLabel: 'squared distance of runs',
       },
     },
   },

@@ -28,7 +28,11 @@ export default {
   name: 'Generalization',
   group: 'Training',
   rank: 330,
-  theorems: [{ theorem: 'stability/sgd-strongly-convex', claim: 'gap' }],
+  theorems: [
+    { theorem: 'stability/sgd-strongly-convex', claim: 'gap' },
+    { theorem: 'stability/langevin-nonconvex' },
+    { theorem: 'adaptive/overfitting', claim: 'leastNorm' },
+  ],
   findings: [weightDecay],
   sweeps: [
     {

@@ -3,6 +3,7 @@
 import { on } from 'boundlab';
 import { growingVariance } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { atMinimizer } from './shared/generalization.js';
 import { nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { countIterations, guaranteedIterations, illConditioned, quasiNewtonErrors } from './shared/quasiNewton.js';
 import { againstT, linearRate } from './shared/sweeps.js';
@@ -66,6 +67,7 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
+    generalization: atMinimizer,
   },
   emptyCells: {
     convex: {

@@ -76,6 +76,14 @@ export default {
       rate: againstExamples('n', { mu: '0.02*K', R: 10, eta: '0.2/K', beta: 0.001 }),
     },
   },
+  otherTheorems: [
+    {
+      setting: 'convex',
+      theorem: 'momentum/unified-convex',
+      order: '1/√T',
+      note: 'stochastic gradients of a Lipschitz loss; the bound is smallest without momentum',
+    },
+  ],
   findings: [
     {
       headline: 'Momentum turns 1/k into 1/k²',

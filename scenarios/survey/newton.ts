@@ -4,6 +4,7 @@ import { on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 import { cubicBowl, logarithmicWell, logisticTail, wavySquares } from 'boundlab/scenarios';
 import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
+import { atMinimizer } from './shared/generalization.js';
 import { againstK, linearRate } from './shared/sweeps.js';
 
 const CURVATURES = tabulate(4, (i) => pow(2, -i / 3));
@@ -71,6 +72,7 @@ export default {
         yLabel: 'best squared gradient',
       },
     },
+    generalization: atMinimizer,
   },
   emptyCells: {
     generalization: {

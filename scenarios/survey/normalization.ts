@@ -38,6 +38,7 @@ export default {
   theorems: [
     { theorem: 'networks/normalization-scale-invariance-norm-growth', claim: 'lengths' },
     { theorem: 'networks/batch-normalization-gradient', after: 'santurkar2018' },
+    { theorem: 'networks/normalization-auto-rate-tuning-gd', after: 'arora2019' },
   ],
   findings: [normalization],
 } satisfies TopicRow;

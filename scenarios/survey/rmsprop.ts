@@ -4,6 +4,7 @@ import { on } from 'boundlab';
 import { huber, noNoise } from 'boundlab/scenarios';
 import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { largestSequence } from '../../theorems/sequences.js';
+import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 
@@ -57,14 +58,7 @@ export default {
         yLabel: 'mean squared gradient',
       },
     },
-    generalization: {
-      theorem: 'stability/rmsprop-sampling',
-      claim: 'gap',
-      order: 'αT²/n',
-      variant: 'step length only',
-      note: 'any Lipschitz losses; the bound uses only the length of a step',
-      rate: againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 0.9, B: 1, T: 100 }),
-    },
+    generalization: withinOneEpoch('stability/rmsprop-sampling', { alpha: 0.3, c: 0.01, beta2: 0.9 }),
   },
   emptyCells: {
     pl: {
@@ -77,11 +71,12 @@ export default {
     {
       setting: 'generalization',
       theorem: 'stability/rmsprop-sampling',
-      claim: 'uniform',
-      order: 'T/n',
-      variant: 'one epoch',
-      note: 'any bounded losses, within one epoch',
+      claim: 'gap',
+      order: 'αT²/n',
+      variant: 'step length only',
+      note: 'any Lipschitz losses; the bound uses only the length of a step',
     },
+    overfitting,
     {
       setting: 'non-convex',
       theorem: 'adaptive/rmsprop-nonconvex-epsilon',
@@ -115,6 +110,13 @@ export default {
       caveat:
         'The figure shows tolerance of a small step size. No bound that we know favors RMSProp over a tuned AdaGrad.',
       retune: { eta: logGrid(0.001, 10) },
+    },
+  ],
+  sweeps: [
+    {
+      theorem: 'stability/rmsprop-sampling',
+      claim: 'gap',
+      ...againstExamples('n', { alpha: 0.01, c: 0.01, beta2: 0.9, B: 1, T: 100 }),
     },
   ],
 } satisfies MethodRow;

@@ -1,8 +1,8 @@
 /** Tests claims on generalization in `check`, `run` and `reproduce`. */
 import { describe, expect, it } from 'vitest';
-import { cellDemo } from '../../src/api/declaredDemos.js';
+import { cellDemo, trustedDemo } from '../../src/api/declaredDemos.js';
 import { runDemo } from '../../src/api/reproduce.js';
-import { listCells } from '../../src/api/surveyRows.js';
+import { listCells, surveyRows } from '../../src/api/surveyRows.js';
 import { check, method, on, Problem, reproduce, run, theorem } from '../../src/index.js';
 import { mean, tabulate } from '../../src/math.js';
 import { boundlab, emptyFolder } from '../cli/boundlab.js';
@@ -104,8 +104,19 @@ describe('the survey', () => {
   const column = listCells().filter(({ setting }) => setting === 'generalization');
   const cells = column.filter((cell) => cellDemo(cell).underTest.theorem.training);
 
-  it('measures the gap itself in each cell that trains a model', () => {
-    for (const cell of cells) expect(cellDemo(cell).underTest.mentioned).toContain('genGap');
+  it('measures the gap itself in each cell whose source bounds more than the stability', () => {
+    const others = cells.filter((cell) => !cellDemo(cell).underTest.mentioned.has('genGap'));
+    const rows = ['adagrad', 'rmsprop', 'adam', 'downpour'];
+    expect(others.map(({ method }) => method)).toEqual(rows);
+  });
+
+  it.each(['adagrad', 'rmsprop', 'adam'])('finds the order of the gap in the further sweep of %s', (row) => {
+    expect(runDemo(trustedDemo(surveyRows[row].sweeps![0]), {}).status).toBe('same rate');
+  });
+
+  it.each(['adagrad', 'rmsprop', 'adam', 'downpour'])('shows a published claim for %s', (row) => {
+    const cell = cells.find(({ method }) => method === row)!;
+    expect(cellDemo(cell).stated.standing?.kind).toBe('published');
   });
 
   it.each(column.filter((cell) => !cells.includes(cell)))('draws both sides of the computation for $method', (cell) => {
@@ -115,7 +126,8 @@ describe('the survey', () => {
   });
 
   it.each(cells)('finds the order of the bound for $method', (cell) => {
-    expect(runDemo(cellDemo(cell), {}).status).toBe('same rate');
+    // The bound for asynchronous SGD has a floor, and the measurement has none.
+    expect(runDemo(cellDemo(cell), {}).status).toBe(cell.method === 'downpour' ? 'faster' : 'same rate');
   });
 
   it('does not fail on a gap that is too small to measure', () => {

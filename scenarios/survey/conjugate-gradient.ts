@@ -1,0 +1,46 @@
+/** Conjugate gradient: the theorem and the experiment of each cell. */
+
+import { on } from 'boundlab';
+import { spectralQuadratic } from 'boundlab/scenarios';
+import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { linearRate } from './shared/sweeps.js';
+
+export default {
+  name: 'Conjugate grad.',
+  group: 'Gradient methods',
+  rank: 34,
+  rule: {
+    equations: [
+      'x_{k+1} = x_k + \\frac{\\|r_k\\|^2}{p_k^\\top H p_k}\\, p_k',
+      'p_{k+1} = r_{k+1} + \\frac{\\|r_{k+1}\\|^2}{\\|r_k\\|^2}\\, p_k',
+    ],
+    explanation:
+      'The loss is a quadratic with the Hessian $H$, and $r_k = -\\nabla f(x_k)$ is the residual. The first direction ' +
+      'is $p_0 = r_0$.',
+  },
+  cells: {
+    'strongly-convex': {
+      theorem: 'momentum/conjugate-gradient-energy-norm',
+      claim: 'chebyshev',
+      order: 'linear',
+      partial: true,
+      variant: 'quadratics',
+      note: 'quadratics',
+      rate: {
+        on: on(spectralQuadratic({ d: 200, spread: 100, start: 1 })),
+        ...linearRate(50),
+        yLabel: 'error in the energy norm',
+      },
+    },
+  },
+  sweeps: [
+    {
+      theorem: 'momentum/conjugate-gradient-energy-norm',
+      on: ({ kappa }) => on(spectralQuadratic({ d: 1000, spread: kappa, start: 1 })),
+      sweep: { kappa: [10, 1e4] },
+      stepsTo: 1e-8,
+      xLabel: 'condition number',
+      yLabel: 'iterations needed',
+    },
+  ],
+} satisfies MethodRow;
