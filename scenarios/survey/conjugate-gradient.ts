@@ -36,11 +36,12 @@ export default {
   sweeps: [
     {
       theorem: 'momentum/conjugate-gradient-energy-norm',
-      on: ({ kappa }) => on(spectralQuadratic({ d: 1000, spread: kappa, start: 1 })),
+      on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
       sweep: { kappa: [10, 1e4] },
-      stepsTo: 1e-8,
       xLabel: 'condition number',
       yLabel: 'iterations needed',
+      stepsTo: 1e-8,
+      note: 'The rate needs a dimension that is well above the number of iterations.',
     },
   ],
 } satisfies MethodRow;

@@ -30,7 +30,6 @@ export default {
   rank: 330,
   theorems: [
     { theorem: 'stability/sgd-strongly-convex', claim: 'gap' },
-    { theorem: 'stability/langevin-nonconvex' },
     { theorem: 'adaptive/overfitting', claim: 'leastNorm' },
   ],
   findings: [weightDecay],

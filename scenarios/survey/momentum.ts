@@ -106,14 +106,5 @@ export default {
       xLabel: 'condition number',
       yLabel: 'iterations needed',
     },
-    {
-      theorem: 'momentum/conjugate-gradient-energy-norm',
-      on: ({ kappa }) => spectralQuadratic({ d: 5000, spread: kappa, start: 1 }),
-      sweep: { kappa: [10, 1e4] },
-      xLabel: 'condition number',
-      yLabel: 'iterations needed',
-      stepsTo: 1e-8,
-      note: 'The rate needs a dimension that is well above the number of iterations.',
-    },
   ],
 } satisfies MethodRow;
