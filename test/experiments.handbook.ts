@@ -43,7 +43,26 @@ it('has an ablation for each of the 21 methods of the surveys', () => {
   expect(new Set(ofMethodsAndGeneralization.map(({ row }) => row).filter(isMethodRow)).size).toBeGreaterThanOrEqual(21);
 });
 
-describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
+const topicsWithoutAblation = selectRows([])
+  .filter((row) => !isMethodRow(row))
+  .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
+  .filter(({ ablation }) => ablation === undefined);
+
+it.each([
+  'dynamical-isometry',
+  'residual-networks',
+  'spectral-normalization',
+  'batch-size',
+  'large-batches',
+  'schedules',
+  'early-stopping',
+])('draws a curve that comes within a factor of 2 of its bound for %s', (row) => {
+  const { points } = runFinding(row, listFindings(row)[0], 1).experiment;
+  expect(points.map(({ bound }) => bound)).not.toContain(null);
+  expect(points.some(({ measured, bound }) => 2 * measured! > bound!)).toBe(true);
+});
+
+describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: $label', (experiment) => {
   it('has texts that fit a figure', () => {
     expect(experiment.headline.length).toBeLessThanOrEqual(60);
     expect(experiment.caveat).not.toBe('');
@@ -55,7 +74,7 @@ describe.each(ofMethodsAndGeneralization)('$row: $label', (experiment) => {
     }
   });
 
-  if (experiment.without && !experiment.model) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
+  if (experiment.on && !experiment.model) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
 
   it('has the expected status, with complete curves', () => {
     const result = runFinding(experiment.row, experiment, 1).experiment;

@@ -196,7 +196,8 @@ describe('an experiment on networks', () => {
   const OBSERVED = /normalization|kernel|own initial weights|Soft labels/;
   const experiments = selectRows([])
     .filter((row) => surveyRows[row].group === 'Networks')
-    .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
+    .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
+    .filter(({ ablation }) => ablation !== undefined);
   const withTheorem = experiments.filter(({ headline }) => !OBSERVED.test(headline));
 
   // Each result takes seconds, and some are needed twice.

@@ -2,10 +2,16 @@
 
 import { on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
+import type { EmptyCell, MethodRow } from '../../src/reader/surveyRow.js';
 import { linearRate } from './shared/sweeps.js';
 
 const CURVATURES = tabulate(8, (i) => pow(30, -i / 7));
+
+const cycles: EmptyCell = {
+  reason: 'can fail',
+  source: 'li2021',
+  note: 'The cited rate is for quadratics. Without a line search, the iterates can cycle even on a smooth, strongly convex function. Our example is the ablation in gd/barzilai-borwein-quadratic.',
+};
 
 export default {
   name: 'Barzilai-Borwein',
@@ -31,6 +37,16 @@ export default {
         yLabel: 'largest scaled component',
         note: 'The constants of the steeper directions are so large that the curve shows mainly the flattest one.',
       },
+    },
+  },
+  emptyCells: {
+    convex: cycles,
+    pl: cycles,
+    'non-convex': cycles,
+    generalization: {
+      reason: 'no source read',
+      source: 'barzilai1988',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
     },
   },
 } satisfies MethodRow;

@@ -52,11 +52,6 @@ export default {
       source: 'berahas2016',
       note: 'Without a safeguard such as cautious updates, BFGS can fail on non-convex functions, as Berahas et al. note in their Section 3.2.',
     },
-    generalization: {
-      reason: 'no source read',
-      source: 'hardt2016',
-      note: 'The stability analysis of SGD does not cover this method.',
-    },
   },
   otherTheorems: [
     {

@@ -2,11 +2,17 @@
 
 import { on } from 'boundlab';
 import { spectralQuadratic } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
+import type { EmptyCell, MethodRow } from '../../src/reader/surveyRow.js';
 import { linearRate } from './shared/sweeps.js';
 
+const nonlinear: EmptyCell = {
+  reason: 'no source read',
+  source: 'nocedal2006',
+  note: 'Beyond quadratics, the method needs a line search. We have read no rate for such a variant.',
+};
+
 export default {
-  name: 'Conjugate grad.',
+  name: 'Conjugate gradient',
   group: 'Gradient methods',
   rank: 34,
   rule: {
@@ -31,6 +37,16 @@ export default {
         ...linearRate(50),
         yLabel: 'error in the energy norm',
       },
+    },
+  },
+  emptyCells: {
+    convex: nonlinear,
+    pl: nonlinear,
+    'non-convex': nonlinear,
+    generalization: {
+      reason: 'no source read',
+      source: 'hestenes1952',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
     },
   },
   sweeps: [

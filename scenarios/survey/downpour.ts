@@ -91,13 +91,6 @@ export default {
       },
     },
   },
-  emptyCells: {
-    generalization: {
-      reason: 'no source read',
-      source: 'hardt2016',
-      note: 'The stability analysis of SGD does not cover this method.',
-    },
-  },
   otherTheorems: [
     {
       setting: 'non-convex',

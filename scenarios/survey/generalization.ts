@@ -1,7 +1,11 @@
 /** Generalization: the theorems and experiments of this topic. */
 
 import { on } from 'boundlab';
+import { runMethod } from 'boundlab/math';
+import { adam, gradientDescent } from 'boundlab/methods';
+import type { ConfiguredMethod } from '../../src/definitions/method.js';
 import type { Finding, TopicRow } from '../../src/reader/surveyRow.js';
+import { privateFeatures } from '../../theorems/adaptive/overfitting.js';
 import { logGrid } from './shared/sweeps.js';
 
 const weightDecay: Finding = {
@@ -24,6 +28,40 @@ const weightDecay: Finding = {
   retune: { eta: logGrid(0.001, 10) },
 };
 
+const EXAMPLES = 20;
+const STEPS = 300;
+
+const adaptiveOverfitting: Finding = {
+  headline: 'Undamped Adam can overfit where gradient descent does not',
+  theorem: 'adaptive/overfitting',
+  claim: 'leastNorm',
+  label: 'gradient descent',
+  ablation: 'Adam',
+  observe(counts, { bound, retuned }) {
+    const problems = counts.map((negatives) => privateFeatures(EXAMPLES - negatives, negatives));
+    const errors = (method: ConfiguredMethod): number[] =>
+      problems.map(({ gradient, start, testError }) => testError(runMethod(method, gradient, start, STEPS)[STEPS]));
+    const errorsOfAdam = (alpha: number, eps: number) => errors(adam({ alpha, eps, beta1: 0.9, beta2: 0.999 }));
+    return {
+      method: errors(gradientDescent({ eta: 0.02 })),
+      bound: counts.map(() => bound({})),
+      ablation: errorsOfAdam(0.01, 0),
+      ...retuned(({ alpha, eps }) => errorsOfAdam(alpha, eps)),
+    };
+  },
+  sweep: { negatives: [1, 9] },
+  points: 5,
+  runs: 1,
+  xScale: 'linear',
+  yScale: 'linear',
+  xLabel: 'negative training examples',
+  yLabel: 'test error',
+  note: 'The least-squares problem of Wilson et al. with 20 examples, after 300 steps with exact gradients. Adam has the step size 0.01 and ε = 0, and misclassifies every new negative example. The bound is for the limit of gradient descent.',
+  caveat:
+    'The problem is built against adaptive methods, and the theorem covers AdaGrad and RMSProp too. A large damping ε turns Adam into gradient descent with momentum.',
+  retune: { alpha: [0.001, 0.01, 0.1], eps: [0, 1e-8, 0.01, 1, 100] },
+};
+
 export default {
   name: 'Generalization',
   group: 'Training',
@@ -32,7 +70,7 @@ export default {
     { theorem: 'stability/sgd-strongly-convex', claim: 'gap' },
     { theorem: 'adaptive/overfitting', claim: 'leastNorm' },
   ],
-  findings: [weightDecay],
+  findings: [weightDecay, adaptiveOverfitting],
   sweeps: [
     {
       theorem: 'generalization/vc-uniform-deviation',

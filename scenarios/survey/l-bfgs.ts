@@ -75,11 +75,6 @@ export default {
       source: 'liu1989',
       note: 'The classical analysis needs strong convexity. We could read no bound on the gap without it.',
     },
-    generalization: {
-      reason: 'no source read',
-      source: 'hardt2016',
-      note: 'The stability analysis of SGD does not cover this method.',
-    },
   },
   otherTheorems: [
     {

@@ -52,6 +52,23 @@ export default {
       },
     },
   },
+  emptyCells: {
+    convex: {
+      reason: 'no source read',
+      source: 'martens2020',
+      note: 'The bounds that we read in this review are for quadratics.',
+    },
+    pl: {
+      reason: 'no source read',
+      source: 'zhang2019',
+      note: 'The non-convex cell has a linear rate under conditions on the Jacobian. We have read none under the PL inequality alone.',
+    },
+    generalization: {
+      reason: 'no source read',
+      source: 'zhang2019',
+      note: 'Zhang et al. also treat the generalization of wide two-layer networks. We have not read that statement.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'non-convex',

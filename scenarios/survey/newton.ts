@@ -74,13 +74,6 @@ export default {
     },
     generalization: atMinimizer,
   },
-  emptyCells: {
-    generalization: {
-      reason: 'no source read',
-      source: 'hardt2016',
-      note: 'The stability analysis of SGD does not cover this method.',
-    },
-  },
   findings: [
     {
       headline: 'Each step squares the error',

@@ -45,6 +45,23 @@ export default {
       },
     },
   },
+  emptyCells: {
+    pl: {
+      reason: 'no source read',
+      source: 'reddi2016',
+      note: 'Reddi et al. treat SVRG under this inequality. We have not read their statement.',
+    },
+    'non-convex': {
+      reason: 'no source read',
+      source: 'reddi2016',
+      note: 'We have not read the statement of Reddi et al. The handbook has a bound of ours, variance-reduction/svrg-nonconvex.',
+    },
+    generalization: {
+      reason: 'no source read',
+      source: 'johnson2013',
+      note: 'We could read no generalization bound for this method. The citation is the paper that introduced it.',
+    },
+  },
   otherTheorems: [
     {
       setting: 'strongly-convex',

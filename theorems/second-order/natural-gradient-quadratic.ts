@@ -46,6 +46,7 @@ export default theorem({
     upper: {
       claim: 'E[h(w_k)] <= (1 - (1 - a)^(2*k))*level + (1 - b)^(2*k)*h(z)',
       standing: 'martens2020, Theorem 5',
+      seen: 'JMLR 21',
       attainedAt: scalar(),
       mutants: {
         '(1 - (1 - a)^(2*k))*alpha/4*tr(B^-1*Sigma) + (1 - b)^(2*k)*h(z)': 'uses the floor for small step sizes',
@@ -55,6 +56,7 @@ export default theorem({
       claim: 'E[h(w_k)] >= (1 - (1 - b)^(2*k))*level + (1 - a)^(2*k)*h(z)',
       summary: 'the matching lower bound',
       standing: 'martens2020, Theorem 5',
+      seen: 'JMLR 21',
       mutants: {
         level: { counterexample: on(scalar(), { z: [0] }), reason: 'claims the floor from the first step on' },
       },
@@ -63,6 +65,7 @@ export default theorem({
       claim: 'E[h(mean_{t=0}^{k} w_t)] <= min(tr(H^-1*Sigma)/(2*(k + 1)), level) + start',
       summary: 'with averaging, the leading term does not depend on B',
       standing: 'martens2020, Theorem 6',
+      seen: 'JMLR 21',
       mutants: { 'min(tr(H^-1*Sigma)/(2*(k + 1)^2), level) + start': 'claims a noise term of order 1/k^2' },
     },
   },

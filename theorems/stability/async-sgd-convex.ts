@@ -19,6 +19,7 @@ export default theorem({
   claim:
     'E[onAverageStability^2] <= 16*exp(1)*L*(1 + k/n)/n*(eta*D^2 + (4*L*r^2 + 2*S)*k*eta^2) + 2*exp(1)*L^2*r^2*k*tau*eta^2',
   standing: 'deng2024, Theorem 1',
+  seen: 'NeurIPS 2024',
 
   proofIdea:
     'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +

@@ -26,6 +26,7 @@ export default theorem({
   symbols: { beta: '$\\beta$ inverse temperature [1/F]' },
   claim: 'E[genGap] <= 4*G*C/n*sqrt(beta*eta*k)',
   standing: 'mou2018, Theorem 1',
+  seen: 'COLT 2018',
 
   proofIdea:
     'The thermal noise makes the laws of two runs overlap. Each step adds $O(\\beta\\eta G^2/n^2)$ to their squared ' +

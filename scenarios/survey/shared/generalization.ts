@@ -40,7 +40,7 @@ export const atMinimizer: SurveyCell = {
   variant: 'any exact solver',
   note: 'the minimizer of convex losses with a penalty, whichever method finds it',
   rate: {
-    on: ({ n }) => flip(n),
+    on: ({ n }) => on(flip(n), linearLosses({ examples: [[1], [-0.5]], L: 1, start: [0] })),
     sweep: { n: [1, 8] },
     points: 4,
     xLabel: 'training examples',
