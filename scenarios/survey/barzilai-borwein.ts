@@ -9,8 +9,8 @@ const CURVATURES = tabulate(8, (i) => pow(30, -i / 7));
 
 const cycles: EmptyCell = {
   reason: 'can fail',
-  source: 'li2021',
-  note: 'The cited rate is for quadratics. Without a line search, the iterates can cycle even on a smooth, strongly convex function. Our example is the ablation in gd/barzilai-borwein-quadratic.',
+  source: 'burdakov2019',
+  note: 'Without a line search, the iterates can cycle even on a smooth, strongly convex function. Our example is the ablation in gd/barzilai-borwein-quadratic. We have not read the cited paper.',
 };
 
 export default {

@@ -13,7 +13,7 @@ export default {
   theorems: [{ theorem: 'sgd/critical-batch-size' }],
   findings: [
     {
-      headline: 'Beyond the noise scale, a larger batch gains little',
+      headline: 'Far beyond the noise scale, a larger batch gains little',
       theorem: 'sgd/critical-batch-size',
       claim: 'best',
       label: 'one step of SGD',

@@ -13,7 +13,7 @@ export default {
   theorems: [{ theorem: 'regularization/early-stopping-vs-ridge' }],
   findings: [
     {
-      headline: 'The risk is smallest long before training converges',
+      headline: 'The risk can be smallest long before training converges',
       theorem: 'regularization/early-stopping-vs-ridge',
       claim: 'weights',
       label: 'gradient flow',

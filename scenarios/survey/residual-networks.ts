@@ -20,9 +20,10 @@ export default {
       label: 'scaled branches',
       on: ({ N }) => on({ N, x: tabulate(12, Math.cos), alpha: 1 / Math.sqrt(N), s: 0.75, delta: 0.5 }),
       sweep: { N: [1, 128] },
-      points: 6,
+      points: 5,
+      runs: 8,
       xLabel: 'residual blocks',
-      yLabel: 'squared change of gradient',
+      yLabel: 'change of the gradient',
       note: 'Blocks of 12 leaky ReLU units with the slope 0.75, and random signs as weights. The curve is the squared Frobenius distance of the Jacobian from the identity, divided by the width.',
       caveat:
         'The network is not trained. That unscaled branches make the gradient explode is another claim of the theorem, and is not drawn.',

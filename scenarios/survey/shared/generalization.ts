@@ -10,6 +10,7 @@ export const withinOneEpoch = (theorem: string, parameters: Record<string, numbe
   claim: 'uniform',
   order: 'T/n',
   variant: 'one epoch',
+  baseline: 'SGD’s bound',
   note: 'any bounded losses, within one epoch; every method that samples its examples has this bound',
   rate: {
     on: on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), { B: 1, T: 8, ...parameters }),
