@@ -4,7 +4,8 @@ import { huber, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'AdaGrad-Norm, smooth non-convex: O(1/k) rate for every step size',
-  summary: 'With exact gradients and any $\\eta$ and $b_0$, the smallest squared gradient of AdaGrad-Norm is $O(1/k)$',
+  summary:
+    'With exact gradients and any $\\eta$ and $b_0$, AdaGrad-Norm reaches $\\|\\nabla f\\|^2 \\le \\epsilon$ within $O(1/\\epsilon)$ iterations',
   source: 'ward2019, Theorem 2.2',
 
   assumes: ['smooth(L)', 'bounded-below'],
