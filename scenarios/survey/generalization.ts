@@ -59,7 +59,8 @@ const adaptiveOverfitting: Finding = {
   note: 'The least-squares problem of Wilson et al. with 20 examples, after 300 steps with exact gradients. Adam has the step size 0.01 and ε = 0, and misclassifies every new negative example. The bound is for the limit of gradient descent.',
   caveat:
     'The problem is built against adaptive methods, and the theorem covers AdaGrad and RMSProp too. A large damping ε turns Adam into gradient descent with momentum.',
-  retune: { alpha: [0.01, 0.1, 1], eps: [0, 1e-8, 0.01, 1, 100] },
+  // Of several points that end without an error, the first is drawn.
+  retune: { alpha: [1, 0.1, 0.01], eps: [100, 1, 0.01, 1e-8, 0] },
 };
 
 export default {

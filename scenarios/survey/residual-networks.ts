@@ -21,7 +21,7 @@ export default {
       on: ({ N }) => on({ N, x: tabulate(12, Math.cos), alpha: 1 / Math.sqrt(N), s: 0.75, delta: 0.5 }),
       sweep: { N: [1, 128] },
       points: 5,
-      runs: 8,
+      runs: 24,
       xLabel: 'residual blocks',
       yLabel: 'change of the gradient',
       note: 'Blocks of 12 leaky ReLU units with the slope 0.75, and random signs as weights. The curve is the squared Frobenius distance of the Jacobian from the identity, divided by the width.',

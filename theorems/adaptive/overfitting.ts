@@ -42,9 +42,9 @@ export default theorem({
     surplus: 'excess of the positive over the negative examples',
     method: '0 for AdaGrad, 1 for RMSProp, 2 for Adam',
     steps: 'number of iterations',
-    spread: 'ratio of the largest to the smallest absolute weight',
-    missed: 'error rate of the adaptive method on new negative examples',
-    error: 'test error of the solution of least norm, the limit of gradient descent',
+    spread: '$\\max_i |w_i|/\\min_i |w_i|$ ratio of the largest to the smallest absolute weight',
+    missed: '$R_-(w)$ error rate of the adaptive method on new negative examples',
+    error: '$R(X^+ y)$ test error of the solution of least norm, the limit of gradient descent',
   },
   claims: {
     adaptive: {
