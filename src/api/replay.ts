@@ -3,7 +3,7 @@
 import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../testing/replay.js';
 import type { Counterexample } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import {
   type SamplingOptions,
   SIMULATION_OPTIONS,
@@ -57,16 +57,18 @@ export function replay(
     'alpha',
     'maxConstant',
   ]);
-  const { at, claimIndex: claim, run, alpha: falseAlarm, maxConstant: constant } = options;
+  const { at, claimIndex = 0, run, alpha: falseAlarm, maxConstant: constant } = options;
   reporter(control)('recomputing the test case');
-  return recompute(loaded.id, loaded.theorem, loaded.library, {
+  const part = partsOf(loaded).find(({ indices }) => indices.includes(claimIndex));
+  const result = recompute(loaded.id, (part ?? loaded).theorem, loaded.library, {
     ...toSimulationOptions(options),
     at,
-    claim,
+    claim: part?.indices.indexOf(claimIndex) ?? claimIndex,
     run,
     falseAlarm,
     constant,
   });
+  return { ...result, claim: { ...result.claim, index: claimIndex } };
 }
 
 const isCounterexample = (testCase: ReplayOptions | Counterexample): testCase is Counterexample =>

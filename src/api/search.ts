@@ -1,10 +1,11 @@
 /** The long adversarial search of `check --budget`, in independent rounds that threads or cluster nodes can share. */
 
 import { type Exploration, explore } from '../testing/explore.js';
+import { targets } from '../testing/search.js';
 import { overall } from '../testing/summary.js';
 import type { ClaimVerdict, Verdict } from '../testing/verdict.js';
 import { type Control, reporter } from './control.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
 /** The largest measured/bound that one round found. */
 export type SearchRound = Exploration;
@@ -29,12 +30,18 @@ export function searchRound(theorem: TheoremInput, options: SearchOptions = {}, 
   const loaded = resolveTheorem(theorem, options, ['seed', 'round', 'evaluations']);
   const { seed, round = 0, evaluations } = options;
   reporter(control)(`adversarial search, round ${round + 1}`);
-  return explore(loaded.id, loaded.theorem, loaded.library, {
-    seed,
-    round,
-    evaluations,
-    displayName: loaded.displayName,
+  const settings = { seed, round, evaluations, displayName: loaded.displayName };
+  const parts = partsOf(loaded).filter((part) => targets(part.theorem.claims).length > 0);
+  const results = parts.map((part): SearchRound => {
+    const result = explore(loaded.id, part.theorem, loaded.library, settings);
+    const { best, counterexample } = result;
+    return {
+      ...result,
+      best: best && { ...best, claim: part.indices[best.claim] },
+      ...(counterexample && { counterexample: { ...counterexample, claim: part.indices[counterexample.claim] } }),
+    };
   });
+  return bestRound(results) ?? explore(loaded.id, loaded.theorem, loaded.library, settings);
 }
 
 /** Selects the worst verdict, then the largest ratio, then the earliest round, so the order of completion does not matter. */

@@ -1,11 +1,12 @@
 /** Shows what a single check knows while it runs, and after it was interrupted. */
 
 import type { Progress as Step } from '../api/control.js';
+import { testedReading } from '../api/handbook.js';
 import { formatRows, joinSections } from '../common/layout.js';
 import { headlineLines } from '../format/explain.js';
 import { readingLines } from '../format/reading.js';
 import { presentation } from './checkReport.js';
-import type { Workspace } from './loadTheoremFiles.js';
+import { loadedTheorem, type Workspace } from './loadTheoremFiles.js';
 import type { Progress } from './progress.js';
 
 /** A shorter check prints its reading only once, with the verdict. */
@@ -49,6 +50,6 @@ export class CheckLog {
   }
 
   private reading(): string[] {
-    return readingLines(this.workspace.library.theorems[this.id].reading());
+    return readingLines(testedReading(loadedTheorem(this.workspace, this.id)));
   }
 }

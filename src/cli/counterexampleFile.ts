@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { testedReading } from '../api/handbook.js';
 import { isLevel, LEVEL_NAMES } from '../api/levels.js';
 import { type ReplayInputs, savedFields } from '../api/replay.js';
 import { taskFileName } from '../api/tasks.js';
@@ -16,6 +17,7 @@ import { FILE_FORMATS } from './fileFormats.js';
 import { defaultOutputPath, writeOutput } from './files.js';
 import type { Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';
+import { loadedTheorem } from './loadTheoremFiles.js';
 import { stderr } from './streams.js';
 import { FileError, isTheoremFile, systemReason } from './usage.js';
 
@@ -81,7 +83,7 @@ export function saveCounterexample(
     id,
     inline: workspace.inputs.inline.find((stated) => stated.id === id)?.json,
     files: [...sources].map((file) => ({ relative: relative(folder, file), absolute: resolve(file) })),
-    reading: workspace.library.theorems[id].reading(),
+    reading: testedReading(loadedTheorem(workspace, id)),
     recorded: { statement, measured, bound },
     ...savedFields(counterexample),
   };

@@ -75,8 +75,12 @@ export function checkAsymptoticClaims(
       return { claim: mutant.text, reason, status: isKilled ? 'killed' : 'survived', ratio: null, detail };
     }),
   );
+  return { claims, mutants, order: worstOrder(claims), counterexample };
+}
+
+export function worstOrder(claims: readonly ClaimVerdict[]): ClaimVerdict['order'] {
   const [order] = Object.keys(OUTCOMES).flatMap((status) =>
     claims.flatMap((one) => (one.order?.status === status ? one.order : [])),
   );
-  return { claims, mutants, order, counterexample };
+  return order;
 }

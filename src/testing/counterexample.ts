@@ -63,6 +63,9 @@ export const counterexampleFields = ([first, ...others]: readonly Counterexample
   ...(others.length > 0 && { otherCounterexamples: others }),
 });
 
+export const counterexamplesOf = ({ counterexample, otherCounterexamples = [] }: Verdict): Counterexample[] =>
+  counterexample ? [counterexample, ...otherCounterexamples] : [];
+
 /** The command that simulates a theorem on one test case, up to and including the random run number `run`. */
 export function runLine(
   displayName: string,

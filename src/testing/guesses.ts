@@ -9,9 +9,9 @@ import type { OtherReading, Theorem } from '../definitions/theorem.js';
 import { type ComposedInstance, theoremUnderTest } from '../simulation/experiment.js';
 import { doubtfulAssumption } from '../simulation/hypotheses.js';
 import type { Library } from '../simulation/registry.js';
-import { counterexampleFields } from './counterexample.js';
+import { counterexampleFields, counterexamplesOf } from './counterexample.js';
 import { doubtfulAssumptionOn } from './hypothesisGate.js';
-import type { ClaimVerdict, Counterexample, Verdict } from './verdict.js';
+import type { ClaimVerdict, Verdict } from './verdict.js';
 
 /** Checks a theorem. If its reading is a guess, a violation counts only if it also occurs under the other readings. */
 export function withoutGuesses(theorem: Theorem, library: Library, check: (reading: Theorem) => Verdict): Verdict {
@@ -47,9 +47,6 @@ function verdictOn({ theorem }: OtherReading, check: (reading: Theorem) => Verdi
     throw error;
   }
 }
-
-const counterexamplesOf = ({ counterexample, otherCounterexamples = [] }: Verdict): Counterexample[] =>
-  counterexample ? [counterexample, ...otherCounterexamples] : [];
 
 function unconfirmedAssumption(
   theorem: Theorem,

@@ -13,14 +13,14 @@ import { mutantText } from '../simulation/describe.js';
 import type { TheoremUnderTest } from '../simulation/experiment.js';
 import { caseEntries, drawPool } from '../simulation/testCasePool.js';
 import { catchUnsupported, type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Budget } from './budget.js';
+import { Budget } from './budget.js';
 import type { ClaimResult } from './claimResult.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { testFalseClaim } from './reject.js';
 import { finite } from './summary.js';
 import { retryUntilApplicable } from './testClaim.js';
 import { validateAblation } from './validateAblation.js';
-import type { AblationResult, MutantResult, Outcome, StageOutcome } from './verdict.js';
+import type { AblationResult, MutantResult, Outcome, StageOutcome, Verdict } from './verdict.js';
 import type { WorstCaseStage } from './worstCaseStage.js';
 
 /** A mutant measures the tests and not the theorem. With a fixed seed, no true theorem fails because of its seed. */
@@ -237,4 +237,17 @@ export function mutationStage(
     )
     .join('; ');
   return 'violated';
+}
+
+/** Tests the ablations, and the mutants that may concern any claim. All of them have their own test cases. */
+export function testSharedChanges(checkRunner: TestRunner): Pick<Verdict, 'mutants' | 'ablations' | 'cutShort'> {
+  const runner = mutationRunner(checkRunner);
+  const { underTest } = runner;
+  const budget = new Budget(checkRunner.effort);
+  const shared = underTest.theorem.mutants.filter(({ anyClaim }) => anyClaim);
+  const results = budget.run('mutation tests', () => ({
+    mutants: mapWithinBudget(shared, (mutant) => testMutant(underTest, mutant, [], runner)),
+    ablations: mapWithinBudget(underTest.theorem.ablations, (ablation) => testAblation(underTest, ablation, runner)),
+  }));
+  return { ...results, cutShort: budget.cutShort };
 }

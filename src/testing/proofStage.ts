@@ -42,6 +42,12 @@ export function proofStage(
       checked.status === 'proved' ? { claim: index, region: checked.region } : { claim: index, why: checked.why },
     ];
   });
+  return summarizeProofs(theorem, records);
+}
+
+/** The stage holds only if every asserted claim is proved. */
+export function summarizeProofs(theorem: Theorem, records: readonly ProofRecord[]): ProofStage {
+  const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
   if (records.length === 0) return { outcome: 'not-applicable', why: 'no proof is written in the theorem', records };
   const rejected = records.filter(({ why }) => why !== undefined);
   if (rejected.length > 0) {

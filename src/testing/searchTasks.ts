@@ -35,6 +35,8 @@ export type TaskResult<Task extends SearchTask = SearchTask> = Budgeted<
 
 /** The tasks that a search expects to need, in the order in which it needs them. */
 export interface SearchPlan extends Pick<TestRunner, 'seed' | 'effort'> {
+  /** The index of the part of the theorem, if its claims are checked separately. */
+  readonly part?: number;
   readonly tasks: readonly SearchTask[];
 }
 

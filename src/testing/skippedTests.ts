@@ -11,7 +11,7 @@ export function listSkippedTests({ system }: Theorem): string[] {
   if (!system.hasIterate) tests.push('test for vacuity: no variable is a point of the problem in each iteration');
   if (system.hasConditionalMeans)
     tests.push(
-      `continuous noise, and conditional expectations with more than ${MAX_OUTCOMES} outcomes: they are enumerated`,
+      `continuous noise, and conditional expectations with more than ${MAX_OUTCOMES} outcomes or a high cost: they are enumerated`,
     );
   return tests;
 }

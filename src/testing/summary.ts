@@ -76,18 +76,23 @@ export function tightnessRecord(
 }
 
 export function settingReports(results: readonly ClaimResult[]): SettingReport[] {
+  return joinSettingReports(
+    results.flatMap(({ tallies }) => [...tallies].map(([name, tally]) => ({ ...tally, name }))),
+  );
+}
+
+export function joinSettingReports(reports: readonly SettingReport[]): SettingReport[] {
   const all = new Map<string, SettingReport>();
-  for (const { tallies } of results)
-    for (const [name, tally] of tallies) {
-      const old = all.get(name);
-      all.set(name, {
-        name,
-        instances: Math.max(tally.instances, old?.instances ?? 0),
-        runs: Math.max(tally.runs, old?.runs ?? 0),
-        comparisons: tally.comparisons + (old?.comparisons ?? 0),
-        maxRatio: finite(Math.max(tally.maxRatio, old?.maxRatio ?? 0)),
-      });
-    }
+  for (const { name, ...tally } of reports) {
+    const old = all.get(name);
+    all.set(name, {
+      name,
+      instances: Math.max(tally.instances, old?.instances ?? 0),
+      runs: Math.max(tally.runs, old?.runs ?? 0),
+      comparisons: tally.comparisons + (old?.comparisons ?? 0),
+      maxRatio: finite(Math.max(tally.maxRatio ?? Number.NaN, old?.maxRatio ?? 0)),
+    });
+  }
   return [...all.values()];
 }
 

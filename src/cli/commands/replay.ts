@@ -31,7 +31,8 @@ function replaySaved(
 ): { theorem: Theorem; result: Replay } {
   try {
     const theorem = saved.inline ? theoremFromInline(saved.inline) : selectOne(workspace, saved.id).theorem;
-    const loaded = { id: saved.id, theorem, library: workspace.library, displayName: saved.id, isUserTheorem: true };
+    const isUserTheorem = saved.inline !== undefined || workspace.displayNames.has(saved.id);
+    const loaded = { id: saved.id, theorem, library: workspace.library, displayName: saved.id, isUserTheorem };
     return { theorem, result: recompute(loaded, replayOptions(saved)) };
   } catch (error) {
     if (!(error instanceof BoundlabError) || error instanceof FileError) throw error;
