@@ -9,6 +9,7 @@ import {
   comparisonRecords,
   leastOf,
 } from '../simulation/comparisonRecords.js';
+import { isNoisy } from '../simulation/missingOracles.js';
 import { MAX_TESTS } from '../simulation/samplingSchedule.js';
 import { drawPool } from '../simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../simulation/testRunner.js';
@@ -51,8 +52,12 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
       );
       const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
       if (direct?.verdict === 'violated') return direct;
-      if (isConditional(claim))
-        return direct?.testMethods.includes(BY_HISTORY) ? direct : { ...UNTESTED, ...direct, ...NO_HISTORY };
+      if (isConditional(claim)) {
+        // Without noise, E_k[X] is just X.
+        const lacksNoise = others.length > 0 && !exact.some(({ testCase }) => isNoisy(runner.underTest, testCase));
+        const isTested = direct?.testMethods.includes(BY_HISTORY) && !lacksNoise;
+        return direct && isTested ? direct : { ...UNTESTED, ...direct, ...NO_HISTORY };
+      }
       const sampled = sampleMeans(runner, claim, samplingOrder(others));
       if (!sampled) return direct ?? UNTESTED;
       return direct && !direct.unmet ? combineResults(direct, sampled) : sampled;
@@ -67,7 +72,8 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
 /** The means of both sides can refute a conditional claim, but cannot support it. */
 const NO_HISTORY = {
   verdict: 'inconclusive',
-  reason: 'no test case has so few sample paths that the conditional expectation can be computed for each history',
+  reason:
+    'no test case with noise has so few sample paths that the conditional expectation can be computed for each history',
 } as const;
 
 /** Finds the test cases that need no sampling. Half of the work is kept for comparing and sampling. */

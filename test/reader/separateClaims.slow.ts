@@ -41,7 +41,7 @@ describe('a claim among others', { timeout: 120_000 }, () => {
 
   it('has counterexamples with its index, which can be replayed', () => {
     const both = theoremWith(['gradient', 'wrong']);
-    for (const { counterexample } of [check(both, { quick: true }), searchRound(both, { evaluations: 50 })])
+    for (const { counterexample } of [check(both, { quick: true }), searchRound(both)])
       expect(replay(both, counterexample!)).toMatchObject({ verdict: 'violated', claim: { index: 1 } });
   });
 });
