@@ -55,10 +55,10 @@ export default theorem({
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
       standing: 'derived: docs/explanation/derivations.md#the-box-of-adamw',
-      attainedAt: steady(),
+      attainedAt: constantGradients(),
       mutants: {
         'r*|x_0| + 1/lambda': {
-          counterexample: growing(),
+          counterexample: growingGradients(),
           reason: 'claims the radius 1/lambda of sign descent, which large step sizes exceed',
         },
       },
@@ -68,7 +68,7 @@ export default theorem({
       summary: 'a larger box for every step size',
       standing:
         'derived: By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
-      attainedAt: growing(),
+      attainedAt: growingGradients(),
     },
   },
   proofIdea:
@@ -87,7 +87,7 @@ export default theorem({
 });
 
 /** Gradients that grow by the factor beta2/beta1 per iteration. With eta lambda = 1, the weight is the last update. */
-function growing() {
+function growingGradients() {
   return on({
     w: 0,
     lambda: 1,
@@ -98,6 +98,6 @@ function growing() {
   });
 }
 
-function steady() {
+function constantGradients() {
   return on({ w: 0, lambda: 1, g: tabulate(40, () => 1), beta1: 0.5, beta2: 0.5, eta: 0.5 });
 }

@@ -23,7 +23,7 @@ export default theorem({
       standing:
         'derived: The stationary momentum has the autocovariance beta1^|j| (1 - beta1)/(1 + beta1), and x = -eta sum_j a^j m_{k-j}. The double geometric sum of a^(i+j) beta1^|i-j| is (1 + a beta1)/((1 - a^2)(1 - a beta1)).',
       mutants: {
-        'eta/lambda': 'twice the variance',
+        'eta/lambda': 'claims about twice the stationary variance',
         'eta/(2*lambda)*(1 - beta1)/(1 + beta1)': 'ignores that momentum correlates consecutive updates',
       },
     },

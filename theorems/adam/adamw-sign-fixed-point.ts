@@ -28,10 +28,10 @@ export default theorem({
       claim: 'mean_{j<k} (|∇f(x_j)|_1 + lambda*<∇f(x_j), x_j>) <= Delta/(eta*k) + 2*eta*d*L when k >= 1 and inside',
       standing:
         'derived: Inside the box, each coordinate moves by at most 2 eta. By the descent lemma, f decreases by at least eta times the residual minus 2 eta^2 d L. Sum over the iterations.',
-      tightness: { 0.95: on(parabola(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
+      tightness: { 0.95: on(scalarQuadratic(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
       mutants: {
         'Delta/(eta*k)': {
-          counterexample: on(parabola(), { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),
+          counterexample: on(scalarQuadratic(), { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),
           reason: 'omits the error floor',
         },
       },
@@ -40,7 +40,7 @@ export default theorem({
       claim: '|x|_inf <= 1/lambda when inside',
       summary: 'the iterates stay in the box',
       standing: 'derived: The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
-      mutants: { '1/(2*lambda)': 'half the radius of the box' },
+      mutants: { '1/(2*lambda)': 'halves the radius of the box' },
     },
   },
   proofIdea:
@@ -51,6 +51,6 @@ export default theorem({
   testRanges: { T: '1..40', lambda: '[0.01*sqrt(L/Delta), 10*sqrt(L/Delta)]', eta: '[0.0001/lambda, 1/lambda]' },
 });
 
-function parabola() {
+function scalarQuadratic() {
   return quadratic({ spectrum: [1], start: [1] });
 }

@@ -31,14 +31,20 @@ export default theorem({
       claim: 'x_T = sum_t a*(1 - a)^(T - t)*(-u_t/lambda)',
       standing: 'derived: Unroll the recursion x_t = (1 - a) x_{t-1} + a (-u_t/lambda) from x_0 = 0.',
       scale: 'eta',
-      mutants: { 'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)': 'a memory of 1/lambda steps' },
+      mutants: {
+        'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)':
+          'averages over 1/lambda iterations instead of 1/(eta lambda)',
+      },
     },
     memory: {
       claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
       standing: 'conjectured',
       summary: 'what all but the last m updates add falls exponentially with m',
       tightness: { 0.9: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
-      mutants: { 'exp(-lambda*m)/lambda': 'a memory of 1/lambda steps' },
+      mutants: {
+        'exp(-lambda*m)/lambda':
+          'claims that updates are forgotten after 1/lambda iterations instead of 1/(eta lambda)',
+      },
     },
   },
   proofIdea:

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const growing = on({ g: [0.1, 0.2, 0.4, 0.8], beta: 0.5 });
+const growingGradients = on({ g: [0.1, 0.2, 0.4, 0.8], beta: 0.5 });
 
 export default theorem({
   title: 'Adam with equal betas: signal-to-noise ratio',
@@ -31,7 +31,9 @@ export default theorem({
       claim: '|m|/sqrt(v) = 1/sqrt(1 + variance/m^2) when m != 0',
       standing: 'orvieto2025',
       scale: '1',
-      mutants: { '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'a variance with equal weights' },
+      mutants: {
+        '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'computes the variance with equal weights instead of exponential weights',
+      },
     },
     bounded: {
       claim: '|m|/sqrt(v) <= 1',
@@ -41,7 +43,7 @@ export default theorem({
       without: {
         beta2: {
           parameters: { beta2: '0.9999' },
-          counterexample: growing,
+          counterexample: growingGradients,
           reason: 'with beta2 > beta, growing gradients give updates larger than 1',
         },
       },
@@ -50,5 +52,5 @@ export default theorem({
   proofIdea:
     'With equal betas both averages weigh the past alike. The mean square is then the squared mean plus the ' +
     'variance.',
-  examples: growing,
+  examples: growingGradients,
 });

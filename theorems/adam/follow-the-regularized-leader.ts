@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const growing = on({ g: [0.1, -0.2, 0.4, 0.8], beta: 0.9, u: -0.27448 });
+const growingGradients = on({ g: [0.1, -0.2, 0.4, 0.8], beta: 0.9, u: -0.27448 });
 
 export default theorem({
   title: 'Adam as follow-the-regularized-leader',
@@ -41,9 +41,10 @@ export default theorem({
     'The discounted losses are linear in the step and the penalty is a quadratic, so the best step is minus their ' +
     'gradient over the weight of the penalty. With $\\beta_2 = \\beta_1^2$ that quotient is $-m/\\sqrt{v}$.',
 
-  examples: growing,
+  examples: growingGradients,
   mutants: {
-    'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i g_i*u + penalty*u^2/2': 'old gradients as important as new ones',
+    'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i g_i*u + penalty*u^2/2':
+      'does not discount the old gradients on the right side',
   },
   without: {
     beta2: { parameters: { beta2: 'beta' }, reason: 'beta2 = beta instead of beta^2 gives another regularizer' },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = (c: number) => on({ h: 3, x0: 0.01, beta1: 0.9, beta2: 0.9, eps: 0, c });
+const withAmplitudeRatio = (c: number) => on({ h: 3, x0: 0.01, beta1: 0.9, beta2: 0.9, eps: 0, c });
 
 export default theorem({
   title: 'Adam: a cycle of period 2 on a quadratic',
@@ -45,7 +45,7 @@ export default theorem({
       standing:
         'derived: Let r = (1 - beta1)/(1 + beta1). If |x| = D, m = -r h x and v = (h D)^2, as at the start, then m+ = r h x and v+ = v. The step is eta r h x/(h D + eps) = 2 x, so the same holds at x+ = -x.',
       tolerance: 1e-9,
-      mutants: { 'x+ = x when A == D': 'a point that stays' },
+      mutants: { 'x+ = x when A == D': 'claims a fixed point instead of a cycle of period 2' },
       without: {
         eta: {
           parameters: { eta: '2*(A + eps/h)' },
@@ -58,7 +58,7 @@ export default theorem({
       standing:
         'derived: Let r = (1 - beta1)/(1 + beta1) and q = (A + eps/h)/(R + eps/h) >= 1. Suppose that m/x lies in [-r h, 0], as at the start. Then m+ = u r h x with u >= 1, and sqrt(v+) <= h R gives -x+/x >= 2 u q - 1. This is at least u, so the hypothesis holds again, and at least 2 q - 1, the factor of the claim.',
       summary: 'inside of it, runs are driven out exponentially fast',
-      attainedAt: on(at(2), { T: 1 }),
+      attainedAt: on(withAmplitudeRatio(2), { T: 1 }),
     },
   },
   proofIdea:
@@ -67,5 +67,5 @@ export default theorem({
     'learning rate, whatever the curvature. Half of it from the minimum, they lead to the mirror image. Nearer to ' +
     'the minimum the denominator is smaller, and each step overshoots by more than it had to go, which keeps ' +
     'momentum at that fraction or above.',
-  examples: at(1),
+  examples: withAmplitudeRatio(1),
 });

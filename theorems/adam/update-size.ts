@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 
-/** Gradients that grow by beta2/beta1 a step. */
-const growing = (beta1: number, beta2: number, k: number) =>
+/** Gradients that grow by the factor beta2/beta1 per iteration. */
+const growingGradients = (beta1: number, beta2: number, k: number) =>
   on({ g: tabulate(k, (s) => pow(beta1 / beta2, k - 1 - s)), beta1, beta2 });
 
 export default theorem({
@@ -36,12 +36,15 @@ export default theorem({
   proofIdea:
     'Write each term of $m$ as a factor times the square root of the same term of $v$. By Cauchy-Schwarz $m^2/v$ is ' +
     'at most the sum of the squared factors, a geometric series in $\\beta_1^2/\\beta_2$.',
-  attainedAt: [growing(0.9, 0.999, 30), growing(0.9, 0.999, 5000), growing(0.5, 0.9, 10)],
+  attainedAt: [growingGradients(0.9, 0.999, 30), growingGradients(0.9, 0.999, 5000), growingGradients(0.5, 0.9, 10)],
   mutants: {
-    '1': { counterexample: growing(0.5, 0.9, 10), reason: 'never more than the learning rate' },
+    '1': {
+      counterexample: growingGradients(0.5, 0.9, 10),
+      reason: 'claims that an update never exceeds the learning rate',
+    },
     'max((1 - beta1)/sqrt(1 - beta2), 1)': {
-      counterexample: growing(0.9, 0.95, 30),
-      reason: 'the estimate in Section 2.1 of Adam’s paper, taken for a bound',
+      counterexample: growingGradients(0.9, 0.95, 30),
+      reason: 'treats the estimate in Section 2.1 of the Adam paper as a bound',
     },
   },
 });

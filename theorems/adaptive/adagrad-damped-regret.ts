@@ -41,16 +41,16 @@ export default theorem({
     '$\\delta$ is large.',
 
   testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
-  examples: slope(4),
+  examples: linearLoss(4),
   mutants: {
     '(Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i]) + d*delta*Dinf^2/(4*alpha)': {
-      counterexample: slope(100),
+      counterexample: linearLoss(100),
       reason: 'halves the term of the damping',
     },
   },
 });
 
 /** The loss x on [0, 1] from x = 1, shifted by -1/2. */
-function slope(T: number) {
+function linearLoss(T: number) {
   return on(linearOnBox({ radius: 0.5, slopes: [[1]], start: [1] }), { alpha: 1, delta: 100, T });
 }

@@ -34,6 +34,6 @@ export default theorem({
   tightness: { 0.7: on({ g: tabulate(12, (t) => [pow(-1, t)]), u: [-0.5], eta: 1 }) },
   mutants: {
     '(D^2/(2*eta) + eta)*tr(G_k^(1/2))/2': 'half the bound',
-    'D^2/(2*eta)*tr(G_k^(1/2))': 'no term for long steps',
+    'D^2/(2*eta)*tr(G_k^(1/2))': 'omits the term proportional to the step size',
   },
 });

@@ -42,15 +42,15 @@ export default theorem({
   },
   mutants: {
     '(b0 + 2*Delta/eta)^2/k': {
-      counterexample: parabola(10, '0.01*eta*L', 4),
+      counterexample: scalarQuadratic(10, '0.01*eta*L', 4),
       reason: 'omits the term (eta*L)^2/(2*b0) of K, which covers long first steps',
     },
     '(b0 + (eta*L)^2/(2*b0))^2/k': {
-      counterexample: parabola(0.1, 'eta*L', 4),
+      counterexample: scalarQuadratic(0.1, 'eta*L', 4),
       reason: 'omits the term 2*Delta/eta of K',
     },
   },
-  examples: parabola(1, 'eta*L', 40),
+  examples: scalarQuadratic(1, 'eta*L', 40),
   testRanges: { eta: '[0.1, 10]', b0: '[0.001*eta*L, 100*eta*L]' },
 
   notes:
@@ -59,6 +59,6 @@ export default theorem({
   tier: 'core',
 });
 
-function parabola(eta: number, b0: string, T: number) {
+function scalarQuadratic(eta: number, b0: string, T: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { eta, b0, T });
 }

@@ -18,7 +18,7 @@ export default theorem({
       standing: 'ward2019, Theorem 2.2',
       seen: 'JMLR 21',
       mutants: {
-        '4*Delta^2/eta^2/(k - 1)': { counterexample: parabola(1, 20, 3), reason: 'omits the term of b0' },
+        '4*Delta^2/eta^2/(k - 1)': { counterexample: scalarQuadratic(1, 20, 3), reason: 'omits the term of b0' },
       },
     },
     long: {
@@ -30,13 +30,13 @@ export default theorem({
       mutants: {
         '(2*L*Delta + 4*Delta^2/eta^2)/(k - 1)': {
           counterexample: on(huber({ L: 1, kink: 1, start: 1 }), { eta: 100, b0: 0.01, T: 10 }),
-          reason: 'omits the cost of the long first steps',
+          reason: 'omits the terms in eta L, which cover the long first steps',
         },
       },
     },
   },
 
-  examples: parabola(1, 2, 20),
+  examples: scalarQuadratic(1, 2, 20),
   proofIdea:
     'While the denominator is below $\\eta L$, steps may be too long, but together they raise the loss only by a ' +
     'logarithm. Each later step gains half its size times the squared gradient. These gains are bounded, and so is ' +
@@ -47,6 +47,6 @@ export default theorem({
     'The source gives the number N = 1 + ceil(K/eps) of iterations for the accuracy eps. The claims solve it for eps.',
 });
 
-function parabola(eta: number, b0: number, T: number) {
+function scalarQuadratic(eta: number, b0: number, T: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { eta, b0, T });
 }

@@ -1,9 +1,9 @@
 import { on, theorem } from 'boundlab';
 import { linearOnBox } from 'boundlab/scenarios';
 
-/** From the wrong corner: the first step, which knows one slope only, stops short of the right one. */
-const short = on(linearOnBox({ radius: 1, slopes: [[-3], [-1]], start: [-1] }), { T: 2 });
-const corner = on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1 });
+/** Linear losses, started at the worst end of the interval. The first step stops short of the best end. */
+const twoLinearLosses = on(linearOnBox({ radius: 1, slopes: [[-3], [-1]], start: [-1] }), { T: 2 });
+const oneLinearLoss = on(linearOnBox({ radius: 1, slopes: [[1]], start: [1] }), { T: 1 });
 
 export default theorem({
   title: 'AdaGrad-Norm: regret bound',
@@ -22,13 +22,19 @@ export default theorem({
     '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$ for the squared gradients. The step makes ' +
     'both parts equal.',
 
-  tightness: { 0.7: corner, 0.73: short },
+  tightness: { 0.7: oneLinearLoss, 0.73: twoLinearLosses },
   mutants: {
-    'R*sqrt(s)': { counterexample: short, reason: 'as good as the best constant step' },
-    '0.7*R*sqrt(s)': 'half the bound',
-    'sqrt(2)*R*sqrt(s/k)': 'a regret that does not grow',
+    'R*sqrt(s)': {
+      counterexample: twoLinearLosses,
+      reason: 'omits the factor sqrt(2), which gives the bound of the best constant step size',
+    },
+    '0.7*R*sqrt(s)': 'about half the bound',
+    'sqrt(2)*R*sqrt(s/k)': 'claims a regret that does not grow with k',
   },
   without: {
-    'bounded-set': { counterexample: on(corner, { R: 0.2 }), reason: 'the diameter is ten times the assumed one' },
+    'bounded-set': {
+      counterexample: on(oneLinearLoss, { R: 0.2 }),
+      reason: 'the diameter is ten times the assumed one',
+    },
   },
 });

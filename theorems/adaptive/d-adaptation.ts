@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { absoluteValues } from 'boundlab/scenarios';
 
-const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.01, T: 300 });
+const absoluteValue = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.01, T: 300 });
 
 // The weighted gaps are at most D |v| - a, with a = (|v|^2/sqrt(s) - e)/2.
 // And a <= r |v| makes |v| at most 3 r sqrt(s), as e <= 2 r^2 sqrt(s).
@@ -33,27 +33,32 @@ export default theorem({
   },
   when: 'Delta > 0',
   where: { N: 'k/(1 + log(D/d0)) - 1' },
-  examples: on(kink, { q: 0.2, T: 50 }),
+  examples: on(absoluteValue, { q: 0.2, T: 50 }),
   claims: {
     rate: {
       claim: 'bestGap <= 4*exp(1)*D*G*sqrt(k + 1)/N when N > 0',
       standing: 'conjectured',
-      mutants: { 'D*G/sqrt(k)': { counterexample: kink, reason: 'a small first guess at no price' } },
+      mutants: {
+        'D*G/sqrt(k)': {
+          counterexample: absoluteValue,
+          reason: 'claims the bound for a known distance D, however small the initial estimate d0 is',
+        },
+      },
     },
     weighted: {
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= 4*D*r*sqrt(s)',
       standing: 'conjectured',
       summary: 'from which it follows',
-      mutants: { 'D*r*sqrt(s)/2': 'an eighth of it' },
+      mutants: { 'D*r*sqrt(s)/2': 'an eighth of the bound' },
     },
     estimate: {
       claim: 'r <= D',
       standing: 'defazio2023',
       summary: 'the guess is never too large',
-      attainedAt: on(kink, { q: 1 }),
+      attainedAt: on(absoluteValue, { q: 1 }),
       mutants: {
-        'D/2': 'half the distance',
-        'r >= 0.9*D when k >= 50 and q >= 0.1': 'a guess that gets there in the end',
+        'D/2': 'claims that the distance estimate never exceeds D/2',
+        'r >= 0.9*D when k >= 50 and q >= 0.1': 'claims that the distance estimate reaches 0.9 D within 50 iterations',
       },
     },
   },

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { quadratic, sumOfCosines } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
+const scalarQuadratic = quadratic({ spectrum: [1], start: [1] });
 
 export default theorem({
   title: 'A lower bound on the distance to the minimizer',
@@ -23,8 +23,8 @@ export default theorem({
     below: {
       claim: 'sum_{j<k} c^j*<∇f(x_j), x0 - x_j> <= D*|sum_{j<k} c^j*∇f(x_j)| when k >= 1',
       standing: 'mishchenko2023',
-      tightness: { 0.95: on(bowl, { h: 0.9, c: 100, T: 3 }) },
-      mutants: { 'D/2*|sum_{j<k} c^j*∇f(x_j)|': 'half the distance' },
+      tightness: { 0.95: on(scalarQuadratic, { h: 0.9, c: 100, T: 3 }) },
+      mutants: { 'D/2*|sum_{j<k} c^j*∇f(x_j)|': 'replaces the distance D by D/2' },
       without: {
         convex: {
           counterexample: on(sumOfCosines({ rows: [[1]], weights: [1], center: [0], start: [1.5] }), {
@@ -40,8 +40,8 @@ export default theorem({
       claim: 'sum_{j<k} <∇f(x_j), x0 - x_j> >= ((1 - h)*D - dist)/(2 - h)*|sum_{j<k} ∇f(x_j)| when k >= 1 and h < 1',
       standing: 'conjectured',
       summary: 'and not far below',
-      attainedAt: on(bowl, { h: 0.3, c: 1, T: 12 }),
-      mutants: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'half of the way, for long steps too' },
+      attainedAt: on(scalarQuadratic, { h: 0.3, c: 1, T: 12 }),
+      mutants: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'uses the factor of the limit h -> 0 for every step size' },
     },
   },
   proofIdea:

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { absoluteValues, gaussianDip, resistingMax } from 'boundlab/scenarios';
 
-const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9 });
+const absoluteValue = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9 });
 
 export default theorem({
   title: 'DoG (distance over gradients), convex Lipschitz',
@@ -32,18 +32,26 @@ export default theorem({
     ball: {
       claim: 'bestGap <= 7/2*R*G*(1 + log2(R/d0))/sqrt(k) when k >= 1',
       standing: 'derived: Use D <= R and r <= R in the claim `rate`.',
-      mutants: { '7/2*R*G/sqrt(k)': { counterexample: on(kink, { p: 1, T: 20 }), reason: 'no logarithm' } },
+      mutants: {
+        '7/2*R*G/sqrt(k)': {
+          counterexample: on(absoluteValue, { p: 1, T: 20 }),
+          reason: 'omits the logarithmic factor in R/d0',
+        },
+      },
     },
     rate: {
       summary: 'only the distance that the run has gone counts',
       claim: 'bestGap <= (2*D + 3*r/2)*G*(1 + log2(r/d0))/sqrt(k) when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
-      tightness: { 0.499: on(kink, { T: 1 }) },
+      tightness: { 0.499: on(absoluteValue, { T: 1 }) },
       mutants: {
-        '(2*D + 3*r/2)*G/sqrt(k)': { counterexample: on(kink, { T: 20 }), reason: 'a short first step at no price' },
+        '(2*D + 3*r/2)*G/sqrt(k)': {
+          counterexample: on(absoluteValue, { T: 20 }),
+          reason: 'omits the logarithmic factor in r/d0, the cost of a small initial estimate',
+        },
         '(2*D + 3*r/2)*G*(1 + log2(r/d0))/k^2': {
           counterexample: on(resistingMax({ n: 30, G: 1, s: 1 }), { q: 1, p: 9, T: 30 }),
-          reason: 'a rate 1/k^2',
+          reason: 'claims the rate O(1/k^2)',
         },
       },
     },
@@ -51,8 +59,8 @@ export default theorem({
       summary: 'both follow from this',
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} |∇f(x_j)|^2) when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
-      tightness: { 0.499: on(kink, { T: 1 }) },
-      mutants: { '3*r^2/2*sqrt(sum_{j<k} |∇f(x_j)|^2)': 'the distance of the minimizer forgotten' },
+      tightness: { 0.499: on(absoluteValue, { T: 1 }) },
+      mutants: { '3*r^2/2*sqrt(sum_{j<k} |∇f(x_j)|^2)': 'omits the term of the initial distance D' },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),

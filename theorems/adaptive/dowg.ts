@@ -1,7 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { absoluteValues, distanceToMatrix, gaussianDip } from 'boundlab/scenarios';
 
-const kink = (T: number) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9, T });
+const absoluteValue = (T: number) =>
+  on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.001, p: 9, T });
 
 export default theorem({
   title: 'DoWG (distance over weighted gradients), convex',
@@ -34,7 +35,12 @@ export default theorem({
       claim: 'bestGap <= 7/2*R*G*sqrt((1 + 3*log2(R/d0))/k) when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
       assumes: ['lipschitz(G)'],
-      mutants: { '7/2*R*G/sqrt(k)': { counterexample: on(kink(20), { q: 1e-12, p: 1 }), reason: 'no logarithm' } },
+      mutants: {
+        '7/2*R*G/sqrt(k)': {
+          counterexample: on(absoluteValue(20), { q: 1e-12, p: 1 }),
+          reason: 'omits the logarithmic factor in R/d0',
+        },
+      },
     },
     smooth: {
       claim: 'bestGap <= 49/2*L*R^2*(1 + 3*log2(R/d0))/k when k >= 1',
@@ -44,7 +50,7 @@ export default theorem({
       mutants: {
         '49/2*L*R^2/k': {
           counterexample: on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { q: 1e-20, p: 1, T: 60 }),
-          reason: 'a short first step at no price',
+          reason: 'omits the logarithmic factor in R/d0, the cost of a small initial estimate',
         },
       },
     },
@@ -52,7 +58,7 @@ export default theorem({
       summary: 'both follow from this',
       claim: 'sum_{j<k} r_j^2*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} r_j^2*|∇f(x_j)|^2) when k >= 1',
       standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
-      tightness: { 0.499: kink(1) },
+      tightness: { 0.499: absoluteValue(1) },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),

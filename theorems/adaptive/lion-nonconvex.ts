@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { lion } from 'boundlab/methods';
 import { distanceToMatrix, noNoise, spike } from 'boundlab/scenarios';
 
-const line = (length: number) => on(distanceToMatrix({ norm: 'entries', target: [[length]] }), noNoise({ sigma2: 0 }));
+const noiselessScalar = (length: number) =>
+  on(distanceToMatrix({ norm: 'entries', target: [[length]] }), noNoise({ sigma2: 0 }));
 
 export default theorem({
   title: 'Lion, smooth non-convex: O(1/T^(1/4)) rate',
@@ -38,16 +39,16 @@ export default theorem({
     'the square root of the sum of their squared weights.',
 
   // As many steps as it takes to arrive.
-  attainedAt: on(line(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),
+  attainedAt: on(noiselessScalar(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),
   mutants: {
     'Delta/(eta*k) + eta*C/2 + noise': {
-      reason: 'the lag forgotten',
-      counterexample: on(line(0.5), { c: 10, beta1: 0.9, beta2: 0.99, T: 30 }),
+      reason: 'omits the term for the lag of the momentum',
+      counterexample: on(noiselessScalar(0.5), { c: 10, beta1: 0.9, beta2: 0.99, T: 30 }),
     },
-    '(Delta/(eta*k) + eta*C/2 + lag + noise)/2': 'half of it',
+    '(Delta/(eta*k) + eta*C/2 + lag + noise)/2': 'half the bound',
     'Delta/(eta*k) + eta*C/2 + lag': {
-      counterexample: on(line(0.3), spike({ m: 17, sigma2: 1 }), { c: 0.1, beta1: 0, beta2: 0, T: 100 }),
-      reason: 'the noise forgotten: signs follow the median of skewed noise, not its mean',
+      counterexample: on(noiselessScalar(0.3), spike({ m: 17, sigma2: 1 }), { c: 0.1, beta1: 0, beta2: 0, T: 100 }),
+      reason: 'omits the noise term, although signs follow the median of skewed noise and not its mean',
     },
   },
 });

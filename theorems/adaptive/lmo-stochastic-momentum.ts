@@ -4,9 +4,9 @@ import { distanceToMatrix, gaussian, noNoise, rademacher } from 'boundlab/scenar
 
 const diagonalTarget = (a: number, n: number) =>
   distanceToMatrix({ norm: 'spectral', target: tabulate(n, (i) => tabulate(n, (j) => (i === j ? a : 0))) });
-/** Noise that moves all entries alike, on signs: near the start each step is a coin toss. */
-const signs = distanceToMatrix({ norm: 'entries', target: tabulate(4, () => tabulate(4, () => 0.9)) });
-const quiet = noNoise({ sigma2: 0 });
+/** A 4 x 4 target in the entrywise norm, for which steepest descent takes sign steps. */
+const entrywiseTarget = distanceToMatrix({ norm: 'entries', target: tabulate(4, () => tabulate(4, () => 0.9)) });
+const noiseless = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'Muon, Signum and normalized SGD with momentum, non-convex',
@@ -38,24 +38,24 @@ export default theorem({
     'is lag, a geometric series, plus averaged noise. The noise is averaged in the Euclidean norm, which costs the ' +
     'factor $\\rho$.',
 
-  tightness: { 0.99: on(diagonalTarget(3, 1), quiet, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
+  tightness: { 0.99: on(diagonalTarget(3, 1), noiseless, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
   mutants: {
     'Delta/(eta*k) + eta*C/2 + 2*floor': {
-      reason: 'the lag forgotten',
-      counterexample: on(diagonalTarget(0.5, 1), quiet, { c: 3, a: 0.1, T: 40 }),
+      reason: 'omits the term for the lag of the momentum',
+      counterexample: on(diagonalTarget(0.5, 1), noiseless, { c: 3, a: 0.1, T: 40 }),
     },
     'Delta/(eta*k) + eta*C/2 + 2*lag': {
-      reason: 'the noise forgotten',
+      reason: 'omits the noise term',
       counterexample: on(diagonalTarget(0.1, 3), gaussian({ sigma2: 9 }), { c: 0.5, a: 1, T: 40 }),
     },
     'Delta/(eta*k) + eta*C/2 + 2*(floor/rho + lag)': {
-      reason: 'noise measured by its Euclidean length, whatever the norm of the steps',
-      counterexample: on(signs, rademacher({ B: 4 }), { c: 0.03, a: 1, T: 400 }),
+      reason: 'omits the factor rho, which converts the Euclidean norm of the noise to the dual norm',
+      counterexample: on(entrywiseTarget, rademacher({ B: 4 }), { c: 0.03, a: 1, T: 400 }),
     },
   },
   without: {
     'norm-smooth': {
-      counterexample: on(diagonalTarget(3.25, 4), quiet, { c: 0.2, a: 1, T: 300, C: 1 }),
+      counterexample: on(diagonalTarget(3.25, 4), noiseless, { c: 0.2, a: 1, T: 300, C: 1 }),
       reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 import { absoluteDeviations } from 'boundlab/scenarios';
 
-const kink = on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { a: 1, T: 1 });
+const absoluteValue = on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { a: 1, T: 1 });
 
 export default theorem({
   title: 'MoMo: Polyak step size with momentum',
@@ -28,14 +28,14 @@ export default theorem({
     rate: {
       claim: 'E[meanGap] <= G*D/(a*sqrt(k)) when k >= 1',
       standing: 'schaipp2023',
-      attainedAt: kink,
+      attainedAt: absoluteValue,
       mutants: {
         'G*D/(a*k)': {
           counterexample: on(absoluteDeviations({ rows: rows('1 0; 0 1'), minimizer: [0, 0], start: [1, 1] }), {
             a: 1,
             T: 4,
           }),
-          reason: 'a rate 1/k',
+          reason: 'claims the rate O(1/k)',
         },
       },
     },
@@ -43,7 +43,7 @@ export default theorem({
       claim: '|x+ - x*|^2 + |x+ - x|^2 <= |x - x*|^2',
       standing: 'schaipp2023',
       summary: 'no step of any run leads away from the minimizer',
-      attainedAt: kink,
+      attainedAt: absoluteValue,
     },
   },
   proofIdea:

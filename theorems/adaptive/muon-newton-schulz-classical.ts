@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const one = (z: number, k: number) => on({ Z: [[z]], k });
+const scalarMatrix = (z: number, k: number) => on({ Z: [[z]], k });
 
 export default theorem({
   title: 'Newton-Schulz iteration: quadratic convergence',
@@ -34,8 +34,8 @@ export default theorem({
       standing:
         'derived: A step keeps the singular vectors. For a singular value x in (0, 1] and e = 1 - x^2, it gives x+ = x (1 + e/2) > 0 and e+ = e^2 (3 + e)/4, which lies in [0, e^2].',
       scale: '1',
-      attainedAt: one(0.001, 1),
-      mutants: { "|I - X_0'*X_0|_2^(3^k)": 'cubic convergence' },
+      attainedAt: scalarMatrix(0.001, 1),
+      mutants: { "|I - X_0'*X_0|_2^(3^k)": 'claims cubic instead of quadratic convergence' },
     },
     polar: {
       claim: "|X_k - U|_2 <= |I - X_0'*X_0|_2^(2^k)",
@@ -43,9 +43,12 @@ export default theorem({
         'derived: U has the singular vectors of X_k, and the singular values 1. Use 1 - x <= 1 - x^2 on [0, 1], and the claim `cubic`.',
       scale: '1',
       summary: 'and the limit is the polar factor',
-      tightness: { 0.99: one(0.001, 1) },
+      tightness: { 0.99: scalarMatrix(0.001, 1) },
       mutants: {
-        '|X_0 - U|_2/2^k': { counterexample: one(0.001, 1), reason: 'a distance that halves from the start' },
+        '|X_0 - U|_2/2^k': {
+          counterexample: scalarMatrix(0.001, 1),
+          reason: 'claims that every iteration halves the distance to the polar factor',
+        },
       },
     },
     quintic: {
@@ -53,7 +56,7 @@ export default theorem({
       standing:
         'derived: For a singular value y in (0, 1] and e = 1 - y^2, a step gives y+ = y (1 + e/2 + 3 e^2/8) and e+ = e^3 (40 + 15 e + 9 e^2)/64, which lies in [0, e^3].',
       scale: '1',
-      mutants: { "|I - Y_0'*Y_0|_2^(4^k)": 'the fourth order' },
+      mutants: { "|I - Y_0'*Y_0|_2^(4^k)": 'claims convergence of order 4 instead of 3' },
     },
   },
   proofIdea:

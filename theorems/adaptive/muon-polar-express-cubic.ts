@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { pow } from 'boundlab/math';
 
-/** The best cubic itself. */
-function best(l: number) {
+/** The coefficients of the optimal cubic polynomial on [l, 1]. */
+function optimalCubic(l: number) {
   const alpha = Math.sqrt(3 / (1 + l + l * l));
   const beta = 4 / (2 + l * (1 + l) * pow(alpha, 3));
   return { l, q: (3 / 2) * alpha * beta, r: -(pow(alpha, 3) * beta) / 2 };
@@ -32,14 +32,16 @@ export default theorem({
     error: {
       claim: '|1 - beta*(3*alpha*s - (alpha*s)^3)/2| <= beta - 1',
       standing: 'amsel2025',
-      attainedAt: [on({ ...best(0.1), s: 0.1 }), on({ ...best(0.5), s: 1 })],
-      mutants: { '|1 - (3*s - s^3)/2| <= beta - 1': 'the classical Newton-Schulz step' },
+      attainedAt: [on({ ...optimalCubic(0.1), s: 0.1 }), on({ ...optimalCubic(0.5), s: 1 })],
+      mutants: {
+        '|1 - (3*s - s^3)/2| <= beta - 1': 'claims the same error for the classical Newton-Schulz polynomial',
+      },
     },
     best: {
       claim: 'max(|1 - q*l - r*l^3|, |1 - q/alpha - r/alpha^3|, |1 - q - r|) >= beta - 1',
       standing: 'amsel2025',
       summary: 'every odd cubic errs as much at l, 1/alpha or 1',
-      attainedAt: on({ ...best(0.1), s: 0.1 }),
+      attainedAt: on({ ...optimalCubic(0.1), s: 0.1 }),
     },
   },
   proofIdea:

@@ -34,7 +34,7 @@ export default theorem({
     muon: {
       claim: '|U|_F/sqrt(A*B) = 1/sqrt(max(A, B))',
       standing: 'liu2025',
-      mutants: { '1/sqrt(min(A, B))': 'the shorter side' },
+      mutants: { '1/sqrt(min(A, B))': 'uses the smaller dimension of the matrix instead of the larger' },
       without: {
         'full rank': {
           where: { U: "1_A*G_1'/(sqrt(A)*|G_1|)" },
@@ -46,7 +46,10 @@ export default theorem({
       claim: 'E[m^2/v] = (1 - beta1)/(1 + beta1)*(1 + beta1^k)/(1 - beta1^k)',
       standing: 'conjectured',
       summary: 'the mean square of Adam’s step',
-      mutants: { '1': 'steps as long as the rate', '(1 - beta1)/(1 + beta1)': 'the limit, from the first step on' },
+      mutants: {
+        '1': 'claims that the updates have root mean square 1',
+        '(1 - beta1)/(1 + beta1)': 'uses the limit for large k at every iteration',
+      },
       without: {
         'gradients of mean 0': { where: { g: '1_k' }, reason: 'with constant gradients, the update has size 1' },
       },

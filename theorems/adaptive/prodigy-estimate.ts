@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { absoluteValues } from 'boundlab/scenarios';
 
-const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.01, T: 300 });
+const absoluteValue = on(absoluteValues({ weights: [1], center: [0], start: [1] }), { q: 0.01, T: 300 });
 
 export default theorem({
   title: 'Prodigy: convergence rate and distance estimate',
@@ -34,21 +34,31 @@ export default theorem({
     rate: {
       claim: 'bestGap <= D*G*(2 + log(1 + k))*sqrt(2*exp(1)/N) when N > 0',
       standing: 'conjectured',
-      mutants: { 'D*G/sqrt(k)': { counterexample: kink, reason: 'a small first guess at no price' } },
+      mutants: {
+        'D*G/sqrt(k)': {
+          counterexample: absoluteValue,
+          reason: 'claims the bound for a known distance D, however small the initial estimate d0 is',
+        },
+      },
     },
     weighted: {
       summary: 'from which it follows',
       claim: 'bestGap <= sqrt(2)*D*G*(2 + log(1 + k))*r/sqrt(sum_{j<k} r_j^2) when k >= 1',
       standing: 'conjectured',
-      mutants: { 'sqrt(2)*D*G*(2 + log(1 + k))/k': { counterexample: on(kink, { q: 0.001 }), reason: 'a rate 1/k' } },
+      mutants: {
+        'sqrt(2)*D*G*(2 + log(1 + k))/k': {
+          counterexample: on(absoluteValue, { q: 0.001 }),
+          reason: 'claims the rate O(log(k)/k)',
+        },
+      },
     },
     estimate: {
       claim: 'r <= D',
       standing: 'mishchenko2023',
-      attainedAt: on(kink, { q: 1 }),
+      attainedAt: on(absoluteValue, { q: 1 }),
       mutants: {
-        'r <= D/2 when r > d0': 'exactly half the distance at most',
-        'r >= 0.9*D when k >= 50 and q >= 0.1': 'a guess that gets there in the end',
+        'r <= D/2 when r > d0': 'claims that the distance estimate never grows beyond D/2',
+        'r >= 0.9*D when k >= 50 and q >= 0.1': 'claims that the distance estimate reaches 0.9 D within 50 iterations',
       },
     },
   },
@@ -57,5 +67,5 @@ export default theorem({
     'to the minimizer bounds the gaps, weighted by $r_j^2$, by $DGr$ times the square root of the sum of these ' +
     'weights, up to a logarithm. As the guess only grows, from $d_0$ to $D$ at most, there is a time at which the ' +
     'earlier weights add up to $N/e$ times the current one.',
-  examples: [kink, on(kink, { q: 0.1 }), on(kink, { q: 0.5, T: 3000 })],
+  examples: [absoluteValue, on(absoluteValue, { q: 0.1 }), on(absoluteValue, { q: 0.5, T: 3000 })],
 });

@@ -62,16 +62,16 @@ export default theorem({
     'gives a logarithm in each coordinate. The second part is divided by the smallest possible denominator, which ' +
     'is $b$ if $ab \\le 1$.',
 
-  examples: on(parabola(), { a: 0.35, b: 1, T: 1 }),
+  examples: on(quadraticLoss(), { a: 0.35, b: 1, T: 1 }),
   mutants: {
     start: {
-      counterexample: on(parabola(), { a: 1, b: 0.1, T: 1 }),
+      counterexample: on(quadraticLoss(), { a: 1, b: 0.1, T: 1 }),
       reason: 'keeps only the term of the initial distance',
     },
   },
 });
 
 /** The loss x^2/2 on [0, 1] from x = 1, shifted by -1/2. */
-function parabola() {
+function quadraticLoss() {
   return on(squaredOnInterval({ mu: 1, radius: 0.5, targets: [-1], start: 1 }), { alpha: 'Ginf^2/mu' });
 }

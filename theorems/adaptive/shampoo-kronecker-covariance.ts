@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const uneven = on({ P: rows('1 0; 0 0'), Q: rows('1 0.5; 0 1'), X: rows('1 1; 1 1') });
+const anisotropicFactors = on({ P: rows('1 0; 0 0'), Q: rows('1 0.5; 0 1'), X: rows('1 1; 1 1') });
 
 export default theorem({
   title: 'Shampoo for a Kronecker-factored second moment',
@@ -49,10 +49,13 @@ export default theorem({
       claim: 'sqrt(tr(L))*L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)',
       standing: 'morwani2024',
       mutants: {
-        'L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)': { counterexample: uneven, reason: 'without the trace' },
+        'L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)': {
+          counterexample: anisotropicFactors,
+          reason: 'omits the normalization by sqrt(tr(L))',
+        },
         'L^(-1/4)*X*R^(-1/4)*|A^(-1/2)*X*B^(-1/2)|_F = A^(-1/2)*X*B^(-1/2)*|L^(-1/4)*X*R^(-1/4)|_F': {
-          counterexample: uneven,
-          reason: 'the same direction from fourth roots',
+          counterexample: anisotropicFactors,
+          reason: 'claims that the powers -1/4 give the same direction as the powers -1/2',
         },
       },
     },
@@ -60,7 +63,10 @@ export default theorem({
       claim: 'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/4)*X*B^(-1/4)',
       standing: 'conjectured',
       mutants: {
-        'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/2)*X*B^(-1/2)': { counterexample: uneven, reason: 'AdaGrad’s power' },
+        'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/2)*X*B^(-1/2)': {
+          counterexample: anisotropicFactors,
+          reason: 'claims that the powers -1/4 give the preconditioner of full-matrix AdaGrad',
+        },
       },
     },
   },
@@ -68,5 +74,5 @@ export default theorem({
     '$L$ and $R$ are the partial traces of $A \\otimes B$: $L = \\operatorname{tr}(B)A$ and ' +
     '$R = \\operatorname{tr}(A)B$. Both have the trace $\\operatorname{tr}(A)\\operatorname{tr}(B)$, so ' +
     '$L \\otimes R/\\operatorname{tr} L$ is $H$.',
-  examples: uneven,
+  examples: anisotropicFactors,
 });

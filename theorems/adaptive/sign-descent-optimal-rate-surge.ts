@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** Six weights that share all their curvature: the peak is at a batch of 31. */
-const alike = (B: number) =>
+/** Six weights with a Hessian of all ones. The optimal learning rate peaks at the batch size 31. */
+const rankOneHessian = (B: number) =>
   on({ A: [tabulate(6, () => 1)], g: tabulate(6, () => 0.1), sigma: tabulate(6, () => 1), B });
 
 export default theorem({
@@ -57,6 +57,11 @@ export default theorem({
     'diagonal of the Hessian counts fully at every batch size, the rest in proportion to $B$, and at the peak they ' +
     'are equal.',
 
-  examples: [alike(4), alike(100)],
-  mutants: { '2*peak*sqrt(B/b)': { counterexample: alike(100), reason: 'the square-root rule for all batches' } },
+  examples: [rankOneHessian(4), rankOneHessian(100)],
+  mutants: {
+    '2*peak*sqrt(B/b)': {
+      counterexample: rankOneHessian(100),
+      reason: 'claims the square-root scaling rule for every batch size',
+    },
+  },
 });

@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { signSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, spike } from 'boundlab/scenarios';
 
-const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { b: 1 });
+const noiselessQuadratic = (start: number) =>
+  on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }), { b: 1 });
 
 export default theorem({
   title: 'signSGD, smooth non-convex: O(1/√T) rate with large batches',
@@ -34,24 +35,24 @@ export default theorem({
     'Markov’s inequality an entry times the probability of a wrong sign is at most the noise in it. Add up over the ' +
     'steps.',
 
-  tightness: { 0.95: on(parabola(1), { c: 0.02, T: 60 }) },
+  tightness: { 0.95: on(noiselessQuadratic(1), { c: 0.02, T: 60 }) },
   mutants: {
     'Delta/(eta*k) + 2*sqrt(d*sigma2/b)': {
-      counterexample: on(parabola(1), { c: 1, T: 40 }),
-      reason: 'the curvature forgotten',
+      counterexample: on(noiselessQuadratic(1), { c: 1, T: 40 }),
+      reason: 'omits the smoothness term eta d L/2',
     },
     'Delta/(eta*k) + eta*d*L/2': {
-      counterexample: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
-      reason: 'the noise forgotten',
+      counterexample: on(noiselessQuadratic(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
+      reason: 'omits the noise term',
     },
     'Delta/(eta*k) + eta*d*L/2 + sqrt(d*sigma2/b)/2': {
-      counterexample: on(parabola(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
-      reason: 'a quarter of the noise',
+      counterexample: on(noiselessQuadratic(1), rademacher({ B: 1.05 }), { c: 0.015, T: 300 }),
+      reason: 'a quarter of the noise term',
     },
   },
   without: {
     'bounded-variance': {
-      counterexample: on(parabola(1), spike({ m: 9, sigma2: 4 }), { c: 0.05, T: 300, sigma2: 0.01 }),
+      counterexample: on(noiselessQuadratic(1), spike({ m: 9, sigma2: 4 }), { c: 0.05, T: 300, sigma2: 0.01 }),
       reason: 'with skewed noise, most stochastic gradients have the wrong sign',
     },
   },

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { distanceToMatrix } from 'boundlab/scenarios';
 
-/** From 0 towards a multiple of the identity: all singular values move together. */
-const towards = (a: number, size: number, c: number, T: number) =>
+/** The target is a multiple of the identity and the initial point is 0, so all singular values stay equal. */
+const scaledIdentityTarget = (a: number, size: number, c: number, T: number) =>
   on(distanceToMatrix({ norm: 'spectral', target: tabulate(size, (i) => tabulate(size, (j) => (i === j ? a : 0))) }), {
     c,
     T,
@@ -34,12 +34,15 @@ export default theorem({
     'Curvature takes back at most $C\\eta^2/2$. Add up over the steps.',
 
   // As many steps as it takes to arrive.
-  attainedAt: towards(3, 1, Math.SQRT2 / 300, 300),
-  tightness: { 0.99: towards(3.25, 4, 0.2, 300) },
-  mutants: { '(Delta/(eta*k) + eta*C/2)/2': 'half of it', 'Delta/(eta*k)': 'no floor for a fixed step' },
+  attainedAt: scaledIdentityTarget(3, 1, Math.SQRT2 / 300, 300),
+  tightness: { 0.99: scaledIdentityTarget(3.25, 4, 0.2, 300) },
+  mutants: {
+    '(Delta/(eta*k) + eta*C/2)/2': 'half the bound',
+    'Delta/(eta*k)': 'omits the error floor of a constant step size',
+  },
   without: {
     curvature: {
-      counterexample: on(towards(3.25, 4, 0.2, 300), { C: 1 }),
+      counterexample: on(scaledIdentityTarget(3.25, 4, 0.2, 300), { C: 1 }),
       reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },

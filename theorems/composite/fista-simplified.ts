@@ -2,10 +2,13 @@ import { on, theorem } from 'boundlab';
 import { fistaWithMomentum } from 'boundlab/methods';
 import { lasso, linearOnHalfLine } from 'boundlab/scenarios';
 
-/** c x on x >= 0, where T steps travel (T^2 + 5T + 2)/8 times c / L; the worst slope lets them cover half of D. */
-const slowest = (T: number) => on(linearOnHalfLine({ slope: 4 / (T ** 2 + 5 * T + 2), L: 1, start: 1 }), { T });
+/** The function c x on x >= 0. T iterations move by (T^2 + 5T + 2) c/(8 L), which is D/2 for the worst slope c. */
+const worstCaseLinear = (T: number) => on(linearOnHalfLine({ slope: 4 / (T ** 2 + 5 * T + 2), L: 1, start: 1 }), { T });
 
-const steep = on(lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual: [0], start: [9] }), { T: 9, L: 0.2 });
+const underestimatedSmoothness = on(
+  lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual: [0], start: [9] }),
+  { T: 9, L: 0.2 },
+);
 
 export default theorem({
   title: 'FISTA with momentum (k - 1)/(k + 2)',
@@ -22,11 +25,11 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 2) when k >= 1',
       standing: 'conjectured: the exact constant, which is computed for each k',
-      attainedAt: [slowest(1), slowest(2), slowest(10), slowest(40)],
+      attainedAt: [worstCaseLinear(1), worstCaseLinear(2), worstCaseLinear(10), worstCaseLinear(40)],
       mutants: {
-        '2*L*D^2 / (k^2 + 5*k + 6)': 'the exact constant without a proximal part',
-        '2*L*D^2 / (k^2 + 6*k + 4)': 'one half step more than was made',
-        '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
+        '2*L*D^2 / (k^2 + 5*k + 6)': 'claims the tight bound of the unconstrained case',
+        '2*L*D^2 / (k^2 + 6*k + 4)': 'increases the denominator by k + 2',
+        '2*L*D^2 / (k + 1)^3': 'claims the rate O(1/k^3)',
       },
     },
     classic: {
@@ -45,7 +48,7 @@ export default theorem({
         },
         conclusion: { scale: '(k + 1)^2/2' },
       },
-      tightness: { 0.9: slowest(40) },
+      tightness: { 0.9: worstCaseLinear(40) },
       mutants: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
     },
   },
@@ -55,7 +58,7 @@ export default theorem({
     'point, never grows: that gives $2LD^2/(k + 1)^2$. The sharper denominator is attained by a linear function ' +
     'with a constraint. That nothing is worse is computed, by a semidefinite program for each $k$.',
   without: {
-    smooth: { counterexample: steep, reason: 'the curvature is five times the assumed L' },
+    smooth: { counterexample: underestimatedSmoothness, reason: 'the curvature is five times the assumed L' },
     momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },
   },
 });

@@ -17,7 +17,7 @@ export default theorem({
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
       standing: 'beck2009, Theorem 4.4',
-      tightness: { 0.8: slowest(40) },
+      tightness: { 0.8: worstCaseLinear(40) },
       mutants: {
         'L*D^2 / (k + 1)^2': 'half the constant',
         '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
@@ -40,7 +40,7 @@ export default theorem({
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
       summary: 'in terms of the momentum sequence t_k >= (k + 1)/2',
-      tightness: { 0.7: slowest(3), 0.8: slowest(10), 0.95: slowest(40) },
+      tightness: { 0.7: worstCaseLinear(3), 0.8: worstCaseLinear(10), 0.95: worstCaseLinear(40) },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -59,7 +59,7 @@ export default theorem({
   },
 
   without: {
-    smooth: { counterexample: steep(), reason: 'the curvature is five times the assumed L' },
+    smooth: { counterexample: underestimatedSmoothness(), reason: 'the curvature is five times the assumed L' },
     'the step size 1/L': {
       method: fista({ eta: '0.25/L' }),
       reason: 'a quarter of the step size is too slow for the bound',
@@ -72,7 +72,7 @@ export default theorem({
  * The function c x on x >= 0. In T iterations FISTA moves by s_T c = D/2, where s_{k+1} = s_k + beta_k (s_k - s_{k-1})
  * + 1.
  */
-function slowest(T: number) {
+function worstCaseLinear(T: number) {
   let [t, before, travelled] = [1, 0, 1];
   for (let k = 1; k < T; k++) {
     const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
@@ -82,6 +82,6 @@ function slowest(T: number) {
   return on(linearOnHalfLine({ slope: 1 / (2 * travelled), L: 1, start: 1 }), { T });
 }
 
-function steep() {
+function underestimatedSmoothness() {
   return on(lasso({ rows: [[1]], weight: 1, support: [0], values: [1], dual: [0], start: [9] }), { T: 9, L: 0.2 });
 }

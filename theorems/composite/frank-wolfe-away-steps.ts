@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { diagonal, tabulate } from 'boundlab/math';
 
-/** A round bowl whose solution is the middle of the first m of n corners. */
-const round = (n: number, m: number, k: number) =>
+/** An isotropic quadratic whose minimizer on the simplex is the mean of the first m of n vertices. */
+const minimizerOnFace = (n: number, m: number, k: number) =>
   on({ w: tabulate(n, () => 1), p: tabulate(n, () => 0.3), A: diagonal(tabulate(n, () => 0)), b: 0, m, k });
 
 export default theorem({
@@ -74,14 +74,18 @@ export default theorem({
     'simplex times that towards the solution. So a full step gains a fixed fraction of the gap. Steps that are cut ' +
     'short drop a vertex, and at most half can be such.',
 
-  examples: round(3, 2, 100),
+  examples: minimizerOnFace(3, 2, 100),
   mutants: {
     '(1/4)^k*f(x_0)': {
-      counterexample: round(8, 8, 5),
-      reason: 'a rate that does not depend on the number of corners',
+      counterexample: minimizerOnFace(8, 8, 5),
+      reason: 'claims a linear rate that depends on neither the number of vertices nor the condition number',
     },
   },
   without: {
-    'away steps': { where: { a_t: '0' }, counterexample: round(3, 2, 100), reason: 'plain Frank-Wolfe zigzags' },
+    'away steps': {
+      where: { a_t: '0' },
+      counterexample: minimizerOnFace(3, 2, 100),
+      reason: 'without away steps, Frank-Wolfe zigzags toward a minimizer on the boundary',
+    },
   },
 });

@@ -2,15 +2,16 @@ import { on, theorem } from 'boundlab';
 import { fista } from 'boundlab/methods';
 import { linearOnHalfLine } from 'boundlab/scenarios';
 
-/** theta_N: each root has 4 in it, the last 8. */
-function last(N: number): number {
+/** Computes theta_N. The last step of the recursion has the factor 8 instead of 4. */
+function finalTheta(N: number): number {
   let theta = 1;
   for (let i = 1; i <= N; i++) theta = (1 + Math.sqrt(1 + (i < N ? 4 : 8) * theta ** 2)) / 2;
   return theta;
 }
 
-/** A slope along which the steps cover half of the way to the constraint. */
-const half = (T: number) => on(linearOnHalfLine({ slope: 1 / (last(T) ** 2 - 1), L: 1, start: 1 }), { T });
+/** A linear function on which T iterations cover half of the distance to the constraint. */
+const worstCaseLinear = (T: number) =>
+  on(linearOnHalfLine({ slope: 1 / (finalTheta(T) ** 2 - 1), L: 1, start: 1 }), { T });
 
 export default theorem({
   title: 'OptISTA: optimal proximal gradient method',
@@ -44,12 +45,12 @@ export default theorem({
     'The steps were found by minimizing the exact worst case over all methods. The proof adds up inequalities of ' +
     'convexity and smoothness with the weights of that solution.',
 
-  attainedAt: ({ T }) => half(T),
-  mutants: { 'L*D^2/(2*theta^2)': 'that of the optimized gradient method, without a penalty' },
+  attainedAt: ({ T }) => worstCaseLinear(T),
+  mutants: { 'L*D^2/(2*theta^2)': 'claims the bound of the optimized gradient method, which has no proximal term' },
   without: {
     'the coefficients of OptISTA': {
       method: fista({ eta: '1/L' }),
-      counterexample: half(8),
+      counterexample: worstCaseLinear(8),
       reason: 'FISTA has a larger worst case',
     },
   },

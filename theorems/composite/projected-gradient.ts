@@ -28,7 +28,7 @@ export default theorem({
         },
         conclusion: { scale: '2*k' },
       },
-      tightness: { 0.49: slope(10) },
+      tightness: { 0.49: worstCaseLinear(10) },
       mutants: { 'L*D^2/(4*k + 2)': 'claims the tight bound of the unconstrained case' },
     },
     stronglyConvex: {
@@ -58,6 +58,6 @@ export default theorem({
 });
 
 /** A linear function on which T steps cover half of the distance to the constraint. */
-function slope(T: number) {
+function worstCaseLinear(T: number) {
   return on(linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }), { T });
 }

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { proximalGradient } from 'boundlab/methods';
 import { linearOnHalfLine, separableLasso } from 'boundlab/scenarios';
 
-/** Far from 0 the penalty is linear, and steps contract as on the quadratic alone. */
-const along = (offset: number[], h: number) =>
+/** A lasso problem far from 0, where the penalty is linear and the iterates contract as on the quadratic alone. */
+const lassoWithOffset = (offset: number[], h: number) =>
   on(
     separableLasso({
       spectrum: [0.1, 1],
@@ -55,17 +55,20 @@ export default theorem({
     ],
   },
 
-  attainedAt: [along([1, 0], 1), along([0, 1], 1.9)],
+  attainedAt: [lassoWithOffset([1, 0], 1), lassoWithOffset([0, 1], 1.9)],
   mutants: {
-    'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * D': 'the rate of the gap',
-    '((L - mu)/(L + mu))^k * D': 'the factor of the best step claimed for all',
-    'abs(1 - eta*mu)^k * D': 'the steep direction forgotten at a long step',
+    'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * D': 'uses the contraction factor of the squared distance',
+    '((L - mu)/(L + mu))^k * D': 'claims the contraction factor of the optimal step size for every step size',
+    'abs(1 - eta*mu)^k * D': 'omits the factor |1 - eta L|, which dominates for large step sizes',
   },
   without: {
     'strongly-convex': {
       counterexample: on(linearOnHalfLine({ slope: 0.1, L: 1, start: 1 }), { h: 1, T: 5, mu: 0.5 }),
       reason: 'on a linear function, the distance decreases by only 1/10 per iteration',
     },
-    smooth: { counterexample: on(along([0, 1], 1.9), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
+    smooth: {
+      counterexample: on(lassoWithOffset([0, 1], 1.9), { L: 0.5 }),
+      reason: 'the curvature is twice the assumed L',
+    },
   },
 });

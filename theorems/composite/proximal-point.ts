@@ -29,7 +29,7 @@ export default theorem({
     on(absoluteValues({ weights: [1], center: [0], start: [1] }), { eta: 1 / (2 * T), T }),
   ),
   mutants: {
-    'D^2 / (4*eta*(k + 0.1))': 'slightly below the tight bound',
+    'D^2 / (4*eta*(k + 0.1))': 'replaces k by k + 0.1 in the tight bound',
     'D^2 / (4*eta*k^2)': 'claims the accelerated rate O(1/k^2)',
   },
   without: {

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const scalar = on({ A: [[1]], b: [0.1], u: [0.1], z: [5], h: 1, k: 1 });
+const scalarProblem = on({ A: [[1]], b: [0.1], u: [0.1], z: [5], h: 1, k: 1 });
 
 export default theorem({
   title: 'Mirror descent (Bregman gradient) under relative smoothness: O(1/k) rate',
@@ -65,7 +65,7 @@ export default theorem({
       standing: 'bauschke2017',
       summary: 'relative smoothness',
       scale: 'L*(|u|_1 + |z|_1)',
-      attainedAt: scalar,
+      attainedAt: scalarProblem,
     },
   },
   proofIdea:

@@ -4,8 +4,8 @@ import { proximalGradient } from 'boundlab/methods';
 import { linearOnHalfLine, wavyBowl } from 'boundlab/scenarios';
 import { end, silver } from '../gd/silverSteps.js';
 
-/** A slope along which the steps cover half of the way to the constraint. */
-const half = (T: number) =>
+/** A linear function on which T iterations cover half of the distance to the constraint. */
+const worstCaseLinear = (T: number) =>
   on(linearOnHalfLine({ slope: 1 / (2 * (pow(1 + Math.SQRT2, Math.log2(T + 1)) - 1)), L: 1, start: 1 }), { T });
 
 export default theorem({
@@ -25,14 +25,14 @@ export default theorem({
     published: {
       claim: 'gap <= (1 + sqrt(2))/(4*sqrt(2))*L*D^2/k^log2(1 + sqrt(2)) when end',
       standing: 'bok2024silver, Theorem 1.1',
-      tightness: { 0.55: half(15) },
-      mutants: { 'L*D^2/(4*S - 2)': 'the value without a penalty' },
+      tightness: { 0.55: worstCaseLinear(15) },
+      mutants: { 'L*D^2/(4*S - 2)': 'claims the tight bound of gradient descent, which has no proximal term' },
     },
     exact: {
       claim: 'gap <= L*D^2/(4*(S - 1)) when end and k <= 31',
       standing: 'conjectured: k = 15 and 31; before them it is the exact worst case',
       summary: 'what a straight slope down to a constraint leaves',
-      attainedAt: [1, 3, 7, 15].map(half),
+      attainedAt: [1, 3, 7, 15].map(worstCaseLinear),
     },
   },
   proofIdea:
@@ -45,7 +45,7 @@ export default theorem({
     },
     'long steps': {
       method: proximalGradient({ eta: '1/L' }),
-      counterexample: half(15),
+      counterexample: worstCaseLinear(15),
       reason: 'the constant step size 1/L gives only the rate O(1/k)',
     },
   },

@@ -32,7 +32,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: [4, 16, 25].map(resisting),
+      attainedAt: [4, 16, 25].map(nemirovskiFunction),
       mutants: {
         'bound/2': 'half the bound',
         'D^2 / (2*k*eta)': 'omits the error floor of a constant step size',
@@ -61,11 +61,11 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', D: '1' },
       },
-      attainedAt: resisting(9),
+      attainedAt: nemirovskiFunction(9),
       mutants: {
         'G*D/T * (scale + 1/scale)/2': 'claims the rate O(1/T) of smooth functions',
         'G*D/sqrt(T)': {
-          counterexample: on(kink(), { scale: 4, T: 4 }),
+          counterexample: on(absoluteValue(), { scale: 4, T: 4 }),
           reason: 'omits the penalty for a mistuned step size',
         },
       },
@@ -82,10 +82,10 @@ export default theorem({
   },
 
   testRanges: { scale: '[0.1, 10]' },
-  examples: on(kink(), { scale: 1, T: 40 }),
+  examples: on(absoluteValue(), { scale: 1, T: 40 }),
   without: {
     lipschitz: {
-      counterexample: on(kink(), { scale: 7, T: 49, G: 0.5 }),
+      counterexample: on(absoluteValue(), { scale: 7, T: 49, G: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed G',
     },
     convex: {
@@ -96,10 +96,10 @@ export default theorem({
 });
 
 /** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */
-function resisting(T: number) {
+function nemirovskiFunction(T: number) {
   return on(resistingMax({ n: T, G: 1, s: 1 }), { scale: 1, T });
 }
 
-function kink() {
+function absoluteValue() {
   return absoluteValues({ weights: [1], center: [0], start: [0.5] });
 }

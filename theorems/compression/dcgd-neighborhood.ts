@@ -2,18 +2,18 @@ import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 import { compressedGradientDescent } from 'boundlab/methods';
 import { scaledRandomK, tiltedQuadratics, topK } from 'boundlab/scenarios';
-import { apart } from './workers.js';
+import { heterogeneousWorkers } from './workers.js';
 
-const fromOptimum = on(apart(0), { h: 1, T: 12 });
-/** Three workers whose largest entries do not cancel at the optimum. */
-const three = tiltedQuadratics({
+const fromOptimum = on(heterogeneousWorkers(0), { h: 1, T: 12 });
+/** Three workers whose largest gradient entries do not cancel at the minimizer. */
+const threeWorkers = tiltedQuadratics({
   curvatures: tabulate(3, () => [1, 1]),
   linearTerms: rows('3 0; 0 0; 1 3'),
   minimizer: [0, 0],
   start: [0, 0],
 });
-/** Workers that agree, and start a way off. */
-const alike = (d: number, h: number, T: number) =>
+/** Two workers with the same quadratic, started at (1, ..., 1). */
+const identicalWorkers = (d: number, h: number, T: number) =>
   on(
     tiltedQuadratics({
       curvatures: tabulate(2, () => tabulate(d, () => 1)),
@@ -62,17 +62,17 @@ export default theorem({
 
   tightness: { 0.3: fromOptimum },
   mutants: {
-    start: 'no floor',
-    'start + floor/10': 'a tenth of the floor',
-    '(1 - 4*eta*mu)^k*D^2 + floor': 'four times the rate',
+    start: 'omits the error floor',
+    'start + floor/10': 'a tenth of the error floor',
+    '(1 - 4*eta*mu)^k*D^2 + floor': 'replaces eta mu by 4 eta mu in the contraction factor',
   },
   without: {
     h: {
-      counterexample: alike(3, 2.7, 10),
+      counterexample: identicalWorkers(3, 2.7, 10),
       reason: 'the step size is stable with exact gradients, but too large with compression',
     },
     'unbiased-compressor': {
-      counterexample: on(three, topK({ entries: 1 }), { h: 1, omega: 0.01, T: 12 }),
+      counterexample: on(threeWorkers, topK({ entries: 1 }), { h: 1, omega: 0.01, T: 12 }),
       reason: 'top-1 compression is biased, so the messages do not cancel at the minimizer',
     },
   },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { diana } from 'boundlab/methods';
-import { apart } from './workers.js';
+import { heterogeneousWorkers } from './workers.js';
 
 export default theorem({
   title: 'DIANA, strongly convex: linear rate',
@@ -54,24 +54,24 @@ export default theorem({
       'square(v_i - ∇f_i(x*))': 'weight*(max(1 - eta*mu, 1 - alpha/2) - (1 - alpha/2))',
     },
   },
-  tightness: { 0.9: two(1) },
+  tightness: { 0.9: twoWorkers(1) },
   mutants: {
-    'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'twice the rate',
-    'max(1 - 2*eta*mu, 1 - alpha)^k*start': 'twice both rates',
+    'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'squares the contraction factor',
+    'max(1 - 2*eta*mu, 1 - alpha)^k*start': 'doubles both eta mu and alpha/2 in the contraction factor',
     'max(1 - eta*mu, 1 - alpha/2)^k*D^2': 'omits the initial shift error',
   },
   without: {
     eta: {
-      counterexample: on(two(12), { eta: '1.9/L' }),
+      counterexample: on(twoWorkers(12), { eta: '1.9/L' }),
       reason: 'the step size 1.9/L is stable with exact gradients, but too large with compression',
     },
     alpha: {
-      counterexample: on(two(12), { alpha: '2.2/(1 + omega)' }),
+      counterexample: on(twoWorkers(12), { alpha: '2.2/(1 + omega)' }),
       reason: 'alpha is 2.2 times its limit, so the shifts overshoot',
     },
   },
 });
 
-function two(T: number) {
-  return on(apart(1), { eta: '1/(L*(1 + 6*omega/n))', alpha: '1/(1 + omega)', T });
+function twoWorkers(T: number) {
+  return on(heterogeneousWorkers(1), { eta: '1/(L*(1 + 6*omega/n))', alpha: '1/(1 + omega)', T });
 }

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { errorFeedback } from 'boundlab/methods';
 import { noNoise, shrink, slope, topK } from 'boundlab/scenarios';
 
-/** A constant gradient, of which every message holds back a part. */
-const steady = (lost: 0.5 | 0.75, T: number) =>
+/** A constant gradient, with a compressor that discards a fixed fraction of every message. */
+const constantGradient = (lost: 0.5 | 0.75, T: number) =>
   on(slope({ slope: [1], L: 1, start: [0] }), noNoise({ sigma2: 0 }), shrink({ relativeError: lost }), { eta: 1, T });
 
 export default theorem({
@@ -40,16 +40,16 @@ export default theorem({
     { invariant: '|e|^2 <= 0', step: { invariant: '0', contraction: '1' } },
   ],
 
-  attainedAt: [steady(0.5, 1), steady(0.5, 8), steady(0.75, 20)],
+  attainedAt: [constantGradient(0.5, 1), constantGradient(0.5, 8), constantGradient(0.75, 20)],
   mutants: {
-    '(eta*G*r/delta)^2': 'delta in place of 1 - r',
-    '(eta*G*r)^2': 'the memory of one step',
-    '(eta*G*r*(1 - r^(k - 1))/(1 - r))^2': 'one step late',
+    '(eta*G*r/delta)^2': 'divides by delta instead of 1 - r in the limit of the bound',
+    '(eta*G*r)^2': 'counts only the compression error of one iteration',
+    '(eta*G*r*(1 - r^(k - 1))/(1 - r))^2': 'claims the bound of iteration k - 1',
   },
   without: {
     contraction: {
       counterexample: on(
-        steady(0.75, 10),
+        constantGradient(0.75, 10),
         topK({ entries: 1 }),
         slope({ slope: [1, 1, 1, 1], L: 1, start: [0, 0, 0, 0] }),
         {

@@ -47,21 +47,21 @@ export default theorem({
         },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x - e)': '1' },
       },
-      tightness: { 0.49: on(parabola(), identity({}), { eta: '1/L', T: 1 }) },
+      tightness: { 0.49: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }) },
       mutants: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
       summary: 'a sharper bound, which implies the first',
       standing: 'derived: docs/explanation/derivations.md#error-feedback',
-      attainedAt: on(parabola(), identity({}), { eta: '1/L', T: 1 }),
-      tightness: { 0.9: on(parabola(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
+      attainedAt: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }),
+      tightness: { 0.9: on(noiselessHuber(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
       mutants: {
         plain: {
-          counterexample: on(parabola(), shrink({ relativeError: 0.875 }), { eta: '0.25/L', T: 7 }),
-          reason: 'no compression term',
+          counterexample: on(noiselessHuber(), shrink({ relativeError: 0.875 }), { eta: '0.25/L', T: 7 }),
+          reason: 'omits the compression term',
         },
-        '(late/2 + sqrt(plain/2 + late^2/4))^2': 'half the bound of SGD',
+        '(late/2 + sqrt(plain/2 + late^2/4))^2': 'halves the terms of uncompressed SGD',
         '(late/2 + sqrt(Delta/(eta*k) + late^2/4))^2': {
           counterexample: on(huber({ L: 1, kink: 1, start: 0.01 }), rademacher({ B: 0.5 }), identity({}), {
             eta: '1/L',
@@ -80,13 +80,13 @@ export default theorem({
   testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
   without: {
     'bounded-second-moment': {
-      counterexample: on(parabola(), identity({}), { eta: '1/L', T: 1, G: 0.5 }),
+      counterexample: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1, G: 0.5 }),
       reason: 'the gradient norm is twice the assumed G',
     },
   },
 });
 
 /** A quadratic, started where the gradient norm equals its bound. */
-function parabola() {
+function noiselessHuber() {
   return on(huber({ L: 1, kink: 1, start: 1 }), noNoise({ sigma2: 0 }));
 }

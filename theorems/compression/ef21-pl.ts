@@ -1,9 +1,9 @@
 import { on, theorem } from 'boundlab';
 import { ef21 } from 'boundlab/methods';
 import { identity } from 'boundlab/scenarios';
-import { single } from './workers.js';
+import { singleWorker } from './workers.js';
 
-const uncompressed = on(single([1]), identity({}), { h: 1, T: 3 });
+const uncompressed = on(singleWorker([1]), identity({}), { h: 1, T: 3 });
 
 export default theorem({
   title: 'EF21 under the PL condition',
@@ -43,9 +43,9 @@ export default theorem({
 
   attainedAt: uncompressed,
   mutants: {
-    '(1 - eta*mu)^k*Delta': 'the error of the first estimates omitted',
-    '(1 - 2*eta*mu)^k*start': 'twice the rate',
-    '(1 - eta*mu)^(k + 1)*start': 'one step more',
+    '(1 - eta*mu)^k*Delta': 'omits the initial error of the gradient estimates',
+    '(1 - 2*eta*mu)^k*start': 'replaces eta mu by 2 eta mu in the contraction factor',
+    '(1 - eta*mu)^(k + 1)*start': 'claims the bound of iteration k + 1',
   },
   without: {
     eta: {
@@ -53,7 +53,7 @@ export default theorem({
       reason: 'with the step size of gradient descent, the stale gradient estimates overshoot',
     },
     pl: {
-      counterexample: on(single([0.1]), identity({}), { h: 1, mu: 1, L: 1, T: 10 }),
+      counterexample: on(singleWorker([0.1]), identity({}), { h: 1, mu: 1, L: 1, T: 10 }),
       reason: 'the assumed mu is ten times the true one',
     },
   },

@@ -45,8 +45,8 @@ export default theorem({
 
   examples: on({ gamma: 0.3, sigma: 1, k: 5 }),
   mutants: {
-    'sigma^2/30*26*gamma*(1 - q^2)/(2 - gamma)': 'an error that vanishes with the steps',
-    'sigma^2/30*(1 - q)^2': 'the bias alone',
+    'sigma^2/30*26*gamma*(1 - q^2)/(2 - gamma)': 'omits the bias, which does not vanish with the step size',
+    'sigma^2/30*(1 - q)^2': 'omits the variance and keeps only the bias',
   },
   without: { 'top-1 compression': { where: { 'C(v)': 'v' }, reason: 'without compression, the noise is unbiased' } },
 });

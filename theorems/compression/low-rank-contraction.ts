@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { diagonal, identityMatrix, rows } from 'boundlab/math';
 
-const flat = on({ G: identityMatrix(4), U: rows('1 0; 0 1; 0 0; 0 0'), V: rows('1 0; 0 1; 0 0; 0 0') });
+const equalSingularValues = on({ G: identityMatrix(4), U: rows('1 0; 0 1; 0 0; 0 0'), V: rows('1 0; 0 1; 0 0; 0 0') });
 
 export default theorem({
   title: 'Low-rank compression is contractive',
@@ -41,11 +41,11 @@ export default theorem({
       claim: 'e <= (1 - r/min(m, n))*|G|_F^2',
       standing:
         'derived: The r largest of the min(m, n) squared singular values carry at least the fraction r/min(m, n) of their sum, and the error is the sum of the others.',
-      attainedAt: flat,
+      attainedAt: equalSingularValues,
       mutants: {
-        '(1 - (r + 1)/min(m, n))*|G|_F^2': 'one direction more',
-        '(1 - r/min(m, n))^2*|G|_F^2': 'the square of a lost share',
-        '(1 - r*(m + n)/(m*n))*|G|_F^2': 'the fraction of numbers sent',
+        '(1 - (r + 1)/min(m, n))*|G|_F^2': 'claims the bound of rank r + 1',
+        '(1 - r/min(m, n))^2*|G|_F^2': 'squares the contraction factor',
+        '(1 - r*(m + n)/(m*n))*|G|_F^2': 'replaces r/min(m, n) by the fraction of numbers that are transmitted',
       },
       without: {
         'the best directions': {
@@ -60,8 +60,8 @@ export default theorem({
       standing: 'eckart1936',
       scale: '|G|_F^2',
       summary: 'no matrix of rank r does better (Eckart and Young)',
-      attainedAt: flat,
-      mutants: { 'e + sigma_r(G)^2': 'one direction fewer' },
+      attainedAt: equalSingularValues,
+      mutants: { 'e + sigma_r(G)^2': 'uses the smallest error of rank r - 1' },
     },
   },
   proofIdea:

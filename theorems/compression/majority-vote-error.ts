@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const uniform = (g: number, m: number) => on({ a: [Math.sqrt(3)], w: [1], g, m });
+const uniformNoise = (g: number, m: number) => on({ a: [Math.sqrt(3)], w: [1], g, m });
 
 export default theorem({
   title: 'Majority vote: probability of a wrong sign',
@@ -39,12 +39,15 @@ export default theorem({
     majority: {
       claim: 'P <= 1/(sqrt(M)*S)',
       standing: 'bernstein2018',
-      tightness: { 0.28: uniform(0.129, 50) },
-      mutants: { '1/(M*S)': 'errors that fall with the number of workers', '1/(5*sqrt(M)*S)': 'a fifth' },
+      tightness: { 0.28: uniformNoise(0.129, 50) },
+      mutants: {
+        '1/(M*S)': 'claims an error probability of order 1/M instead of 1/sqrt(M)',
+        '1/(5*sqrt(M)*S)': 'a fifth of the bound',
+      },
       without: {
         'symmetric noise': {
           where: { p: '3/4' },
-          reason: 'with rare spikes on one side most signs are wrong, and the vote makes that certain',
+          reason: 'with skewed noise most signs are wrong, and the majority vote amplifies the error',
         },
       },
     },
@@ -52,8 +55,11 @@ export default theorem({
       claim: 'p <= (2/(9*S^2) if S > 2/sqrt(3) else 1/2 - S/(2*sqrt(3)))',
       standing: 'bernstein2018',
       summary: 'since one worker errs with a probability below 1/2',
-      attainedAt: [uniform(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
-      mutants: { '1/(9*S^2) when S > 2/sqrt(3)': 'half of it', '1/2 - S/3 when S <= 2/sqrt(3)': 'a steeper line' },
+      attainedAt: [uniformNoise(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
+      mutants: {
+        '1/(9*S^2) when S > 2/sqrt(3)': 'halves the bound for a high signal-to-noise ratio',
+        '1/2 - S/3 when S <= 2/sqrt(3)': 'replaces 2 sqrt(3) by 3 in the bound for a low signal-to-noise ratio',
+      },
     },
   },
   proofIdea:

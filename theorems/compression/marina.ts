@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { identity, scaledRandomK } from 'boundlab/scenarios';
-import { single } from './workers.js';
+import { singleWorker } from './workers.js';
 
 export default theorem({
   title: 'MARINA, smooth non-convex',
@@ -42,11 +42,11 @@ export default theorem({
     conclusion: { scale: 'k', 'bounded-below(x)': '2/eta' },
   },
   mutants: {
-    'Delta/(eta*k)': 'half of it',
+    'Delta/(eta*k)': 'half the bound',
     '2*L*Delta/k': {
-      reason: 'compression for free',
-      counterexample: on(single([1, 1]), scaledRandomK({ entries: 1 }), { h: 1, m: 4, T: 4 }),
+      reason: 'claims the bound of uncompressed gradient descent',
+      counterexample: on(singleWorker([1, 1]), scaledRandomK({ entries: 1 }), { h: 1, m: 4, T: 4 }),
     },
   },
-  attainedAt: on(single([1]), identity({}), { h: 1, m: 1, T: 6 }),
+  attainedAt: on(singleWorker([1]), identity({}), { h: 1, m: 1, T: 6 }),
 });

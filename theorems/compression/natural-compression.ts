@@ -26,5 +26,5 @@ export default theorem({
     'largest at $u = 1/3$, where it is $1/8$.',
 
   attainedAt: on({ x: [4 / 3, -8 / 3] }),
-  mutants: { '|x|^2/9': 'the error of rounding to the nearest power' },
+  mutants: { '|x|^2/9': 'uses the constant 1/9 of rounding to the nearest power of 2' },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const ones = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
+const allOnes = (d: number, s: number) => on({ x: tabulate(d, () => 1), s });
 
 export default theorem({
   title: 'QSGD: expected sparsity',
@@ -23,11 +23,12 @@ export default theorem({
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',
   standing: 'derived: Use |x|_1 <= sqrt(d) |x|.',
   proofIdea: 'An entry is sent with probability at most $s|x_i|/\\|x\\|$. And $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
-  attainedAt: [ones(16, 2), ones(100, 1), ones(4, 5)],
+  attainedAt: [allOnes(16, 2), allOnes(100, 1), allOnes(4, 5)],
   mutants: {
-    's*sqrt(d - 1)': 'one entry too few',
-    'sqrt(s*d)': 'the root of the levels as well',
-    'sqrt(d)': 'as many for every number of levels',
-    'sum_i min(1, s*|x_i|/|x|_inf) <= min(d, s*sqrt(d))': 'levels of the largest entry: equal ones are all sent',
+    's*sqrt(d - 1)': 'replaces the dimension d by d - 1',
+    'sqrt(s*d)': 'replaces the number of levels s by sqrt(s)',
+    'sqrt(d)': 'omits the dependence on the number of levels s',
+    'sum_i min(1, s*|x_i|/|x|_inf) <= min(d, s*sqrt(d))':
+      'normalizes by the largest entry instead of the Euclidean norm, so that equal entries are all sent',
   },
 });

@@ -29,15 +29,15 @@ export default theorem({
     published: {
       claim: 'variance <= min(d/s^2, sqrt(d)/s)',
       standing: 'alistarh2017',
-      tightness: { 0.92: ones(200, 1) },
+      tightness: { 0.92: allOnes(200, 1) },
     },
     sharp: {
       claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
       summary: 'the first term improves by a factor 4',
       standing:
         'derived: Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
-      attainedAt: ones(4, 1),
-      tightness: { 0.92: ones(200, 1) },
+      attainedAt: allOnes(4, 1),
+      tightness: { 0.92: allOnes(200, 1) },
       mutants: {
         'min(d/(8*s^2), sqrt(d)/s)': 'bounds p (1 - p) by 1/8 instead of 1/4',
         'sqrt(d)/s^2': 'divides sqrt(d) by s^2 instead of s',
@@ -49,9 +49,9 @@ export default theorem({
     '$1/(4s^2)$, and below $|x_i|/(s\\|x\\|)$. Add up, with $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
 
   testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
-  examples: ones(9, 6),
+  examples: allOnes(9, 6),
 });
 
-function ones(d: number, s: number) {
+function allOnes(d: number, s: number) {
   return on({ x: tabulate(d, () => 1), s });
 }

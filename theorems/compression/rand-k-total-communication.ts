@@ -25,7 +25,7 @@ export default theorem({
     'average. By Bernoulli’s inequality the power $n$ of that is at least $a$.',
 
   tightness: { 0.99: on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { h: 0.05, T: 4 }) },
-  mutants: { 'when k >= 1': 'before y has sent as much' },
+  mutants: { 'when k >= 1': 'also compares at iterations where gradient descent has sent fewer coordinates' },
   without: {
     'diagonal-quadratic': {
       counterexample: on(

@@ -24,9 +24,9 @@ export default theorem({
       standing: 'wangni2018',
       scale: 'd/k*|x|^2',
       mutants: {
-        'd/k*|x|^2': 'the second moment',
-        '(d - 1)/k*|x|^2': 'one entry too few',
-        '(1 - k/d)*|x|^2': 'the error of plain entries',
+        'd/k*|x|^2': 'uses the second moment instead of the variance',
+        '(d - 1)/k*|x|^2': 'replaces d - k by d - 1 in the numerator',
+        '(1 - k/d)*|x|^2': 'uses the error of sparsification without the scaling by d/k',
       },
     },
     plain: {
@@ -34,7 +34,7 @@ export default theorem({
       standing: 'stich2018',
       scale: '|x|^2',
       summary: 'not enlarged, it is a contraction',
-      mutants: { '(1 - k/d)^2*|x|^2': 'the square of a lost share' },
+      mutants: { '(1 - k/d)^2*|x|^2': 'squares the contraction factor' },
       without: {
         'uniform sampling of the coordinates': {
           where: { y_i: 'x_i if i <= k else 0' },

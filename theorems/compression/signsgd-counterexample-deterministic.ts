@@ -31,7 +31,7 @@ export default theorem({
     line: {
       claim: 'x_1 + x_2 = x0_1 + x0_2 when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
       standing: 'karimireddy2019',
-      mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'both coordinates fall' },
+      mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'claims that both coordinates decrease in every iteration' },
     },
   },
   proofIdea: 'The steep term decides both signs, and they are opposite. So no step changes $x_1 + x_2$.',

@@ -21,7 +21,10 @@ export default theorem({
     '$1/m$.',
 
   examples: on({ m: 4, gamma: 1, T: 3 }),
-  mutants: { 'E[f(x)] <= 0': 'no climb in the mean', 'gamma*k/m': 'every step uphill' },
+  mutants: {
+    'E[f(x)] <= 0': 'claims that the expected loss does not increase',
+    'gamma*k/m': 'claims that every iteration increases the loss',
+  },
   without: {
     'noise that usually reverses the sign': {
       method: ['i ~ 1..m', 'g = (2 - m^2)*∇f(x) if i = 1 else (2 + m)*∇f(x)', 'x+ = x - gamma*sign(g)'],

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** The hardest vector: one large entry, the others 1/(1 + sqrt(d)) of it. */
-const hardest = (d: number) => on({ x: tabulate(d, (i) => (i === 0 ? 1 : 1 / (1 + Math.sqrt(d)))) });
+/** The worst-case vector: one entry is 1, and the others are 1/(1 + sqrt(d)). */
+const worstCaseVector = (d: number) => on({ x: tabulate(d, (i) => (i === 0 ? 1 : 1 / (1 + Math.sqrt(d)))) });
 
 export default theorem({
   title: 'TernGrad: exact variance',
@@ -30,14 +30,17 @@ export default theorem({
       claim: 'error = M*|x|_1 - |x|^2',
       standing: 'derived: Entry i has the second moment M |x_i| and the mean x_i.',
       scale: '|x|^2',
-      mutants: { 'M*|x|_1': 'the second moment', 'd*M^2 - |x|^2': 'every entry sent' },
+      mutants: {
+        'M*|x|_1': 'uses the second moment instead of the variance',
+        'd*M^2 - |x|^2': 'computes the second moment as if no entry were rounded to 0',
+      },
     },
     worst: {
       claim: 'error <= (sqrt(d) - 1)/2*|x|^2',
       standing: 'conjectured',
       scale: '|x|^2',
-      attainedAt: [hardest(4), hardest(9)],
-      mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half of it' },
+      attainedAt: [worstCaseVector(4), worstCaseVector(9)],
+      mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half the bound' },
     },
   },
   proofIdea:

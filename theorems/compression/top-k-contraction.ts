@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const ones = (d: number, k: number) => on({ x: tabulate(d, () => 1), k });
+const allOnes = (d: number, k: number) => on({ x: tabulate(d, () => 1), k });
 
 export default theorem({
   title: 'Top-k sparsification',
@@ -20,11 +20,11 @@ export default theorem({
   proofIdea:
     'Keeping $k$ entries at random loses the fraction $1 - k/d$ on average. Keeping the largest loses no more.',
 
-  attainedAt: [ones(10, 3), ones(4, 1)],
+  attainedAt: [allOnes(10, 3), allOnes(4, 1)],
   mutants: {
-    '(1 - k/(d - 1))*|x|^2': 'one entry too few',
-    '(1 - k/d)^2*|x|^2': 'the square of a lost share',
-    '(1 - sqrt(k/d))*|x|^2': 'a fraction of the norm, not of its square',
+    '(1 - k/(d - 1))*|x|^2': 'replaces the dimension d by d - 1',
+    '(1 - k/d)^2*|x|^2': 'squares the contraction factor',
+    '(1 - sqrt(k/d))*|x|^2': 'replaces k/d by sqrt(k/d)',
   },
   without: {
     'the largest entries': {

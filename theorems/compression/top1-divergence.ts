@@ -37,9 +37,15 @@ export default theorem({
     'of the messages points along the diagonal again, the wrong way.',
 
   examples: on({ s: 1, gamma: 0.02, k: 5 }),
-  mutants: { '(1 - 7*gamma/6)^k*x_0': 'what plain gradients do', '(1 + 2*gamma)^k*x_0': 'a little more' },
+  mutants: {
+    '(1 - 7*gamma/6)^k*x_0': 'claims the contraction factor of uncompressed gradient descent',
+    '(1 + 2*gamma)^k*x_0': 'replaces 11/6 by 2 in the growth factor',
+  },
   without: {
-    compression: { where: { 'C(v)': 'v' }, reason: 'plain gradients converge' },
+    compression: {
+      where: { 'C(v)': 'v' },
+      reason: 'without compression, gradient descent converges for small step sizes',
+    },
     'no memory': {
       where: {
         'e_{0,i}': '0_3',

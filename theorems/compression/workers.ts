@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { pulledQuadratics, scaledRandomK, tiltedQuadratics } from 'boundlab/scenarios';
 
 /** Two workers with quadratics of curvature 1 and different minimizers. Each sends one of two coordinates at random. */
-export const apart = (start: number) =>
+export const heterogeneousWorkers = (start: number) =>
   on(
     tiltedQuadratics({
       curvatures: tabulate(2, () => [1, 1]),
@@ -15,7 +15,7 @@ export const apart = (start: number) =>
   );
 
 /** One worker with a quadratic that has these Hessian eigenvalues, started at (1, ..., 1). */
-export function single(spectrum: number[]) {
+export function singleWorker(spectrum: number[]) {
   const [zeros, ones] = [0, 1].map((x) => spectrum.map(() => x));
   return pulledQuadratics({ start: ones, workers: [{ spectrum, rankOne: zeros, linearTerm: zeros }] });
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { path, sameCurvature } from 'boundlab/scenarios';
 
-const line = on(
+const pathGraph = on(
   sameCurvature({ curvature: 1, start: [0], centers: tabulate(9, (i) => [i - 4]) }),
   path({ nodes: 9, laziness: 0 }),
 );
@@ -39,9 +39,9 @@ export default theorem({
     '$\\gamma(1 - \\lambda_2)$ of its slowest part. The step size has the square of the spectral gap, so the ' +
     'rate has its cube.',
 
-  examples: line,
+  examples: pathGraph,
   mutants: {
-    '1 - gamma': 'a network that agrees at once',
-    'rate^2 <= 1 - s^2/82': { counterexample: line, reason: 'claims the rate of the larger step size' },
+    '1 - gamma': 'omits the spectral gap 1 - lambda2',
+    'rate^2 <= 1 - s^2/82': { counterexample: pathGraph, reason: 'claims the rate of the larger step size' },
   },
 });

@@ -3,8 +3,8 @@ import { tabulate } from 'boundlab/math';
 import { chocoGossip } from 'boundlab/methods';
 import { ring, sameCurvature, topK } from 'boundlab/scenarios';
 
-/** Nodes on a ring who send one of three entries a round. */
-const six = on(
+/** Six nodes on a ring, each of which sends one of three entries per round. */
+const sixNodeRing = on(
   sameCurvature({
     curvature: 1,
     start: [0, 0, 0],
@@ -44,10 +44,13 @@ export default theorem({
     'Gossip on the copies shrinks the disagreement, and adds a little of the copies’ error. Compression shrinks ' +
     'that error, and adds a little of the disagreement. For a short enough step their sum contracts.',
 
-  tightness: { 0.5: on(six, { T: 1 }) },
+  tightness: { 0.5: on(sixNodeRing, { T: 1 }) },
   mutants: {
-    '(1 - s*delta/2)^k*V0': { counterexample: on(six, { T: 60 }), reason: 'the rate of exact gossip, in part' },
-    '(1 - s^2*delta)^k*V0': { counterexample: on(six, { T: 200 }), reason: 'no constant' },
+    '(1 - s*delta/2)^k*V0': {
+      counterexample: on(sixNodeRing, { T: 60 }),
+      reason: 'claims a rate that is linear instead of quadratic in the spectral gap',
+    },
+    '(1 - s^2*delta)^k*V0': { counterexample: on(sixNodeRing, { T: 200 }), reason: 'omits the constant 1/82' },
   },
   without: {
     gamma: {

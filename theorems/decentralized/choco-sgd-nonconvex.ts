@@ -2,11 +2,15 @@ import { on, theorem } from 'boundlab';
 import { chocoSgd } from 'boundlab/methods';
 import { cosines, identity, linearLosses, noNoise, pair } from 'boundlab/scenarios';
 
-const whole = on(pair({ weight: 0.5 }), identity({}), noNoise({ sigma2: 0 }));
-/** Two nodes that are pulled apart. */
-const apart = (T: number) => on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), whole, { c: 1, T });
-/** Two nodes with one wave, from its steepest point. */
-const slope = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [1.5] }), whole, { c: 0.002, T: 700 });
+const exactAveraging = on(pair({ weight: 0.5 }), identity({}), noNoise({ sigma2: 0 }));
+/** Two nodes with opposite constant gradients. */
+const oppositeGradients = (T: number) =>
+  on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), exactAveraging, { c: 1, T });
+/** Two nodes with the same cosine loss, started near its steepest point. */
+const identicalCosines = on(cosines({ rows: [[1], [1]], minimizer: [0], start: [1.5] }), exactAveraging, {
+  c: 0.002,
+  T: 700,
+});
 
 export default theorem({
   title: 'CHOCO-SGD, smooth non-convex',
@@ -53,17 +57,25 @@ export default theorem({
       standing:
         'derived: Gossip keeps the mean x, which moves by -eta times a mean of n independent stochastic gradients. Their mean has a variance of at most sigma2/n, and a bias e with E|e|^2 <= L^2 V by the claim `disagreement`. For eta <= 1/L, the descent lemma gives E[f(x+)] <= f(x) - eta (|∇f(x)|^2 - |e|^2)/2 + L eta^2 sigma2/(2 n). Sum over k steps.',
       assumes: ['bounded-below'],
-      tightness: { 0.3: slope },
+      tightness: { 0.3: identicalCosines },
       mutants: {
-        'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': { counterexample: slope, reason: 'an eighth of the first term' },
+        'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': {
+          counterexample: identicalCosines,
+          reason: 'an eighth of the first term',
+        },
       },
     },
     disagreement: {
       claim: 'E[mean_i (|x_i - x|^2 + |x_i - z_i|^2)] <= (1 - q^k)^2*V',
       standing: 'derived: docs/explanation/derivations.md#choco-sgd',
       summary: 'the consensus and compression error',
-      tightness: { 0.4: apart(1) },
-      mutants: { '2*eta^2*(G^2 + sigma2)': { reason: 'no cost of agreeing slowly', counterexample: apart(30) } },
+      tightness: { 0.4: oppositeGradients(1) },
+      mutants: {
+        '2*eta^2*(G^2 + sigma2)': {
+          reason: 'omits the dependence on the spectral gap',
+          counterexample: oppositeGradients(30),
+        },
+      },
     },
   },
   proofIdea:

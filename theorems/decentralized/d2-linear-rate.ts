@@ -39,23 +39,23 @@ export default theorem({
     'right norm the step contracts the one, and gossip the other. The sum shrinks by the worse of the two factors.',
 
   testRanges: { T: '1..40' },
-  attainedAt: nodes(0, 0.4, 0.1, 20),
+  attainedAt: twoNodes(0, 0.4, 0.1, 20),
   mutants: {
     '(1 - eta*mu)^(2*k)*(D^2 + eta^2*rho/(1 - rho)*sigma2)': {
-      counterexample: nodes(1, 0.05, 0.9, 10),
+      counterexample: twoNodes(1, 0.05, 0.9, 10),
       reason: 'claims the rate of a single node, regardless of the network',
     },
-    'rate^k*D^2': { counterexample: nodes(1, 0.1, 0.5, 4), reason: 'no heterogeneity term' },
+    'rate^k*D^2': { counterexample: twoNodes(1, 0.1, 0.5, 4), reason: 'omits the heterogeneity term' },
   },
   without: {
     'lambdaMin >= 0': {
-      counterexample: nodes(1, 0.9, 0.1, 40),
+      counterexample: twoNodes(1, 0.9, 0.1, 40),
       reason: 'the mixing matrix has the eigenvalue -0.8, and the iterates diverge',
     },
   },
 });
 
-function nodes(pull: number, weight: number, c: number, T: number) {
+function twoNodes(pull: number, weight: number, c: number, T: number) {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[pull], [-pull]], minimizer: [0], start: [pull ? 0 : 1] }),
     pair({ weight }),

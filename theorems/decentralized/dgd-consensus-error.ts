@@ -3,11 +3,11 @@ import { tabulate } from 'boundlab/math';
 import { decentralizedGradientDescent } from 'boundlab/methods';
 import { ring, tiltedCopies } from 'boundlab/scenarios';
 
-/** Nodes on a ring whose gradients hardly change, and differ by one cosine wave around it. */
-const pulls = tabulate(8, (i) => [Math.cos((2 * Math.PI * i) / 8)]);
-const wave = (T: number) =>
+/** Linear terms that form the slowest eigenvector of a ring of eight nodes: one period of a cosine. */
+const cosineLinearTerms = tabulate(8, (i) => [Math.cos((2 * Math.PI * i) / 8)]);
+const slowestRingMode = (T: number) =>
   on(
-    tiltedCopies({ shape: 'quadratic', curvature: 1, start: [0], linearTerms: pulls }),
+    tiltedCopies({ shape: 'quadratic', curvature: 1, start: [0], linearTerms: cosineLinearTerms }),
     ring({ nodes: 8, self: 1 / 3 }),
     {
       a: 0.001,
@@ -55,11 +55,16 @@ export default theorem({
     },
   },
 
-  attainedAt: wave(1),
-  tightness: { 0.99: wave(30) },
+  attainedAt: slowestRingMode(1),
+  tightness: { 0.99: slowestRingMode(30) },
   mutants: {
-    'eta*sqrt(zeta2)': 'no cost of a poor network',
-    'eta*sqrt(zeta2)*(1 - q^k)/(1 - q^2)': 'the squared rate below',
+    'eta*sqrt(zeta2)': 'omits the dependence on the spectral gap',
+    'eta*sqrt(zeta2)*(1 - q^k)/(1 - q^2)': 'replaces 1 - q by 1 - q^2 in the denominator',
   },
-  without: { mixing: { counterexample: on(wave(30), { rho: 0.5 }), reason: 'a slower network than assumed' } },
+  without: {
+    mixing: {
+      counterexample: on(slowestRingMode(30), { rho: 0.5 }),
+      reason: 'the network mixes more slowly than assumed',
+    },
+  },
 });

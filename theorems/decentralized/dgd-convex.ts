@@ -38,17 +38,17 @@ export default theorem({
     },
     conclusion: { scale: 'k' },
   },
-  tightness: { 0.3: slope(20) },
+  tightness: { 0.3: identicalAbsoluteValues(20) },
   mutants: {
     'D^2/(8*eta*k) + eta*G^2/2 + network': 'a quarter of the first term',
     'D^2/(2*eta*k) + eta*G^2/2': {
       counterexample: on(tugOfWar({ points: [5], start: 0.5 }), pair({ weight: 0.01 }), { c: 3, T: 400 }),
-      reason: 'no network term',
+      reason: 'omits the network term',
     },
   },
 });
 
 /** Two nodes with the loss |x|, which average exactly in every round. */
-function slope(T: number) {
+function identicalAbsoluteValues(T: number) {
   return on(absoluteDeviations({ rows: [[1], [1]], minimizer: [0], start: [1] }), pair({ weight: 0.5 }), { c: 1, T });
 }

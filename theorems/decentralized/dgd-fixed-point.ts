@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { decentralizedGradientDescent } from 'boundlab/methods';
 import { pair, tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Two nodes that are pulled apart, and start at the optimum; or that agree, and start beside it. */
-const two = (pull: number, c: number, T: number) =>
+/** Two nodes with different minimizers, started at the optimum. If `pull` is 0, they are identical and start at 1. */
+const twoNodes = (pull: number, c: number, T: number) =>
   on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[pull], [-pull]], minimizer: [0], start: [pull ? 0 : 1] }),
     pair({ weight: 0.5 }),
@@ -48,13 +48,16 @@ export default theorem({
     'errors of their gradients have mean 0, so by cocoercivity their whole error is at most $\\sqrt{\\kappa}$ times ' +
     'that.',
 
-  attainedAt: two(0, 0.5, 10),
-  tightness: { 0.9: two(1, 0.05, 200) },
+  attainedAt: twoNodes(0, 0.5, 10),
+  tightness: { 0.9: twoNodes(1, 0.05, 200) },
   mutants: {
-    '(1 - eta*mu)^k*(D + b)': 'the optimum itself',
-    '(1 - 2*eta*mu)^k*(D + b) + b': 'twice the rate',
+    '(1 - eta*mu)^k*(D + b)': 'omits the bias, and so claims convergence to the minimizer',
+    '(1 - 2*eta*mu)^k*(D + b) + b': 'replaces eta mu by 2 eta mu in the contraction factor',
   },
   without: {
-    c: { counterexample: two(1, 2.2, 40), reason: 'the step size is stable for a single node, but not on the network' },
+    c: {
+      counterexample: twoNodes(1, 2.2, 40),
+      reason: 'the step size is stable for a single node, but not on the network',
+    },
   },
 });

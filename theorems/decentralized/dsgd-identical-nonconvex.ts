@@ -32,7 +32,7 @@ export default theorem({
         eta: '0.3/L',
         T: 2,
       }),
-      reason: 'omits the noise of the mean',
+      reason: 'omits the noise term eta L sigma^2/m of the averaged iterate',
     },
   },
 });

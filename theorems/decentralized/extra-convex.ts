@@ -51,7 +51,7 @@ export default theorem({
       summary: 'the optimality gap of the average iterate',
       standing:
         'derived: By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
-      tightness: { 0.47: on(identical(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
+      tightness: { 0.47: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
@@ -60,8 +60,8 @@ export default theorem({
       standing: 'derived: Keep only the term <x, B x> in the decrease of the potential of the first claim.',
       mutants: {
         '2*D^2/((1 - rho)*k)': {
-          counterexample: on(heterogeneous(), { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
-          reason: 'no heterogeneity term',
+          counterexample: on(heterogeneousNodes(), { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
+          reason: 'omits the heterogeneity term',
         },
       },
     },
@@ -69,22 +69,28 @@ export default theorem({
       claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       summary: 'the local gradients converge for all step sizes below the stability limit',
       standing: 'conjectured: the constants',
-      tightness: { 0.9: on(identical(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
+      tightness: { 0.9: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
       mutants: {
         'L*D^2/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k)': {
-          counterexample: on(heterogeneous(), { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
-          reason: 'no heterogeneity term',
+          counterexample: on(heterogeneousNodes(), { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
+          reason: 'omits the heterogeneity term',
         },
         'L*V/(2*eta*(1 - eta*L/2)*k)': {
-          counterexample: on(heterogeneous(), pair({ weight: 0.5 }), { eta: '0.99*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+          counterexample: on(heterogeneousNodes(), pair({ weight: 0.5 }), {
+            eta: '0.99*(5 + 3*lambdaMin)/(4*L)',
+            T: 40,
+          }),
           reason: 'uses the stability limit 2/L of a single node',
         },
       },
       without: {
         eta: {
-          counterexample: on(heterogeneous(), pair({ weight: 0.5 }), { eta: '1.02*(5 + 3*lambdaMin)/(4*L)', T: 200 }),
+          counterexample: on(heterogeneousNodes(), pair({ weight: 0.5 }), {
+            eta: '1.02*(5 + 3*lambdaMin)/(4*L)',
+            T: 200,
+          }),
           claim: 'errors <= 100*sigma2 when k >= 1',
-          reason: 'the method diverges 2% beyond the limit',
+          reason: 'the method diverges with a step size 2% above the limit',
         },
       },
     },
@@ -96,11 +102,11 @@ export default theorem({
     'disagreement.',
 
   testRanges: { T: '1..40' },
-  examples: on(identical(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+  examples: on(identicalNodes(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
 });
 
 /** Two nodes with the same quadratic. */
-function identical() {
+function identicalNodes() {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
     pair({ weight: 0.5 }),
@@ -108,7 +114,7 @@ function identical() {
 }
 
 /** Two nodes with different minimizers, started at the optimum. */
-function heterogeneous() {
+function heterogeneousNodes() {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0] }),
     pair({ weight: 0.1 }),

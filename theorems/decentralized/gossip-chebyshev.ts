@@ -3,8 +3,8 @@ import { tabulate } from 'boundlab/math';
 import { chebyshevGossip } from 'boundlab/methods';
 import { ring, sameCurvature } from 'boundlab/scenarios';
 
-/** The slowest vector of a ring: one cosine wave around it. */
-const wave = (nodes: number, T: number) =>
+/** The slowest eigenvector of a ring: one period of a cosine. */
+const slowestRingMode = (nodes: number, T: number) =>
   on(
     sameCurvature({ curvature: 1, start: [0], centers: tabulate(nodes, (i) => [Math.cos((2 * Math.PI * i) / nodes)]) }),
     ring({ nodes, self: 1 / 3 }),
@@ -33,11 +33,16 @@ export default theorem({
     'After $k$ rounds the disagreement is a polynomial of the network times the first one. Of those with the value ' +
     '1 at 1, Chebyshev’s is the smallest on $[-\\rho, \\rho]$.',
 
-  attainedAt: [wave(8, 3), wave(9, 20)],
+  attainedAt: [slowestRingMode(8, 3), slowestRingMode(9, 20)],
   mutants: {
-    'q^k*consensus0': 'no factor two',
-    '2*q^k/(1 + q^k)*consensus0': 'the wrong power below',
-    'rho^(2*k)*consensus0': 'as if each round did twice the work',
+    'q^k*consensus0': 'omits the factor 2/(1 + q^(2k))',
+    '2*q^k/(1 + q^k)*consensus0': 'replaces q^(2k) by q^k in the denominator',
+    'rho^(2*k)*consensus0': 'claims that each round contracts as much as two rounds of plain gossip',
   },
-  without: { mixing: { counterexample: on(wave(9, 12), { rho: 0.7 }), reason: 'a slower network than assumed' } },
+  without: {
+    mixing: {
+      counterexample: on(slowestRingMode(9, 12), { rho: 0.7 }),
+      reason: 'the network mixes more slowly than assumed',
+    },
+  },
 });

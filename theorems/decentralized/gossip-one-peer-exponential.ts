@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const one = (n: number, m: number) => on({ m, z: tabulate(n, (i) => Number(i === 0)), s: 0 });
+const oneNonzeroValue = (n: number, m: number) => on({ m, z: tabulate(n, (i) => Number(i === 0)), s: 0 });
 
 export default theorem({
   title: 'One-peer exponential graph: exact average',
@@ -30,10 +30,13 @@ export default theorem({
     'Rounds commute, so let the shortest distance come first. After round $j$ each node holds the mean of $2^j$ ' +
     'nodes in a row. The next round joins two such blocks.',
 
-  examples: [one(2, 1), one(8, 3), one(16, 4)],
+  examples: [oneNonzeroValue(2, 1), oneNonzeroValue(8, 3), oneNonzeroValue(16, 4)],
   mutants: {
-    'x_{m-1} = (mean_i z_i)*1_n when n == 2^m': 'one round fewer',
-    'when n <= 2^m': { counterexample: one(7, 3), reason: 'seven nodes only come near' },
+    'x_{m-1} = (mean_i z_i)*1_n when n == 2^m': 'claims the exact average after m - 1 rounds',
+    'when n <= 2^m': {
+      counterexample: oneNonzeroValue(7, 3),
+      reason: 'claims the exact average also if n is not a power of 2',
+    },
   },
   without: {
     'changing peers': {

@@ -1,11 +1,11 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** One wave around the nodes: on the complete graph, or on a ring. */
-const wave = (n: number, all: boolean) =>
+/** Values that form one period of a cosine, on the complete graph or on a ring. */
+const cosineValues = (n: number, isComplete: boolean) =>
   on({
     x: tabulate(n, (i) => Math.cos((2 * Math.PI * i) / n)),
-    c: tabulate(n, (i) => tabulate(n, (j) => Number(all || [1, n - 1].includes(Math.abs(i - j))))),
+    c: tabulate(n, (i) => tabulate(n, (j) => Number(isComplete || [1, n - 1].includes(Math.abs(i - j))))),
   });
 
 export default theorem({
@@ -46,26 +46,26 @@ export default theorem({
       claim: 'sum_{i<=n} sum_{j<=n} p_ij*|W_ij*x - m|^2 <= lambda_2(M)*|x - m|^2',
       standing: 'boyd2006',
       scale: '|x|^2',
-      attainedAt: wave(6, true),
-      mutants: { 'lambda_2(M)^2*|x - m|^2': 'the rate of the distance, squared' },
+      attainedAt: cosineValues(6, true),
+      mutants: { 'lambda_2(M)^2*|x - m|^2': 'squares the contraction factor' },
     },
     best: {
       claim: 'lambda_2(M) >= 1 - 1/(n - 1)',
       standing: 'boyd2006',
       summary: 'no network beats the complete one',
-      attainedAt: wave(6, true),
-      mutants: { '1 - 1/n': 'a slower rate' },
+      attainedAt: cosineValues(6, true),
+      mutants: { '1 - 1/n': 'replaces n - 1 by n in the lower bound' },
     },
   },
   proofIdea:
     'An exchange is a projection, so the mean of its square is the mean exchange itself. Orthogonally to the ' +
     'constant vector, its largest eigenvalue is $\\lambda_2$.',
-  examples: [wave(4, false), wave(7, false), wave(3, true)],
+  examples: [cosineValues(4, false), cosineValues(7, false), cosineValues(3, true)],
   without: {
     'exact pairwise averaging': {
       where: { W_ij: "I - 0.9*(e_i - e_j)*(e_i - e_j)'" },
-      counterexample: wave(6, true),
-      reason: 'nodes that nearly swap their values',
+      counterexample: cosineValues(6, true),
+      reason: 'the two nodes nearly swap their values instead of averaging them',
     },
   },
 });

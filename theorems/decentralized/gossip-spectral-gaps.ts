@@ -1,7 +1,7 @@
 import { experiment, theorem } from 'boundlab';
 import { graphEdges, localDegreeWeights, mixingRate, pow } from 'boundlab/math';
 
-/** How fast networks of a^D nodes mix, with weights by local degrees. */
+/** Computes the mixing rates of networks of a^D nodes with local-degree weights. */
 const networks = experiment({
   instance: { a: '2..12', D: '1..4' },
   only: { 'few nodes': ({ a, D }) => pow(a, D) <= 27 },
@@ -47,8 +47,8 @@ export default theorem({
         'derived: W is I minus the Laplacian over 2 D + 1. The eigenvalues of the Laplacian are the sums of D numbers 2 - 2 cos(2 pi j/a), so the right side is the second largest eigenvalue of W. For a >= 4 it is at least (2 D - 1)/(2 D + 1), and no eigenvalue is below minus that. For a = 3 the torus is the Hamming graph.',
       scale: '1',
       mutants: {
-        '1 - 2*D*(1 - cos(2*pi/a))/(2*D + 1)': 'waves along all sides',
-        '1 - 4*pi^2/((2*D + 1)*a^2)': 'the limit of long sides',
+        '1 - 2*D*(1 - cos(2*pi/a))/(2*D + 1)': 'multiplies the spectral gap by the dimension D',
+        '1 - 4*pi^2/((2*D + 1)*a^2)': 'uses the approximation for a large side length a',
       },
     },
     hamming: {
@@ -57,14 +57,14 @@ export default theorem({
         'derived: The Laplacian of a product of D complete graphs has the eigenvalues j a for j = 0, ..., D, and each weight is w = 1/(D (a - 1) + 1). So apart from a single 1, the eigenvalues of W range from -(D - 1) w to 1 - a w = (D - 1)(a - 1) w.',
       scale: '1',
       summary: 'a hypercube takes of the order log(n) rounds, a complete graph one',
-      mutants: { '1 - 1/D': 'the rate of one digit a round' },
+      mutants: { '1 - 1/D': 'claims the spectral gap 1/D, the limit for large a' },
     },
     star: {
       claim: 'star = 1 - 1/n when n >= 3',
       standing:
         'derived: Each weight is 1/n, and the Laplacian of a star has the eigenvalues 0, n and, n - 2 times, 1.',
       summary: 'a star takes of the order n rounds',
-      mutants: { '1/n': 'the gap called the rate' },
+      mutants: { '1/n': 'confuses the spectral gap with the mixing rate' },
     },
   },
   proofIdea:

@@ -1,8 +1,8 @@
 import { experiment, theorem } from 'boundlab';
 import { mixingRate, pow, tabulate } from 'boundlab/math';
 
-/** Node i hears the nodes i + 1, i + 2, i + 4, ..., and itself, all with one weight. */
-const exponential = experiment({
+/** Node i averages itself and the nodes i + 1, i + 2, i + 4, ... with equal weights. */
+const exponentialGraph = experiment({
   instance: { n: '2..40' },
   variant: { next: (hop: number) => pow(2, hop) },
   run({ n }, { variant: { next } }) {
@@ -26,7 +26,7 @@ export default theorem({
     'weights.',
   source: 'ying2021',
 
-  experiment: exponential,
+  experiment: exponentialGraph,
   symbols: {
     n: 'number of nodes',
     m: 'links of a node',
@@ -38,8 +38,11 @@ export default theorem({
       standing: 'ying2021',
       scale: '1',
       mutants: {
-        '1 - 1/(1 + m)': 'half the gap',
-        'when n >= 3': { counterexample: exponential({ n: 5 }), reason: 'odd numbers mix faster' },
+        '1 - 1/(1 + m)': 'halves the spectral gap',
+        'when n >= 3': {
+          counterexample: exponentialGraph({ n: 5 }),
+          reason: 'claims equality also for odd n, where the graph mixes faster',
+        },
       },
       without: {
         'links of doubling length': {
@@ -51,8 +54,8 @@ export default theorem({
     all: {
       claim: 'rate <= 1 - 2/(1 + m)',
       standing: 'ying2021',
-      attainedAt: exponential({ n: 12 }),
-      mutants: { '1 - 2.5/(1 + m)': 'a larger gap' },
+      attainedAt: exponentialGraph({ n: 12 }),
+      mutants: { '1 - 2.5/(1 + m)': 'claims a spectral gap that is 25% larger' },
     },
   },
   proofIdea:

@@ -37,6 +37,6 @@ export default theorem({
     ),
   },
   mutants: {
-    '(1 - 2*eta*mu)^k*(D + mu*zeta/(2*L^2))': 'four times the rate',
+    '(1 - 2*eta*mu)^k*(D + mu*zeta/(2*L^2))': 'replaces eta mu/2 by 2 eta mu in the contraction factor',
   },
 });

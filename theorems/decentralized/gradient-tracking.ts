@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab';
 import { gradientTracking } from 'boundlab/methods';
-import { six } from './nodes.js';
+import { sixNodeRing } from './nodes.js';
 
 export default theorem({
   title: 'Gradient tracking on quadratics: stability region',
@@ -28,10 +28,10 @@ export default theorem({
     'Along an eigenvector of the network the error follows $(z - \\lambda)^2 + \\eta h(z - 1) = 0$. A root passes ' +
     '$-1$ at $\\eta h = (1 + \\lambda)^2/2$.',
 
-  examples: [six(0.99), six(1.01)],
+  examples: [sixNodeRing(0.99), sixNodeRing(1.01)],
   mutants: {
-    'eta*h < 1 + lambdaMin': 'the limit of decentralized gradient descent',
-    'eta*h < (1 + lambdaMin)^2': 'twice the limit',
-    'eta*h < 2': 'that of a single node',
+    'eta*h < 1 + lambdaMin': 'uses the stability limit of decentralized gradient descent',
+    'eta*h < (1 + lambdaMin)^2': 'doubles the stability limit',
+    'eta*h < 2': 'uses the stability limit of a single node',
   },
 });

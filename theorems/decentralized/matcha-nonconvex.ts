@@ -72,8 +72,8 @@ export default theorem({
       },
       mutants: {
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
-          counterexample: heterogeneous(0.5),
-          reason: 'no heterogeneity term',
+          counterexample: heterogeneousNodes(0.5),
+          reason: 'omits the network term, which contains the heterogeneity',
         },
       },
     },
@@ -82,7 +82,7 @@ export default theorem({
       summary: 'a sharper bound, for step sizes up to (1 - q)/L',
       standing:
         'derived: The argument of docs/explanation/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
-      tightness: { 0.5: noiseless() },
+      tightness: { 0.5: identicalNodes() },
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
   },
@@ -94,7 +94,7 @@ export default theorem({
 });
 
 /** Heterogeneous cosine losses on which the local gradients cancel. */
-function heterogeneous(weight: number) {
+function heterogeneousNodes(weight: number) {
   return on(
     tiltedCopies({
       shape: 'waves',
@@ -109,7 +109,7 @@ function heterogeneous(weight: number) {
 }
 
 /** Two nodes with the same quadratic. */
-function noiseless() {
+function identicalNodes() {
   return on(
     tiltedCopies({ shape: 'quadratic', curvature: 1, start: [3], linearTerms: [[0], [0]] }),
     pair({ weight: 0.5 }),

@@ -43,22 +43,22 @@ export default theorem({
       assumes: ['strongly-convex(mu)@each'],
       standing:
         'derived: Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
-      attainedAt: identical(),
+      attainedAt: identicalNodes(),
     },
     sharp: {
       claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
       assumes: ['strongly-convex(mu)@each'],
       summary: 'with the exact contraction factor of a gradient step',
       standing: 'derived: As the first claim, with the exact contraction factor of a gradient step.',
-      attainedAt: identical(),
+      attainedAt: identicalNodes(),
       mutants: {
         '(1 - eta*mu)^(2*k)*V': {
-          counterexample: heterogeneous(),
+          counterexample: heterogeneousNodes(),
           reason: 'claims the rate of a single node, regardless of the network',
         },
         'max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*D^2': {
-          counterexample: heterogeneous(),
-          reason: 'no heterogeneity term',
+          counterexample: heterogeneousNodes(),
+          reason: 'omits the heterogeneity term',
         },
         '((1 + rho)/2)^k*V': 'claims the rate of gossip averaging, regardless of the condition number',
       },
@@ -68,18 +68,18 @@ export default theorem({
       summary: 'the rate O(1/k) without strong convexity',
       standing:
         'derived: By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
-      tightness: { 0.9: on(identical(), { eta: '1.9/L', T: 40 }) },
+      tightness: { 0.9: on(identicalNodes(), { eta: '1.9/L', T: 40 }) },
       mutants: {
         'D^2/(eta*(2/L - eta)*k)': {
-          counterexample: on(heterogeneous(), { eta: '1/L', T: 4 }),
-          reason: 'no heterogeneity term',
+          counterexample: on(heterogeneousNodes(), { eta: '1/L', T: 4 }),
+          reason: 'omits the heterogeneity term',
         },
-        'V/(2*eta/L*k)': 'no penalty for large step sizes',
+        'V/(2*eta/L*k)': 'replaces 2/L - eta by 2/L, which ignores the cost of large step sizes',
       },
       without: {
         'the lazy mixing matrix': {
           method: dSquared,
-          counterexample: on(heterogeneous(), pair({ weight: 0.9 }), { eta: '0.05/L', T: 40 }),
+          counterexample: on(heterogeneousNodes(), pair({ weight: 0.9 }), { eta: '0.05/L', T: 40 }),
           reason: 'with W in place of (I + W)/2, a negative eigenvalue makes the iterates diverge',
         },
       },
@@ -93,7 +93,7 @@ export default theorem({
   testRanges: { T: '1..40' },
 });
 
-function identical() {
+function identicalNodes() {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
     pair({ weight: 0.5 }),
@@ -101,7 +101,7 @@ function identical() {
   );
 }
 
-function heterogeneous() {
+function heterogeneousNodes() {
   return on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }),
     pair({ weight: 0.1 }),

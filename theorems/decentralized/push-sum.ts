@@ -7,7 +7,7 @@ export default theorem({
     'expected squared error by $\\frac{1}{2} - \\frac{1}{4n}$',
   setting:
     'Let each of $n$ nodes keep half of its value $y_i$ and of its weight $w_i$, and send the other half to one of ' +
-    'all $n$, drawn evenly. Let $m = \\sum_i y_i/\\sum_i w_i$ and $\\Phi = \\sum_i (y_i - m w_i)^2$.',
+    'all $n$, drawn uniformly. Let $m = \\sum_i y_i/\\sum_i w_i$ and $\\Phi = \\sum_i (y_i - m w_i)^2$.',
   notes:
     'Each node holds a value y_i and a weight w_i, initially 1. Their sums are invariant, and the ratios ' +
     'y_i/w_i converge to the average m. So log2(1/eps) rounds reduce the expected squared error by eps, for ' +
@@ -25,13 +25,13 @@ export default theorem({
   },
   symbols: {
     n: 'number of nodes',
-    y: 'their values',
-    w: 'their weights',
-    r: 'to whom node j sends',
-    R: 'the same as a matrix',
+    y: 'values of the nodes',
+    w: 'weights of the nodes',
+    r: 'recipient of node j',
+    R: 'indicator matrix of the recipients',
     u: 'values after the round',
-    v: 'weights after it',
-    m: 'the mean that is sought',
+    v: 'weights after the round',
+    m: 'the weighted average',
   },
   claim: 'E[|u - m*v|^2] = (1/2 - 1/(4*n))*|y - m*w|^2',
   standing:
@@ -43,7 +43,10 @@ export default theorem({
     'products have the mean $-\\Phi/(4n)$.',
 
   examples: on({ y: [3, 0, 0], w: [1, 1, 1] }),
-  mutants: { '|y - m*w|^2/2': 'the limit of many nodes', '(1/2 - 1/(2*n))*|y - m*w|^2': 'twice the correction' },
+  mutants: {
+    '|y - m*w|^2/2': 'uses the factor 1/2, the limit for many nodes',
+    '(1/2 - 1/(2*n))*|y - m*w|^2': 'doubles the term 1/(4n)',
+  },
   without: {
     weights: {
       where: { v: 'w' },

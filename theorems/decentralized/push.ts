@@ -10,22 +10,25 @@ interface Directed {
 }
 
 /** Returns the column-stochastic matrices of T rounds and the push-sum weights before each round, with the smallest weight `delta` and the largest contraction factor `rho` of B consecutive rounds in the weighted norm. */
-export function pushed({ B, turns, strengths }: Directed, n: number, T: number) {
-  const isUp = (i: number, j: number, t: number): boolean =>
+export function runPushSum({ B, turns, strengths }: Directed, n: number, T: number) {
+  const isActive = (i: number, j: number, t: number): boolean =>
     i === j || (i === (j + 1) % n ? turns[i % 4][j % 4] % B : turns[i % 4][j % 4]) === t;
-  const normalized = (sent: readonly number[]): number[] => sent.map((one) => one / sum(sent));
+  const normalized = (sent: readonly number[]): number[] => sent.map((weight) => weight / sum(sent));
   const rounds = tabulate(B, (t) =>
-    transpose(tabulate(n, (j) => normalized(tabulate(n, (i) => (isUp(i, j, t) ? strengths[i % 4][j % 4] : 0))))),
+    transpose(tabulate(n, (j) => normalized(tabulate(n, (i) => (isActive(i, j, t) ? strengths[i % 4][j % 4] : 0))))),
   );
   const P = (k: number): Rows => rounds[k % B];
   const w = [tabulate(n, () => 1)];
   for (let k = 0; k < T + B; k++) w.push(apply(P(k), w[k]));
-  const left = (k: number): number => {
-    const window = tabulate(B, (t) => P(k + t)).reduce((all, one) => product(one, all), identityMatrix(n));
+  const contractionFactor = (k: number): number => {
+    const window = tabulate(B, (t) => P(k + t)).reduce(
+      (earlier, mixing) => product(mixing, earlier),
+      identityMatrix(n),
+    );
     const scaled = window.map((row, i) => row.map((p, j) => (p - w[k + B][i] / n) * Math.sqrt(w[k][j] / w[k + B][i])));
     return Math.max(...singularValues(scaled));
   };
-  return { P, w, delta: Math.min(...w.flat()), rho: Math.max(...tabulate(T, left)) };
+  return { P, w, delta: Math.min(...w.flat()), rho: Math.max(...tabulate(T, contractionFactor)) };
 }
 
 /** A circulant graph with equal weights. The links at distances 1, 2 and 3 are active in the given rounds. */
@@ -35,7 +38,7 @@ export const circulant = (B: number, ahead: readonly number[]): Directed => ({
   strengths: tabulate(4, () => tabulate(4, () => 1)),
 });
 
-/** The symbols of such graphs. */
+/** The symbols of periodic directed graphs. */
 export const NETWORK = {
   B: 'number of rounds whose union is strongly connected',
   turns: 'round in which each link is active',

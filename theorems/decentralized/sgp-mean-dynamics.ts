@@ -1,13 +1,13 @@
 import { experiment, theorem } from 'boundlab';
 import { addScaled, meanSquare, meanVector, norm, product, type Rows, tabulate } from 'boundlab/math';
-import { circulant, directed, NETWORK, pushed } from './push.js';
+import { circulant, directed, NETWORK, runPushSum } from './push.js';
 
 /** Gradient push from 0, with arbitrary gradients of period three. */
-const steps = experiment({
+const gradientPush = experiment({
   instance: { ...directed, n: '2..4', g: '[-1, 1]^(12 x 2)', eta: '[0.01, 1]' },
   variant: { divides: true },
   run({ n, g, eta, ...network }, { variant: { divides } }) {
-    const { P, w, rho, delta } = pushed(network, n, 12);
+    const { P, w, rho, delta } = runPushSum(network, n, 12);
     const gradients = (k: number): Rows => tabulate(n, (i) => g[4 * (k % 3) + i]);
     const G = Math.max(...tabulate(3, (k) => Math.sqrt(meanSquare(gradients(k).map(norm)))));
     let x: Rows = tabulate(n, () => [0, 0]);
@@ -41,7 +41,7 @@ export default theorem({
   source: ['assran2019', 'kempe2003, for push-sum'],
   tier: 'core',
 
-  experiment: steps,
+  experiment: gradientPush,
   symbols: {
     ...NETWORK,
     n: 'number of nodes',
@@ -61,7 +61,7 @@ export default theorem({
     'of which $j$ rounds leave $\\rho^{\\lfloor j/B\\rfloor}$. These fractions add up to $B/(1 - \\rho) - 1$. ' +
     'Dropping the weights costs another $\\sqrt{\\delta}$.',
 
-  attainedAt: wave(),
+  attainedAt: slowestRingMode(),
   mutants: {
     'eta*G*rho/delta': 'counts only the error of the last iteration',
     'eta*G*(B/(1 - rho) - 1)': 'assumes that the push-sum weights stay 1',
@@ -69,25 +69,25 @@ export default theorem({
   without: {
     'division by the weights': {
       variant: { divides: false },
-      counterexample: uneven(),
+      counterexample: unbalancedGraph(),
       reason: 'on an unbalanced graph, the uncorrected iterates are biased',
     },
   },
 });
 
 /** Four nodes with constant gradients. */
-function steady(slopes: readonly number[], network: ReturnType<typeof circulant>) {
-  return steps({ ...network, n: 4, g: tabulate(12, (i) => [slopes[i % 4], 0]), eta: 1 });
+function constantGradients(slopes: readonly number[], network: ReturnType<typeof circulant>) {
+  return gradientPush({ ...network, n: 4, g: tabulate(12, (i) => [slopes[i % 4], 0]), eta: 1 });
 }
 
 /** An undirected ring, with gradients along its slowest eigenvector. */
-function wave() {
-  return steady([1, 0, -1, 0], circulant(1, [0, 3, 0]));
+function slowestRingMode() {
+  return constantGradients([1, 0, -1, 0], circulant(1, [0, 3, 0]));
 }
 
 /** A complete graph on which the first node receives the largest weights. */
-function uneven() {
-  return steady([1, 1, 1, 1], {
+function unbalancedGraph() {
+  return constantGradients([1, 1, 1, 1], {
     ...circulant(1, [0, 0, 0]),
     strengths: tabulate(4, (i) => tabulate(4, () => (i === 0 ? 1 : 0.2))),
   });

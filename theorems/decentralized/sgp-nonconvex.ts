@@ -2,10 +2,10 @@ import { experiment, on, theorem } from 'boundlab';
 import { addScaled, dot, meanVector, product, type Rows, tabulate } from 'boundlab/math';
 import { contradictingLabels, cosines } from 'boundlab/scenarios';
 import { examplesOf } from '../stability/examples.js';
-import { circulant, directed, NETWORK, pushed } from './push.js';
+import { circulant, directed, NETWORK, runPushSum } from './push.js';
 
 /** Each of M nodes holds an equal part of the components, and has noise of size sigma along the first axis. */
-const push = experiment({
+const gradientPush = experiment({
   instance: directed,
   run(network, { setup, machine, number, random }) {
     const { count, slope } = examplesOf(machine);
@@ -19,7 +19,7 @@ const push = experiment({
       }
       return total;
     };
-    const { P, w, rho, delta } = pushed(network, M, T);
+    const { P, w, rho, delta } = runPushSum(network, M, T);
     let x: Rows = tabulate(M, () => setup.objective!.start);
     let squared = 0;
     for (let k = 0; k < T; k++) {
@@ -57,7 +57,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum', 'smooth(L)@each', 'lipschitz(G)@each', 'bounded-below'],
-  experiment: push,
+  experiment: gradientPush,
   parameters: { M: '1..inf' },
   where: ['0 < eta <= 1/L', 'sigma >= 0', 'S = B/(1 - rho) - 1'],
   symbols: {
@@ -79,23 +79,23 @@ export default theorem({
     'that into the descent lemma.',
 
   testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
-  tightness: { 0.4: identical(1.5, 0.2, 0, 10) },
+  tightness: { 0.4: identicalNodes(1.5, 0.2, 0, 10) },
   mutants: {
     'Delta/(2*eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
     '2*Delta/(eta*T) + (eta*L*S/delta)^2*(G^2 + sigma^2)': {
-      counterexample: identical(0, 1, 1, 4),
+      counterexample: identicalNodes(0, 1, 1, 4),
       reason: 'omits the error floor',
     },
     '2*Delta/(eta*T) + eta*L*sigma^2/M': {
-      counterexample: heterogeneous(),
-      reason: 'no heterogeneity term',
+      counterexample: heterogeneousNodes(),
+      reason: 'omits the term of the consensus error',
     },
   },
 });
 
 /** Two nodes with the same cosine loss, which average exactly in every round. */
-function identical(start: number, h: number, r: number, T: number) {
-  return on(cosines({ rows: [[1], [1]], minimizer: [0], start: [start] }), push(circulant(1, [0, 0, 0])), {
+function identicalNodes(start: number, h: number, r: number, T: number) {
+  return on(cosines({ rows: [[1], [1]], minimizer: [0], start: [start] }), gradientPush(circulant(1, [0, 0, 0])), {
     M: 2,
     eta: `${h}/L`,
     sigma: `${r}*G`,
@@ -104,10 +104,10 @@ function identical(start: number, h: number, r: number, T: number) {
 }
 
 /** Two heterogeneous nodes on an unbalanced graph, started at the optimum. */
-function heterogeneous() {
+function heterogeneousNodes() {
   return on(
     contradictingLabels({ rows: [[2]], minimizer: [0], start: [0] }),
-    push({
+    gradientPush({
       ...circulant(1, [0, 0, 0]),
       strengths: tabulate(4, (i) => tabulate(4, (j) => (i === 1 && j === 0 ? 0.1 : 1))),
     }),

@@ -43,11 +43,14 @@ export default theorem({
 
   examples: on({ M: 3, k: 3, h: 1, b: 0.5, eta: 0.5, z: 2 }),
   mutants: {
-    '(1 - 1/M)*E[x_k - x_{k-1}] - eta*E[∇f(x_k)]': 'the step of one worker',
-    '(1 - 1/(M + 1))*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]': 'a worker too many',
-    '-eta*E[∇f(x_k)]': 'no momentum',
+    '(1 - 1/M)*E[x_k - x_{k-1}] - eta*E[∇f(x_k)]': 'omits the factor 1/M of the step size',
+    '(1 - 1/(M + 1))*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]': 'uses the momentum of M + 1 workers',
+    '-eta*E[∇f(x_k)]': 'claims the update of gradient descent without momentum',
   },
   without: {
-    'workers at random': { where: { i_t: '1 + mod(t, M)' }, reason: 'workers in round-robin order are a fixed delay' },
+    'workers at random': {
+      where: { i_t: '1 + mod(t, M)' },
+      reason: 'workers in round-robin order give a fixed delay instead of a geometric one',
+    },
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const ten = on({ M: 10, N: 8, theta: 2 });
+const tenWorkers = on({ M: 10, N: 8, theta: 2 });
 
 export default theorem({
   title: 'Backup workers: expected time of a round',
@@ -33,16 +33,19 @@ export default theorem({
   proofIdea:
     'Exponential times have no memory. While $i$ workers are busy, the next answer takes $\\theta/i$ on average.',
 
-  examples: ten,
+  examples: tenWorkers,
   mutants: {
-    'theta*sum_{i=1}^{M} 1/i': { counterexample: ten, reason: 'the wait for all of them' },
-    'theta*sum_{i=1}^{N} 1/i': { counterexample: ten, reason: 'N workers in all' },
-    '0.9*theta*sum_{i=M-N+1}^{M} 1/i': { counterexample: ten, reason: 'a tenth less' },
+    'theta*sum_{i=1}^{M} 1/i': { counterexample: tenWorkers, reason: 'uses the time to wait for all M workers' },
+    'theta*sum_{i=1}^{N} 1/i': { counterexample: tenWorkers, reason: 'uses the time of N workers without backups' },
+    '0.9*theta*sum_{i=M-N+1}^{M} 1/i': {
+      counterexample: tenWorkers,
+      reason: 'claims an expected time that is 10% smaller',
+    },
   },
   without: {
     'exponential times': {
       where: { t: 'sort(2*theta*exp(-X))' },
-      counterexample: on(ten, { N: 10 }),
+      counterexample: on(tenWorkers, { N: 10 }),
       reason: 'uniform times with the same mean have a smaller expected maximum',
     },
   },

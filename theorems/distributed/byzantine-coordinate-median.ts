@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-/** (n + 1)/2 - f of the honest values at 1, the others at 0, attackers far out. */
-const worst = (n: number, f: number) =>
+/** (n + 1)/2 - f honest values are 1, the other honest values are 0, and the attackers send 20. */
+const worstCaseAttack = (n: number, f: number) =>
   on({ x: tabulate(n, (i) => [i < n - f ? Number(i < (n + 1) / 2 - f) : 20]), f });
 
 export default theorem({
@@ -43,22 +43,22 @@ export default theorem({
       claim: '|m - mu| <= sigma*sqrt((n - 1)/(n + 1 - 2*f)) when mod(n, 2) == 1',
       standing:
         'derived: In each coordinate, a fraction p >= (ceil(n/2) - f)/(n - f) of the honest values is at or above the median, and likewise below. By Cantelli’s inequality the squared error is at most their variance times (1 - p)/p <= floor(n/2)/(ceil(n/2) - f). Sum over the coordinates.',
-      attainedAt: [worst(9, 2), worst(11, 5), worst(5, 1)],
+      attainedAt: [worstCaseAttack(9, 2), worstCaseAttack(11, 5), worstCaseAttack(5, 1)],
       mutants: {
-        sigma: 'no cost of attackers',
-        'sigma*sqrt(f/(n - 2*f))': 'attackers alone',
-        'sigma*sqrt((n - 2)/(n + 1 - 2*f))': 'one worker too few',
+        sigma: 'omits the dependence on the number of attackers',
+        'sigma*sqrt(f/(n - 2*f))': 'uses the factor of the trimmed mean, which vanishes without attackers',
+        'sigma*sqrt((n - 2)/(n + 1 - 2*f))': 'replaces n - 1 by n - 2 in the numerator',
       },
     },
     any: {
       claim: '|m - mu| <= sigma*sqrt(n/(n - 2*f))',
       standing:
         'derived: The derivation of the claim `odd` holds for every n, and floor(n/2)/(ceil(n/2) - f) <= n/(n - 2 f).',
-      tightness: { 0.9: worst(11, 0) },
+      tightness: { 0.9: worstCaseAttack(11, 0) },
       mutants: {
         'sigma*sqrt(n/(n - f))': {
-          counterexample: worst(11, 5),
-          reason: 'a tie with the honest ones would be harmless',
+          counterexample: worstCaseAttack(11, 5),
+          reason: 'replaces n - 2f by n - f, which stays positive when half of the workers attack',
         },
       },
     },

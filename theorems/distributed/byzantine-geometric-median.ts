@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** On a line, one attacker and one honest worker at 1, two honest ones at 0: any point between is a median. */
-const tie = on({ g: rows('0; 0; 1'), b: rows('1'), m: [1], z: [0] });
+/** One attacker and one honest worker send 1, and two honest workers send 0. Every point of [0, 1] is a median. */
+const tiedMedian = on({ g: rows('0; 0; 1'), b: rows('1'), m: [1], z: [0] });
 
 export default theorem({
   title: 'Byzantine robustness of the geometric median',
@@ -54,13 +54,13 @@ export default theorem({
     '$\\|m - z\\| - 2\\|g_i - z\\|$, each attacker takes away at most $\\|m - z\\|$. The total is at most ' +
     '$\\epsilon$.',
 
-  attainedAt: tie,
+  attainedAt: tiedMedian,
   mutants: {
-    '(sum_i |g_i - z| + eps)/(h - f)': 'half of it',
-    '(2*sum_i |g_i - z| + eps)/h': 'no cost of attackers',
+    '(sum_i |g_i - z| + eps)/(h - f)': 'omits the factor 2',
+    '(2*sum_i |g_i - z| + eps)/h': 'replaces h - f by h, which ignores the attackers',
     '2*(sum_i |g_i - z|)/(h - f)': {
       counterexample: on({ g: rows('0; 0; 0'), b: rows('40'), m: [10], z: [0] }),
-      reason: 'the mean in place of the median',
+      reason: 'omits the term eps, and so claims the bound for points that are not medians',
     },
   },
 });

@@ -1,9 +1,12 @@
 import { on, theorem } from 'boundlab';
 import { identityMatrix, rows } from 'boundlab/math';
 
-/** Five honest workers at the corners of a simplex; two attackers beyond two of these, just near enough to be picked. */
-const lie = [1.366, 1.366, -1.732 / 3, -1.732 / 3, -1.732 / 3];
-const beyond = on({ x: [...identityMatrix(5), lie, lie], f: 2 });
+/**
+ * The vector of both attackers. It lies beyond two of five honest vertices of a simplex, just close enough to be
+ * selected.
+ */
+const attackVector = [1.366, 1.366, -1.732 / 3, -1.732 / 3, -1.732 / 3];
+const attackOnSimplex = on({ x: [...identityMatrix(5), attackVector, attackVector], f: 2 });
 
 export default theorem({
   title: 'Byzantine robustness of Krum',
@@ -44,8 +47,11 @@ export default theorem({
     'An honest vector has enough honest neighbors, so its score is at most $(n - f - 2)D^2$. Among the neighbors of ' +
     'an attacker at least $n - 2f - 1$ are honest. To win it must be near one of them.',
 
-  attainedAt: beyond,
-  mutants: { D: 'no farther than honest vectors are apart', '0': 'always an honest vector' },
+  attainedAt: attackOnSimplex,
+  mutants: {
+    D: 'claims that the error is at most the diameter of the honest vectors',
+    '0': 'claims that Krum always selects an honest vector',
+  },
   without: {
     'enough honest workers': {
       where: { h: 'floor(n/2)' },

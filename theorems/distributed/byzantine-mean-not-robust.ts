@@ -34,6 +34,13 @@ export default theorem({
   scale: '1000',
   proofIdea: 'The mean is linear in each message, so one equation gives the message that leads to $t$.',
   examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
-  mutants: { '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'a lie that is outvoted' },
-  without: { 'knowledge of the others': { where: { b: 't/a' }, reason: 'the honest gradients are still added' } },
+  mutants: {
+    '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'claims that the aggregate is no longer than the longest honest gradient',
+  },
+  without: {
+    'knowledge of the others': {
+      where: { b: 't/a' },
+      reason: 'an attacker who does not know the honest gradients cannot cancel them',
+    },
+  },
 });

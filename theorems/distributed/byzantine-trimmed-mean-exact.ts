@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-/** As many honest workers at 0 as there are attackers; the others are at 1, and the attackers beyond. */
-const worst = (n: number, f: number) => on({ x: tabulate(n, (i) => [i < n - f ? Number(i >= f) : 10]), f });
+/** f honest values are 0, the other honest values are 1, and the f attackers send 10. */
+const worstCaseAttack = (n: number, f: number) => on({ x: tabulate(n, (i) => [i < n - f ? Number(i >= f) : 10]), f });
 
 export default theorem({
   title: 'Byzantine robustness of the trimmed mean',
@@ -39,10 +39,10 @@ export default theorem({
     'In each coordinate the result lies between the means of the $n - 2f$ least and of the $n - 2f$ largest honest ' +
     'values. The mean of $m$ of $N$ numbers is off theirs by at most $\\sqrt{(N - m)/m}$ standard deviations.',
 
-  attainedAt: [worst(3, 1), worst(9, 3), worst(10, 2)],
+  attainedAt: [worstCaseAttack(3, 1), worstCaseAttack(9, 3), worstCaseAttack(10, 2)],
   mutants: {
-    'f/n*mean_{i<=h} |x_i - mu|^2': 'the fraction of attackers',
-    'f/(n - f)*mean_{i<=h} |x_i - mu|^2': 'attackers for each honest worker',
+    'f/n*mean_{i<=h} |x_i - mu|^2': 'replaces n - 2f by n in the denominator',
+    'f/(n - f)*mean_{i<=h} |x_i - mu|^2': 'replaces n - 2f by n - f in the denominator',
   },
   without: {
     'at most f attackers': {

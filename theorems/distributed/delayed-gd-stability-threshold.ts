@@ -3,12 +3,12 @@ import { pow } from 'boundlab/math';
 import { delayedGradientDescent } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-/** One direction of curvature 1. */
-const stepOf = (tau: number, c: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau, c });
+/** A scalar quadratic of curvature 1, with c times the largest stable step size. */
+const scalarQuadratic = (tau: number, c: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau, c });
 
-/** The step at which two roots meet, in units of the limit. */
-const best = (tau: number) =>
-  stepOf(tau, pow(tau, tau) / pow(tau + 1, tau + 1) / (2 * Math.sin(Math.PI / (4 * tau + 2))));
+/** The step size with the best rate, at which two characteristic roots coincide. */
+const optimalStepSize = (tau: number) =>
+  scalarQuadratic(tau, pow(tau, tau) / pow(tau + 1, tau + 1) / (2 * Math.sin(Math.PI / (4 * tau + 2))));
 
 export default theorem({
   title: 'Delayed gradient descent: exact stability threshold',
@@ -34,18 +34,18 @@ export default theorem({
       standing: 'levin1976',
       summary: 'stable exactly for steps between 0 and the limit',
       mutants: {
-        'eta*h > 0 and eta*h < 2': 'the limit without delay',
-        'eta*h > 0 and eta*h < pi/(2*tau + 1)': 'the sine replaced by its argument',
-        'eta*h > 0 and eta*h < 2/(tau + 1)': 'the limit divided by the number of delays',
-        'eta*h > 0 and eta*h < 2*sin(pi/(2*(2*tau - 1)))': 'one delay too few',
-        'eta*h > 0 and eta*h < 1.002*limit': 'two in a thousand above the exact limit',
-        'eta*h < limit': 'steps uphill',
+        'eta*h > 0 and eta*h < 2': 'uses the stability limit without delay',
+        'eta*h > 0 and eta*h < pi/(2*tau + 1)': 'replaces the sine by its argument',
+        'eta*h > 0 and eta*h < 2/(tau + 1)': 'divides the stability limit without delay by tau + 1',
+        'eta*h > 0 and eta*h < 2*sin(pi/(2*(2*tau - 1)))': 'uses the stability limit of the delay tau - 1',
+        'eta*h > 0 and eta*h < 1.002*limit': 'raises the stability limit by 0.2%',
+        'eta*h < limit': 'allows negative step sizes',
       },
       without: {
         'a fixed delay': {
           // Delays of 1, 2, 2 and 0 in turn: a step is one round of the four.
           method: ['u = x - eta*∇f(y)', 'v = u - eta*∇f(y)', 'w = v - eta*∇f(x)', 'x+ = w - eta*∇f(w)', 'y+ = w'],
-          reason: 'delays that vary up to tau can be unstable below the limit of the longest',
+          reason: 'delays that vary up to tau can be unstable at a step size that is stable for the fixed delay tau',
         },
       },
     },
@@ -53,12 +53,15 @@ export default theorem({
       claim: 'rate >= tau/(tau + 1) when tau >= 1',
       standing: 'conjectured',
       summary: 'no step size contracts faster: a factor e takes more than tau steps',
-      attainedAt: [best(1), best(5)],
-      mutants: { '1.02*tau/(tau + 1)': 'two percent more', 'exp(-1/(tau + 1))': 'the rate of a flow' },
+      attainedAt: [optimalStepSize(1), optimalStepSize(5)],
+      mutants: {
+        '1.02*tau/(tau + 1)': 'raises the lower bound by 2%',
+        'exp(-1/(tau + 1))': 'replaces tau/(tau + 1) by its approximation exp(-1/(tau + 1))',
+      },
     },
   },
   proofIdea:
     'The error follows $z^{\\tau + 1} - z^\\tau + \\eta h = 0$. As the step grows, the first root to reach the unit ' +
     'circle does so at the angle $\\pi/(2\\tau + 1)$.',
-  examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => stepOf(tau, c))),
+  examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => scalarQuadratic(tau, c))),
 });

@@ -41,7 +41,7 @@ export default theorem({
       standing: 'conjectured',
       mutants: {
         'Var[x_i]/p': {
-          counterexample: on(bowl(), { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),
+          counterexample: on(scalarQuadratic(), { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),
           reason: 'treats the center as the mean of p independent workers',
         },
       },
@@ -53,9 +53,9 @@ export default theorem({
     'equations.',
 
   testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
-  examples: on(bowl(), { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),
+  examples: on(scalarQuadratic(), { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),
 });
 
-function bowl() {
+function scalarQuadratic() {
   return isotropicQuadratic({ curvature: 1, start: [1] });
 }

@@ -33,9 +33,12 @@ export default theorem({
     '$k$. These stay within $R$.',
 
   testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
-  tightness: { 0.7: long() },
+  tightness: { 0.7: longNoisyRun() },
   mutants: {
-    '(sqrt(sigma2/k)/p + C/k)^2': { counterexample: long(), reason: 'claims a variance of order 1/p^2 instead of 1/p' },
+    '(sqrt(sigma2/k)/p + C/k)^2': {
+      counterexample: longNoisyRun(),
+      reason: 'claims a variance of order 1/p^2 instead of 1/p',
+    },
     'sigma2/(p*k)': 'omits the transient term',
   },
   examples: on(quadratic({ spectrum: [1], start: [10] }), gaussian({ sigma2: 0.01 }), {
@@ -47,7 +50,7 @@ export default theorem({
   }),
 });
 
-function long() {
+function longNoisyRun() {
   return on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), {
     p: 4,
     alpha: 0.1,

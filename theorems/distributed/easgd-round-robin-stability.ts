@@ -26,7 +26,7 @@ export default theorem({
     safe: {
       claim: 'rate <= 1 when alpha <= limit',
       standing: 'zhang2015',
-      attainedAt: [at(3, 1, 1), at(5, 0.1, 1)],
+      attainedAt: [scalarQuadratic(3, 1, 1), scalarQuadratic(5, 0.1, 1)],
       mutants: {
         'when alpha < 1': 'claims stability for every moving rate below 1',
         'when alpha < 2 - eta*h': 'uses the stability limit of a worker whose center is fixed',
@@ -38,8 +38,8 @@ export default theorem({
       standing: 'conjectured',
       mutants: {
         'when mod(p, 2) == 0': {
-          counterexample: at(2, 1, 1.02),
-          reason: 'an even number of workers tolerates a slightly larger rate',
+          counterexample: scalarQuadratic(2, 1, 1.02),
+          reason: 'claims the same limit for an even number of workers, which tolerates a slightly larger moving rate',
         },
       },
     },
@@ -49,9 +49,9 @@ export default theorem({
     'eigenvalues lie in $[-1, 1]$, so no product of turns stretches anything.',
 
   testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
-  examples: [at(3, 1, 0.999), at(3, 1, 1.003)],
+  examples: [scalarQuadratic(3, 1, 0.999), scalarQuadratic(3, 1, 1.003)],
 });
 
-function at(p: number, c: number, a: number) {
+function scalarQuadratic(p: number, c: number, a: number) {
   return on(isotropicQuadratic({ curvature: 1, start: [1] }), { p, eta: `${c}/h`, alpha: `${a}*limit` });
 }

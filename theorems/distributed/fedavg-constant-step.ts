@@ -32,7 +32,7 @@ export default theorem({
         noNoise({ sigma2: 0 }),
         { eta: '1/L', H: 2, T: 1 },
       ),
-      reason: 'no client drift',
+      reason: 'omits the client drift',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { fedAvg } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Curvatures 1 and 1/10, pulled apart or not. */
-const two = (pull: number, start: number, H: number, T: number) =>
+/** Two clients with curvatures 1 and 1/10. Their minimizers differ unless `pull` is 0. */
+const twoClients = (pull: number, start: number, H: number, T: number) =>
   on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[pull], [0]], minimizer: [0], start: [start] }), {
     h: 0.5,
     H,
@@ -42,20 +42,23 @@ export default theorem({
       claim: 'dist <= q^k*D + (1 - q^k)/(1 - q)*drift',
       standing:
         'derived: A local step contracts by 1 - eta mu, so a round contracts by q, and it suffices that a round from x* ends within `drift` of x*. Local steps do not get longer, so after t of them e_i = x_i - x* has a norm of at most t eta |∇f_i(x*)|. With c = (L + mu)/2, ∇f_i(x_i) is within (L - mu) |e_i|/2 of ∇f_i(x*) + c e_i. The ∇f_i(x*) have the mean 0 and |1 - eta c| <= 1, so the next step adds at most t eta^2 (L - mu) sqrt(sigma2)/2 to |mean_i e_i|. Sum over t < H.',
-      attainedAt: two(1, 0, 2, 1),
-      mutants: { 'q^k*D': 'the optimum called the fixed point', 'q^k*D + drift': 'the drift of one round for all' },
+      attainedAt: twoClients(1, 0, 2, 1),
+      mutants: {
+        'q^k*D': 'omits the client drift, and so claims convergence to the minimizer',
+        'q^k*D + drift': 'counts only the client drift of one round',
+      },
     },
     settles: {
       claim: 'moved <= q*moved_{k-1} when k >= 2',
       standing:
         'derived: A round is a mean of compositions of H maps that contract by 1 - eta mu. Apply it to two consecutive iterates.',
       summary: 'rounds contract, so there is one fixed point',
-      mutants: { 'q^2*moved_{k-1}': 'twice the rate' },
+      mutants: { 'q^2*moved_{k-1}': 'squares the contraction factor' },
     },
   },
   proofIdea:
     'Each local step is a contraction, and so is the mean of $H$ of them. From the optimum, $t$ steps take a worker ' +
     'at most $t\\eta$ times its gradient there. These gradients cancel on average, and only the spread of the ' +
     'curvatures, $(L - \\mu)/2$, turns that way into a drift.',
-  examples: two(1, 0, 3, 10),
+  examples: twoClients(1, 0, 3, 10),
 });

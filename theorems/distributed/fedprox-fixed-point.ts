@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { fedProx } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Curvatures 1 and 1/10, pulled apart, from the optimum. */
-const two = (p: number, T: number) =>
+/** Two clients with curvatures 1 and 1/10 and different minimizers, started at the optimum. */
+const twoClients = (p: number, T: number) =>
   on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }), { p, T });
 
 /** The bound at k and at k + 1, for the multipliers of the proof. */
@@ -53,14 +53,14 @@ export default theorem({
           'variance-at-minimizer': `${now}*${next}*(${radius}/rho)^2`,
         },
       },
-      tightness: { 0.99: two(100, 1) },
-      mutants: { 'q^k*D': 'the optimum called the fixed point' },
+      tightness: { 0.99: twoClients(100, 1) },
+      mutants: { 'q^k*D': 'omits the bias, and so claims convergence to the minimizer' },
     },
     settles: {
       claim: 'moved <= q*moved_{k-1} when k >= 2',
       standing: 'conjectured',
       summary: 'rounds contract, so there is one fixed point',
-      mutants: { 'q^2*moved_{k-1}': { counterexample: two(0.1, 3), reason: 'twice the rate' } },
+      mutants: { 'q^2*moved_{k-1}': { counterexample: twoClients(0.1, 3), reason: 'squares the contraction factor' } },
     },
   },
   proofIdea:

@@ -33,21 +33,21 @@ export default theorem({
     'for it.',
 
   testRanges: { T: '1..8', tau: '0..6' },
-  tightness: { 0.99: on(bowl(), { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
+  tightness: { 0.99: on(planarQuadratic(), { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
   mutants: {
     '2*n*L*Delta/k': {
-      counterexample: on(bowl(), { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
+      counterexample: on(planarQuadratic(), { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
       reason: 'claims the bound of the method without delay',
     },
   },
   without: {
     eta: {
-      counterexample: on(bowl(), { tau: 6, eta: '5.7/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
+      counterexample: on(planarQuadratic(), { tau: 6, eta: '5.7/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),
       reason: 'the step size is about 1/L, which is too large for the delay 6',
     },
   },
 });
 
-function bowl() {
+function planarQuadratic() {
   return on(coordinateQuadratic({ spectrum: [1, 1], normal: [1, 0], start: [1, 1] }));
 }

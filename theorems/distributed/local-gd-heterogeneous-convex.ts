@@ -23,18 +23,24 @@ export default theorem({
       claim: 'avgGap <= 2*D^2/(eta*k) + 24*eta^2*sigma2*H^2*L when k >= 1 and mod(k, H) == 0 and eta <= 1/(4*L*H)',
       standing: 'khaled2019, Theorem 1',
       mutants: {
-        '2*D^2/(eta*k)': { counterexample: on(heterogeneous(60, 6), { eta: '0.25/(L*H)' }), reason: 'no client drift' },
+        '2*D^2/(eta*k)': {
+          counterexample: on(heterogeneousClients(60, 6), { eta: '0.25/(L*H)' }),
+          reason: 'omits the client drift',
+        },
       },
     },
     sharp: {
       claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
       summary: 'smaller constants, for step sizes up to 1/(L H); the drift vanishes for H = 1',
       standing: 'conjectured: the constants',
-      attainedAt: identical(1),
+      attainedAt: identicalClients(1),
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: heterogeneous(60, 6), reason: 'no client drift' },
+        'D^2/(2*eta*k)': { counterexample: heterogeneousClients(60, 6), reason: 'omits the client drift' },
         'D^2/(4*eta*k) + drift': 'half of the first term',
-        'D^2/(2*eta*k) + drift/20': { counterexample: heterogeneous(200, 8), reason: 'a twentieth of the drift' },
+        'D^2/(2*eta*k) + drift/20': {
+          counterexample: heterogeneousClients(200, 8),
+          reason: 'a twentieth of the drift',
+        },
       },
     },
   },
@@ -44,21 +50,21 @@ export default theorem({
     'how these change. The mean of $j^2$ over a round gives the floor.',
 
   testRanges: { T: '1..60', H: '1..8' },
-  examples: on(identical(0.25), { T: 40 }),
+  examples: on(identicalClients(0.25), { T: 40 }),
   without: {
     eta: {
-      counterexample: identical(1.1),
+      counterexample: identicalClients(1.1),
       reason: 'a step size above 1/L makes the bound smaller than the initial gap',
     },
     'variance-at-minimizer': {
-      counterexample: on(heterogeneous(60, 6), { sigma2: 0 }),
+      counterexample: on(heterogeneousClients(60, 6), { sigma2: 0 }),
       reason: 'assumes that the local gradients vanish at the minimizer, which removes the drift term',
     },
   },
 });
 
 /** Two quadratics with curvatures 1 and 1/10 and different minimizers, started at the optimum. */
-function heterogeneous(T: number, H: number) {
+function heterogeneousClients(T: number, H: number) {
   return on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }), {
     eta: '1/(L*H)',
     H,
@@ -66,7 +72,7 @@ function heterogeneous(T: number, H: number) {
   });
 }
 
-function identical(h: number) {
+function identicalClients(h: number) {
   return on(tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }), {
     eta: `${h}/(L*H)`,
     H: 1,

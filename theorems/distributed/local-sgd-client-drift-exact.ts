@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const three = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), {
+const threeWorkers = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), {
   c: 0.3,
   M: 3,
   H: 8,
@@ -34,8 +34,8 @@ export default theorem({
       standing:
         'derived: Gradient steps are nonexpansive, and independent noise adds at most (1 - 1/M) eta^2 sigma^2 per step.',
       summary: 'on any convex function',
-      attainedAt: on(three, { T: 1 }),
-      mutants: { '(1 - 1/M)*eta^2*sigma2': 'no growth' },
+      attainedAt: on(threeWorkers, { T: 1 }),
+      mutants: { '(1 - 1/M)*eta^2*sigma2': 'omits the growth with the number j of local steps' },
     },
     exact: {
       claim: 'E[dispersion] = (1 - 1/M)*eta^2*s2*(1 - r^j)/(1 - r)',
@@ -43,13 +43,13 @@ export default theorem({
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
       summary: 'on a common quadratic',
       mutants: {
-        'eta^2*s2*(1 - r^j)/(1 - r)': 'the distance to the minimizer, not to the mean',
-        '(1 - 1/M)*eta^2*s2*j': 'as if nothing pulled them back',
+        'eta^2*s2*(1 - r^j)/(1 - r)': 'omits the factor 1 - 1/M, which comes from subtracting the mean of the workers',
+        '(1 - 1/M)*eta^2*s2*j': 'ignores the contraction of the local steps',
       },
     },
   },
   proofIdea:
     'Steps up to $2/L$ on a smooth convex loss never part two points. So only the noise does, and each step adds ' +
     'its variance, less the fraction that moves the mean.',
-  examples: three,
+  examples: threeWorkers,
 });

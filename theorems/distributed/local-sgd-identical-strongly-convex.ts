@@ -2,13 +2,13 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { gaussian, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number, T: number, sigma2: number) =>
+const noisyQuadratic = (start: number, T: number, sigma2: number) =>
   on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { h: 1, H: 1, M: 4, T });
 /** One worker without noise, on curvatures 1 and 1/10. */
-const stretched = (start: number[], h: number) =>
+const illConditioned = (start: number[], h: number) =>
   on(quadratic({ spectrum: [1, 0.1], start }), noNoise({ sigma2: 0 }), { h, H: 1, M: 1, T: 10 });
-/** Twenty workers who talk every twentieth step, on a function that is flatter on one side. */
-const lopsided = on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
+/** Twenty workers that average every 20 iterations, on a function with a smaller curvature on one side. */
+const asymmetricQuadratic = on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {
   h: 0.25,
   M: 20,
   H: 20,
@@ -37,13 +37,17 @@ export default theorem({
     error: {
       claim: 'E[distSquared] <= q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))',
       standing: 'conjectured',
-      tightness: { 0.98: [parabola(1, 3, 1), parabola(0, 8, 1)] },
+      tightness: { 0.98: [noisyQuadratic(1, 3, 1), noisyQuadratic(0, 8, 1)] },
       mutants: {
-        'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': { counterexample: lopsided, reason: 'no client drift' },
-        'q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M^2 + eta*L*(H - 1)*(1 - 1/M))': 'a speedup of M^2',
+        'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': {
+          counterexample: asymmetricQuadratic,
+          reason: 'omits the client drift',
+        },
+        'q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M^2 + eta*L*(H - 1)*(1 - 1/M))':
+          'claims a noise term of order 1/M^2 instead of 1/M',
         'q^(2*k)*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))': {
-          counterexample: stretched([0, 1], 1),
-          reason: 'twice the rate',
+          counterexample: illConditioned([0, 1], 1),
+          reason: 'squares the contraction factor',
         },
       },
       without: {
@@ -51,14 +55,17 @@ export default theorem({
           method: localSgd({ M: '1' }),
           reason: 'if all workers draw the same samples, averaging does not reduce the variance',
         },
-        h: { counterexample: stretched([1, 0], 1.95), reason: 'long steps contract the steepest direction less' },
+        h: {
+          counterexample: illConditioned([1, 0], 1.95),
+          reason: 'a step size near 2/L contracts the direction of largest curvature too slowly',
+        },
       },
     },
     rounds: {
       claim: 'rounds = floor(k/H)',
       standing: 'derived: The workers communicate after every H-th step.',
       summary: 'rounds of communication',
-      mutants: { k: 'one in every step' },
+      mutants: { k: 'claims one communication round per iteration' },
     },
   },
   proofIdea:

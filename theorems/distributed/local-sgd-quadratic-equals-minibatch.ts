@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const parabola = (start: number, c: number, H: number, T: number) =>
+const noisyQuadratic = (start: number, c: number, H: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [start] }), gaussian({ sigma2: 1 }), { c, M: 4, H, T });
 
 export default theorem({
@@ -31,8 +31,8 @@ export default theorem({
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) when k >= 1',
       standing:
         'derived: Gradients are affine, so the average of the workers follows SGD with variance sigma^2/M. Apply distributed/minibatch-sgd-convex.',
-      tightness: { 0.9: parabola(0, 1, 12, 12) },
-      mutants: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'a speedup by steps alone' },
+      tightness: { 0.9: noisyQuadratic(0, 1, 12, 12) },
+      mutants: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'divides the noise term also by the number H of local steps' },
     },
     exact: {
       claim: 'E[distSquared] = q^k*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)',
@@ -40,11 +40,13 @@ export default theorem({
         'derived: The expected squared distance of the average is multiplied by q and increased by eta^2 s2/M in each step.',
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
       summary: 'exactly, for one curvature',
-      mutants: { 'q^(k/H)*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)': 'progress by rounds, not by steps' },
+      mutants: {
+        'q^(k/H)*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)': 'claims one contraction per round instead of one per iteration',
+      },
     },
   },
   proofIdea:
     'The gradient of a quadratic is linear, so the mean of the workers’ gradients is the gradient at their mean. ' +
     'That mean takes steps of SGD with averaged noise, whether they talk or not.',
-  examples: parabola(1, 0.3, 5, 10),
+  examples: noisyQuadratic(1, 0.3, 5, 10),
 });

@@ -40,18 +40,18 @@ export default theorem({
       conclusion: { scale: '2*eta*(2 - eta*L)*k' },
     },
   ],
-  attainedAt: parabola(10, 1, 1, 0.001),
-  tightness: { 0.97: [parabola(1e-3, 1, 60, 1), parabola(1e-3, 1, 60, 1, 4)] },
+  attainedAt: noisyQuadratic(10, 1, 1, 0.001),
+  tightness: { 0.97: [noisyQuadratic(1e-3, 1, 60, 1), noisyQuadratic(1e-3, 1, 60, 1, 4)] },
   mutants: {
     'D^2/(4*eta*k) + eta*sigma2/(2*M*b)': 'half of the first term',
-    'D^2/(2*eta*k) + eta*sigma2/(4*M*b)': 'half of the noise',
+    'D^2/(2*eta*k) + eta*sigma2/(4*M*b)': 'half the noise term',
     'D^2/(2*eta*k) + eta*sigma2/(2*M^2*b)': 'claims a noise term of order 1/M^2 instead of 1/M',
     'D^2/(2*eta*k) + eta*sigma2/(2*M*b)': {
-      counterexample: parabola(1, 1.5, 40, 0.001),
+      counterexample: noisyQuadratic(1, 1.5, 40, 0.001),
       reason: 'uses the bound for step sizes up to 1/L at larger step sizes',
     },
   },
-  examples: parabola(10, 0.5, 8, 0.001),
+  examples: noisyQuadratic(10, 0.5, 8, 0.001),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', T: 400, M: 1, b: 1 }),
@@ -64,6 +64,6 @@ export default theorem({
   },
 });
 
-function parabola(start: number, h: number, T: number, sigma2: number, M = 1) {
+function noisyQuadratic(start: number, h: number, T: number, sigma2: number, M = 1) {
   return on(quadratic({ spectrum: [1], start: [start] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
 }

@@ -25,13 +25,13 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/(2*M*b)' },
     conclusion: { scale: 'eta*(1 - eta*L/2)*k', 'bounded-below(x)': '1' },
   },
-  tightness: { 0.98: [parabola(1, 120, 1), parabola(1, 1, 0.001)] },
+  tightness: { 0.98: [noisyQuadratic(1, 120, 1), noisyQuadratic(1, 1, 0.001)] },
   mutants: {
     '(Delta/(eta*k) + noise)/(2 - eta*L)': 'half the first term',
     '(2*Delta/(eta*k) + noise/2)/(2 - eta*L)': 'half the noise term',
     '(2*Delta/(eta*k) + noise/M)/(2 - eta*L)': 'claims a noise term of order 1/M^2 instead of 1/M',
     '2*Delta/(eta*k) + noise': {
-      counterexample: parabola(1.9, 40, 0.001),
+      counterexample: noisyQuadratic(1.9, 40, 0.001),
       reason: 'uses the bound for step sizes up to 1/L at larger step sizes',
     },
   },
@@ -47,7 +47,7 @@ export default theorem({
       reason: 'on |x| the iterates oscillate around 0, and the gradient norm stays 1',
     },
     unbiased: {
-      counterexample: on(parabola(0.5, 40, 0), constantBias({ bias: 1 }), { M: 4 }),
+      counterexample: on(noisyQuadratic(0.5, 40, 0), constantBias({ bias: 1 }), { M: 4 }),
       reason: 'averaging over the workers does not remove a bias',
     },
     'independent workers': {
@@ -57,6 +57,6 @@ export default theorem({
   },
 });
 
-function parabola(h: number, T: number, sigma2: number, M = 2) {
+function noisyQuadratic(h: number, T: number, sigma2: number, M = 2) {
   return on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2 }), { eta: `${h}/L`, T, M, b: 1 });
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic, quadratic } from 'boundlab/scenarios';
 
-const four = (T: number) =>
+const fourWorkers = (T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [1.5] }), gaussian({ sigma2: 2 }), { c: 0.3, M: 4, b: 2, T });
 
 export default theorem({
@@ -30,13 +30,14 @@ export default theorem({
     step: { invariant: '(1 - c)^2' },
   },
 
-  examples: [four(1), four(12)],
+  examples: [fourWorkers(1), fourWorkers(12)],
   mutants: {
-    'start + eta^2*sigma2/b*weight': 'no speedup',
-    'start + eta^2*sigma2/(M^2*b)*weight': 'a speedup of M^2',
-    'start + eta*sigma2/(M*b*h)*weight': 'eta for eta^2',
-    'start + eta*sigma2/(h*M*b*(2 - eta*h))': 'the floor of infinitely many steps after any number',
-    '(1 - eta*h)^k*D^2 + eta^2*sigma2/(M*b)*weight': 'the exponent of the first moment',
+    'start + eta^2*sigma2/b*weight': 'omits the factor 1/M from the noise term',
+    'start + eta^2*sigma2/(M^2*b)*weight': 'claims a noise term of order 1/M^2 instead of 1/M',
+    'start + eta*sigma2/(M*b*h)*weight': 'replaces eta^2 by eta/h in the noise term',
+    'start + eta*sigma2/(h*M*b*(2 - eta*h))': 'uses the stationary noise term at every iteration',
+    '(1 - eta*h)^k*D^2 + eta^2*sigma2/(M*b)*weight':
+      'uses the contraction factor of the distance instead of its square',
   },
   without: {
     'independent workers': {
@@ -44,7 +45,7 @@ export default theorem({
       reason: 'if all workers draw the same samples, the noise floor is M times as large',
     },
     isotropic: {
-      counterexample: on(four(12), quadratic({ spectrum: [1, 0.5], start: [1.5, 0] }), { h: 1 }),
+      counterexample: on(fourWorkers(12), quadratic({ spectrum: [1, 0.5], start: [1.5, 0] }), { h: 1 }),
       reason: 'a direction of smaller curvature accumulates more noise',
     },
   },

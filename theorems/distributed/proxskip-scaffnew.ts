@@ -2,11 +2,11 @@ import { on, theorem } from 'boundlab';
 import { proxSkip } from 'boundlab/methods';
 import { pulledQuadratics } from 'boundlab/scenarios';
 
-/** Workers of these curvatures, pulled apart or not. */
-const workers = (curvature: number, start: number, pull: number) =>
+/** Two workers with the same curvature. Their minimizers differ unless `pull` is 0. */
+const twoWorkers = (curvature: number, start: number, pull: number) =>
   pulledQuadratics({
     start: [start],
-    workers: [pull, -pull].map((one) => ({ spectrum: [curvature], rankOne: [0], linearTerm: [one] })),
+    workers: [pull, -pull].map((slope) => ({ spectrum: [curvature], rankOne: [0], linearTerm: [slope] })),
   });
 
 export default theorem({
@@ -55,11 +55,11 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [on(workers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(workers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
+      attainedAt: [on(twoWorkers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(twoWorkers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
       mutants: {
-        'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p)^k*Psi0': 'the probability for its square',
-        '(1 - p^2)^k*Psi0': 'communication alone, no matter how slow the steps are',
-        'max((1 - eta*mu)^2, (1 - eta*L)^2)^k*Psi0': 'the rate of constant communication',
+        'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p)^k*Psi0': 'replaces p^2 by the communication probability p',
+        '(1 - p^2)^k*Psi0': 'omits the contraction factors of the gradient steps',
+        'max((1 - eta*mu)^2, (1 - eta*L)^2)^k*Psi0': 'omits the factor 1 - p^2, as if every iteration communicated',
       },
     },
     rounds: {
@@ -67,7 +67,7 @@ export default theorem({
       standing: 'derived: Each of the k steps communicates with probability p.',
       samplingBound: '0 <= rounds <= k',
       summary: 'rounds of communication',
-      mutants: { k: 'one after every step' },
+      mutants: { k: 'claims one communication round per iteration' },
     },
   },
   proofIdea:
@@ -76,7 +76,7 @@ export default theorem({
     'multiplies the second part by $1 - p^2$.',
   without: {
     'strongly-convex': {
-      counterexample: on(workers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
+      counterexample: on(twoWorkers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
       reason: 'the assumed mu is nine times the true one',
     },
   },

@@ -29,7 +29,7 @@ export default theorem({
       summary: 'the mean squared gradient norm',
       standing:
         'derived: By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
-      tightness: { 0.9: straight() },
+      tightness: { 0.9: almostLinearHuber() },
       mutants: {
         'Delta / (c*s*k)': 'uses the first trial step size in place of the accepted one',
         'Delta / (c*shortest*k^2)': 'claims the rate O(1/k^2)',
@@ -40,7 +40,7 @@ export default theorem({
       summary: 'a lower bound on the accepted step size',
       standing:
         'derived: By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
-      attainedAt: [justRejected(0.9), justRejected(0.1), justRejected(0.5, 0.8), straight()],
+      attainedAt: [firstTrialRejected(0.9), firstTrialRejected(0.1), firstTrialRejected(0.5, 0.8), almostLinearHuber()],
       mutants: {
         'min(s, 2*(1 - c)/L)': 'omits the backtracking factor b',
         'min(s, 2*b*c/L)': 'replaces 1 - c by c',
@@ -67,16 +67,16 @@ export default theorem({
   },
 });
 
-function bowl() {
+function scalarQuadratic() {
   return quadratic({ spectrum: [1], start: [1] });
 }
 
 /** On x^2/2 the Armijo condition accepts step sizes up to 2 (1 - c). The first trial is slightly larger. */
-function justRejected(c: number, b = 0.5) {
-  return on(bowl(), { s: 2 * (1 - c) * (1 + 1e-6), b, c, T: 3 });
+function firstTrialRejected(c: number, b = 0.5) {
+  return on(scalarQuadratic(), { s: 2 * (1 - c) * (1 + 1e-6), b, c, T: 3 });
 }
 
 /** On the linear part of a Huber function, each step decreases f by exactly its first-order prediction. */
-function straight() {
+function almostLinearHuber() {
   return on(huber({ L: 1, kink: 0.01, start: 0.01 * (1 + 200 * 0.09) }), { s: 0.09, b: 0.9, c: 0.95, T: 200 });
 }

@@ -3,8 +3,8 @@ import { addScaled, norm, tabulate } from 'boundlab/math';
 import { quadratic } from 'boundlab/scenarios';
 import { objectiveOf } from '../stability/examples.js';
 
-/** Two runs on x'Hx/2 + f(x), with H diagonal, whose starts differ in the first coordinate: there H is -gamma. */
-const pair = experiment({
+/** Two runs on x'Hx/2 + f(x) with a diagonal H. Their initial points differ along the eigenvalue -gamma of H. */
+const twoRuns = experiment({
   instance: { others: '[0, 2]^3', shift: '[0.01, 3]' },
   variant: { along: 0 },
   run({ others, shift }, { setup, machine, number, variant: { along } }) {
@@ -19,8 +19,8 @@ const pair = experiment({
     });
   },
 });
-/** f takes back as much of the curvature as it can. */
-const against = on(quadratic({ spectrum: [1, 1], start: [1, 1] }), pair({ others: [1, 1, 1], shift: 1 }), {
+/** A function f of curvature L, which cancels as much of the negative curvature as possible. */
+const opposingCurvature = on(quadratic({ spectrum: [1, 1], start: [1, 1] }), twoRuns({ others: [1, 1, 1], shift: 1 }), {
   g: 2,
   h: 0.1,
   T: 5,
@@ -44,7 +44,7 @@ export default theorem({
   source: 'lee2016',
 
   assumes: ['smooth(L)'],
-  experiment: pair,
+  experiment: twoRuns,
   parameters: { g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
   testRanges: { T: '1..12' },
   symbols: {
@@ -63,16 +63,21 @@ export default theorem({
     'stretches $u$ by $1 + \\eta\\gamma$ and does not stretch $v$, up to an error of $\\eta L$ times the ' +
     'difference. So $\\|u\\| \\ge \\|v\\|$ stays true, and the error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
 
-  tightness: { 0.97: against },
-  mutants: { '(1 + eta*gamma)^k*shift': { counterexample: against, reason: 'the rate of the quadratic part alone' } },
+  tightness: { 0.97: opposingCurvature },
+  mutants: {
+    '(1 + eta*gamma)^k*shift': {
+      counterexample: opposingCurvature,
+      reason: 'uses the growth factor of the quadratic part alone, without the curvature of f',
+    },
+  },
   without: {
     'an offset along the negative curvature': {
       variant: { along: 1 },
-      counterexample: against,
+      counterexample: opposingCurvature,
       reason: 'along a direction of positive curvature, the two runs approach each other',
     },
     g: {
-      counterexample: on(against, { g: 0.5 }),
+      counterexample: on(opposingCurvature, { g: 0.5 }),
       claim: 'shift',
       reason: 'the curvature of f exceeds gamma, so the point is not a saddle',
     },

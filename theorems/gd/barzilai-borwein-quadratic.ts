@@ -48,17 +48,20 @@ export default theorem({
       claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
       summary: 'each eigenvector has its own constant',
       standing: 'li2021',
-      attainedAt: four(1),
-      mutants: { 'theta^(2*k)': { counterexample: four(1), reason: 'twice the rate' } },
+      attainedAt: fourEigenvalues(1),
+      mutants: { 'theta^(2*k)': { counterexample: fourEigenvalues(1), reason: 'squares the contraction factor' } },
     },
     rate: {
       claim: '|g_k| <= kappa*(1 + kappa^4)^((d - 1)/2)*(1 - 1/kappa)^k*|g_0|',
       summary: 'a bound on the norm with one explicit constant',
       standing: 'conjectured',
       mutants: {
-        '(1 - 1/kappa)^k*|g_0|': { counterexample: on(four(1), { c: 1 }), reason: 'omits the constant factor' },
+        '(1 - 1/kappa)^k*|g_0|': {
+          counterexample: on(fourEigenvalues(1), { c: 1 }),
+          reason: 'omits the constant factor',
+        },
         'max_{t<=k+1} (|g_t| - |g_{t-1}|) <= 0': {
-          counterexample: four(20),
+          counterexample: fourEigenvalues(20),
           reason: 'claims that the gradient norm never increases',
         },
       },
@@ -80,6 +83,6 @@ export default theorem({
   },
 });
 
-function four(k: number) {
+function fourEigenvalues(k: number) {
   return on({ a: [1, 0.7, 0.3, 0.05], z: [1, 1, 1, 1], c: 0, k });
 }

@@ -2,9 +2,9 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
-/** Linear as far as the steps reach. */
-const slope = huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 });
+const scalarQuadratic = quadratic({ spectrum: [1], start: [1] });
+/** A Huber function that is linear along all three steps. */
+const worstCaseHuber = huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 });
 
 export default theorem({
   title: 'Best known schedule of three step sizes',
@@ -39,8 +39,8 @@ export default theorem({
     },
   },
 
-  attainedAt: [on(bowl, { T: 3 }), on(slope, { T: 3 })],
-  mutants: { 'when k >= 2': 'the same a step earlier' },
+  attainedAt: [on(scalarQuadratic, { T: 3 }), on(worstCaseHuber, { T: 3 })],
+  mutants: { 'when k >= 2': 'claims the same bound after two steps' },
   without: {
     'unequal steps': {
       method: gradientDescent({ eta: '1.67/L' }),

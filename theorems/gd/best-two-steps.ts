@@ -2,9 +2,9 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { huber, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
 
-const bowl = on(quadratic({ spectrum: [1], start: [1] }), { T: 2 });
-/** Linear as far as steps of this sum reach. */
-const slope = (sum: number) => on(huber({ L: 1, kink: 1 / (2 * sum + 1), start: 1 }), { T: 2 });
+const scalarQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { T: 2 });
+/** A Huber function that is linear along steps whose sizes have this sum. */
+const worstCaseHuber = (sum: number) => on(huber({ L: 1, kink: 1 / (2 * sum + 1), start: 1 }), { T: 2 });
 
 export default theorem({
   title: 'Best known schedule of two step sizes',
@@ -36,12 +36,12 @@ export default theorem({
     },
   },
 
-  attainedAt: [bowl, slope(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)],
-  mutants: { 'when k >= 1': { counterexample: bowl, reason: 'the same a step earlier' } },
+  attainedAt: [scalarQuadratic, worstCaseHuber(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)],
+  mutants: { 'when k >= 1': { counterexample: scalarQuadratic, reason: 'claims the same bound after one step' } },
   without: {
     'unequal steps': {
       method: gradientDescent({ eta: '1.606/L' }),
-      counterexample: slope(3.212),
+      counterexample: worstCaseHuber(3.212),
       reason: 'the best constant step size has a larger worst case',
     },
     'this order': {

@@ -13,7 +13,7 @@ export default theorem({
       claim: '|∇f(x) - ∇f(y)|^2 <= L*<∇f(x) - ∇f(y), x - y>',
       standing: 'nesterov2018, Theorem 2.1.5',
       proof: { conclusion: { 'interpolation(x, y)': 'L', 'interpolation(y, x)': 'L' } },
-      mutants: { '0.99*L*<∇f(x) - ∇f(y), x - y>': 'a slightly smaller constant' },
+      mutants: { '0.99*L*<∇f(x) - ∇f(y), x - y>': 'replaces L by 0.99 L' },
     },
     values: {
       claim: 'f(x) + <∇f(x), y - x> + |∇f(x) - ∇f(y)|^2/(2*L) <= f(y)',

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, huber, quadratic, wavyBowl } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
+const scalarQuadratic = quadratic({ spectrum: [1], start: [1] });
 
 export default theorem({
   title: 'Gradient descent: monotone distance and gradient norm',
@@ -25,13 +25,15 @@ export default theorem({
       },
       summary: 'closer by what the gradient promises',
       attainedAt: [
-        on(bowl, { h: 1, T: 1 }),
-        on(bowl, { h: 2, T: 5 }),
+        on(scalarQuadratic, { h: 1, T: 1 }),
+        on(scalarQuadratic, { h: 2, T: 5 }),
         on(huber({ L: 1, kink: 0.1, start: 0.1 }), { h: 0.5, T: 3 }),
       ],
       mutants: {
-        'distSquared + eta*(4/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}': 'twice the gain',
-        'distSquared + 1.05*eta*(2/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}': 'five percent more',
+        'distSquared + eta*(4/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}':
+          'replaces 2/L by 4/L in the decrease of the squared distance',
+        'distSquared + 1.05*eta*(2/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}':
+          'claims a decrease that is 5% larger',
       },
       without: {
         convex: {
@@ -43,7 +45,7 @@ export default theorem({
           reason: 'on |x| the step overshoots the minimizer',
         },
         h: {
-          counterexample: on(bowl, { h: 2.2, T: 1 }),
+          counterexample: on(scalarQuadratic, { h: 2.2, T: 1 }),
           claim: 'distSquared <= distSquared_{k-1}',
           reason: 'a step size above 2/L increases the distance',
         },
@@ -52,8 +54,8 @@ export default theorem({
     gradient: {
       claim: 'gradNorm <= gradNorm_{k-1} when k >= 1',
       proof: { from: 1, history: 1, conclusion: { 'interpolation(x-, x)': '2/eta', 'interpolation(x, x-)': '2/eta' } },
-      attainedAt: on(bowl, { h: 2, T: 5 }),
-      mutants: { '(1 - h/100)*gradNorm_{k-1}': 'a fixed share, as for strongly convex functions' },
+      attainedAt: on(scalarQuadratic, { h: 2, T: 5 }),
+      mutants: { '(1 - h/100)*gradNorm_{k-1}': 'claims a linear rate, which requires strong convexity' },
     },
   },
 });

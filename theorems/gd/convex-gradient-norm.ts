@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
-const steep = on(quadratic({ spectrum: [1], start: [1] }), { h: 1.9, T: 5 });
+const largeStepQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { h: 1.9, T: 5 });
 /** The Huber function whose linear part ends at the last iterate. */
 const worstHuber = (at: ReturnType<typeof on>) =>
   on(at, huber({ L: 1, kink: 1 / (at.values.T * at.values.h + 1), start: 1 }));
@@ -38,11 +38,14 @@ export default theorem({
       },
       summary: 'for step sizes up to 1/L',
       attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber),
-      mutants: { 'L*D/(k*h + 2)': 'constant just below the exact one', 'L*D/(k*h + 1)^2': 'an accelerated rate' },
+      mutants: {
+        'L*D/(k*h + 2)': 'replaces k h + 1 by k h + 2 in the tight bound',
+        'L*D/(k*h + 1)^2': 'claims the accelerated rate O(1/k^2)',
+      },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }),
-          reason: 'the gradient first grows along the path',
+          reason: 'the gradient norm initially increases along the path',
         },
         smooth: {
           counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
@@ -54,8 +57,8 @@ export default theorem({
       claim: 'gradNorm <= L*D*max(1/(k*h + 1), abs(1 - h)^k)',
       standing: 'conjectured',
       summary: 'for all step sizes below 2/L',
-      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), steep],
-      mutants: { 'L*D/(k*h + 1)': 'the form of short steps' },
+      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
+      mutants: { 'L*D/(k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     fromGap: {
       claim: 'gradSquared <= 2*L*Delta/(2*k*h + 1) when h <= 1',
@@ -68,14 +71,14 @@ export default theorem({
       summary: 'in terms of the initial gap',
       attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber),
       mutants: {
-        '2*L*Delta/(2*k*h + 2)': 'constant just below the exact one',
-        'L*Delta/(2*k*h + 1)': 'the factor 2 forgotten',
-        '2*L*Delta/(k*h + 1)^2': 'an accelerated rate',
+        '2*L*Delta/(2*k*h + 2)': 'replaces 2 k h + 1 by 2 k h + 2 in the tight bound',
+        'L*Delta/(2*k*h + 1)': 'omits the factor 2',
+        '2*L*Delta/(k*h + 1)^2': 'claims the accelerated rate O(1/k^2)',
       },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 3 }), { h: 1, T: 15 }),
-          reason: 'only the smallest gradient so far is small',
+          reason: 'without convexity, only the smallest gradient norm so far must decrease, not the last one',
         },
         smooth: {
           counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.25] }), { h: 1, T: 10, L: 1 }),
@@ -87,8 +90,8 @@ export default theorem({
       claim: 'gradSquared <= 2*L*Delta*max(1/(2*k*h + 1), (1 - h)^(2*k))',
       standing: 'rotaru2024',
       summary: 'in terms of the initial gap, for all step sizes below 2/L',
-      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), steep],
-      mutants: { '2*L*Delta/(2*k*h + 1)': 'the form of short steps' },
+      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
+      mutants: { '2*L*Delta/(2*k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { cyclicCoordinateDescent, gradientDescent } from 'boundlab/methods';
 import { coordinateQuadratic } from 'boundlab/scenarios';
 
-/** Four coordinates that pull on each other equally, mu I + (L - mu)/4 11', from the start that is slowest in one sweep. */
-const coupled = (mu: number, start: number[], T = 1) =>
+/** Four equally coupled coordinates, with the Hessian mu I + (L - mu)/4 11'. */
+const coupledCoordinates = (mu: number, start: number[], T = 1) =>
   on(coordinateQuadratic({ spectrum: [4, mu, mu, mu], normal: [0.5, -0.5, -0.5, -0.5], start }), { T });
 
 export default theorem({
@@ -32,8 +32,8 @@ export default theorem({
       assumes: ['sublevel-radius(R)'],
       mutants: {
         'Lc*R^2/(2*(k + 1)^2)': {
-          counterexample: coupled(0.05, [1, 0.392, -0.432, -1.011], 12),
-          reason: 'an accelerated rate',
+          counterexample: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011], 12),
+          reason: 'claims the accelerated rate O(1/k^2)',
         },
       },
     },
@@ -42,11 +42,11 @@ export default theorem({
       standing:
         'derived: By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
       assumes: ['strongly-convex(mu)'],
-      tightness: { 0.95: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
+      tightness: { 0.95: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
         'cyclic updates': {
           method: gradientDescent,
-          counterexample: coupled(0.05, [1, 1, 1, 1]),
+          counterexample: coupledCoordinates(0.05, [1, 1, 1, 1]),
           reason: 'updating all coordinates at once with the same step size diverges',
         },
       },
@@ -55,10 +55,10 @@ export default theorem({
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
       standing: 'derived: docs/explanation/derivations.md#cyclic-coordinate-descent',
       assumes: ['quadratic', 'strongly-convex(mu)'],
-      tightness: { 0.96: coupled(0.05, [1, 0.392, -0.432, -1.011]) },
+      tightness: { 0.96: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       mutants: {
-        '(1 - mu/(n*Lc))^(n*k) * Delta': 'as many steps on coordinates picked at random',
-        '(1 - mu/Lc)^k * Delta': 'the condition number read off the coordinates',
+        '(1 - mu/(n*Lc))^(n*k) * Delta': 'claims the rate of n randomized coordinate steps per cycle',
+        '(1 - mu/Lc)^k * Delta': 'replaces n L by the coordinate-wise smoothness constant',
       },
     },
   },

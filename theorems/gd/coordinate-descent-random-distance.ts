@@ -2,11 +2,13 @@ import { on, theorem } from 'boundlab';
 import { randomCoordinateDescent } from 'boundlab/methods';
 import { coordinateQuadratic } from 'boundlab/scenarios';
 
-/** Curvatures 1/10 and 1 along the coordinates, started on one of them: the other step leaves it where it is. */
-const along = (start: number[], h: number, T: number) =>
+/**
+ * A diagonal quadratic with curvatures 1/10 and 1. If it starts on an axis, a step along the other axis has no effect.
+ */
+const diagonalQuadratic = (start: number[], h: number, T: number) =>
   on(coordinateQuadratic({ spectrum: [0.1, 1], normal: [1, 0], start }), { h, T });
-const flat = along([1, 0], 1, 4);
-const steep = along([0, 1], 1.95, 4);
+const smallestCurvature = diagonalQuadratic([1, 0], 1, 4);
+const largestCurvature = diagonalQuadratic([0, 1], 1.95, 4);
 
 export default theorem({
   title: 'Randomized coordinate descent: tight contraction',
@@ -45,17 +47,20 @@ export default theorem({
     ],
   },
 
-  attainedAt: [flat, steep],
+  attainedAt: [smallestCurvature, largestCurvature],
   mutants: {
-    'r^k*D^2': 'the rate of gradient descent: all coordinates at once',
-    '(1 - (1 - (1 - eta*mu)^2)/n)^k*D^2': 'long steps forgotten',
-    '(1 - 1.1*(1 - r)/n)^k*D^2': 'a rate larger by a tenth',
+    'r^k*D^2': 'claims the rate of gradient descent, which updates all coordinates at once',
+    '(1 - (1 - (1 - eta*mu)^2)/n)^k*D^2': 'omits the factor (1 - eta L)^2, which dominates for large step sizes',
+    '(1 - 1.1*(1 - r)/n)^k*D^2': 'claims a decrease per iteration that is 10% larger',
   },
   without: {
     smooth: {
-      counterexample: on(steep, { L: 0.5 }),
-      reason: 'with twice the curvature that is assumed the step diverges',
+      counterexample: on(largestCurvature, { L: 0.5 }),
+      reason: 'the curvature is twice the assumed L, so the iterates diverge',
     },
-    'strongly-convex': { counterexample: on(flat, { mu: 0.5 }), reason: 'the assumed mu is five times the true one' },
+    'strongly-convex': {
+      counterexample: on(smallestCurvature, { mu: 0.5 }),
+      reason: 'the assumed mu is five times the true one',
+    },
   },
 });

@@ -26,11 +26,11 @@ export default theorem({
         invariant: 'gap <= (1 - mu/(n*L))^k*Delta',
         step: { invariant: '1 - mu/(n*L)', 'coordinate-descent(x, eta)': '1', 'strongly-convex(x, x*)': 'mu/(n*L)' },
       },
-      attainedAt: diagonal(),
+      attainedAt: smallestCurvature(),
       mutants: { '(1 - 0.9*mu/L)^k*Delta': 'omits the factor 1/n from the rate' },
       without: {
         'strongly-convex': {
-          counterexample: on(diagonal(), { mu: 0.5 }),
+          counterexample: on(smallestCurvature(), { mu: 0.5 }),
           reason: 'the assumed mu is five times the true one',
         },
         'coordinate-smooth': {
@@ -47,7 +47,7 @@ export default theorem({
         step: { 'coordinate-descent(x, eta)': '1 + (k + 1)/n', 'convex(x, x*)': '1/n' },
         conclusion: { scale: '1 + k/n' },
       },
-      tightness: { 0.75: together() },
+      tightness: { 0.75: coupledCoordinates() },
       mutants: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
     },
     level: {
@@ -63,12 +63,12 @@ export default theorem({
 });
 
 /** Gives a Hessian with the diagonal entries L = 1 and the eigenvalue mu = 1/10 along the initial point (1, 1). */
-function normal() {
+function reflectionNormal() {
   return [Math.cos(Math.PI / 8), Math.sin(Math.PI / 8)];
 }
 
-function diagonal() {
-  return on(coordinateQuadratic({ spectrum: [0.1, 1.9], normal: normal(), start: [1, 1] }), { T: 1 });
+function smallestCurvature() {
+  return on(coordinateQuadratic({ spectrum: [0.1, 1.9], normal: reflectionNormal(), start: [1, 1] }), { T: 1 });
 }
 
 /** The function (L/2) |x|^2 in the plane: one step minimizes a coordinate exactly. */
@@ -77,7 +77,7 @@ function separable() {
 }
 
 /** Four strongly coupled coordinates, started along the eigenvector of the largest eigenvalue. */
-function together() {
+function coupledCoordinates() {
   return on(
     coordinateQuadratic({ spectrum: [4, 0.05, 0.05, 0.05], normal: [0.5, -0.5, -0.5, -0.5], start: [1, 1, 1, 1] }),
     { T: 4 },

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, steepestDescent } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-/** Curvatures 1 and 1/10 in the proportion that zigzags forever. */
+/** Curvatures 1 and 1/10, with the initial point from which the iterates zigzag at the worst-case rate. */
 const zigzag = (T: number) => on(quadratic({ spectrum: [1, 0.1], start: [0.1, 1] }), { T });
 
 export default theorem({
@@ -36,8 +36,9 @@ export default theorem({
 
   attainedAt: [zigzag(1), zigzag(10)],
   mutants: {
-    'q^(2*k) * Delta': 'the factor squared once more',
-    '((sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu)))^(2*k) * Delta': 'an accelerated rate',
+    'q^(2*k) * Delta': 'squares the contraction factor',
+    '((sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu)))^(2*k) * Delta':
+      'claims the accelerated rate, with sqrt(kappa) in place of kappa',
   },
   without: {
     'strongly-convex': {

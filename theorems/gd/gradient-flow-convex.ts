@@ -24,7 +24,7 @@ export default theorem({
 
   // A slope on which half of the way is done at that time.
   attainedAt: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
-  mutants: { 'D^2 / (8*t)': 'half the exact constant', 'D^2 / (4.2*t)': 'five percent less' },
+  mutants: { 'D^2 / (8*t)': 'half the tight bound', 'D^2 / (4.2*t)': 'replaces the constant 4 by 4.2' },
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 10 }),

@@ -34,9 +34,9 @@ export default theorem({
 
   attainedAt: quartic,
   mutants: {
-    'Delta*(1 + 1.02*(2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))': 'two percent faster',
-    'Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-2/(2*theta - 1))': 'twice the exponent',
-    'Delta*exp(-g^2*t/Delta)': 'an exponential decay',
+    'Delta*(1 + 1.02*(2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))': 'multiplies the time by 1.02',
+    'Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-2/(2*theta - 1))': 'doubles the exponent',
+    'Delta*exp(-g^2*t/Delta)': 'claims an exponential decay, which requires theta = 1/2',
   },
   without: { kl: { counterexample: on(quartic, { g: 8 }), reason: 'the assumed constant g is twice the true one' } },
 });

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientFlow } from 'boundlab/methods';
 import { flatBottom, quadratic } from 'boundlab/scenarios';
 
-const flat = (h: number) => on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h, T: 5 });
+const smallestCurvature = (h: number) => on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h, T: 5 });
 
 export default theorem({
   title: 'Gradient flow under the PL inequality',
@@ -19,8 +19,11 @@ export default theorem({
     gap: {
       claim: 'gap <= Delta*exp(-2*mu*t)',
       standing: 'polyak1963',
-      attainedAt: [flat(0.2), flat(1)],
-      mutants: { 'Delta*exp(-2.02*mu*t)': 'one percent faster', 'Delta*exp(-4*mu*t)': 'twice as fast' },
+      attainedAt: [smallestCurvature(0.2), smallestCurvature(1)],
+      mutants: {
+        'Delta*exp(-2.02*mu*t)': 'claims a decay rate that is 1% larger',
+        'Delta*exp(-4*mu*t)': 'doubles the decay rate',
+      },
       without: {
         pl: {
           counterexample: on(flatBottom({ power: 4, weight: 0.25, start: [1] }), { h: 1, T: 5, mu: 0.5 }),
@@ -32,8 +35,8 @@ export default theorem({
       claim: 'dist <= D*exp(-mu*t)',
       standing: 'conjectured',
       assumes: ['strongly-convex(mu)'],
-      attainedAt: flat(0.2),
-      mutants: { 'D*exp(-2*mu*t)': 'the rate of the gap' },
+      attainedAt: smallestCurvature(0.2),
+      mutants: { 'D*exp(-2*mu*t)': 'claims the decay rate of the gap for the distance' },
     },
   },
   proofIdea:

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { inexactGradientDescent } from 'boundlab/methods';
 import { absoluteError, quadratic } from 'boundlab/scenarios';
 
-/** Along curvature 1/10, with every gradient too short by delta. */
-const short = (delta: number, h: number, T = 5) =>
+/** A quadratic, started along the curvature 1/10. The error shortens every gradient by delta. */
+const shortenedGradients = (delta: number, h: number, T = 5) =>
   on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), absoluteError({ delta, kind: 'short' }), { h, T });
 
 export default theorem({
@@ -40,22 +40,22 @@ export default theorem({
   },
 
   attainedAt: [
-    short(0.05, 1),
-    short(0.01, 0.5),
+    shortenedGradients(0.05, 1),
+    shortenedGradients(0.01, 0.5),
     on(quadratic({ spectrum: [1], start: [1] }), absoluteError({ delta: 0.3, kind: 'long' }), { h: 1.7, T: 4 }),
   ],
   mutants: {
-    'r^k * D': 'the error ignored',
-    'r^k * D + eta*delta': 'the error of the last step only',
-    'max(r^k * D, ball)': 'the larger of the terms',
+    'r^k * D': 'omits the term of the gradient errors',
+    'r^k * D + eta*delta': 'counts only the gradient error of the last iteration',
+    'max(r^k * D, ball)': 'replaces the sum of the two terms by their maximum',
   },
   without: {
     'absolute-error': {
-      counterexample: on(short(0.05, 1, 20), { delta: 0.01 }),
-      reason: 'five times the error that is assumed',
+      counterexample: on(shortenedGradients(0.05, 1, 20), { delta: 0.01 }),
+      reason: 'the gradient error is five times the assumed delta',
     },
     'strongly-convex': {
-      counterexample: on(short(0.05, 1, 20), { mu: 0.5 }),
+      counterexample: on(shortenedGradients(0.05, 1, 20), { mu: 0.5 }),
       reason: 'the assumed mu is five times the true one',
     },
   },

@@ -2,13 +2,13 @@ import { on, theorem } from 'boundlab';
 import { inexactGradientDescent } from 'boundlab/methods';
 import { quadratic, relativeError } from 'boundlab/scenarios';
 
-/** Curvatures 1/10 and 1, started along one of them, with every gradient shortened or lengthened as far as it goes. */
-const flat = (eps: number, eta = balanced(eps), T = 5) =>
+/** A quadratic with curvatures 1/10 and 1, started along the smaller one. The error shortens every gradient. */
+const shortenedGradients = (eps: number, eta = optimalStepSize(eps), T = 5) =>
   on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), relativeError({ eps, kind: 'short' }), { eta, T });
-const steep = (eps: number, eta = balanced(eps), T = 5) =>
+const lengthenedGradients = (eps: number, eta = optimalStepSize(eps), T = 5) =>
   on(quadratic({ spectrum: [0.1, 1], start: [0, 1] }), relativeError({ eps, kind: 'long' }), { eta, T });
-/** The step that is as bad for both. */
-const balanced = (eps: number) => 2 / (1 + eps + 0.1 * (1 - eps));
+/** The step size for which both worst cases have the same contraction factor. */
+const optimalStepSize = (eps: number) => 2 / (1 + eps + 0.1 * (1 - eps));
 
 export default theorem({
   title: 'Gradient descent with relative gradient errors',
@@ -62,33 +62,44 @@ export default theorem({
     ],
   },
 
-  attainedAt: [0.1, 0.6].flatMap((eps) => [flat(eps), steep(eps), flat(eps, 0.5)]),
+  attainedAt: [0.1, 0.6].flatMap((eps) => [
+    shortenedGradients(eps),
+    lengthenedGradients(eps),
+    shortenedGradients(eps, 0.5),
+  ]),
   mutants: {
-    'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * Delta': 'the error ignored',
-    'r^(4*k) * Delta': 'the factor squared once more',
-    '((Le - me)/(Le + me))^(2*k) * Delta': 'the factor of the best step claimed for all',
+    'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * Delta': 'uses the contraction factor of exact gradients',
+    'r^(4*k) * Delta': 'squares the contraction factor',
+    '((Le - me)/(Le + me))^(2*k) * Delta': 'claims the contraction factor of the optimal step size for every step size',
     'dist <= r^k * D': {
       counterexample: on(
         quadratic({ spectrum: [0.1, 1], start: [1, 1] }),
         relativeError({ eps: 0.5, kind: 'rotated' }),
         {
-          eta: balanced(0.5),
+          eta: optimalStepSize(0.5),
           T: 1,
         },
       ),
-      reason: 'the distance claimed to contract by the same factor',
+      reason: 'claims that the distance also contracts by the factor r',
     },
   },
   without: {
     'strongly-convex': {
-      counterexample: on(flat(0.3, 0.5), { mu: 0.5 }),
+      counterexample: on(shortenedGradients(0.3, 0.5), { mu: 0.5 }),
       reason: 'the assumed mu is five times the true one',
     },
-    smooth: { counterexample: on(steep(0.3, 1.6), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
-    'relative-error': {
-      counterexample: on(flat(0.9, 0.9, 20), { eps: 0.1 }),
-      reason: 'nine times the error: hardly any progress',
+    smooth: {
+      counterexample: on(lengthenedGradients(0.3, 1.6), { L: 0.5 }),
+      reason: 'the curvature is twice the assumed L',
     },
-    eta: { counterexample: steep(0.3, 2 / 1.1), claim: 'Delta', reason: 'the best step of exact gradients diverges' },
+    'relative-error': {
+      counterexample: on(shortenedGradients(0.9, 0.9, 20), { eps: 0.1 }),
+      reason: 'the relative error is nine times the assumed eps',
+    },
+    eta: {
+      counterexample: lengthenedGradients(0.3, 2 / 1.1),
+      claim: 'Delta',
+      reason: 'with the step size that is optimal for exact gradients, the iterates diverge',
+    },
   },
 });

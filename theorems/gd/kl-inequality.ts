@@ -32,9 +32,9 @@ export default theorem({
 
   tightness: { 0.8: quartic(1) },
   mutants: {
-    'Delta*(1 + 6*pace*k)^(-1/(2*theta - 1))': 'six times the pace',
-    'Delta*(1 + pace*k)^(-2/(2*theta - 1))': { counterexample: quartic(100), reason: 'twice the exponent' },
-    'Delta*0.9^k': { counterexample: quartic(100), reason: 'a linear rate' },
+    'Delta*(1 + 6*pace*k)^(-1/(2*theta - 1))': 'claims the bound of iteration 6k',
+    'Delta*(1 + pace*k)^(-2/(2*theta - 1))': { counterexample: quartic(100), reason: 'doubles the exponent' },
+    'Delta*0.9^k': { counterexample: quartic(100), reason: 'claims a linear rate' },
   },
   without: {
     kl: {

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { hyperbolicBowl, quadratic } from 'boundlab/scenarios';
 
-const bowl = (T: number) => on(hyperbolicBowl({ steepness: 1, start: 4 }), { T });
-const parabola = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
+const hyperbolicLoss = (T: number) => on(hyperbolicBowl({ steepness: 1, start: 4 }), { T });
+const scalarQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
 
 export default theorem({
   title: 'Smoothed clipping under (L0, L1)-smoothness, non-convex',
@@ -22,16 +22,18 @@ export default theorem({
       claim: 'min_{j<k} |∇f(x_j)| <= sqrt(2*L0*Delta/k) + 3*L1*Delta/k when k >= 1',
       standing:
         'derived: One of k steps decreases f by at most Delta/k. By the claim `descent`, its gradient norm satisfies g^2 <= a + b g with a = 2 L0 Delta/k and b = 3 L1 Delta/k. Hence g <= sqrt(a) + b.',
-      attainedAt: parabola,
-      mutants: { 'sqrt(2*L0*Delta/k)': { counterexample: bowl(1), reason: 'as if the gradient did not matter' } },
+      attainedAt: scalarQuadratic,
+      mutants: { 'sqrt(2*L0*Delta/k)': { counterexample: hyperbolicLoss(1), reason: 'omits the term of L1' } },
     },
     descent: {
       claim: 'f(x+) - f* + |∇f(x)|^2/(2*L0 + 3*L1*|∇f(x)|) <= f(x) - f*',
       standing:
         'derived: Let g = |∇f(x)|, A = L0 + L1 g and B = L0 + 3 L1 g/2. By Grönwall’s inequality the gradient changes by at most A (exp(L1 t) - 1)/L1 over a distance t. The step has the length r = g/B, so with s = L1 r <= 2/3 integration gives f(x+) <= f(x) - g r + A r^2 (exp(s) - 1 - s)/s^2. The last fraction is at most 1/(2 - s), term by term of the power series, and A = B (1 - s/2). This leaves -g r + B r^2/2 = -g^2/(2 B).',
       summary: 'since every step gains',
-      attainedAt: parabola,
-      mutants: { 'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'twice the gain' },
+      attainedAt: scalarQuadratic,
+      mutants: {
+        'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'claims at least twice the decrease per iteration',
+      },
     },
   },
   proofIdea:
@@ -41,7 +43,7 @@ export default theorem({
   without: {
     clipping: {
       method: gradientDescent({ eta: '1/L0' }),
-      counterexample: bowl(2),
+      counterexample: hyperbolicLoss(2),
       reason: 'without clipping, the step size 1/L0 overshoots where the gradient is large',
     },
   },

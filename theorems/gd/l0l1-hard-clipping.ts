@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, hardClippedGradientDescent } from 'boundlab/methods';
 import { huber, hyperbolicBowl, power } from 'boundlab/scenarios';
 
-const steep = on(hyperbolicBowl({ steepness: 4, start: 4 }), { s: 0.1, T: 5 });
+const steepHyperbolicLoss = on(hyperbolicBowl({ steepness: 4, start: 4 }), { s: 0.1, T: 5 });
 
 export default theorem({
   title: 'Clipped gradient descent under (L0, L1)-smoothness',
@@ -28,8 +28,11 @@ export default theorem({
   // Down a long straight slope.
   tightness: { 0.84: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },
   mutants: {
-    '0.8*L0*Delta/(c*(k + 1))': 'a fifth less',
-    'when k >= 0': { counterexample: steep, reason: 'the steep part forgotten' },
+    '0.8*L0*Delta/(c*(k + 1))': '0.8 times the bound',
+    'when k >= 0': {
+      counterexample: steepHyperbolicLoss,
+      reason: 'claims the bound also in the initial phase, where the gradients are large',
+    },
   },
   without: {
     clipping: {

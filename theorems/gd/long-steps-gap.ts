@@ -2,9 +2,9 @@ import { on, theorem } from 'boundlab';
 import { huber, quadratic } from 'boundlab/scenarios';
 import { end } from './silverSteps.js';
 
-const bowl = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
-/** Linear as far as three steps reach. */
-const slope = on(huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 }), { T: 3 });
+const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
+/** A Huber function that is linear along all three steps. */
+const worstCaseHuber = on(huber({ L: 1, kink: 1 / (6 + 4 * Math.SQRT2), start: 1 }), { T: 3 });
 
 export default theorem({
   title: 'Long step sizes for the optimality gap',
@@ -40,6 +40,8 @@ export default theorem({
     'A pattern is a silver pattern, a long step, and the pattern before, and its proof glues theirs together. The ' +
     'long step makes a quadratic and a linear function equally bad.',
 
-  attainedAt: [...[1, 3, 7, 15].map(bowl), slope],
-  mutants: { 'when k == T': { counterexample: bowl(4), reason: 'the same for any number of steps' } },
+  attainedAt: [...[1, 3, 7, 15].map(scalarQuadratic), worstCaseHuber],
+  mutants: {
+    'when k == T': { counterexample: scalarQuadratic(4), reason: 'claims the bound also if T + 1 is not a power of 2' },
+  },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { normalizedGradientDescent } from 'boundlab/methods';
 import { minimaxConcavePenalty, quadratic, resistingMax, wavyBowl } from 'boundlab/scenarios';
 
-/** x^2/2 from half a step: the iterates go to and fro. */
-const swinging = on(quadratic({ spectrum: [1], start: [1] }), { h: 2 * Math.sqrt(60), T: 60 });
+/** The function x^2/2, started half a step from the minimizer, so that the iterates oscillate. */
+const oscillatingIterates = on(quadratic({ spectrum: [1], start: [1] }), { h: 2 * Math.sqrt(60), T: 60 });
 
 export default theorem({
   title: 'Normalized gradient descent, convex',
@@ -32,7 +32,7 @@ export default theorem({
         'derived: Let v = <∇f(x), x - x*>/|∇f(x)| >= 0. A step changes |x - x*|^2 by eta^2 - 2 eta v, so v <= r at one of the first k iterates, unless a gradient is 0. There y = x* + v ∇f(x)/|∇f(x)| has <∇f(x), y - x> = 0, so f(x) <= f(y) by convexity. And f(y) - f* <= G r.',
       assumes: ['lipschitz(G)'],
       attainedAt: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })),
-      mutants: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'no floor for long steps' },
+      mutants: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'omits the error floor of a constant step size' },
       without: {
         convex: {
           counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
@@ -45,8 +45,8 @@ export default theorem({
       standing:
         'derived: For the point y in the derivation of the claim `lipschitz`, smoothness gives f(y) - f* <= L r^2/2.',
       assumes: ['smooth(L)'],
-      tightness: { 0.95: swinging },
-      mutants: { 'L/2*(r/2)^2': 'half the distance' },
+      tightness: { 0.95: oscillatingIterates },
+      mutants: { 'L/2*(r/2)^2': 'replaces r by r/2, which gives a quarter of the bound' },
       without: {
         convex: {
           counterexample: on(wavyBowl({ weight: 1, start: 3 }), { h: 1, T: 500 }),

@@ -2,8 +2,9 @@ import { on, theorem } from 'boundlab';
 import { polyakGradientDescent } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-/** Curvatures mu and 1 in the proportion that keeps the step 2/(L + mu) and the distance contracting alike forever. */
-const balanced = (mu: number, T: number) => on(quadratic({ spectrum: [1, mu], start: [Math.sqrt(mu), 1] }), { T });
+/** Curvatures mu and 1, with the initial point from which the step size stays 2/(L + mu). */
+const worstCaseQuadratic = (mu: number, T: number) =>
+  on(quadratic({ spectrum: [1, mu], start: [Math.sqrt(mu), 1] }), { T });
 
 export default theorem({
   title: 'Doubled Polyak step size, strongly convex',
@@ -38,8 +39,8 @@ export default theorem({
           'square(x - x*)': 'L*mu*((L + mu)*stepSize - 2)^2/((L + mu)^2*((L + mu)*stepSize - 1))',
         },
       },
-      attainedAt: [balanced(0.1, 10), balanced(0.5, 5)],
-      mutants: { 'q^(2*k)*D^2': 'the factor squared once more' },
+      attainedAt: [worstCaseQuadratic(0.1, 10), worstCaseQuadratic(0.5, 5)],
+      mutants: { 'q^(2*k)*D^2': 'squares the contraction factor' },
       without: {
         'strongly-convex': {
           counterexample: on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 20, mu: 0.5 }),
@@ -55,8 +56,8 @@ export default theorem({
       claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
       standing: 'barre2020, Proposition 1',
       summary: 'the first step, of the length taken, from any start: so every step',
-      attainedAt: balanced(0.1, 1),
-      mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'the denominator forgotten' },
+      attainedAt: worstCaseQuadratic(0.1, 1),
+      mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'omits the denominator of the contraction factor' },
     },
   },
 });

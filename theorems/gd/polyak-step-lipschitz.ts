@@ -34,7 +34,7 @@ export default theorem({
         },
         conclusion: { scale: 'k' },
       },
-      attainedAt: [resisting(4), resisting(16), resisting(25)],
+      attainedAt: [nemirovskiFunction(4), nemirovskiFunction(16), nemirovskiFunction(25)],
       mutants: {
         'G*D / sqrt(k + 1)': 'claims the bound for k + 1 iterates',
         'G*D / k': 'claims the rate O(1/k) of smooth functions',
@@ -45,7 +45,7 @@ export default theorem({
       summary: 'the distance to a minimizer decreases',
       standing:
         'derived: By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
-      mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'twice the decrease' },
+      mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'doubles the decrease of the squared distance' },
     },
   },
 
@@ -62,6 +62,6 @@ export default theorem({
   },
 });
 
-function resisting(n: number) {
+function nemirovskiFunction(n: number) {
   return on(resistingMax({ n, G: 1, s: 1 }), { T: n });
 }

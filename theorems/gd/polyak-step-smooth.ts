@@ -2,10 +2,10 @@ import { on, theorem } from 'boundlab';
 import { polyakGradientDescent } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-/** Every step halves the distance. */
-const bowl = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
-/** On its straight part a step leads to the kink from the other side, however far away it starts. */
-const kinked = on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 1 });
+/** A scalar quadratic, on which every iteration halves the distance. */
+const scalarQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
+/** A Huber function. From any point of its linear part, one step reaches its quadratic part. */
+const almostLinearHuber = on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 1 });
 
 export default theorem({
   title: 'Polyak step size, smooth convex: O(1/k) rate',
@@ -38,9 +38,14 @@ export default theorem({
       claim: 'distSquared <= distSquared_{k-1} - (taken + 1/L)*gap_{k-1} when k == 1',
       standing: 'conjectured',
       summary: 'the first step, from any start: so every step',
-      attainedAt: [bowl, kinked],
-      mutants: { 'distSquared_{k-1} - (2*taken + 1/L)*gap_{k-1}': 'twice the length of the step' },
-      without: { 'the plain step': { parameters: { c: '2' }, reason: 'the doubled step gains less' } },
+      attainedAt: [scalarQuadratic, almostLinearHuber],
+      mutants: {
+        'distSquared_{k-1} - (2*taken + 1/L)*gap_{k-1}':
+          'doubles the step size in the decrease of the squared distance',
+      },
+      without: {
+        'the plain step': { parameters: { c: '2' }, reason: 'the doubled Polyak step decreases the distance less' },
+      },
     },
     linear: {
       claim: 'distSquared <= (1 - mu/(4*L))^k*D^2',
@@ -55,14 +60,16 @@ export default theorem({
           'strongly-convex(x*, x)': '1/(2*L)',
         },
       },
-      mutants: { '(1 - mu/L)^(2*k)*D^2': 'eight times the rate' },
+      mutants: { '(1 - mu/L)^(2*k)*D^2': 'claims the contraction factor of gradient descent with the step size 1/L' },
       without: {
         'strongly-convex': {
           counterexample: on(quadratic({ spectrum: [1, 0.05], start: [Math.sqrt(0.05), 1] }), { T: 3, mu: 0.9 }),
-          reason: 'eighteen times the true strong convexity',
+          reason: 'the assumed mu is 18 times the true one',
         },
       },
     },
   },
-  without: { smooth: { counterexample: on(bowl, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' } },
+  without: {
+    smooth: { counterexample: on(scalarQuadratic, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
+  },
 });

@@ -23,7 +23,7 @@ export default theorem({
         invariant: 'gap <= (1 - mu/(4*L))^k*Delta',
         step: { invariant: '1 - mu/(4*L)', 'descent(x, x+)': '1', 'growth(x)': '1/(2*L)' },
       },
-      mutants: { '(1 - mu/L)^k * Delta': 'the rate of strongly convex functions' },
+      mutants: { '(1 - mu/L)^k * Delta': 'claims the contraction factor 1 - mu/L of strongly convex functions' },
       without: {
         convex: {
           counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 500 }),
@@ -44,7 +44,7 @@ export default theorem({
       standing: 'karimi2016, Theorem 2',
       summary: 'the PL inequality, with a quarter of the constant',
       tightness: { 0.95: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
-      mutants: { '2*mu*gap': 'the constant of strongly convex functions' },
+      mutants: { '2*mu*gap': 'claims the PL constant of strongly convex functions, which is four times as large' },
     },
   },
   examples: on(singularLeastSquares({ rows: [[1, 1]], center: [0, 0], start: [1, 3] }), { T: 20 }),

@@ -23,10 +23,10 @@ export default theorem({
   tightness: { 0.45: on(huber({ L: 1, kink: 1 / 21, start: 1 }), { T: 10 }) },
   mutants: {
     '(L*D^2/5 + (1 - gamma)*Delta) / (gamma*(k - 1) + 1)': 'two fifths of the first term',
-    'L*D^2 / (2*k^2)': 'a rate 1/k^2',
+    'L*D^2 / (2*k^2)': 'claims the rate O(1/k^2)',
     'L*D^2 / (2*k)': {
       counterexample: on(saturatingSquare({ weight: 1, start: 5 }), { T: 168 }),
-      reason: 'the bound of gamma = 1',
+      reason: 'uses the bound of star-convex functions (gamma = 1) for every gamma',
     },
   },
   without: {

@@ -2,9 +2,9 @@ import { on, theorem } from 'boundlab';
 import { gaussianDip, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
 import { end, silver } from './silverSteps.js';
 
-const bowl = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
-/** The long step, which makes a parabola and a straight slope equally bad. */
-const long = '1 + (sqrt(r*(r + 8*(1 + sqrt(2))^nu2(k + 1))) - r)/4';
+const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
+/** The long step size, for which a quadratic and a Huber function are both worst cases. */
+const longStep = '1 + (sqrt(r*(r + 8*(1 + sqrt(2))^nu2(k + 1))) - r)/4';
 
 export default theorem({
   title: 'Long step sizes for the gradient norm',
@@ -17,7 +17,7 @@ export default theorem({
   source: ['grimmer2024', 'kim2023, for reversal in other methods'],
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
-  method: ['r0 = 1', `h = ${long} if k + 1 = 2^nu2(k + 1) else ${silver}`, 'x+ = x - h/L*∇f(x)', 'r+ = r + 2*h'],
+  method: ['r0 = 1', `h = ${longStep} if k + 1 = 2^nu2(k + 1) else ${silver}`, 'x+ = x - h/L*∇f(x)', 'r+ = r + 2*h'],
   testRanges: { T: '1..31' },
   where: { end },
   symbols: { r: 'one and twice the sum of the steps so far, times L', end: 'a whole pattern of steps has been made' },
@@ -25,15 +25,20 @@ export default theorem({
     exact: {
       claim: 'gradSquared <= 2*L*Delta/r when end',
       standing: 'grimmer2024',
-      attainedAt: [1, 3, 7, 15].map(bowl),
-      mutants: { 'when k >= 1': { counterexample: bowl(4), reason: 'the same in the middle of a pattern' } },
+      attainedAt: [1, 3, 7, 15].map(scalarQuadratic),
+      mutants: {
+        'when k >= 1': {
+          counterexample: scalarQuadratic(4),
+          reason: 'claims the bound also if k + 1 is not a power of 2',
+        },
+      },
     },
     rate: {
       claim: 'r >= 1.65*(k + 1)^log2(1 + sqrt(2)) when end',
       standing: 'conjectured',
       summary: 'so that is a rate k^-1.27',
-      tightness: { 0.99: bowl(1) },
-      mutants: { '(k + 1)^2': 'an accelerated rate' },
+      tightness: { 0.99: scalarQuadratic(1) },
+      mutants: { '(k + 1)^2': 'claims the accelerated rate O(1/k^2)' },
     },
   },
   proofIdea:

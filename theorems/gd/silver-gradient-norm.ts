@@ -4,8 +4,9 @@ import { gradientDescent } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 import { end, silver } from './silverSteps.js';
 
-/** Down a slope all the way: the last step ends on the kink. */
-const slope = (T: number) => on(huber({ L: 1, kink: pow(1 + Math.SQRT2, -Math.log2(T + 1)), start: 1 }), { T });
+/** The Huber function whose linear part ends at the last iterate. */
+const worstCaseHuber = (T: number) =>
+  on(huber({ L: 1, kink: pow(1 + Math.SQRT2, -Math.log2(T + 1)), start: 1 }), { T });
 
 export default theorem({
   title: 'Silver step sizes: gradient norm',
@@ -31,12 +32,12 @@ export default theorem({
     'gives $\\|x_k - x_0\\| \\ge H\\|g_k\\|$; with those to the first, then $f_0 - f_k \\ge H\\|g_k\\|^2$. One more ' +
     'step would gain $\\|g_k\\|^2/2$.',
 
-  attainedAt: [1, 3, 7, 15].map(slope),
+  attainedAt: [1, 3, 7, 15].map(worstCaseHuber),
   mutants: {
-    '2*L*Delta/(2*S)': 'the one forgotten',
+    '2*L*Delta/(2*S)': 'omits the term -1 from the denominator',
     '2*L*Delta/(2*S - 1) when k >= 1': {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 4 }),
-      reason: 'the same in the middle of a pattern',
+      reason: 'claims the bound also if k + 1 is not a power of 2',
     },
   },
   without: {
@@ -46,7 +47,7 @@ export default theorem({
     },
     smooth: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { T: 31, L: 0.5 }),
-      reason: 'with twice the curvature that is assumed the long steps overshoot',
+      reason: 'the curvature is twice the assumed L, so the large steps overshoot',
     },
     'long steps': {
       method: gradientDescent({ eta: '1/L' }),

@@ -33,7 +33,7 @@ export default theorem({
         'L*D^2 / (2*k^2)': 'claims the accelerated rate O(1/k^2)',
         'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'claims the bound of iteration 2k + 1',
         'when k == 4': {
-          counterexample: square(4),
+          counterexample: scalarQuadratic(4),
           reason: 'claims the bound in the middle of a pattern, right after a large step',
         },
       },
@@ -43,12 +43,12 @@ export default theorem({
           reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
         },
         smooth: {
-          counterexample: on(square(31), { L: 0.5 }),
+          counterexample: on(scalarQuadratic(31), { L: 0.5 }),
           reason: 'the curvature is twice the assumed L, so the large steps overshoot',
         },
         'the silver step sizes': {
           method: gradientDescent({ eta: `1.3*${silver}/L` }),
-          counterexample: square(31),
+          counterexample: scalarQuadratic(31),
           reason: 'step sizes that are 30% larger overshoot',
         },
       },
@@ -67,10 +67,10 @@ export default theorem({
       claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
       summary: 'one step after the end of a pattern, the tight bound does not decrease with k',
       standing: 'conjectured',
-      attainedAt: [2, 4, 8].map(square),
+      attainedAt: [2, 4, 8].map(scalarQuadratic),
       mutants: {
-        'L*D^2/(4*k + 2)': 'the bound for the step size 1/L',
-        'L*D^2/(2*k) when k >= 1': 'the classical bound at every iteration',
+        'L*D^2/(4*k + 2)': 'claims the tight bound of the constant step size 1/L',
+        'L*D^2/(2*k) when k >= 1': 'claims the classical O(1/k) bound at every iteration',
       },
     },
     quadratic: {
@@ -92,10 +92,10 @@ export default theorem({
     'gains $1 + \\sqrt{2}$ where the steps double.',
 
   testRanges: { T: '1..32' },
-  examples: [...tabulate(5, (m) => square(pow(2, m + 1))), isotropic()],
+  examples: [...tabulate(5, (m) => scalarQuadratic(pow(2, m + 1))), isotropic()],
 });
 
-function square(T: number) {
+function scalarQuadratic(T: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { T });
 }
 

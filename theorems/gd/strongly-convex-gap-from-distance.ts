@@ -3,13 +3,13 @@ import { pow } from 'boundlab/math';
 import { gradientDescent } from 'boundlab/methods';
 import { huber, quadratic, ridgedHuber } from 'boundlab/scenarios';
 
-/** Curvature mu but near the minimum, where it is L: the kink is where it costs most. */
-const ridged = (q: number, h: number, T: number) => {
-  const left = pow(1 - q * h, T);
-  const way = ((1 - q) * (1 - left)) / q;
-  return on(ridgedHuber({ L: 1, mu: q, kink: left ** 2 / (1 + way + left * way), start: 1 }), { h, T });
+/** The worst-case function, which has the curvature L near the minimizer and mu elsewhere. */
+const worstCaseHuber = (q: number, h: number, T: number) => {
+  const contraction = pow(1 - q * h, T);
+  const way = ((1 - q) * (1 - contraction)) / q;
+  return on(ridgedHuber({ L: 1, mu: q, kink: contraction ** 2 / (1 + way + contraction * way), start: 1 }), { h, T });
 };
-const steep = on(quadratic({ spectrum: [0.1, 1], start: [0, 1] }), { h: 1.9, T: 3 });
+const largestCurvature = on(quadratic({ spectrum: [0.1, 1], start: [0, 1] }), { h: 1.9, T: 3 });
 
 export default theorem({
   title: 'Gradient descent, strongly convex: tight gap from the distance',
@@ -31,17 +31,17 @@ export default theorem({
     'with a steep core that the run just fails to reach. That nothing is worse takes a long weighted sum of the ' +
     'inequalities between all points.',
 
-  attainedAt: [ridged(0.1, 1, 3), ridged(0.3, 0.5, 10), steep],
+  attainedAt: [worstCaseHuber(0.1, 1, 3), worstCaseHuber(0.3, 0.5, 10), largestCurvature],
   mutants: {
-    'mu*D^2/2*(1 - q*h)^(2*k)': 'as on the flattest parabola',
-    'L*D^2/2*(1 - q*h)^(2*k)': 'the bound on the distance, and the descent from it',
-    'L*D^2/2*q/(q - 1 + (1 - q*h)^(-2*k))': 'the steep direction forgotten at a long step',
+    'mu*D^2/2*(1 - q*h)^(2*k)': 'uses the gap on the quadratic of curvature mu',
+    'L*D^2/2*(1 - q*h)^(2*k)': 'uses L/2 times the squared distance on the quadratic of curvature mu',
+    'L*D^2/2*q/(q - 1 + (1 - q*h)^(-2*k))': 'omits the term (1 - h)^(2k), which dominates for large step sizes',
   },
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.05, start: 1 }), { h: 1, T: 10, mu: 0.5 }),
       reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
-    smooth: { counterexample: on(steep, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
+    smooth: { counterexample: on(largestCurvature, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
   },
 });

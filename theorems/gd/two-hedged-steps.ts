@@ -4,9 +4,9 @@ import { lopsidedSquare, quadratic } from 'boundlab/scenarios';
 
 const alternate = (first: string, second: string) =>
   gradientDescent({ eta: `${first} if mod(k, 2) = 0 else ${second}` });
-const short = '2/(mu + R)';
-const long = '2/(2*L + mu - R)';
-const flat = on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { T: 2 });
+const shortStep = '2/(mu + R)';
+const longStep = '2/(2*L + mu - R)';
+const smallestCurvature = on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { T: 2 });
 
 export default theorem({
   title: 'Step size hedging with two steps, strongly convex',
@@ -17,7 +17,7 @@ export default theorem({
   source: 'altschuler2023hedging',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
-  method: alternate(short, long),
+  method: alternate(shortStep, longStep),
   parameters: { R: 'sqrt(L^2 + (L - mu)^2)' },
   symbols: { R: 'tunes the pair: the flattest and the steepest parabola are equally bad [F/X^2]' },
   when: 'mu < L',
@@ -27,17 +27,19 @@ export default theorem({
     'A short step is slow on flat functions and a long one overshoots on steep ones. Convexity keeps a function ' +
     'from being the worst for both in turn.',
 
-  attainedAt: flat,
-  mutants: { '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'a fifth faster than with constant steps' },
+  attainedAt: smallestCurvature,
+  mutants: {
+    '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'claims 1.2 times the exponent of the best constant step size',
+  },
   without: {
     'this order': {
-      method: alternate(long, short),
+      method: alternate(longStep, shortStep),
       counterexample: on(lopsidedSquare({ curvature: 1, low: 0.1, start: [1] }), { T: 2 }),
       reason: 'taking the large step first has a larger worst case',
     },
     'two steps': {
       method: gradientDescent({ eta: '2/(mu + L)' }),
-      counterexample: flat,
+      counterexample: smallestCurvature,
       reason: 'the best constant step size contracts more slowly',
     },
   },

@@ -28,7 +28,8 @@ export default theorem({
     'of $f$.',
 
   mutants: {
-    'when slope < 0 and f(y) <= f(x) + c1*slope': 'no curvature condition, so the step may be too short',
-    'when slope < 0 and <∇f(y), y - x> >= c2*slope': 'no sufficient decrease condition, so the step may be too long',
+    'when slope < 0 and f(y) <= f(x) + c1*slope': 'omits the curvature condition, so the step may be too short',
+    'when slope < 0 and <∇f(y), y - x> >= c2*slope':
+      'omits the sufficient decrease condition, so the step may be too long',
   },
 });

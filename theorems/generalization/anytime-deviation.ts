@@ -1,15 +1,15 @@
 import { experiment, on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** Sums of fair signs, each time that one is added. */
-const walk = experiment({
+/** A simple random walk: the partial sums of independent random signs. */
+const randomWalk = experiment({
   instance: { T: '{10, 100, 300}' },
   run({ T }, { random }) {
     let S = 0;
     return tabulate(T, (i) => ({ k: i + 1, size: Math.abs((S += random.sign())) }));
   },
 });
-const long = walk({ T: 300 });
+const longWalk = randomWalk({ T: 300 });
 
 export default theorem({
   title: 'Time-uniform confidence sequence (normal mixture)',
@@ -21,7 +21,7 @@ export default theorem({
     'For sums of k independent terms between -1 and 1 with mean 0, here fair signs. Relative to sqrt(k), the bars are narrowest somewhat beyond k = 2 rho log(1/delta).',
   source: ['robbins1970', 'chugg2023'],
 
-  experiment: walk,
+  experiment: randomWalk,
   parameters: { rho: '(0, inf)', delta: '(0, 1)' },
   testRanges: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },
@@ -30,11 +30,11 @@ export default theorem({
   proofIdea:
     '$\\sqrt{\\rho/(k + \\rho)}\\,\\exp(S_k^2/(2(k + \\rho)))$ is a mean of exponential supermartingales, and so ' +
     'one itself. By Ville’s inequality it ever reaches $1/\\delta$ with probability at most $\\delta$.',
-  examples: on(long, { rho: 10, delta: 0.1 }),
+  examples: on(longWalk, { rho: 10, delta: 0.1 }),
   mutants: {
     'sqrt(2*k*log(2/delta))': {
-      reason: 'the bars for one time, at all',
-      counterexample: on(long, { rho: 10, delta: 0.1 }),
+      reason: 'uses Hoeffding’s bound for a fixed k at all k simultaneously',
+      counterexample: on(longWalk, { rho: 10, delta: 0.1 }),
     },
   },
 });

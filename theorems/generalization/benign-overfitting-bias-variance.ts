@@ -40,9 +40,9 @@ export default theorem({
     'mean 0, and the mixed term vanishes.',
 
   mutants: {
-    "b'*Q*S*Q*b": 'the noise claimed to vanish',
-    "b'*Q*S*Q*b + s^2*|pinv(X)|_F^2": 'the strength of the features omitted',
-    "s^2*tr(pinv(X)'*S*pinv(X))": 'the truth claimed to be found',
+    "b'*Q*S*Q*b": 'omits the variance term',
+    "b'*Q*S*Q*b + s^2*|pinv(X)|_F^2": 'omits the feature covariance from the variance term',
+    "s^2*tr(pinv(X)'*S*pinv(X))": 'omits the bias term',
   },
   without: {
     'independent noise': {
@@ -53,7 +53,7 @@ export default theorem({
         A: rows('1 0 0 0; 0 1 0 0; 0 0 1 0; 0 0 0 1'),
         s: 1,
       }),
-      reason: 'the same noise in all labels',
+      reason: 'all labels have the same noise, which changes the variance term',
     },
   },
 });

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** Each example costs 1 up to a threshold of its own. */
-const steps = on({ c: rows('1 0 0 0; 1 1 0 0; 1 1 1 0; 1 1 1 1'), alpha: 0.5 });
+/** Each example has the loss 1 up to its own threshold, and 0 beyond it. */
+const stepLosses = on({ c: rows('1 0 0 0; 1 1 0 0; 1 1 1 0; 1 1 1 1'), alpha: 0.5 });
 
 export default theorem({
   title: 'Conformal risk control',
@@ -42,19 +42,19 @@ export default theorem({
     'The threshold is chosen as if the new example had the worst loss. So it is at least the one that all $m$ ' +
     'examples would choose. That one treats them alike, and keeps their mean loss at most $\\alpha$.',
 
-  attainedAt: steps,
-  mutants: { 'alpha/2': { counterexample: steps, reason: 'half of it' } },
+  attainedAt: stepLosses,
+  mutants: { 'alpha/2': { counterexample: stepLosses, reason: 'claims half the target risk' } },
   without: {
-    B: { parameters: { B: '0' }, counterexample: steps, reason: 'omits the correction B/m for the test example' },
+    B: { parameters: { B: '0' }, counterexample: stepLosses, reason: 'omits the correction B/m for the test example' },
     'exchangeable examples': {
       where: { i: 'm' },
-      counterexample: steps,
+      counterexample: stepLosses,
       reason: 'the test example is always the hardest one',
     },
     'losses that decrease with the threshold': {
       where: { 'L_j(t)': 'c_jt if t <= K else 0' },
       counterexample: on({ c: rows('1 0 0 1; 1 1 0 0; 0 1 1 0; 0 0 1 1'), alpha: 0.5 }),
-      reason: 'the threshold that suits the others is one at which the new example fails',
+      reason: 'the threshold that is calibrated on the other examples has a large loss on the test example',
     },
   },
 });

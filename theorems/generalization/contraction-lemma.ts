@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
 /** phi(t) = t/2 on all outputs. */
-const linear = on({ a: rows('1 2; 0 -1'), b: [-0.5], c: [-1], G: 0.5 });
+const linearContraction = on({ a: rows('1 2; 0 -1'), b: [-0.5], c: [-1], G: 0.5 });
 
 export default theorem({
   title: 'Ledoux-Talagrand contraction lemma',
@@ -42,18 +42,18 @@ export default theorem({
     'Take one example at a time. The mean over its sign is a maximum over two models, in which the function enters ' +
     'by the difference of its values. That is at most $G$ times the difference of theirs.',
 
-  attainedAt: linear,
+  attainedAt: linearContraction,
   mutants: {
-    'G^2*E[max_h sum_i sigma_i*a_hi]': { counterexample: linear, reason: 'the slope squared' },
+    'G^2*E[max_h sum_i sigma_i*a_hi]': { counterexample: linearContraction, reason: 'squares the Lipschitz constant' },
     'E[max_h |sum_i sigma_i*phi(a_hi)|] <= G*E[max_h |sum_i sigma_i*a_hi|]': {
-      counterexample: on(linear, { b: [2] }),
-      reason: 'the same for absolute correlations',
+      counterexample: on(linearContraction, { b: [2] }),
+      reason: 'claims the same inequality with absolute values inside the maxima',
     },
   },
   without: {
     'a Lipschitz function': {
       where: { 'phi(t)': '2*sign(t)' },
-      counterexample: linear,
+      counterexample: linearContraction,
       reason: 'the sign function is discontinuous, and amplifies small differences',
     },
   },

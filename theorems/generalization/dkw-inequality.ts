@@ -1,7 +1,10 @@
 import { experiment, on, theorem } from 'boundlab';
 import { kolmogorov } from 'boundlab/math';
 
-/** The exact probability that the empirical distribution function of n points of a continuous law is off by t or more somewhere. */
+/**
+ * Computes the probability that the empirical distribution function of n continuous samples has an error of at least
+ * t.
+ */
 const thresholds = experiment({
   variant: { allSets: false, copies: false },
   // A set that holds just the points seen deviates by 1; of copies of one point, a threshold at least by 1/2.
@@ -38,7 +41,10 @@ export default theorem({
     'bridge, $e^{-2nt^2}$, wherever this is at most 1/2. Add the two sides.',
 
   tightness: { 0.91: on(thresholds({}), { n: 50, t: 0.12 }) },
-  mutants: { 'exp(-2*n*t^2)': 'the two sides counted once', '2*exp(-2.2*n*t^2)': 'a tenth more in the exponent' },
+  mutants: {
+    'exp(-2*n*t^2)': 'omits the factor 2 of the two-sided bound',
+    '2*exp(-2.2*n*t^2)': 'replaces 2 by 2.2 in the exponent',
+  },
   without: {
     'thresholds on a line': {
       variant: { allSets: true },

@@ -1,8 +1,8 @@
 import { experiment, on, theorem } from 'boundlab';
 import { apply, dot, inverse, product, sum, tabulate, transpose } from 'boundlab/math';
 
-/** The shortest weights that fit n random examples best: their squared error, in the mean over the noise of the labels. */
-const fitted = experiment({
+/** Computes the squared error of minimum-norm least squares on n random examples, averaged over the label noise. */
+const minimumNormFit = experiment({
   instance: { truth: '{first, all}' },
   variant: { heavy: false },
   run({ truth }, { random, number, variant: { heavy } }) {
@@ -15,7 +15,7 @@ const fitted = experiment({
     return { risk: bias + number('sigma') ** 2 * sum(gram.map((row, i) => row[i])) };
   },
 });
-const at = (n: number, d: number, sigma: number) => on(fitted({ truth: 'first' }), { n, d, sigma });
+const regression = (n: number, d: number, sigma: number) => on(minimumNormFit({ truth: 'first' }), { n, d, sigma });
 
 export default theorem({
   title: 'Double descent in least squares',
@@ -32,7 +32,7 @@ export default theorem({
     'grows with n. If n and d differ by 2 or 3 only, the error has a mean but no variance, and is not tried here.',
   source: ['hastie2022', 'breiman1983', 'belkin2020'],
 
-  experiment: fitted,
+  experiment: minimumNormFit,
   parameters: { n: '1..inf', d: '1..inf', sigma: '(0, inf)' },
   testRanges: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
   when: 'abs(n - d) >= 5',
@@ -51,13 +51,16 @@ export default theorem({
       samplingBound: 'risk >= 0 and E[risk^2] <= (sqrt(m*(m + 2)/(d*(d + 2))) + sigma^2*sqrt(V))^2',
       mutants: {
         '1 - n/d + sigma^2*d/(d - n - 1)': {
-          counterexample: at(4, 12, 3),
-          reason: 'noise claimed to enter once for each feature',
+          counterexample: regression(4, 12, 3),
+          reason: 'replaces n by d in the numerator of the variance term',
         },
-        '1 - n/d + sigma^2*n/(n + 2)': { counterexample: at(4, 16, 3), reason: 'an error that stays' },
+        '1 - n/d + sigma^2*n/(n + 2)': {
+          counterexample: regression(4, 16, 3),
+          reason: 'claims a variance term that does not depend on the dimension',
+        },
         '(1 - n/d)^2 + sigma^2*n/(d - n - 1)': {
-          counterexample: at(4, 12, 0.1),
-          reason: 'the square of the missing part',
+          counterexample: regression(4, 12, 0.1),
+          reason: 'squares the bias term',
         },
       },
     },
@@ -65,18 +68,23 @@ export default theorem({
       claim: 'E[risk] = sigma^2*d/(n - d - 1) when n > d',
       standing: 'belkin2020',
       samplingBound: 'risk >= 0 and E[risk^2] <= sigma^4*V',
-      mutants: { 'sigma^2*d/(n - d)': { counterexample: at(8, 2, 1), reason: 'a degree of freedom omitted' } },
+      mutants: {
+        'sigma^2*d/(n - d)': {
+          counterexample: regression(8, 2, 1),
+          reason: 'replaces n - d - 1 by n - d in the denominator',
+        },
+      },
     },
   },
   proofIdea:
     'The fit misses the part of the true weights outside the span of the examples, a random subspace: on average ' +
     '$1 - n/d$ of their square. Noise adds $\\sigma^2$ times the trace of the inverse of $XX^T$, which has a ' +
     'Wishart distribution. The mean of that inverse is $I/(d - n - 1)$.',
-  examples: at(4, 12, 1),
+  examples: regression(4, 12, 1),
   without: {
     'normal features': {
       variant: { heavy: true },
-      counterexample: at(12, 4, 1),
+      counterexample: regression(12, 4, 1),
       reason: 'heavier-tailed features of the same variance give another risk',
     },
   },

@@ -11,7 +11,7 @@ import {
   tabulate,
 } from 'boundlab/math';
 
-/** The unit vectors u of the plane among which sum_i sigma_i relu(<u, x_i>) is largest and least. */
+/** Returns unit vectors u of the plane that include the maximizer and the minimizer of sum_i sigma_i relu(<u, x_i>). */
 function bestUnits(points: Rows, sigma: readonly number[]): number[][] {
   const unit = (angle: number): number[] => [Math.cos(angle), Math.sin(angle)];
   const kinks = points
@@ -27,14 +27,14 @@ function bestUnits(points: Rows, sigma: readonly number[]): number[][] {
   return [...kinks.map(unit), ...inside];
 }
 
-/** On points of the plane: all networks that spend the norm of each layer on one unit, and some wide ones. */
+/** Evaluates networks on points of the plane: all networks with one active unit per layer, and some wide networks. */
 const networks = experiment({
   instance: { n: '1..5', N: '2..6', points: '[-1, 1]^(n x 2)', M: '[0.3, 5]^N', width: '2..5' },
   only: { 'points that are not 0': ({ points }) => points.every((x) => norm(x) > 0.01) },
   variant: { bias: 0 },
   run({ points, M, width }, { random, variant: { bias } }) {
     const [n, N] = [points.length, M.length];
-    const norms = M.reduce((all, one) => all * one);
+    const norms = M.reduce((all, layerNorm) => all * layerNorm);
     const wide = tabulate(4, () => {
       const drawn = randomWeights([2, ...tabulate(N - 1, () => width), 1], random, { variance: () => 1 });
       const weights = drawn.map((W, l) => W.map((row) => row.map((w) => (M[l] * w) / norm(W.flat()))));
@@ -51,7 +51,7 @@ const networks = experiment({
     return { n, N, norms, fit, R: Math.max(...points.map(norm)) };
   },
 });
-const copies = (n: number, M: number[]) => networks({ points: tabulate(n, () => [1, 0]), M, width: 2 });
+const identicalPoints = (n: number, M: number[]) => networks({ points: tabulate(n, () => [1, 0]), M, width: 2 });
 
 export default theorem({
   title: 'Rademacher complexity of ReLU networks',
@@ -79,18 +79,18 @@ export default theorem({
     'A layer does best by spending all its norm on one unit, and the contraction lemma removes that unit at a ' +
     'factor 2. Done inside an exponential, these factors end up under a logarithm and a square root.',
 
-  tightness: { 0.37: copies(1, [1, 1]) },
+  tightness: { 0.37: identicalPoints(1, [1, 1]) },
   mutants: {
-    'R*norms/n': { counterexample: copies(5, [1, 1]), reason: 'a rate 1/n' },
+    'R*norms/n': { counterexample: identicalPoints(5, [1, 1]), reason: 'claims the rate O(1/n)' },
     'R*(sqrt(2*log(2)*N) + 1)*norms^(1/N)/sqrt(n)': {
-      counterexample: copies(1, [5, 5, 5]),
-      reason: 'the geometric mean of the norms',
+      counterexample: identicalPoints(1, [5, 5, 5]),
+      reason: 'replaces the product of the layer norms by their geometric mean',
     },
   },
   without: {
     'no biases': {
       variant: { bias: 1 },
-      counterexample: copies(1, [0.3, 0.3]),
+      counterexample: identicalPoints(1, [0.3, 0.3]),
       reason: 'a bias contributes to the output however small the weights are',
     },
   },

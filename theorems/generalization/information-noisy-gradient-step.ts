@@ -2,10 +2,10 @@ import { experiment, on, theorem } from 'boundlab';
 import { addScaled, dot, mean, norm, outcomes, rows, sum } from 'boundlab/math';
 
 /**
- * Noisy SGD on n examples, each one of two points, with the gradient w - z clipped to length 1: how far the odds of all training sets,
- * given the whole path, have moved from even.
+ * Runs noisy SGD on n examples, each of which is one of two points, with the gradient w - z clipped to norm 1.
+ * Measures how far the posterior of the training set, given all iterates, is from the uniform prior.
  */
-const run = experiment({
+const noisySgd = experiment({
   instance: { n: '1..3', d: '1..3', points: '[-3, 3]^(2 x d)' },
   variant: { quiet: 1 },
   run({ n, points }, { random, number, variant: { quiet } }) {
@@ -23,8 +23,8 @@ const run = experiment({
     return { d: w.length, G: 1, told: Math.max(0, sum(odds.map((p) => (p > 0 ? p * Math.log(p * sets.length) : 0)))) };
   },
 });
-/** One example, to the left or to the right. */
-const opposite = (K: number, s: number) => on(run({ n: 1, points: rows('3; -3') }), { K, eta: 0.1, s });
+/** A single example, which is 3 or -3. */
+const twoOppositePoints = (K: number, s: number) => on(noisySgd({ n: 1, points: rows('3; -3') }), { K, eta: 0.1, s });
 
 export default theorem({
   title: 'Mutual information of noisy gradient descent',
@@ -40,7 +40,7 @@ export default theorem({
     'bounds the generalization gap of Langevin dynamics.',
   source: 'pensia2018, Theorem 1',
 
-  experiment: run,
+  experiment: noisySgd,
   parameters: { K: '1..6', eta: '[0.05, 1]', s: '[0.1, 3]' },
   symbols: {
     K: 'steps',
@@ -58,12 +58,17 @@ export default theorem({
     'Given the weights before it, a step is a signal of power at most $\\eta^2G^2$ in $d$ channels with normal ' +
     'noise. These carry no more than Shannon’s capacity. By the chain rule, what the steps tell adds up.',
 
-  tightness: { 0.9: opposite(1, 0.15) },
-  mutants: { 'd/2*log(1 + eta^2*G^2/(d*s^2))': { counterexample: opposite(6, 0.3), reason: 'one step for all' } },
+  tightness: { 0.9: twoOppositePoints(1, 0.15) },
+  mutants: {
+    'd/2*log(1 + eta^2*G^2/(d*s^2))': {
+      counterexample: twoOppositePoints(6, 0.3),
+      reason: 'counts the information of one iteration instead of K',
+    },
+  },
   without: {
     'the stated noise level': {
       variant: { quiet: 1 / 3 },
-      counterexample: opposite(1, 0.15),
+      counterexample: twoOppositePoints(1, 0.15),
       reason: 'with a third of the noise, the iterates reveal more about the sample',
     },
   },

@@ -54,7 +54,7 @@ export default theorem({
     'That entropy is the information.',
 
   testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
-  attainedAt: slight(),
+  attainedAt: weakPreference(),
   mutants: { 'sigma^2*I/n': 'half the bound', '2*sigma^2*I/n^2': 'claims the rate O(1/n)' },
   without: {
     'losses in [0, 1]': {
@@ -69,6 +69,6 @@ export default theorem({
 });
 
 /** Two hypotheses that each fit one outcome, and a rule that slightly prefers the better one. */
-function slight() {
+function weakPreference() {
   return on({ N: 5, p: 0.5, l: rows('0 1; 1 0'), a: tabulate(5, (j) => [j / 100, -j / 100]) });
 }

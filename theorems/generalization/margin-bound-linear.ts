@@ -5,7 +5,7 @@ import { norm, sum, tabulate } from 'boundlab/math';
  * The inputs times their labels are orthonormal, so a classifier has the margin 0 on every unseen input. Two
  * classifiers of norm 1 are learned from n examples: one weights the seen inputs equally, the other by frequency.
  */
-const learned = experiment({
+const classifiers = experiment({
   instance: { inputs: '20..400' },
   variant: { norm: 1, copies: false },
   run({ inputs }, { random, number, variant: { norm: B, copies } }) {
@@ -37,7 +37,7 @@ export default theorem({
   source: ['mohri2018', 'koltchinskii2002'],
   tier: 'core',
 
-  experiment: learned,
+  experiment: classifiers,
   parameters: { n: '1..inf', margin: '(0, 1]', delta: '(0, 1)' },
   symbols: {
     n: 'number of examples',
@@ -53,7 +53,7 @@ export default theorem({
     'signs is at most $1/(\\gamma\\sqrt{n})$. Symmetrization and McDiarmid’s inequality turn that into the bound.',
 
   testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
-  examples: at(400, 100, 0.1),
+  examples: orthonormalInputs(400, 100, 0.1),
   mutants: {
     'ramp + sqrt(log(1/delta)/(2*n))': 'omits the Rademacher complexity term',
     'ramp + 2/sqrt(n) + sqrt(log(1/delta)/(2*n))': 'omits the factor 1/margin',
@@ -62,17 +62,17 @@ export default theorem({
   without: {
     'weights of norm 1': {
       variant: { norm: 10 },
-      counterexample: at(400, 100, 1),
+      counterexample: orthonormalInputs(400, 100, 1),
       reason: 'weights of norm 10 increase the margins without reducing the risk',
     },
     'independent examples': {
       variant: { copies: true },
-      counterexample: at(400, 100, 1),
+      counterexample: orthonormalInputs(400, 100, 1),
       reason: '100 copies of one input are fitted perfectly, but the risk stays near 1',
     },
   },
 });
 
-function at(inputs: number, n: number, margin: number) {
-  return on(learned({ inputs }), { n, margin, delta: 0.1 });
+function orthonormalInputs(inputs: number, n: number, margin: number) {
+  return on(classifiers({ inputs }), { n, margin, delta: 0.1 });
 }

@@ -32,11 +32,11 @@ export default theorem({
 
   tightness: { 0.84: [cube(1), cube(2), cube(3)] },
   mutants: {
-    'r*sqrt(log(N))/n': 'the factor 2 omitted',
-    'r*sqrt(2*log(N))/n^(3/2)': 'divided by sqrt(n) once more',
+    'r*sqrt(log(N))/n': 'omits the factor 2 under the square root',
+    'r*sqrt(2*log(N))/n^(3/2)': 'divides the bound by sqrt(n)',
     '(mean_j |a_j - c|)*sqrt(2*log(N))/n': {
       counterexample: on({ a: rows('1; -1; 0; 0; 0; 0; 0; 0'), c: [0] }),
-      reason: 'the mean distance instead of the largest',
+      reason: 'replaces the largest distance from the center by the mean distance',
     },
   },
   without: {

@@ -46,10 +46,13 @@ export default theorem({
     tail: {
       claim: 'sum_s (p_s if F_s - mu >= t else 0) <= exp(-2*t^2/|c|^2)',
       standing: 'mcdiarmid1989',
-      tightness: { 0.82: coin() },
+      tightness: { 0.82: oneFairCoin() },
       mutants: {
-        'exp(-3*t^2/|c|^2)': { counterexample: coin(), reason: 'a larger exponent' },
-        'exp(-2*t^2/|c|_inf^2)': { counterexample: heads(), reason: 'the largest difference in place of the sum' },
+        'exp(-3*t^2/|c|^2)': { counterexample: oneFairCoin(), reason: 'replaces 2 by 3 in the exponent' },
+        'exp(-2*t^2/|c|_inf^2)': {
+          counterexample: meanOfThreeCoins(),
+          reason: 'replaces the sum of the squared differences by the largest one',
+        },
       },
     },
     moments: {
@@ -58,7 +61,7 @@ export default theorem({
       standing:
         'derived: Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
       scale: '1',
-      attainedAt: coin(),
+      attainedAt: oneFairCoin(),
     },
   },
   proofIdea:
@@ -77,11 +80,11 @@ export default theorem({
   },
 });
 
-function coin() {
+function oneFairCoin() {
   return on({ n: 1, m: 2, q: [[1, 1]], F: [0, 1], t: 0.499, lambda: 0.1 });
 }
 
-function heads() {
+function meanOfThreeCoins() {
   return on({
     n: 3,
     m: 2,

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const three = on({ X: [[1], [0.5]], z: [1], sigma: 1, k: 3 });
+const threeGenerations = on({ X: [[1], [0.5]], z: [1], sigma: 1, k: 3 });
 
 export default theorem({
   title: 'Model collapse in linear regression',
@@ -39,13 +39,19 @@ export default theorem({
     replaced: {
       claim: 'E[|w_k - z|^2] = k*R',
       standing: 'derived: Each generation adds the independent error sigma pinv(X) xi, of mean square R.',
-      mutants: { R: 'a model as good as the first', 'k^2*R': 'errors that add up without probability' },
+      mutants: {
+        R: 'claims that every generation has the error of the first',
+        'k^2*R': 'claims that the error grows quadratically instead of linearly in k',
+      },
     },
     kept: {
       claim: 'E[|v_k - z|^2] = R*sum_{j=1}^{k} 1/j^2',
       standing: 'derived: Generation j adds the independent error sigma pinv(X) xi/j.',
       summary: 'generation k adds 1/k^2 of the first error',
-      mutants: { 'k*R': 'old data that do not help', R: 'no harm at all' },
+      mutants: {
+        'k*R': 'claims the same error as if the old data were discarded',
+        R: 'claims that every generation has the error of the first',
+      },
     },
     bounded: {
       claim: 'E[|v_k - z|^2] <= pi^2/6*R',
@@ -57,11 +63,11 @@ export default theorem({
   proofIdea:
     'Each generation adds the fit of its own noise, and these are independent. With all labels kept, the $k$-th ' +
     'counts only $1/k$.',
-  examples: three,
+  examples: threeGenerations,
   without: {
     'noise of mean zero': {
       where: { xi_t: '1_n' },
-      counterexample: three,
+      counterexample: threeGenerations,
       reason: 'the same label error in each generation accumulates as a bias',
     },
   },

@@ -42,7 +42,7 @@ export default theorem({
     'entropy.',
 
   testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
-  examples: [coins(0.5, 1, 4), coins(0.5, 200, 1)],
+  examples: [independentHypotheses(0.5, 1, 4), independentHypotheses(0.5, 200, 1)],
   mutants: {
     '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))':
       'omits the KL term, which accounts for selecting among the hypotheses',
@@ -60,6 +60,6 @@ export default theorem({
   },
 });
 
-function coins(p: number, m: number, C: number) {
+function independentHypotheses(p: number, m: number, C: number) {
   return on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n: 60, delta: 0.05, C });
 }

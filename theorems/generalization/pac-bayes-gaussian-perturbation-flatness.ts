@@ -8,7 +8,7 @@ const POPULATION = 20;
  * A linear classifier on two features of real data, so only two of the k weights affect the error. The population has
  * 20 examples, and the training set consists of n draws from it.
  */
-const lines = experiment({
+const linearClassifier = experiment({
   instance: { data: '{iris, penguins, wages, digits}' },
   run({ data }, { random, number }) {
     const [n, rho] = [number('n'), number('rho')];
@@ -57,7 +57,7 @@ export default theorem({
   source: ['foret2021, Theorem 1', 'maurer2004'],
   tier: 'core',
 
-  experiment: lines,
+  experiment: linearClassifier,
   parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },
   where: { KL: 'length^2*(sqrt(k) + sqrt(log(n)))^2/(2*rho^2)' },
   symbols: {
@@ -81,12 +81,12 @@ export default theorem({
   testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   mutants: {
     'trained + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))': {
-      counterexample: at(1000, 12),
+      counterexample: irisSample(1000, 12),
       reason: 'uses the training error at w instead of its maximum over the ball',
     },
   },
 });
 
-function at(n: number, rho: number) {
-  return on(lines({ data: 'iris' }), { n, rho, k: 2, delta: 0.05 });
+function irisSample(n: number, rho: number) {
+  return on(linearClassifier({ data: 'iris' }), { n, rho, k: 2, delta: 0.05 });
 }

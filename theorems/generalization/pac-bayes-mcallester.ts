@@ -41,13 +41,19 @@ export default theorem({
     'bound to every posterior, at the cost of its KL divergence.',
 
   testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
-  examples: coins(0.5, 200, 60),
+  examples: independentHypotheses(0.5, 200, 60),
   mutants: {
-    'r + sqrt((log(n/delta) + 2)/(2*n - 1))': { counterexample: coins(0.72, 2000, 6), reason: 'no KL term' },
-    'r + (KL + log(n/delta) + 2)/(2*n - 1)': { counterexample: coins(0.5, 200, 60), reason: 'claims the rate O(1/n)' },
+    'r + sqrt((log(n/delta) + 2)/(2*n - 1))': {
+      counterexample: independentHypotheses(0.72, 2000, 6),
+      reason: 'omits the KL term',
+    },
+    'r + (KL + log(n/delta) + 2)/(2*n - 1)': {
+      counterexample: independentHypotheses(0.5, 200, 60),
+      reason: 'claims the rate O(1/n)',
+    },
   },
 });
 
-function coins(p: number, m: number, n: number) {
+function independentHypotheses(p: number, m: number, n: number) {
   return on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n, delta: 0.2 });
 }

@@ -2,11 +2,13 @@ import { experiment, on, theorem } from 'boundlab';
 import { binomial, sum } from 'boundlab/math';
 import { onCoins, onHalfPlanes } from './posteriors.js';
 
-/** kl(p, q) of Bernoulli laws. */
+/** The KL divergence between Bernoulli distributions with means p and q. */
 const kl = (p: number, q: number): number => entropyTerm(p, q) + entropyTerm(1 - p, 1 - q);
 const entropyTerm = (p: number, q: number): number => (p === 0 ? 0 : p * Math.log(p / q));
 
-/** Posteriors on one sample; and of a single hypothesis of risk p, exactly: E exp(n kl(r, p)). */
+/**
+ * Computes several posteriors on one sample, and the exact moment E exp(n kl(r, p)) of a single hypothesis of risk p.
+ */
 const posteriors = experiment({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { fitted: false },
@@ -20,9 +22,9 @@ const posteriors = experiment({
   },
 });
 
-const coins = (p: number, m: number, n: number) =>
+const independentHypotheses = (p: number, m: number, n: number) =>
   on(posteriors({ hypotheses: 'coins', p, seed: 1 }), { m, n, delta: 0.05 });
-const many = (m: number) => coins(0.5, m, 60);
+const fairCoinHypotheses = (m: number) => independentHypotheses(0.5, m, 60);
 
 export default theorem({
   title: 'PAC-Bayes-kl bound (Seeger, Maurer)',
@@ -50,15 +52,18 @@ export default theorem({
       standing: 'maurer2004',
       mutants: {
         'log(2*sqrt(n)/delta)/n': {
-          counterexample: many(2000),
-          reason: 'no KL: the best of 2000 coins is not a fixed hypothesis',
+          counterexample: fairCoinHypotheses(2000),
+          reason: 'omits the KL term, which accounts for selecting among the hypotheses',
         },
-        '(KL + log(1/delta))/(2*n)': { counterexample: coins(0.025, 1, 60), reason: 'half the rate' },
+        '(KL + log(1/delta))/(2*n)': {
+          counterexample: independentHypotheses(0.025, 1, 60),
+          reason: 'halves the bound and omits the term log(2 sqrt(n))',
+        },
       },
       without: {
         'a prior fixed before the data': {
           variant: { fitted: true },
-          counterexample: many(200),
+          counterexample: fairCoinHypotheses(200),
           reason: 'a prior equal to the posterior removes the KL term',
         },
       },
@@ -67,7 +72,12 @@ export default theorem({
       claim: 'P[for all Q: R <= r + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
       standing: 'maurer2004',
       summary: 'McAllester’s form, by Pinsker’s inequality',
-      mutants: { 'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': { counterexample: many(2000), reason: 'no KL' } },
+      mutants: {
+        'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': {
+          counterexample: fairCoinHypotheses(2000),
+          reason: 'omits the KL term',
+        },
+      },
     },
     moment: {
       claim: 'moment <= 2*sqrt(n)',
@@ -75,8 +85,8 @@ export default theorem({
       summary: 'Maurer’s lemma',
       mutants: {
         '1.3*sqrt(n)': {
-          counterexample: coins(0.348, 1, 60),
-          reason: 'three percent below the exact maximum at n = 60',
+          counterexample: independentHypotheses(0.348, 1, 60),
+          reason: 'replaces the constant 2 by 1.3, which is 3% too small at n = 60',
         },
       },
     },

@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { outcomes, transpose } from 'boundlab/math';
 
 /** One feature for each pattern of n signs, up to a common sign. */
-const allPatterns = (n: number) => on({ B: 1, X: transpose(outcomes([1, -1], n).filter(([first]) => first === 1)) });
+const allSignPatterns = (n: number) =>
+  on({ B: 1, X: transpose(outcomes([1, -1], n).filter(([first]) => first === 1)) });
 
 export default theorem({
   title: 'Rademacher complexity of l1-bounded linear functions',
@@ -30,11 +31,11 @@ export default theorem({
     'A linear function is largest on the ball at one of its $2d$ vertices. Massart’s lemma bounds the fit of so ' +
     'few.',
 
-  tightness: { 0.849: [allPatterns(2), allPatterns(4)] },
+  tightness: { 0.849: [allSignPatterns(2), allSignPatterns(4)] },
   mutants: {
-    'B*R*sqrt(log(2*d)/n)': 'a factor 1/sqrt(2)',
-    'B*R*sqrt(2*log(d)/n) when d > 1': 'one sign of each feature',
-    'B*R*sqrt(2*log(2*d))/n': 'a rate 1/n',
+    'B*R*sqrt(log(2*d)/n)': 'omits the factor 2 under the square root',
+    'B*R*sqrt(2*log(d)/n) when d > 1': 'replaces log(2d) by log(d), which counts only one sign of each feature',
+    'B*R*sqrt(2*log(2*d))/n': 'claims the rate O(1/n)',
   },
   without: {
     'the l1 norm': {

@@ -1,8 +1,8 @@
 import { experiment, on, theorem } from 'boundlab';
 import { binomial, tabulate } from 'boundlab/math';
 
-/** m independent hypotheses of risks from 0 to the given one: the worst that makes no error on n examples. */
-const consistent = experiment({
+/** Of m independent hypotheses with risks up to `risk`, finds the largest risk among those that fit n examples. */
+const consistentHypotheses = experiment({
   instance: { risk: '[0.01, 0.9]' },
   variant: { forgiven: 0, copies: false },
   run({ risk }, { random, number, variant: { forgiven, copies } }) {
@@ -12,7 +12,7 @@ const consistent = experiment({
     return { worst: Math.max(0, ...fits) };
   },
 });
-const at = (risk: number, m: number, n: number) => on(consistent({ risk }), { m, n, delta: 0.05 });
+const finiteClass = (risk: number, m: number, n: number) => on(consistentHypotheses({ risk }), { m, n, delta: 0.05 });
 
 export default theorem({
   title: 'Occam’s razor bound',
@@ -22,7 +22,7 @@ export default theorem({
   setting: 'Let $m$ models, fixed before the data, be evaluated on $n$ independent examples.',
   source: 'blumer1987',
 
-  experiment: consistent,
+  experiment: consistentHypotheses,
   parameters: { m: '1..inf', n: '5..100', delta: '(0, 1)' },
   testRanges: { m: '1..100', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
@@ -35,23 +35,23 @@ export default theorem({
     'A model with the risk $R$ fits all examples with probability at most $e^{-nR}$. Add that up over the $m$ ' +
     'models.',
   mutants: {
-    'log(1/delta)/n': { counterexample: at(0.05, 100, 100), reason: 'the length of the list omitted' },
-    '(log(m) + log(1/delta))/(2*n)': { counterexample: at(0.05, 100, 100), reason: 'half of it' },
+    'log(1/delta)/n': { counterexample: finiteClass(0.05, 100, 100), reason: 'omits the union bound over the class' },
+    '(log(m) + log(1/delta))/(2*n)': { counterexample: finiteClass(0.05, 100, 100), reason: 'half the bound' },
     '(log(m) + log(1/delta))/n^1.5': {
-      counterexample: at(0.05, 20, 100),
-      reason: 'examples claimed to help more than they do',
+      counterexample: finiteClass(0.05, 20, 100),
+      reason: 'claims the rate O(1/n^1.5)',
     },
   },
   without: {
     'a perfect fit': {
       variant: { forgiven: 3 },
-      counterexample: at(0.15, 20, 100),
+      counterexample: finiteClass(0.15, 20, 100),
       reason: 'allowing three training errors admits hypotheses with a larger risk',
     },
     'independent examples': {
       variant: { copies: true },
-      counterexample: at(0.5, 20, 100),
-      reason: 'a hundred copies of one example',
+      counterexample: finiteClass(0.5, 20, 100),
+      reason: '100 copies of one example eliminate no more hypotheses than a single example',
     },
   },
 });

@@ -39,14 +39,14 @@ export default theorem({
 
   examples: on({ X: rows('1 0; 1 1; 1 2'), y: [1, 0, 2], lambda: 1 }),
   mutants: {
-    r: 'the training error for the validation error',
-    'r/sqrt(1 - diag(H))': 'the standardized residual',
-    'r/(1 - tr(H)/n)': 'the same leverage for all examples',
+    r: 'uses the training residual as the leave-one-out residual',
+    'r/sqrt(1 - diag(H))': 'divides by sqrt(1 - H_ii), as in the standardized residual',
+    'r/(1 - tr(H)/n)': 'uses the mean leverage for every example, as in generalized cross-validation',
   },
   without: {
     'a penalty of the summed loss': {
       where: { w_i: "(X'*X - X_i*X_i' + lambda*(n - 1)/n*I)^-1*(X'*y - y_i*X_i)" },
-      reason: 'a penalty of the mean loss changes with the number of examples',
+      reason: 'if the penalty is added to the mean loss, leaving out an example changes its relative weight',
     },
   },
 });

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { outcomes, sum } from 'boundlab/math';
 
 /** All labellings with at most d ones. */
-const atMost = (d: number, n: number) => on({ Y: outcomes([0, 1], n).filter((y) => sum(y) <= d) });
+const sparseLabelings = (d: number, n: number) => on({ Y: outcomes([0, 1], n).filter((y) => sum(y) <= d) });
 
 export default theorem({
   title: 'Sauer-Shelah lemma',
@@ -38,15 +38,18 @@ export default theorem({
     binomials: {
       claim: 'N(1_n) <= sum_{i=0}^{d} C_i',
       standing: 'sauer1972',
-      attainedAt: [atMost(1, 5), atMost(2, 5)],
+      attainedAt: [sparseLabelings(1, 5), sparseLabelings(2, 5)],
       mutants: {
-        'sum_{i=0}^{d} C_i - 1': { counterexample: atMost(2, 4), reason: 'the empty set omitted' },
-        C_d: { counterexample: atMost(2, 4), reason: 'only the last binomial coefficient' },
+        'sum_{i=0}^{d} C_i - 1': {
+          counterexample: sparseLabelings(2, 4),
+          reason: 'omits the term i = 0, which counts the empty set',
+        },
+        C_d: { counterexample: sparseLabelings(2, 4), reason: 'keeps only the last binomial coefficient' },
       },
       without: {
         'the VC dimension': {
           where: { d: '1' },
-          counterexample: atMost(3, 3),
+          counterexample: sparseLabelings(3, 3),
           reason: 'uses the number of parameters, although one parameter can suffice to shatter all points',
         },
       },
@@ -55,15 +58,17 @@ export default theorem({
       claim: 'N(1_n) <= sum_{j<=2^n} s_j',
       standing: 'conjectured',
       summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
-      attainedAt: atMost(2, 4),
-      mutants: { '2^d': { counterexample: atMost(2, 4), reason: 'only the subsets of one shattered set' } },
+      attainedAt: sparseLabelings(2, 4),
+      mutants: {
+        '2^d': { counterexample: sparseLabelings(2, 4), reason: 'counts only the subsets of one shattered set' },
+      },
     },
     power: {
       claim: 'N(1_n) <= (exp(1)*n/d)^d when d >= 1',
       standing:
         'derived: For d <= n, (d/n)^d times the sum of the binomial coefficients is at most (1 + d/n)^n <= exp(d).',
-      tightness: { 0.73: atMost(1, 1) },
-      mutants: { '(n/d)^d': { counterexample: atMost(1, 1), reason: 'Euler’s number omitted' } },
+      tightness: { 0.73: sparseLabelings(1, 1) },
+      mutants: { '(n/d)^d': { counterexample: sparseLabelings(1, 1), reason: 'omits the factor e^d' } },
     },
   },
   proofIdea:

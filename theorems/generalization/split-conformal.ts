@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const four = on({ s: [0.1, 0.2, 0.3, 0.4], alpha: 0.5 });
+const fourScores = on({ s: [0.1, 0.2, 0.3, 0.4], alpha: 0.5 });
 
 export default theorem({
   title: 'Split conformal prediction',
@@ -31,17 +31,22 @@ export default theorem({
     promised: {
       claim: 'E[1 if s_i <= q_r else 0] >= 1 - alpha',
       standing: 'angelopoulos2021',
-      attainedAt: four,
-      mutants: { 'r/(m - 1)': { counterexample: four, reason: 'the fraction of the calibration scores' } },
+      attainedAt: fourScores,
+      mutants: {
+        'r/(m - 1)': {
+          counterexample: fourScores,
+          reason: 'divides the rank r by the number m - 1 of calibration scores instead of m',
+        },
+      },
       without: {
         r: {
           parameters: { r: 'ceil((1 - alpha)*(m - 1))' },
-          counterexample: on(four, { alpha: 0.4 }),
-          reason: 'the plain quantile of the calibration scores',
+          counterexample: on(fourScores, { alpha: 0.4 }),
+          reason: 'the empirical quantile without the finite-sample correction has too little coverage',
         },
         'exchangeable scores': {
           where: { i: 'argmax_j s_j' },
-          counterexample: four,
+          counterexample: fourScores,
           reason: 'the test example is always the hardest one',
         },
       },
@@ -50,7 +55,12 @@ export default theorem({
       claim: 'E[1 if s_i <= q_r else 0] = r/m when N == 1',
       standing: 'angelopoulos2021',
       summary: 'and without ties less than 1/m more',
-      mutants: { 'when m >= 2': { counterexample: on(four, { s: [0.5, 0.5, 0.5, 0.5] }), reason: 'with ties, too' } },
+      mutants: {
+        'when m >= 2': {
+          counterexample: on(fourScores, { s: [0.5, 0.5, 0.5, 0.5] }),
+          reason: 'claims the exact coverage also if scores are tied',
+        },
+      },
     },
   },
   proofIdea:

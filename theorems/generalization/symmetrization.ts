@@ -1,8 +1,11 @@
 import { experiment, theorem } from 'boundlab';
 import { mean, outcomes, type Rows, rademacherExpectation, rows, sum, tabulate } from 'boundlab/math';
 
-/** A few functions on two atoms, of which the second has probability p: how far the best of them misleads, and fits signs. */
-const fitted = experiment({
+/**
+ * Computes the largest generalization gap and the Rademacher complexity of functions on two atoms with probabilities 1
+ * - p and p.
+ */
+const twoAtomClass = experiment({
   instance: { m: '1..4', values: '[0, 1]^(m x 2)', n: '1..4', p: '[0.01, 0.99]', t: '[0.05, 0.9]' },
   only: {
     'functions that differ': ({ values }) => values.some((f) => f.some((y, x) => Math.abs(y - values[0][x]) > 0.01)),
@@ -29,10 +32,10 @@ const fitted = experiment({
     };
   },
 });
-/** Nothing, and the indicator of a rare event. */
-const rare = (n: number, p: number) => fitted({ values: rows('0 0; 0 1') satisfies Rows, n, p, t: 0.5 });
-/** Two functions that hardly differ: there is next to nothing to choose. */
-const alike = fitted({ values: rows('0 1; 0 0.98') satisfies Rows, n: 1, p: 0.5, t: 0.45 });
+/** The zero function and the indicator of a rare event. */
+const rareEvent = (n: number, p: number) => twoAtomClass({ values: rows('0 0; 0 1') satisfies Rows, n, p, t: 0.5 });
+/** Two almost identical functions, whose Rademacher complexity is close to 0. */
+const similarFunctions = twoAtomClass({ values: rows('0 1; 0 0.98') satisfies Rows, n: 1, p: 0.5, t: 0.45 });
 
 export default theorem({
   title: 'Symmetrization lemma',
@@ -40,7 +43,7 @@ export default theorem({
   setting: 'Let a class of models be evaluated on $n$ independent examples, with losses in $[0, 1]$.',
   source: ['gine1984', 'bartlett2002'],
 
-  experiment: fitted,
+  experiment: twoAtomClass,
   symbols: {
     n: 'number of examples',
     worstGap: '$\\mathbb{E}[\\max_h (R_h - \\hat R_h)]$ mean of the largest difference of risk and empirical risk',
@@ -53,20 +56,25 @@ export default theorem({
     mean: {
       claim: 'worstGap <= 2*rademacher',
       standing: 'gine1984',
-      tightness: { 0.98: rare(1, 0.01), 0.87: rare(4, 0.05) },
-      mutants: { rademacher: 'the factor 2 omitted', '2*rademacher/sqrt(n)': 'the sample size counted twice' },
+      tightness: { 0.98: rareEvent(1, 0.01), 0.87: rareEvent(4, 0.05) },
+      mutants: { rademacher: 'omits the factor 2', '2*rademacher/sqrt(n)': 'divides the bound by sqrt(n)' },
     },
     tail: {
       claim: 'tail <= exp(-2*n*t^2)',
       standing:
         'derived: One example changes the largest gap by at most 1/n. Apply McDiarmid’s inequality and the first claim.',
       summary: 'and rarely much more on one sample',
-      mutants: { 'exp(-4*n*t^2)': { counterexample: alike, reason: 'twice the exponent' } },
+      mutants: { 'exp(-4*n*t^2)': { counterexample: similarFunctions, reason: 'doubles the exponent' } },
     },
   },
   proofIdea:
     'Replace the risk by the error on a second sample, which only raises the mean maximum. Swapping examples ' +
     'between the samples does not change the distribution, and gives each difference a random sign. Split the two ' +
     'samples.',
-  without: { 'independent examples': { variant: { copies: 12 }, reason: 'a dozen copies of one example' } },
+  without: {
+    'independent examples': {
+      variant: { copies: 12 },
+      reason: 'copies of one example do not reduce the generalization gap',
+    },
+  },
 });

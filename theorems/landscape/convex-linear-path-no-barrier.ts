@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { cosineWaves, gaussianDip, quadratic } from 'boundlab/scenarios';
 
-const hill = on(gaussianDip({ start: 6 }), { s: 0.5, c: 2, T: 8 });
-const wave = on(cosineWaves({ weights: [1], start: [6] }), { s: 0.5, c: 1, T: 8 });
+const gaussianWell = on(gaussianDip({ start: 6 }), { s: 0.5, c: 2, T: 8 });
+const cosineLoss = on(cosineWaves({ weights: [1], start: [6] }), { s: 0.5, c: 1, T: 8 });
 
 export default theorem({
   title: 'Loss barrier on a linear path',
@@ -27,13 +27,18 @@ export default theorem({
         history: 1,
         conclusion: { 'interpolation((1 - s)*x- + s*x, x-)': '1 - s', 'interpolation((1 - s)*x- + s*x, x)': 's' },
       },
-      mutants: { 'B <= 0 when k >= 1': { counterexample: hill, reason: 'no barrier' } },
+      mutants: {
+        'B <= 0 when k >= 1': {
+          counterexample: gaussianWell,
+          reason: 'claims that there is no barrier, which requires convexity',
+        },
+      },
     },
     minima: {
       claim: 'B <= L/16*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2 when k >= 1',
       standing: 'conjectured',
       summary: 'so half of that where both gradients vanish',
-      mutants: { 'L/32*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2': { counterexample: wave, reason: 'half of it' } },
+      mutants: { 'L/32*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2': { counterexample: cosineLoss, reason: 'half the bound' } },
     },
     sharp: {
       claim: 'B + s*(1 - s)*L/4*|x - x- + (∇f(x) - ∇f(x-))/L|^2 <= s*(1 - s)*L/2*|x - x-|^2 when k >= 1',

@@ -42,14 +42,17 @@ export default theorem({
       standing:
         'derived: The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: opposite() },
+      tightness: { 0.9: twoOppositeInputs() },
       mutants: {
-        '1 - (1 - 2^(-m))^N': { counterexample: opposite(), reason: 'uses the probability for a single example' },
+        '1 - (1 - 2^(-m))^N': {
+          counterexample: twoOppositeInputs(),
+          reason: 'uses the probability for a single example',
+        },
       },
       without: {
         'inactive units that output 0': {
           variant: { leak: 0.01 },
-          counterexample: opposite(),
+          counterexample: twoOppositeInputs(),
           reason: 'leaky ReLU units never die',
         },
       },
@@ -60,8 +63,8 @@ export default theorem({
       standing:
         'derived: On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: alone() },
-      mutants: { '2^(-m)': { counterexample: alone(), reason: 'omits the dependence on the depth' } },
+      tightness: { 0.9: singleInput() },
+      mutants: { '2^(-m)': { counterexample: singleInput(), reason: 'omits the dependence on the depth' } },
     },
   },
   proofIdea:
@@ -72,10 +75,10 @@ export default theorem({
   testRanges: { m: '1..3', N: '2..8' },
 });
 
-function opposite() {
+function twoOppositeInputs() {
   return on(network({ inputs: rows('1; -1') }), { m: 1, N: 2 });
 }
 
-function alone() {
+function singleInput() {
   return on(network({ inputs: [[1]] }), { m: 2, N: 4 });
 }

@@ -59,10 +59,10 @@ export default theorem({
       standing:
         'derived: The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
       scale: '1',
-      tightness: { 0.99: on(two(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
+      tightness: { 0.99: on(cancelingResiduals(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {
         '|∇_a L(0.0, w, b)| >= K*|e_1|': {
-          counterexample: two(),
+          counterexample: cancelingResiduals(),
           reason: 'claims a descent direction without perturbing w',
         },
         '|e|/2': 'claims a constant that does not depend on the inputs',
@@ -89,6 +89,6 @@ export default theorem({
 });
 
 /** Two examples whose residuals cancel in the derivative with respect to a. */
-function two() {
+function cancelingResiduals() {
   return on({ X: [[1], [0]], e: [1, -1], w: [0], v: [1], b: 0, a: 0.1, lambda: 0.1 });
 }

@@ -29,14 +29,14 @@ export default theorem({
   claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|error(A, B, C)|_F when tau < 1',
   standing: 'hardt2017, proof of Theorem 2.2',
   seen: 'the submission to ICLR 2017',
-  attainedAt: scalar(-0.5),
+  attainedAt: scalarLayers(-0.5),
   mutants: {
     '2*(1 - tau)*lambdaMin(Sigma)*|error(A, B, C)|_F': {
-      counterexample: scalar(-0.5),
-      reason: 'counts one layer too few',
+      counterexample: scalarLayers(-0.5),
+      reason: 'replaces (1 - tau)^2 by 1 - tau, the factor for two layers',
     },
     'least >= 2*lambdaMin(Sigma)*|error(A, B, C)|_F/100': {
-      counterexample: scalar(-0.99),
+      counterexample: scalarLayers(-0.99),
       reason: 'claims a constant that does not depend on tau, although the plain network has a saddle at 0',
     },
   },
@@ -57,6 +57,6 @@ export default theorem({
     'The source has any depth N, and this file has N = 3. A critical point has no error, so it is a global minimizer.',
 });
 
-function scalar(a: number) {
+function scalarLayers(a: number) {
   return on({ A: [[a]], B: [[a]], C: [[a]], R: [[1]], S: [[1]] });
 }

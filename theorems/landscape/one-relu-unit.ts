@@ -28,5 +28,5 @@ export default theorem({
 
   testRanges: { T: '12', eta: '(0, 3]' },
   tightness: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },
-  mutants: { '(1 - eta*(4 - eta)/4)^k*start': 'twice the rate' },
+  mutants: { '(1 - eta*(4 - eta)/4)^k*start': 'doubles the decrease per iteration' },
 });

@@ -48,7 +48,7 @@ export default theorem({
       mutants: {
         '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 1 when k == 0 and x0 > 1': {
           counterexample: on({ n: 3, x0: 2, eta: '1.6*4^(1 - n)' }),
-          reason: 'half the threshold for the step size',
+          reason: 'halves the threshold for the step size',
         },
       },
     },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const tie = on({ z: [0, 0], u: [1, -1] });
+const equalLogits = on({ z: [0, 0], u: [1, -1] });
 
 export default theorem({
   title: 'Smoothness of softmax cross-entropy (Böhning’s bound)',
@@ -20,12 +20,17 @@ export default theorem({
     curvature: {
       claim: "u'*∇²l(z)*u <= (|u|^2 - (sum_i u_i)^2/m)/2",
       standing: 'bohning1992',
-      attainedAt: tie,
-      mutants: { '|u|^2/4': { counterexample: tie, reason: 'the constant of two classes in their margin' } },
+      attainedAt: equalLogits,
+      mutants: {
+        '|u|^2/4': {
+          counterexample: equalLogits,
+          reason: 'uses the constant 1/4 of the logistic loss as a function of the margin',
+        },
+      },
       without: {
         'the temperature 1': {
           where: { 'l(x)': 'log(sum_j exp(2*x_j)) - 2*x_1' },
-          counterexample: tie,
+          counterexample: equalLogits,
           reason: 'the temperature 1/2 multiplies the curvature by 4',
         },
       },
@@ -34,8 +39,13 @@ export default theorem({
       claim: "u'*∇²l(z)*u <= |u|_inf^2",
       standing: 'derived: The quadratic form is the variance of the entries of u under the softmax distribution.',
       summary: 'and 1-smooth in the maximum norm, that of sign steps',
-      attainedAt: tie,
-      mutants: { '|u|_inf^2/2': { counterexample: tie, reason: 'the constant of Euclidean steps' } },
+      attainedAt: equalLogits,
+      mutants: {
+        '|u|_inf^2/2': {
+          counterexample: equalLogits,
+          reason: 'uses the constant 1/2 of the Euclidean norm for the maximum norm',
+        },
+      },
     },
   },
   proofIdea:

@@ -54,10 +54,10 @@ export default theorem({
       summary: 'the output 0 is a local minimum',
       standing:
         'derived: The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
-      tightness: { 0.99: flat() },
+      tightness: { 0.99: almostConstantFit() },
       mutants: {
         '0': {
-          counterexample: mirrored([0, 1, 0], 0.2),
+          counterexample: oppositeUnits([0, 1, 0], 0.2),
           reason: 'claims a local minimum even if the correlation Q is negative',
         },
       },
@@ -67,8 +67,8 @@ export default theorem({
       summary: 'one unit with a negative output weight has a strictly smaller loss',
       standing:
         'derived: The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
-      tightness: { 0.95: flat() },
-      mutants: { '|y|^2/2': { counterexample: flat(), reason: 'claims that one unit halves the loss' } },
+      tightness: { 0.95: almostConstantFit() },
+      mutants: { '|y|^2/2': { counterexample: almostConstantFit(), reason: 'claims that one unit halves the loss' } },
     },
   },
   scale: '1',
@@ -90,10 +90,10 @@ export default theorem({
 });
 
 /** Three data points and two units with opposite input weights, close to the best constant fit. */
-function mirrored(r: number[], w: number) {
+function oppositeUnits(r: number[], w: number) {
   return on({ z: [-1, 0, 1], r, a: [1, 1], w: [w, -w], b: [0.1, 0.1], c: -2 * Math.tanh(0.1) });
 }
 
-function flat() {
-  return mirrored([1, 0, 1], 0.001);
+function almostConstantFit() {
+  return oppositeUnits([1, 0, 1], 0.001);
 }

@@ -40,8 +40,8 @@ const saddle = experiment({
     const V = tabulate(r, (j) => tabulate(d, (i) => (j < units.length ? U[i][j] : learned[i] * heard[j][i])));
     const [B, A] = [product(U, C), product(inverse(C), V)];
     const error = plusRows(product(B, A), -1, diagonal(values)).flat();
-    const axis = (m: number, n: number, one: number): Rows =>
-      tabulate(m, (i) => tabulate(n, (j) => Number(i * n + j === one)));
+    const axis = (m: number, n: number, index: number): Rows =>
+      tabulate(m, (i) => tabulate(n, (j) => Number(i * n + j === index)));
     const moves = tabulate(2 * d * r, (a) => [axis(d, r, a), axis(r, d, a - d * r)]);
     const images = moves.map(([E, F]) => plusRows(product(B, F), 1, product(E, A)).flat());
     const bend = (a: number, b: number): number => dot(error, product(moves[a][0], moves[b][1]).flat());
@@ -87,7 +87,7 @@ export default theorem({
       claim: '-lowest >= (a - b)*b/N^2 when p == r and a > b',
       standing:
         'derived: Use singular vectors in which Y and BA are diagonal, with b at the index i and a at j. The second derivative along (B + t E, A + t F) is |B F + E A|^2 + 2 <BA - Y, E F>. For E = e_j e_i^T B and F = A e_i e_j^T it is 2 b^2 - 2 a b, and |E|^2 + |F|^2 <= 2 N^2.',
-      attainedAt: one([0, 1]),
+      attainedAt: oneHiddenUnit([0, 1]),
       mutants: {
         'a - b': {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: [[2]], heard: [[0, 0]] }),
@@ -100,7 +100,7 @@ export default theorem({
       summary: 'the case of a rank-deficient product',
       standing:
         'derived: As p < r, one of the layers has a rank below r. By symmetry let B w = 0 for a unit vector w. In the notation of the claim `exchange`, the second derivative for E = x e_j w^T and F = y w e_j^T is at most N^2 x^2 - 2 a x y. The smallest eigenvalue of this form is -2 a^2/(N^2 + sqrt(N^4 + 4 a^2)) <= -a^2/(N^2 + a).',
-      attainedAt: one([0, 0]),
+      attainedAt: oneHiddenUnit([0, 0]),
       mutants: {
         a: {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: rows('1 0; 0 1'), heard: rows('0 0; 0 1') }),
@@ -122,6 +122,6 @@ export default theorem({
     'and at most $N^2$ on it.',
 });
 
-function one(learned: (0 | 1)[]) {
+function oneHiddenUnit(learned: (0 | 1)[]) {
   return saddle({ values: [3, 2], learned, C: [[1]], heard: [[0, 0]] });
 }

@@ -32,7 +32,7 @@ export default theorem({
       uses: ['nemirovski-worst'],
     },
   ],
-  attainedAt: [worst(3), worst(24)],
+  attainedAt: [nemirovskiFunction(3), nemirovskiFunction(24)],
   mutants: {
     'G*D/sqrt(d - 1) when k < d and d > 1': 'uses the dimension d - 1',
     'when k <= d': {
@@ -51,6 +51,6 @@ export default theorem({
   },
 });
 
-function worst(k: number) {
+function nemirovskiFunction(k: number) {
   return on(resistingMax({ n: k + 1, G: 1, s: 1 }), { T: k });
 }

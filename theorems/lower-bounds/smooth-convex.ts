@@ -32,11 +32,14 @@ export default theorem({
         },
         { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'bound the sum of squares, then substitute $d = 2k + 1$' },
       ],
-      tightness: { 0.9: worst(11) },
+      tightness: { 0.9: nesterovFunction(11) },
       mutants: {
         'L*D^2 / (8*(k + 1)^2)': '4/3 times the lower bound',
         'L*D^2 / (40*(k + 1))': 'claims a lower bound of order 1/k, which accelerated methods beat',
-        'when d == k + 1': { counterexample: on(worst(5), { T: 10 }), reason: 'the dimension k + 1 instead of 2k + 1' },
+        'when d == k + 1': {
+          counterexample: on(nesterovFunction(5), { T: 10 }),
+          reason: 'uses the dimension k + 1 instead of 2k + 1',
+        },
       },
     },
     distance: {
@@ -56,6 +59,6 @@ export default theorem({
   },
 });
 
-function worst(k: number) {
+function nesterovFunction(k: number) {
   return on(nesterovWorst({ d: 2 * k + 1, L: 1, unit: 1 }), { T: k });
 }

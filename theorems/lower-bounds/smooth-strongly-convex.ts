@@ -24,10 +24,10 @@ export default theorem({
       claim: 'distSquared >= q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
       standing:
         'derived: The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
-      tightness: { 0.6: worst() },
+      tightness: { 0.6: nesterovFunction() },
       mutants: {
         '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound',
-        'q^k*D^2*(1 - q^(2*(d - k)))': 'half the rate',
+        'q^k*D^2*(1 - q^(2*(d - k)))': 'replaces q^(2k) by q^k',
       },
     },
     gap: {
@@ -49,6 +49,6 @@ export default theorem({
   },
 });
 
-function worst() {
+function nesterovFunction() {
   return on(nesterovWorstStronglyConvex({ d: 12, mu: 1, kappa: 30 }), { T: 6 });
 }

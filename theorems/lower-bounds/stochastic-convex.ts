@@ -41,15 +41,15 @@ export default theorem({
     'probability at least $1/4$.',
 
   testRanges: { T: '1..12', G: '[0.1, 10]', R: '[0.1, 10]' },
-  attainedAt: majority(1),
-  examples: majority(25),
+  attainedAt: majorityVote(1),
+  examples: majorityVote(25),
   mutants: {
     'G*R/4': 'claims a lower bound that does not decrease with T',
-    'G*R/(3*sqrt(T))': { counterexample: majority(25), reason: 'a larger constant' },
+    'G*R/(3*sqrt(T))': { counterexample: majorityVote(25), reason: 'replaces the constant 1/4 by 1/3' },
   },
 });
 
 /** The optimal method takes a majority vote on the signs of the stochastic gradients. */
-function majority(T: number) {
+function majorityVote(T: number) {
   return on({ T, G: 1, R: 1, b: 1, a: tabulate(T, (j) => Math.sign(T - 2 * (j + 1))) });
 }

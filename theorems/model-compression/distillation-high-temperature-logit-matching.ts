@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** A hundred more classes, of which the teacher is sure one way or the other, and the student knows nothing. */
-const many = on({
+/** 102 classes. On 100 of them, the logits of the teacher are 5 or -5, and those of the student are 0. */
+const manyClasses = on({
   z: [5, 0, ...tabulate(100, () => 0)],
   v: [0, 0, ...tabulate(100, (i) => (i % 2 === 0 ? 5 : -5))],
   tau: 200,
@@ -50,12 +50,15 @@ export default theorem({
     '$u = M/\\tau$, Jensen’s inequality and Hoeffding’s lemma put $c$ between 0 and $u^2/2$. So ' +
     '$Np_i - 1 - a_i/\\tau$ lies between $-u^2/2$ and $u^2e^u/2$. Subtract the same for the teacher.',
 
-  tightness: { 0.9: many },
+  tightness: { 0.9: manyClasses },
   mutants: {
-    'M^3*exp(M/tau)/(N*tau^2)': { counterexample: many, reason: 'one order smaller' },
+    'M^3*exp(M/tau)/(N*tau^2)': {
+      counterexample: manyClasses,
+      reason: 'claims an error of order 1/tau^2 instead of 1/tau',
+    },
     '|tau*(p - q) - (z - v)/N|_inf <= M^2*exp(M/tau)/(N*tau)': {
       counterexample: on({ z: [5, 4.5], v: [0, 0], tau: 10 }),
-      reason: 'logits that are not centered: a constant added to all changes no answer',
+      reason: 'omits the centering of the logits, although softmax is invariant under a common shift',
     },
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const line = on({ p: [1, 0], q: [2, 0], b: 0, w: [1.5, 1] });
+const studentsOnSegment = on({ p: [1, 0], q: [2, 0], b: 0, w: [1.5, 1] });
 
 export default theorem({
   title: 'Weak-to-strong generalization',
@@ -38,9 +38,12 @@ export default theorem({
   proofIdea:
     'The student is the projection of the teacher on a convex set that contains the truth. The angle there is ' +
     'obtuse, so Pythagoras holds as an inequality.',
-  attainedAt: line,
-  mutants: { '|w - y|^2 - 2*|w - s|^2': 'twice the gain' },
+  attainedAt: studentsOnSegment,
+  mutants: { '|w - y|^2 - 2*|w - s|^2': 'doubles the improvement over the weak teacher' },
   without: {
-    b: { counterexample: on(line, { b: -1, w: [0, 0] }), reason: 'the target lies outside the class of the student' },
+    b: {
+      counterexample: on(studentsOnSegment, { b: -1, w: [0, 0] }),
+      reason: 'the target lies outside the class of the student',
+    },
   },
 });

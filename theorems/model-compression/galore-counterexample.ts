@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = (w: number, sigma: number) => on({ n: 3, r: 2, k: 2, w, sigma, eta: 0.5 });
+const rankTwoProjection = (w: number, sigma: number) => on({ n: 3, r: 2, k: 2, w, sigma, eta: 0.5 });
 
 export default theorem({
   title: 'GaLore: a stochastic counterexample',
@@ -46,12 +46,20 @@ export default theorem({
     'All $r$ leading directions of each noisy gradient are those of the noise. The projection on them removes all ' +
     'of the true gradient.',
 
-  examples: at(1, 2),
+  examples: rankTwoProjection(1, 2),
   mutants: {
-    '∇f(W_k) = (1 - eta)^k*∇f(W_0) when |∇f(W_0)|_F < sigma': 'the progress of steps without a projection',
-    'when |∇f(W_0)|_F < 2*sigma': { counterexample: at(1.5, 1), reason: 'also where the gradient is stronger' },
+    '∇f(W_k) = (1 - eta)^k*∇f(W_0) when |∇f(W_0)|_F < sigma':
+      'claims the contraction of gradient descent without the projection',
+    'when |∇f(W_0)|_F < 2*sigma': {
+      counterexample: rankTwoProjection(1.5, 1),
+      reason: 'claims that the method stalls also for gradient norms up to 2 sigma',
+    },
   },
   without: {
-    noise: { where: { G_t: '∇f(W_t)' }, counterexample: at(1, 2), reason: 'without noise it is gradient descent' },
+    noise: {
+      where: { G_t: '∇f(W_t)' },
+      counterexample: rankTwoProjection(1, 2),
+      reason: 'without noise, the projection keeps the gradient, and the method is gradient descent',
+    },
   },
 });

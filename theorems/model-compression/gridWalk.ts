@@ -5,8 +5,8 @@ type Point = readonly number[];
 type Move = { readonly least: number; readonly further: number; readonly chance: number };
 
 /**
- * A walk on the grid through `start`, whose coordinates move independently. For k = 1, ..., T the mean of a quantity over its first k
- * points, in expectation: exactly, from the probability of each point that it can reach.
+ * Computes the exact distribution of a random walk with independent coordinates on the grid through `start`. Returns,
+ * for k = 1, ..., T, the expected mean of a quantity over the first k points.
  */
 export function gridWalk(
   start: Point,

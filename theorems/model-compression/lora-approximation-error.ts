@@ -30,5 +30,5 @@ export default theorem({
     'target itself. No such basis has less of its squared norm than the last singular vectors.',
 
   attainedAt: on({ W: rows('3 0 0; 0 2 0; 0 0 1'), B: rows('3; 0; 0'), A: rows('1 0 0') }),
-  mutants: { 'sum_{i=r}^{min(m, n)} sigma_i(W)^2': 'one rank too few' },
+  mutants: { 'sum_{i=r}^{min(m, n)} sigma_i(W)^2': 'uses the smallest error of rank r - 1' },
 });

@@ -35,7 +35,10 @@ export default theorem({
     gain: {
       claim: 'E[-<G, D>] = eta*c^2*r/d*|G|_F^2',
       standing: 'derived: As B_0 = 0, A does not move, and D = -eta c^2 G S^T S/d. The expectation of S^T S is r I.',
-      mutants: { 'eta*c^2*|G|_F^2': 'as fast as full training', 'eta*c*r/d*|G|_F^2': 'the factor taken once' },
+      mutants: {
+        'eta*c^2*|G|_F^2': 'omits the factor r/d, as in full fine-tuning',
+        'eta*c*r/d*|G|_F^2': 'replaces c^2 by the scaling factor c',
+      },
       without: {
         'B = 0': { where: { B_0: '1_{m,r}' }, reason: 'if B is not 0 initially, the first step also changes A' },
       },
@@ -45,7 +48,7 @@ export default theorem({
       standing:
         'derived: D = -eta c^2 G S^T S/d, and S^T S is a sum of r independent matrices s s^T with the expectation I and the square d s s^T. So the expectation of (S^T S)^2 is (r d + r (r - 1)) I.',
       summary: 'at a low rank most of the step is noise',
-      mutants: { '(eta*c^2*r/d)^2*|G|_F^2': 'a step along the gradient' },
+      mutants: { '(eta*c^2*r/d)^2*|G|_F^2': 'omits the variance of the random projection' },
     },
   },
   proofIdea:

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** Two inputs that are much alike: one weight takes over from the other. */
-const alike = on({ X: rows('1 1; 1 0'), w: [1, 1], v: [0, 2], q: 1 });
+/** Two correlated inputs, so that one weight can compensate for the other. */
+const correlatedInputs = on({ X: rows('1 1; 1 0'), w: [1, 1], v: [0, 2], q: 1 });
 
 export default theorem({
   title: 'Optimal brain surgeon',
@@ -45,15 +45,20 @@ export default theorem({
     least: {
       claim: 'f(z) >= w_q^2/(2*G_qq)',
       standing: 'hassibi1993',
-      attainedAt: alike,
-      mutants: { 'H_qq*w_q^2/2': { counterexample: alike, reason: 'the cost of the weight alone' } },
+      attainedAt: correlatedInputs,
+      mutants: {
+        'H_qq*w_q^2/2': {
+          counterexample: correlatedInputs,
+          reason: 'uses the cost of removing the weight without adjusting the others',
+        },
+      },
     },
     surgeon: {
       claim: 'f(s) = w_q^2/(2*G_qq)',
       standing: 'hassibi1993',
       scale: 'H_qq*|w|^2',
       summary: 'and one change of the others costs no more',
-      mutants: { 'H_qq*w_q^2/2': 'the cost of the weight alone' },
+      mutants: { 'H_qq*w_q^2/2': 'uses the cost of removing the weight without adjusting the others' },
     },
   },
   proofIdea:

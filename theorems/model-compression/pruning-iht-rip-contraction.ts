@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { diagonal, tabulate } from 'boundlab/math';
 
-const at = (scale: number, noise: number) =>
+const scaledIdentity = (scale: number, noise: number) =>
   on({
     a: tabulate(5, () => scale),
     N: diagonal([0, 0, 0, 0, 0]),
@@ -67,15 +67,15 @@ export default theorem({
     'On sparse vectors the data are nearly an isometry, so a gradient step lands near the true weights on the ' +
     'entries that matter. Keeping the largest entries makes that error larger by a constant factor at most.',
 
-  tightness: { 0.57: on(at(1.1, 0), { k: 1 }) },
+  tightness: { 0.57: on(scaledIdentity(1.1, 0), { k: 1 }) },
   mutants: {
-    'rho^k*|w|': { counterexample: at(1, 0.2), reason: 'the noise omitted' },
-    '(rho/2)^k*|w| + 2.18*|e|/(1 - rho)': 'twice the rate',
+    'rho^k*|w|': { counterexample: scaledIdentity(1, 0.2), reason: 'omits the noise term' },
+    '(rho/2)^k*|w| + 2.18*|e|/(1 - rho)': 'halves the contraction factor',
   },
   without: {
     'a sparse signal': {
       where: { 'w_{i<=5}': 'v_i' },
-      counterexample: at(1, 0),
+      counterexample: scaledIdentity(1, 0),
       reason: 'an s-sparse iterate cannot approximate a dense signal',
     },
   },

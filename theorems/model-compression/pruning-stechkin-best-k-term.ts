@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const equal = (d: number, s: number, q: number) => on({ x: tabulate(d, () => 1), s, p: 1, q });
+const allOnes = (d: number, s: number, q: number) => on({ x: tabulate(d, () => 1), s, p: 1, q });
 
 export default theorem({
   title: 'Stechkin’s inequality',
@@ -35,17 +35,17 @@ export default theorem({
     'their $q$-th powers add up to at most $(A/s)^{q/p - 1}B$. For a given $A + B$ that is largest where $B$ has ' +
     'the fraction $p/q$.',
 
-  attainedAt: [equal(2, 1, 2), equal(8, 4, 2), equal(6, 4, 3)],
+  attainedAt: [allOnes(2, 1, 2), allOnes(8, 4, 2), allOnes(6, 4, 3)],
   mutants: {
-    'c*(s + 1)^(1/q - 1/p)*|x|_p': 'one entry more',
-    'c*s^(-1/p)*|x|_p': 'the rate of the largest error',
-    'c*s^(1/q - 1/p)*|x|_q': 'the same norm on both sides',
+    'c*(s + 1)^(1/q - 1/p)*|x|_p': 'claims the bound for s + 1 entries',
+    'c*s^(-1/p)*|x|_p': 'uses the exponent -1/p of the maximum norm for every q',
+    'c*s^(1/q - 1/p)*|x|_q': 'uses the q-norm instead of the p-norm on the right side',
   },
   without: {
     'the largest entries': {
       where: { r_i: 'i' },
       counterexample: on({ x: [0, 0, 0, 1], s: 3, p: 1, q: 2 }),
-      reason: 'the first entries kept in place of the largest',
+      reason: 'keeping the first s entries can discard the largest one',
     },
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-const halfway = on({ x: tabulate(4, () => 1), w: tabulate(4, () => 1), q: 2 });
+const cellMidpoints = on({ x: tabulate(4, () => 1), w: tabulate(4, () => 1), q: 2 });
 
 export default theorem({
   title: 'Rounding error of an inner product',
@@ -31,12 +31,12 @@ export default theorem({
       claim: 'E[<s - w, x>^2] <= q^2/4*|x|^2',
       standing:
         'derived: The errors s_i - w_i are independent with the mean 0, so their variances add up with the weights x_i^2. A weight that is rounded up with probability p has the variance q^2 p (1 - p) <= q^2/4.',
-      attainedAt: halfway,
-      mutants: { 'q^2/12*|x|^2': 'the variance of rounding to the nearest point' },
+      attainedAt: cellMidpoints,
+      mutants: { 'q^2/12*|x|^2': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
       without: {
         'independent rounding': {
           where: { s_i: 'q*floor((w_i + u_1 - 1)/q)' },
-          counterexample: halfway,
+          counterexample: cellMidpoints,
           reason: 'with one random number for all weights, the rounding errors are correlated',
         },
       },
@@ -44,14 +44,14 @@ export default theorem({
     nearest: {
       claim: '|<r - w, x>| <= q/2*|x|_1',
       standing: 'derived: Each |r_i - w_i| is at most q/2. Use Hölder’s inequality.',
-      attainedAt: halfway,
-      mutants: { 'q/2*|x|': 'errors to the nearest point claimed to cancel' },
+      attainedAt: cellMidpoints,
+      mutants: { 'q/2*|x|': 'replaces the l1 norm by the Euclidean norm, as if the rounding errors canceled' },
     },
     unbiased: {
       claim: 'E[<s - w, x>] = 0',
       standing:
         'derived: If w_i = a q + b with 0 <= b < q, then s_i is (a + 1) q for b of the q values of u_i, and a q for the others. So E[s_i] = w_i.',
-      mutants: { 'E[<r - w, x>] = 0': 'the same of the nearest point' },
+      mutants: { 'E[<r - w, x>] = 0': 'claims that rounding to the nearest grid point is also unbiased' },
     },
   },
   proofIdea:

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const halfway = on({ x: 0.5, q: 1, n: 1 });
+const cellMidpoint = on({ x: 0.5, q: 1, n: 1 });
 
 export default theorem({
   title: 'Uniform quantization error',
@@ -25,12 +25,17 @@ export default theorem({
       claim: '|mean_{i=1}^{n} (r_i - y_i)^2 - q^2/12| <= q^2/(6*n^2)',
       standing:
         'derived: In sorted order, the errors are n points of [-q/2, q/2] with the spacing q/n. So their variance is q^2/12 - q^2/(12 n^2), and their squared mean lies between 0 and q^2/(4 n^2). Add the two.',
-      attainedAt: [halfway, on(halfway, { n: 5 })],
-      mutants: { 'q^2/(6*n^3)': { counterexample: on(halfway, { n: 5 }), reason: 'a remainder of the third order' } },
+      attainedAt: [cellMidpoint, on(cellMidpoint, { n: 5 })],
+      mutants: {
+        'q^2/(6*n^3)': {
+          counterexample: on(cellMidpoint, { n: 5 }),
+          reason: 'claims a remainder of order 1/n^3 instead of 1/n^2',
+        },
+      },
       without: {
         'numbers spread over a whole cell': {
           where: { y_i: 'x + q*i/(10*n)' },
-          counterexample: on(halfway, { n: 5 }),
+          counterexample: on(cellMidpoint, { n: 5 }),
           reason: 'numbers near the middle of a cell all have an error near q/2',
         },
       },
@@ -38,12 +43,12 @@ export default theorem({
     worst: {
       claim: 'max_{i=1}^{n} |r_i - y_i| <= q/2',
       standing: 'derived: For every t, floor(t + 1/2) is within 1/2 of t.',
-      attainedAt: halfway,
-      mutants: { 'q/4': { counterexample: halfway, reason: 'half the worst error' } },
+      attainedAt: cellMidpoint,
+      mutants: { 'q/4': { counterexample: cellMidpoint, reason: 'half the worst-case error' } },
       without: {
         'the nearest point': {
           where: { r_i: 'q*floor(y_i/q)' },
-          counterexample: on(halfway, { n: 5 }),
+          counterexample: on(cellMidpoint, { n: 5 }),
           reason: 'rounding down has errors of up to q',
         },
       },

@@ -61,8 +61,9 @@ export default theorem({
 
   attainedAt: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }),
   mutants: {
-    '|<V_1, y_T>/<V_2, y_T>| >= d_1/d_2*|<V_1, z>/<V_2, z>|': 'no more than one fit with a larger penalty can do',
+    '|<V_1, y_T>/<V_2, y_T>| >= d_1/d_2*|<V_1, z>/<V_2, z>|':
+      'claims that the ratio shrinks at most by d_1/d_2, the limit of a single ridge regression',
     '((1 + (max_t lambda_t)/d_2)/(1 + (max_t lambda_t)/d_1))^T*|<V_1, z>/<V_2, z>|':
-      'the largest penalty for all rounds',
+      'uses the largest penalty of all rounds instead of the smallest',
   },
 });

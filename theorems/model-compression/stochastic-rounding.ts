@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = (x: number) => on({ q: 1, x });
+const onUnitGrid = (x: number) => on({ q: 1, x });
 
 export default theorem({
   title: 'Stochastic rounding',
@@ -29,7 +29,7 @@ export default theorem({
       without: {
         p: {
           parameters: { p: 'floor(x/q + 1/2) - floor(x/q)' },
-          counterexample: at(0.3),
+          counterexample: onUnitGrid(0.3),
           reason: 'rounding to the nearest grid point is biased',
         },
       },
@@ -39,13 +39,13 @@ export default theorem({
       standing:
         'derived: The rounded value is one of two points at the distance q, and is the upper one with probability p.',
       scale: 'q*(q + |x|)',
-      mutants: { 'q^2*p': 'the complementary factor omitted' },
+      mutants: { 'q^2*p': 'omits the factor 1 - p' },
     },
     worst: {
       claim: 'variance <= q^2/4',
       standing: 'derived: By the claim `variance`, since p (1 - p) <= 1/4.',
-      attainedAt: at(0.5),
-      mutants: { 'q^2/12': 'the variance of uniform dither' },
+      attainedAt: onUnitGrid(0.5),
+      mutants: { 'q^2/12': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
     },
   },
   proofIdea:

@@ -33,20 +33,23 @@ export default theorem({
       'strong-growth': 'L*eta^2/2 + tau^2/(2*mu)',
     },
   },
-  attainedAt: [bowl([1], 1, 1), bowl([1], 2, 6)],
+  attainedAt: [noisyQuadratic([1], 1, 1), noisyQuadratic([1], 2, 6)],
   mutants: {
-    '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'a rate that is 5% faster',
+    '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'replaces tau by 1.05 tau in the contraction factor',
     '(1 - sqrt(mu/(rho*L)))^k*(Delta + mu/2*D^2)': 'replaces rho by sqrt(rho)',
   },
   without: {
-    'strong-growth': { counterexample: on(bowl([1, 0.1], 1.7, 8), { rho: 1.5 }), reason: 'more noise than assumed' },
+    'strong-growth': {
+      counterexample: on(noisyQuadratic([1, 0.1], 1.7, 8), { rho: 1.5 }),
+      reason: 'the strong growth constant is larger than the assumed rho',
+    },
     'strongly-convex': {
-      counterexample: on(bowl([5, 0.05], 0, 100), { mu: 0.5 }),
+      counterexample: on(noisyQuadratic([5, 0.05], 0, 100), { mu: 0.5 }),
       reason: 'the assumed mu is ten times the true one',
     },
   },
 });
 
-function bowl(spectrum: number[], size: number, T: number) {
+function noisyQuadratic(spectrum: number[], size: number, T: number) {
   return on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
 }

@@ -38,30 +38,30 @@ export default theorem({
     },
     conclusion: { scale: 'gamma*k*(k + 2)', D: '2 - 4*L*gamma' },
   },
-  examples: [on(parabola(), noNoise({ sigma2: 0 }), { T: 10 }), slope()],
+  examples: [on(scalarQuadratic(), noNoise({ sigma2: 0 }), { T: 10 }), almostLinearHuber()],
   mutants: {
     '4*L*D^2/(T*(T + 2))': {
-      counterexample: on(parabola(), gaussian({ sigma2: 100 }), { T: 16 }),
-      reason: 'no term for the noise',
+      counterexample: on(scalarQuadratic(), gaussian({ sigma2: 100 }), { T: 16 }),
+      reason: 'omits the noise term',
     },
     '4*L*D^2/(T*(T + 2)^2) + 4*D*sqrt(sigma2/T)': {
-      counterexample: slope(),
+      counterexample: almostLinearHuber(),
       reason: 'claims O(1/T^3) for the first term',
     },
   },
   without: {
     acceleration: {
       method: 'x+ = x - gamma*g(x)',
-      counterexample: on(slope(), { T: 60 }),
+      counterexample: on(almostLinearHuber(), { T: 60 }),
       reason: 'plain SGD has the rate 1/T without noise',
     },
   },
 });
 
-function parabola() {
+function scalarQuadratic() {
   return quadratic({ spectrum: [1], start: [1] });
 }
 
-function slope() {
+function almostLinearHuber() {
   return on(huber({ L: 1, kink: 0.01, start: 1 }), noNoise({ sigma2: 0 }), { T: 20 });
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticScheduleFree } from 'boundlab/methods';
 import { gaussian, gaussianDip, huber, noNoise, quadratic } from 'boundlab/scenarios';
 
-const exact = noNoise({ sigma2: 0 });
+const noiseless = noNoise({ sigma2: 0 });
 
 export default theorem({
   title: 'Stochastic heavy ball, smooth convex: last iterate',
@@ -22,26 +22,26 @@ export default theorem({
     conclusion: { scale: '2*eta*(k + 1)', 'interpolation(x, x*)': '2*eta' },
   },
 
-  attainedAt: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), exact, { h: 1 }),
+  attainedAt: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), noiseless, { h: 1 }),
   mutants: {
     'D^2/(2*eta*(k + 1))': {
       counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 10 }),
-      reason: 'no floor',
+      reason: 'omits the noise floor',
     },
     'D^2/(2*eta*(k + 1)) + eta*sigma2/8': {
       counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 300 }),
-      reason: 'a quarter of the floor',
+      reason: 'a quarter of the noise floor',
     },
-    'D^2/(2*eta*(k + 2)) + eta*sigma2/2': 'a step more than was made',
+    'D^2/(2*eta*(k + 2)) + eta*sigma2/2': 'claims the bound of iteration k + 1',
   },
   without: {
     convex: {
-      counterexample: on(gaussianDip({ start: 6 }), exact, { h: 1, T: 100 }),
+      counterexample: on(gaussianDip({ start: 6 }), noiseless, { h: 1, T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     h: {
-      counterexample: on(quadratic({ spectrum: [1], start: [1] }), exact, { h: 1.5, T: 1 }),
-      reason: 'a step beyond 1/L',
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), noiseless, { h: 1.5, T: 1 }),
+      reason: 'a step size above 1/L makes the bound smaller than the initial gap',
     },
   },
 });

@@ -63,8 +63,8 @@ export default theorem({
  */
 function extremal(mu: number, L: number, k: number) {
   const spectrum = tabulate(k + 1, (i) => (L + mu) / 2 + ((L - mu) / 2) * Math.cos((Math.PI * i) / k));
-  const spread = (one: number) =>
-    spectrum.reduce((all, other) => (other === one ? all : all * Math.abs(one - other)), 1);
-  const start = spectrum.map((one) => 1 / (one * Math.sqrt(spread(one))));
+  const spread = (eigenvalue: number) =>
+    spectrum.reduce((all, other) => (other === eigenvalue ? all : all * Math.abs(eigenvalue - other)), 1);
+  const start = spectrum.map((eigenvalue) => 1 / (eigenvalue * Math.sqrt(spread(eigenvalue))));
   return on(quadratic({ spectrum, start: start.map((e) => e / Math.max(...start)) }), { T: k });
 }

@@ -3,8 +3,8 @@ import { tabulate } from 'boundlab/math';
 import { conjugateGradient, gradientDescent } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-/** Eight weights with these curvatures in turn. */
-const turns = (curvatures: number[]) =>
+/** A quadratic in eight dimensions whose eigenvalues repeat these values. */
+const repeatedEigenvalues = (curvatures: number[]) =>
   on(quadratic({ spectrum: tabulate(8, (i) => curvatures[i % curvatures.length]), start: tabulate(8, () => 1) }), {
     T: curvatures.length,
   });
@@ -27,8 +27,8 @@ export default theorem({
     'The method takes the best polynomial of the Hessian with the value 1 at 0. One of degree $m$ vanishes at all ' +
     '$m$ curvatures.',
 
-  examples: [turns([1]), turns([1, 4]), turns([1, 4, 7, 10])],
-  mutants: { 'when k >= m - 1 and m > 1': 'a step less' },
+  examples: [repeatedEigenvalues([1]), repeatedEigenvalues([1, 4]), repeatedEigenvalues([1, 4, 7, 10])],
+  mutants: { 'when k >= m - 1 and m > 1': 'claims termination after m - 1 iterations' },
   without: {
     'conjugate directions': {
       method: gradientDescent({ eta: '1/mu' }),

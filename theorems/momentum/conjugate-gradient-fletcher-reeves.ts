@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 
-const round = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
+const scalarQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { T: 1 });
 
 export default theorem({
   title: 'Fletcher-Reeves method with exact line search',
@@ -24,9 +24,9 @@ export default theorem({
       claim: 'min_{j<k} |∇f(x_j)|^2 <= 2*L*Delta/(sum_{j<k} 1/(j + 1)) when k >= 1',
       standing:
         'derived: Let m be the left side. By the claim `gain`, the step from x_j decreases f by at least m/(2 L (j + 1)). The decreases add up to at most Delta.',
-      attainedAt: round,
+      attainedAt: scalarQuadratic,
       without: {
-        smooth: { counterexample: on(round, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
+        smooth: { counterexample: on(scalarQuadratic, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
       },
     },
     gain: {
@@ -34,7 +34,7 @@ export default theorem({
       standing:
         'derived: After an exact line search, the gradient g is orthogonal to the previous direction. So <p, g> = |g|^2, and by induction |p|^2/|g|^4 is the sum of all 1/|g_j|^2 so far. By the descent lemma, the line search decreases f by at least <p, g>^2/(2 L |p|^2).',
       summary: 'what a step gains at least',
-      attainedAt: round,
+      attainedAt: scalarQuadratic,
     },
   },
   proofIdea:

@@ -24,7 +24,7 @@ export default theorem({
   mutants: {
     'exp(-3*k/P) * Delta': {
       counterexample: on(huber({ L: 1, kink: 0.022, start: 1 }), { T: 15 }),
-      reason: 'three times the rate',
+      reason: 'triples the exponent',
     },
   },
   without: {

@@ -2,15 +2,9 @@ import { on, theorem } from 'boundlab';
 import { heavyBall } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
-const bowl = quadratic({ spectrum: [1], start: [1] });
+const scalarQuadratic = quadratic({ spectrum: [1], start: [1] });
 
-/**
- * |x + t (x - y) - (h/L) g|^2 moves like the iterate of plain descent.
- *
- * @param m     min(1, 2 - h)
- * @param more  weight of what long steps need besides
- */
-
+// Proof idea: the point x + beta/(1 - beta) (x - x-) moves by -(h/L) ∇f(x), as in gradient descent.
 export default theorem({
   title: 'Heavy ball, smooth convex: O(1/k) rate of the average',
   summary: 'For $\\eta < 2(1 - \\beta)/L$, the average iterate has a gap of $O(L D^2/k)$',
@@ -61,11 +55,11 @@ export default theorem({
   // Without momentum, on a slope that k points cover half of.
   attainedAt: [2, 10, 40].map((T) => on(huber({ L: 1, kink: 1 / T, start: 1 }), { beta: 0, h: 1, T })),
   mutants: {
-    'W/(k + 1)': 'one point more than there is',
-    'W/k^2': 'an accelerated rate',
+    'W/(k + 1)': 'claims the bound for k + 1 iterates',
+    'W/k^2': 'claims the accelerated rate O(1/k^2)',
     'W*min(1, 2 - h)/k': {
-      counterexample: on(bowl, { beta: 0, h: 1.9, T: 1 }),
-      reason: 'the form of short steps for long ones',
+      counterexample: on(scalarQuadratic, { beta: 0, h: 1.9, T: 1 }),
+      reason: 'uses the bound for h <= 1 at larger step sizes',
     },
   },
   without: {
@@ -74,7 +68,7 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     smooth: {
-      counterexample: on(bowl, { beta: 0, h: 1.9, T: 9, L: 0.5 }),
+      counterexample: on(scalarQuadratic, { beta: 0, h: 1.9, T: 9, L: 0.5 }),
       reason: 'the curvature is twice the assumed L',
     },
   },

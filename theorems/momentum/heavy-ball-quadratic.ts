@@ -39,7 +39,7 @@ export default theorem({
       reason: 'the worst case is the double root $-q$, at $\\lambda = L$',
     },
   ],
-  attainedAt: [steep(9, 30), steep(20, 3)],
+  attainedAt: [largestCurvature(9, 30), largestCurvature(20, 3)],
   mutants: {
     'q^k * D': 'omits the transient factor',
     '(1 + (1 - q)*k) * q^k * D': 'uses the transient factor of the smallest eigenvalue',
@@ -51,12 +51,12 @@ export default theorem({
       reason: 'the iterates approach a cycle',
     },
     smooth: {
-      counterexample: on(steep(9, 20), { L: 7.5 }),
+      counterexample: on(largestCurvature(9, 20), { L: 7.5 }),
       reason: 'the largest eigenvalue exceeds the L for which the parameters are tuned',
     },
   },
 });
 
-function steep(L: number, T: number) {
+function largestCurvature(L: number, T: number) {
   return on(quadratic({ spectrum: [L, 1], start: [1, 0] }), { T });
 }

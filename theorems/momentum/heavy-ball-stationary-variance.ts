@@ -25,7 +25,7 @@ export default theorem({
 
   examples: on(isotropicQuadratic({ curvature: 1, start: [1] }), { c: 0.15, beta: 0.7 }),
   mutants: {
-    'eta/(h*(2 - eta*h))': 'the noise of plain SGD',
-    'eta/(2*h*(1 - beta))': 'that of plain SGD with a step 1/(1 - beta) times as long, for short steps',
+    'eta/(h*(2 - eta*h))': 'uses the stationary variance of SGD without momentum',
+    'eta/(2*h*(1 - beta))': 'uses the small-step approximation: SGD with the step size eta/(1 - beta)',
   },
 });

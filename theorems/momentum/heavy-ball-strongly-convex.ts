@@ -22,8 +22,8 @@ export default theorem({
 
   tightness: { 0.9: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
   mutants: {
-    '0.99*(1 - eta*mu)^(2*k) * Delta': 'the exact rate without momentum, one percent less',
-    '(1 - sqrt(eta*mu))^(2*k) * Delta': 'an accelerated rate',
+    '0.99*(1 - eta*mu)^(2*k) * Delta': 'claims 0.99 times the tight bound of gradient descent',
+    '(1 - sqrt(eta*mu))^(2*k) * Delta': 'claims the accelerated rate, with sqrt(eta mu) in place of eta mu',
   },
   without: {
     'strongly-convex': {

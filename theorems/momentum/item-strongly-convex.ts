@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, informationTheoreticExact } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-const flat = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T });
-const steep = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [0, 1] }), { T });
+const smallestCurvature = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T });
+const largestCurvature = (T: number) => on(quadratic({ spectrum: [0.05, 1], start: [0, 1] }), { T });
 
 export default theorem({
   title: 'Information-theoretic exact method (ITEM)',
@@ -36,17 +36,17 @@ export default theorem({
     conclusion: { scale: '2*L*(1 + q*A)', 'interpolation(x*, y-)': '2*(1 - q)*A' },
   },
 
-  attainedAt: [flat(1), flat(10), steep(10)],
+  attainedAt: [smallestCurvature(1), smallestCurvature(10), largestCurvature(10)],
   mutants: {
-    'D^2 / (1 + 1.03*q*A)': 'three percent more convexity',
-    'D^2 / (1 + q*A)^2': 'the factor squared once more',
+    'D^2 / (1 + 1.03*q*A)': 'replaces q A by 1.03 q A',
+    'D^2 / (1 + q*A)^2': 'squares the denominator',
   },
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
       reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
-    smooth: { counterexample: on(steep(10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
+    smooth: { counterexample: on(largestCurvature(10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     momentum: {
       method: gradientDescent({ eta: '2/(mu + L)' }),
       reason: 'gradient descent does not attain the accelerated rate',

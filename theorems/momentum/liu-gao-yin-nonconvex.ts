@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticHeavyBall } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
-const parabola = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), { h: 1 });
+const noiselessQuadratic = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), { h: 1 });
 
 // z = x - b*alpha*m, b = beta/(1 - beta), makes plain SGD steps. With R^2 the left side, m has a root mean square of at most
 // R + s, s^2 = sigma2*(1 - beta)/(1 + beta). Descent at z gives R^2 <= start/2 + alpha*L*((R^2 + sigma2)/2 + b*R*(R + s)),
@@ -44,14 +44,17 @@ export default theorem({
     conclusion: { scale: 'alpha*k/2', 'gradient-bound(x)': '1' },
   },
 
-  tightness: { 0.65: on(parabola, { beta: 0.5, T: 100 }) },
+  tightness: { 0.65: on(noiselessQuadratic, { beta: 0.5, T: 100 }) },
   mutants: {
     'start/2 + noise': 'half the first term',
     'start + noise/6': {
-      counterexample: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }),
-      reason: 'a sixth of the floor',
+      counterexample: on(noiselessQuadratic, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }),
+      reason: 'a sixth of the noise floor',
     },
-    start: { counterexample: on(parabola, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }), reason: 'no floor' },
+    start: {
+      counterexample: on(noiselessQuadratic, gaussian({ sigma2: 1 }), { beta: 0.1, T: 400 }),
+      reason: 'omits the noise floor',
+    },
   },
   without: {
     'the factor 1 - beta': {
@@ -64,7 +67,7 @@ export default theorem({
       reason: 'for beta = 0.9, the effective step size and the noise floor are about ten times as large',
     },
     smooth: {
-      counterexample: on(parabola, { beta: 0.5, T: 40, L: 0.1 }),
+      counterexample: on(noiselessQuadratic, { beta: 0.5, T: 40, L: 0.1 }),
       reason: 'the curvature is ten times the assumed L',
     },
   },

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { lookahead } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { T: 12 });
+const noisyQuadratic = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { T: 12 });
 
 export default theorem({
   title: 'Lookahead on a noisy quadratic',
@@ -36,14 +36,14 @@ export default theorem({
     'the expected squared distance follows a linear recursion, and approaches its fixed point geometrically.',
   proof: { each: ['m'], invariant: '|x - x*|^2 - settled = left^k*(D^2 - settled)', step: { invariant: 'left' } },
 
-  examples: on(run, { q: 0.4, m: 5, w: 0.5 }),
+  examples: on(noisyQuadratic, { q: 0.4, m: 5, w: 0.5 }),
   mutants: {
-    'left^k*D^2 + (1 - left^k)*sgd': 'no gain over plain SGD',
-    'left^k*D^2 + (1 - left^k)*w*sgd': 'the share of the way for the share of the noise',
+    'left^k*D^2 + (1 - left^k)*sgd': 'uses the stationary variance of plain SGD',
+    'left^k*D^2 + (1 - left^k)*w*sgd': 'claims that the stationary variance is w times the variance of plain SGD',
   },
   without: {
     isotropic: {
-      counterexample: on(on(run, { q: 0.4, m: 5, w: 0.5 }), { h: 2 }),
+      counterexample: on(on(noisyQuadratic, { q: 0.4, m: 5, w: 0.5 }), { h: 2 }),
       reason: 'the assumed curvature is twice the true one',
     },
   },

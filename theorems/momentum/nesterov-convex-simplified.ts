@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { nesterovWithMomentum } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
 
-/** All T steps on the linear part, where the iterates have travelled (T^2 + 5T + 2)/8 times the kink. */
-const slowest = (T: number) => on(huber({ L: 1, kink: 4 / (T ** 2 + 5 * T + 6), start: 1 }), { T });
+/** A Huber function that is linear along all T iterations, which move by (T^2 + 5T + 2)/8 times its slope. */
+const worstCaseHuber = (T: number) => on(huber({ L: 1, kink: 4 / (T ** 2 + 5 * T + 6), start: 1 }), { T });
 
 export default theorem({
   title: 'Nesterov’s method with momentum (k - 1)/(k + 2)',
@@ -22,12 +22,12 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 6) when k >= 1',
       standing: 'conjectured: the exact constant, which is computed for each k',
-      attainedAt: ({ T }) => slowest(T),
+      attainedAt: ({ T }) => worstCaseHuber(T),
       mutants: {
-        '2*L*D^2 / (k^2 + 5*k + 7)': 'one more in the denominator',
-        '2*L*D^2 / (k^2 + 6*k + 8)': 'half a step more than was made',
+        '2*L*D^2 / (k^2 + 5*k + 7)': 'increases the denominator by 1',
+        '2*L*D^2 / (k^2 + 6*k + 8)': 'increases the denominator by k + 2',
         'L*D^2 / (k + 1)^2': 'half the classic constant',
-        '2*L*D^2 / (k + 1)^3': 'a rate 1/k^3',
+        '2*L*D^2 / (k + 1)^3': 'claims the rate O(1/k^3)',
       },
       without: {
         'enough momentum': {

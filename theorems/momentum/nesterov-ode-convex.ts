@@ -3,7 +3,7 @@ import { flow } from 'boundlab/math';
 import { huber, quadratic } from 'boundlab/scenarios';
 
 /** x'' + (r/t) x' + grad f(x) = 0 from rest, with r = 3, solved numerically. */
-const motion = experiment({
+const acceleratedFlow = experiment({
   variant: { r: 3 },
   run(_, { setup, machine, number, variant: { r } }) {
     const { space, oracle, vectorFrom: place } = machine();
@@ -31,7 +31,7 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   when: 'D > 0',
-  experiment: motion,
+  experiment: acceleratedFlow,
   parameters: { s: '[0.1, 20]', t: 's/sqrt(L)' },
   symbols: {
     t: 'time [X/F^0.5]',

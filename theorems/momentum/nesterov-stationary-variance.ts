@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticHeavyBall, stochasticNesterov } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const bowl = (q: number, beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { q, beta });
+const scalarQuadratic = (q: number, beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { q, beta });
 
 export default theorem({
   title: 'Nesterov momentum on a noisy quadratic',
@@ -24,8 +24,8 @@ export default theorem({
       standing:
         'derived: The error follows e+ = u e - v e- - eta xi, with u = (1 + beta) a and v = beta a, and is stable by the claim `stable`. As in momentum/heavy-ball-stationary-variance, its variance is eta^2 (1 + v)/((1 - v)(1 + v - u)(1 + v + u)).',
       mutants: {
-        'eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - q))': 'the noise of the heavy ball',
-        'eta/(2*h*(1 - beta))': 'that of plain SGD with a longer step',
+        'eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - q))': 'uses the stationary variance of the heavy ball method',
+        'eta/(2*h*(1 - beta))': 'uses the small-step approximation: SGD with the step size eta/(1 - beta)',
       },
       without: {
         'the gradient at the extrapolated point': {
@@ -38,12 +38,12 @@ export default theorem({
       claim: 'x -> x* <=> q < 1 + 1/(1 + 2*beta)',
       standing:
         'derived: The characteristic polynomial is z^2 - (1 + beta) a z + beta a. Its roots are inside the unit circle exactly if beta a < 1 and it is positive at 1 and -1. The first two conditions always hold, and the third is 1 + (1 + 2 beta) a > 0.',
-      mutants: { 'q < 2': 'the limit of plain descent' },
+      mutants: { 'q < 2': 'uses the stability limit of gradient descent' },
     },
   },
   proofIdea:
     'The error is an autoregression of order two. At rest, its variance and its covariances over one and two steps ' +
     'solve three linear equations.',
 
-  examples: [bowl(0.5, 0.7), bowl(1.5, 0.7)],
+  examples: [scalarQuadratic(0.5, 0.7), scalarQuadratic(1.5, 0.7)],
 });

@@ -23,8 +23,8 @@ export default theorem({
 
   attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
   mutants: {
-    '2*L*Delta / (theta^2 + theta)': 'one more lower-order term',
-    'L*Delta / theta^2': 'the factor 2 forgotten',
+    '2*L*Delta / (theta^2 + theta)': 'increases the denominator by theta',
+    'L*Delta / theta^2': 'omits the factor 2',
   },
   without: {
     convex: {

@@ -26,8 +26,8 @@ export default theorem({
 
   attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
   mutants: {
-    'L*D^2 / (2*theta^2 + 2*theta)': 'one more lower-order term',
-    '2*L*D^2 / (3*(k + 1)^2)': 'a third less than the simple form',
+    'L*D^2 / (2*theta^2 + 2*theta)': 'increases the denominator by 2 theta',
+    '2*L*D^2 / (3*(k + 1)^2)': 'claims two thirds of the simplified bound L D^2/(k + 1)^2',
   },
   without: {
     convex: {

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tiltedCopies } from 'boundlab/scenarios';
 
-/** Two parabolas whose slopes differ by twice the pull everywhere. */
-const parabolas = (start: number, pull: number) =>
+/** Two quadratics whose gradients differ by twice `pull` everywhere. */
+const shiftedQuadratics = (start: number, pull: number) =>
   tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: [[pull], [-pull]] });
 
 export default theorem({
@@ -41,17 +41,17 @@ export default theorem({
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
 
-  tightness: { 0.65: on(parabolas(1, 0), { h: 1, T: 60 }) },
+  tightness: { 0.65: on(shiftedQuadratics(1, 0), { h: 1, T: 60 }) },
   mutants: {
     'start/2 + first + noise': 'half the first term',
     'start + noise': {
-      counterexample: on(parabolas(0, 1), { h: 0.1, T: 10 }),
-      reason: 'the error of the first estimate forgotten',
+      counterexample: on(shiftedQuadratics(0, 1), { h: 0.1, T: 10 }),
+      reason: 'omits the error of the first gradient estimate',
     },
   },
   without: {
     'mean-squared-smooth': {
-      counterexample: on(parabolas(1, 0), { h: 1, T: 8, L: 0.1 }),
+      counterexample: on(shiftedQuadratics(1, 0), { h: 1, T: 8, L: 0.1 }),
       reason: 'the curvature is ten times the assumed L',
     },
   },

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tiltedCopies } from 'boundlab/scenarios';
 
-/** Two parabolas whose slopes differ by twice the pull everywhere. */
-const parabolas = (start: number, pull: number) =>
+/** Two quadratics whose gradients differ by twice `pull` everywhere. */
+const shiftedQuadratics = (start: number, pull: number) =>
   tiltedCopies({ shape: 'quadratic', curvature: 1, start: [start], linearTerms: [[pull], [-pull]] });
 
 export default theorem({
@@ -28,14 +28,14 @@ export default theorem({
     'the last step size $\\eta$. In the mean, step $k$ lowers that by $\\eta_k\\|\\nabla f\\|^2/2$, up to ' +
     '$\\zeta^2/(2L(k + 1))$. These add up to a logarithm.',
 
-  tightness: { 0.49: on(parabolas(1, 0), { T: 1 }) },
+  tightness: { 0.49: on(shiftedQuadratics(1, 0), { T: 1 }) },
   mutants: {
     '(L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3)': 'a quarter of the first term',
-    '4*L*Delta/k^(2/3)': { counterexample: on(parabolas(0, 1), { T: 4 }), reason: 'the noise forgotten' },
+    '4*L*Delta/k^(2/3)': { counterexample: on(shiftedQuadratics(0, 1), { T: 4 }), reason: 'omits the noise term' },
   },
   without: {
     'mean-squared-smooth': {
-      counterexample: on(parabolas(1, 0), { T: 8, L: 0.1 }),
+      counterexample: on(shiftedQuadratics(1, 0), { T: 8, L: 0.1 }),
       reason: 'the curvature is ten times the assumed L',
     },
   },

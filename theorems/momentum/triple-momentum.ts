@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, tripleMomentum } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-const one = (curvature: number, T: number) =>
+const scalarQuadratic = (curvature: number, T: number) =>
   on(quadratic({ spectrum: [curvature], start: [1] }), { T, L: 1, mu: 0.05 });
 
 /** The point of the previous gradient. */
@@ -38,18 +38,18 @@ export default theorem({
     conclusion: { scale: '4*mu', 'descent(x*, x)': '4*mu', 'interpolation(x*, query(k - 1, 1))': '2*(L - mu)' },
   },
 
-  attainedAt: [one(1, 1), one(1, 10)],
+  attainedAt: [scalarQuadratic(1, 1), scalarQuadratic(1, 10)],
   mutants: {
-    'L*kappa/2 * rho^(2*k + 2) * D^2': 'one step more than was made',
-    'L/2 * rho^(2*k) * D^2': 'the condition number forgotten',
-    'L*kappa/2 * rho^(3*k) * D^2': 'one factor too many',
+    'L*kappa/2 * rho^(2*k + 2) * D^2': 'claims the bound of iteration k + 1',
+    'L/2 * rho^(2*k) * D^2': 'omits the factor kappa',
+    'L*kappa/2 * rho^(3*k) * D^2': 'replaces rho^(2k) by rho^(3k)',
   },
   without: {
     'strongly-convex': {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 1 }), { T: 5, mu: 0.5 }),
       reason: 'on the linear part of a Huber function, the distance does not decrease geometrically',
     },
-    smooth: { counterexample: on(one(1, 10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
+    smooth: { counterexample: on(scalarQuadratic(1, 10), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     momentum: {
       method: gradientDescent({ eta: '1/L' }),
       counterexample: on(quadratic({ spectrum: [0.05, 1], start: [1, 0] }), { T: 20 }),

@@ -31,10 +31,10 @@ export default theorem({
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       summary: 'for every step size and momentum',
       standing: 'derived: docs/explanation/derivations.md#momentum-on-two-examples',
-      tightness: { 0.99: best() },
+      tightness: { 0.99: tunedParameters() },
       mutants: {
         '1 - (2 + beta)/kappa': {
-          counterexample: best(),
+          counterexample: tunedParameters(),
           reason: 'halves the contribution of the momentum to the rate',
         },
       },
@@ -61,6 +61,6 @@ export default theorem({
   testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
 });
 
-function best() {
+function tunedParameters() {
   return on({ kappa: 1000, eta: 0.12, beta: 0.93 });
 }

@@ -51,7 +51,7 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x-)': 'beta/(1 - beta)' },
   },
-  tightness: { 0.9: on(slope(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
+  tightness: { 0.9: on(absoluteValue(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
   mutants: {
     '(1 - beta)*D^2/(2*alpha*k) + noise': 'omits the term of the initial gap, which momentum adds',
     'start + alpha*G^2/2': 'uses the noise term of SGD without momentum',
@@ -65,6 +65,6 @@ export default theorem({
 });
 
 /** f(x) = |x|. */
-function slope(start: number) {
+function absoluteValue(start: number) {
   return on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [start] }), noNoise({ sigma2: 0 }));
 }

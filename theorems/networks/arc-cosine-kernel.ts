@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = on({ x: [1, 0.5], y: [-0.3, 1] });
+const twoInputs = on({ x: [1, 0.5], y: [-0.3, 1] });
 
 export default theorem({
   title: 'Arc-cosine kernel',
@@ -33,14 +33,20 @@ export default theorem({
       standing: 'cho2009',
       samplingBound: 'Var[K] <= 3*|x|^2*|y|^2/16',
       mutants: {
-        '|x|*|y|*(sin(theta) + pi - theta)/(2*pi)': { counterexample: at, reason: 'the cosine omitted' },
-        '<x, y>/2': { counterexample: at, reason: 'the product of the inputs, halved' },
+        '|x|*|y|*(sin(theta) + pi - theta)/(2*pi)': {
+          counterexample: twoInputs,
+          reason: 'omits the factor cos(theta)',
+        },
+        '<x, y>/2': {
+          counterexample: twoInputs,
+          reason: 'uses half the linear kernel, which is correct only for theta = 0',
+        },
       },
       without: {
         'normal weights of mean zero': {
           where: { K: '<max((W + 1_{16,d}/2)*x, 0), max((W + 1_{16,d}/2)*y, 0)>/16' },
-          counterexample: at,
-          reason: 'weights of mean 1/2',
+          counterexample: twoInputs,
+          reason: 'weights of mean 1/2 give another kernel',
         },
       },
     },
@@ -49,7 +55,10 @@ export default theorem({
       standing: 'cho2009',
       samplingBound: '0 <= S <= 1',
       mutants: {
-        '(1 + cos(theta))/4': { counterexample: on({ x: [1, 0], y: [0.5, 0.86] }), reason: 'linear in the cosine' },
+        '(1 + cos(theta))/4': {
+          counterexample: on({ x: [1, 0], y: [0.5, 0.86] }),
+          reason: 'claims a probability that is linear in the cosine instead of the angle',
+        },
       },
     },
   },

@@ -42,6 +42,9 @@ export default theorem({
   proofIdea:
     'The error is $w^T(SQ - I)x$, with $S = X^T X/n$. For normal inputs $\\mathbb{E}[S] = I$ and ' +
     '$\\mathbb{E}[S^2] = (n + d + 1)I/n$.',
-  mutants: { away: 'inputs taken for orthogonal', 'd^2/(n + d) + (n + d)/n*away': 'one dimension omitted' },
+  mutants: {
+    away: 'omits the error that comes from sampling the inputs',
+    'd^2/(n + d) + (n + d)/n*away': 'replaces d + 1 by d',
+  },
   examples: prompt({ n: 3, Q: rows('1 0.5; 0 1') }),
 });

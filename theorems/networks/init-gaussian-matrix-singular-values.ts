@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const tall = on({ N: 40, n: 6 });
+const tallMatrix = on({ N: 40, n: 6 });
 
 export default theorem({
   title: 'Extreme singular values of a Gaussian matrix',
@@ -19,12 +19,12 @@ export default theorem({
       claim: 'E[sigmaMax(A)] <= sqrt(N) + sqrt(n)',
       standing: 'davidson2001, Theorem II.13',
       samplingBound: 'Var[sigmaMax(A)] <= 1',
-      tightness: { 0.9: tall },
-      mutants: { 'sqrt(N + n)': { counterexample: tall, reason: 'the root of the sum' } },
+      tightness: { 0.9: tallMatrix },
+      mutants: { 'sqrt(N + n)': { counterexample: tallMatrix, reason: 'replaces sqrt(N) + sqrt(n) by sqrt(N + n)' } },
       without: {
         'independent entries': {
           where: { A: '1_{N,n}' },
-          counterexample: tall,
+          counterexample: tallMatrix,
           reason: 'a matrix of ones has the norm sqrt(N n)',
         },
       },
@@ -33,13 +33,20 @@ export default theorem({
       claim: 'P[sigmaMax(A) <= sqrt(N) + sqrt(n) + sqrt(2*log(1/delta))] >= 1 - delta',
       standing: 'davidson2001, Theorem II.13',
       summary: 'and it hardly ever is much larger',
-      mutants: { 'sqrt(N) + sqrt(n)/2': { counterexample: tall, reason: 'half of what the columns add' } },
+      mutants: {
+        'sqrt(N) + sqrt(n)/2': {
+          counterexample: tallMatrix,
+          reason: 'halves the term sqrt(n) and omits the deviation term',
+        },
+      },
     },
     smallest: {
       claim: 'E[sigmaMin(A)] >= sqrt(N) - sqrt(n)',
       standing: 'davidson2001, Theorem II.13',
       samplingBound: 'Var[sigmaMin(A)] <= 1',
-      mutants: { 'sqrt(N)': { counterexample: tall, reason: 'an isometry' } },
+      mutants: {
+        'sqrt(N)': { counterexample: tallMatrix, reason: 'omits the term sqrt(n), as if the columns were orthogonal' },
+      },
     },
   },
   proofIdea:

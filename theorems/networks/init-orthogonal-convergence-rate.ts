@@ -64,13 +64,13 @@ export default theorem({
     'that distance.',
 
   testRanges: { Y: '[-6, 6]^(d x d)', Z: '[-2, 2]^(d x d)', N: '2..12', m: '4..10000', k: '1..6' },
-  examples: scalar(3, 900),
+  examples: scalarTarget(3, 900),
   mutants: {
-    '(1 - 3*h/2)^k*|R_0|_F': 'three times the rate',
-    'when m >= 4': { counterexample: scalar(6, 4), reason: 'omits the condition that the network is wide' },
+    '(1 - 3*h/2)^k*|R_0|_F': 'replaces h/2 by 3h/2 in the contraction factor',
+    'when m >= 4': { counterexample: scalarTarget(6, 4), reason: 'omits the condition that the network is wide' },
   },
 });
 
-function scalar(y: number, m: number) {
+function scalarTarget(y: number, m: number) {
   return on({ Y: [[y]], Z: [[0]], N: 12, m, h: 0.5, k: 6 });
 }

@@ -63,13 +63,16 @@ export default theorem({
       samplingBound:
         'spread >= 0 and E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       mutants: {
-        'N*(1 - p)/p': { counterexample: at(3, 0.5), reason: 'uses the infinite-width limit at a finite width' },
-        '(1 - p)/p': { counterexample: at(2, 0.5), reason: 'omits the dependence on the depth' },
+        'N*(1 - p)/p': {
+          counterexample: widthTwoNetwork(3, 0.5),
+          reason: 'uses the infinite-width limit at a finite width',
+        },
+        '(1 - p)/p': { counterexample: widthTwoNetwork(2, 0.5), reason: 'omits the dependence on the depth' },
       },
       without: {
         orthogonality: {
           variant: { orthogonal: false },
-          counterexample: at(1, 0.9),
+          counterexample: widthTwoNetwork(1, 0.9),
           reason: 'independent Gaussian weights spread the singular values',
         },
       },
@@ -82,7 +85,7 @@ export default theorem({
       without: {
         orthogonality: {
           variant: { orthogonal: false },
-          counterexample: at(1, 1),
+          counterexample: widthTwoNetwork(1, 1),
           reason: 'independent Gaussian weights spread the singular values',
         },
       },
@@ -95,9 +98,9 @@ export default theorem({
     'and $2a + b$ grows geometrically.',
 
   testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
-  examples: [at(2, 0.5), at(3, 1)],
+  examples: [widthTwoNetwork(2, 0.5), widthTwoNetwork(3, 1)],
 });
 
-function at(N: number, p: number) {
+function widthTwoNetwork(N: number, p: number) {
   return on(jacobian({}), { n: 2, N, p });
 }

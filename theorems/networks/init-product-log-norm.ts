@@ -12,7 +12,7 @@ const signal = experiment({
     return { h: norm(h), psi: chiSquare(n).meanLog - Math.log(2) };
   },
 });
-const at = (n: number, N: number) => on(signal({}), { n, N });
+const gaussianLayers = (n: number, N: number) => on(signal({}), { n, N });
 
 export default theorem({
   title: 'Log-norm of a product of Gaussian layers',
@@ -42,17 +42,28 @@ export default theorem({
       standing:
         'derived: Use the claim `exact`, and the inequality psi(x) <= log(x) - 1/(2 x) for the digamma function at x = n/2.',
       samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
-      tightness: { 0.85: at(4, 6) },
-      mutants: { '2*N/n': { counterexample: at(4, 6), reason: 'twice the pace' } },
-      without: { 'the variance 1/n': { variant: { gain: 1.2 }, counterexample: at(4, 6), reason: 'larger weights' } },
+      tightness: { 0.85: gaussianLayers(4, 6) },
+      mutants: { '2*N/n': { counterexample: gaussianLayers(4, 6), reason: 'doubles the decay per layer' } },
+      without: {
+        'the variance 1/n': {
+          variant: { gain: 1.2 },
+          counterexample: gaussianLayers(4, 6),
+          reason: 'with a larger weight variance, the signal decays more slowly or grows',
+        },
+      },
     },
     length: {
       claim: 'E[h] <= (1 + 1/(2*n))^(-N/2)',
       standing:
         'derived: Each layer multiplies the norm by an independent chi variable with n degrees of freedom, over sqrt(n). With x = n/2 its mean is sqrt(x) Γ(x + 1/2)/Γ(x + 1). Use Kershaw’s inequality Γ(x + 1)/Γ(x + 1/2) >= sqrt(x + 1/4).',
       summary: 'even the mean length falls exponentially',
-      tightness: { 0.9: at(4, 6) },
-      mutants: { '(1 + 1/n)^(-N/2)': { counterexample: at(4, 6), reason: 'nearly twice the pace' } },
+      tightness: { 0.9: gaussianLayers(4, 6) },
+      mutants: {
+        '(1 + 1/n)^(-N/2)': {
+          counterexample: gaussianLayers(4, 6),
+          reason: 'replaces 1/(2n) by 1/n, which almost doubles the decay per layer',
+        },
+      },
     },
     exact: {
       claim: 'E[log(h^2)] = N*(psi + log(2/n))',
@@ -60,7 +71,10 @@ export default theorem({
         'derived: By rotation invariance, each layer multiplies the squared norm by a chi-square variable with n degrees of freedom, over n. The expected logarithm of that variable is psi(n/2) + log(2).',
       samplingBound: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
       mutants: {
-        '0': { counterexample: at(2, 4), reason: 'the logarithm of the mean in place of the mean logarithm' },
+        '0': {
+          counterexample: gaussianLayers(2, 4),
+          reason: 'uses the logarithm of the expectation instead of the expected logarithm',
+        },
       },
     },
   },

@@ -37,20 +37,20 @@ export default theorem({
   proofIdea: 'The branch has mean 0 given the signal. So the mixed term vanishes, and the squares add up.',
 
   testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
-  examples: four(),
+  examples: fourLayers(),
   mutants: {
-    '2^N*|x|^2': { counterexample: four(), reason: 'uses the relative variance 1 in place of a' },
-    '|x|^2': { counterexample: four(), reason: 'claims that the branches do not change the norm' },
+    '2^N*|x|^2': { counterexample: fourLayers(), reason: 'uses the relative variance 1 in place of a' },
+    '|x|^2': { counterexample: fourLayers(), reason: 'claims that the branches do not change the norm' },
   },
   without: {
     'branches of mean zero': {
       where: { 'h_{l+1}': 'h_l + sqrt(2*a/n)*max(W_l*h_l, 0)' },
-      counterexample: four(),
+      counterexample: fourLayers(),
       reason: 'a branch that ends in a ReLU has a positive mean, so the norm grows faster',
     },
   },
 });
 
-function four() {
+function fourLayers() {
   return on({ x: [1, 1, 1, 1], N: 4, s: 1 });
 }

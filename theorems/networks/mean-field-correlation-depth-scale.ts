@@ -1,22 +1,25 @@
 import { experiment, theorem } from 'boundlab';
 import { normalMean, pow, tabulate } from 'boundlab/math';
 
-const over = (f: (z: number) => number): number => normalMean(f, 1 / 4);
+const gaussianMean = (f: (z: number) => number): number => normalMean(f, 1 / 4);
 
 /**
  * The correlation of two inputs in each layer of an infinitely wide tanh network, at the fixed point of the variance.
  */
-const pair = experiment({
+const correlationMap = experiment({
   instance: { start: '[0.1, 1]', sw2: '[0.5, 3]', sb2: '[0.05, 0.3]' },
   run({ start, sw2, sb2 }) {
     let q = 1;
     const unit = (z: number): number => Math.tanh(Math.sqrt(q) * z);
-    for (const _ of tabulate(60, Number)) q = sw2 * over((z) => unit(z) ** 2) + sb2;
-    const chi = sw2 * over((z) => (1 - unit(z) ** 2) ** 2);
-    const kappa = sw2 * q * over((z) => (2 * unit(z) * (1 - unit(z) ** 2)) ** 2);
+    for (const _ of tabulate(60, Number)) q = sw2 * gaussianMean((z) => unit(z) ** 2) + sb2;
+    const chi = sw2 * gaussianMean((z) => (1 - unit(z) ** 2) ** 2);
+    const kappa = sw2 * q * gaussianMean((z) => (2 * unit(z) * (1 - unit(z) ** 2)) ** 2);
     let [c, S] = [1 - start, 0];
     return tabulate(8, (k) => {
-      c = (sw2 * over((z) => unit(z) * over((other) => unit(c * z + Math.sqrt(1 - c ** 2) * other))) + sb2) / q;
+      c =
+        (sw2 * gaussianMean((z) => unit(z) * gaussianMean((other) => unit(c * z + Math.sqrt(1 - c ** 2) * other))) +
+          sb2) /
+        q;
       S += pow(chi, k);
       return { k: k + 1, apart: 1 - c, chi, kappa, S };
     });
@@ -38,7 +41,7 @@ export default theorem({
   source: ['schoenholz2017, Section 3', 'poole2016'],
   tier: 'core',
 
-  experiment: pair,
+  experiment: correlationMap,
   symbols: {
     k: 'number of layers',
     sw2: '$\\sigma_w^2$ variance of a weight times fan-in',
@@ -55,15 +58,15 @@ export default theorem({
       claim: 'apart <= chi^k*start',
       standing:
         'derived: By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
-      tightness: { 0.99: ordered() },
-      mutants: { 'chi^(2*k)*start': 'twice the rate' },
+      tightness: { 0.99: orderedPhase() },
+      mutants: { 'chi^(2*k)*start': 'squares the factor chi of each layer' },
     },
     chaos: {
       claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
       summary: 'a matching lower bound',
       standing:
         'derived: That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
-      tightness: { 0.99: ordered() },
+      tightness: { 0.99: orderedPhase() },
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
@@ -74,6 +77,6 @@ export default theorem({
     'gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
 });
 
-function ordered() {
-  return pair({ start: 0.1, sw2: 0.8, sb2: 0.05 });
+function orderedPhase() {
+  return correlationMap({ start: 0.1, sw2: 0.8, sb2: 0.05 });
 }

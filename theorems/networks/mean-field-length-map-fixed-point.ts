@@ -1,7 +1,10 @@
 import { experiment, theorem } from 'boundlab';
 import { activations, layers, meanSquare, normalMean, randomWeights, tabulate } from 'boundlab/math';
 
-/** A random tanh network: the variance that each layer's sums have given the layer before, and what an infinite width makes of it. */
+/**
+ * Samples a tanh network. Computes the conditional variance of the preactivations of each layer, and its
+ * infinite-width limit.
+ */
 const network = experiment({
   instance: { input: '[-1, 1]^d', d: '1..3', width: '{4, 16}', sw2: '[0.3, 4]', sb2: '[0.01, 0.5]' },
   variant: { law: 'normal' as 'normal' | 'signs' },
@@ -20,7 +23,7 @@ const network = experiment({
     });
   },
 });
-const at = (width: 4 | 16, sw2: number) => network({ input: [1], width, sw2, sb2: 0.05 });
+const tanhNetwork = (width: 4 | 16, sw2: number) => network({ input: [1], width, sw2, sb2: 0.05 });
 
 export default theorem({
   title: 'Mean-field length map',
@@ -47,8 +50,8 @@ export default theorem({
       standing:
         'derived: Given the earlier layers, the preactivations are normal with the variance V, so the next V has the mean F(V) = sw2 E[tanh(sqrt(V) z)^2] + sb2. The derivative of tanh(sqrt(s))^2 is tanh(x)/(x cosh(x)^2) at x = sqrt(s), which is positive and decreasing. So F is increasing and concave, and by Jensen’s inequality and induction E[F(V)] <= F(E[V]) <= F(q), the next q.',
       samplingBound: 'sb2 <= variance <= sw2 + sb2',
-      tightness: { 0.9: at(16, 3) },
-      mutants: { 'sb2 + (q - sb2)/2': 'half of what the weights bring' },
+      tightness: { 0.9: tanhNetwork(16, 3) },
+      mutants: { 'sb2 + (q - sb2)/2': 'halves the contribution of the weights to the variance' },
       without: {
         'normal weights': {
           variant: { law: 'signs' },
@@ -62,7 +65,7 @@ export default theorem({
         'derived: In the first layer V = q is not random. So the second V has the mean F(q), with the map F in the derivation of the claim `every`.',
       samplingBound: 'sb2 <= variance <= sw2 + sb2',
       summary: 'an equality in the first two layers, at any width',
-      mutants: { 'sw2 + sb2': 'units claimed to be always saturated' },
+      mutants: { 'sw2 + sb2': 'claims the variance of fully saturated units' },
     },
   },
   proofIdea:

@@ -89,17 +89,17 @@ export default theorem({
       summary: 'training never increases the largest output ratio',
       standing:
         'derived: At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
-      tightness: { 0.95: wide(0.5) },
+      tightness: { 0.95: wideNetwork(0.5) },
       mutants: {
         'start^exp(-3*t)': {
-          counterexample: wide(0.5),
+          counterexample: wideNetwork(0.5),
           reason: 'claims that the initial error decays at a fixed rate for every target',
         },
       },
       without: {
         'a learning rate proportional to the width': {
           variant: { pace: 1 / 2 },
-          counterexample: wide(-0.5),
+          counterexample: wideNetwork(-0.5),
           reason: 'with half the learning rate, the finite network lags behind its limit',
         },
       },
@@ -114,6 +114,6 @@ export default theorem({
   testRanges: { delta: '{0.5, 0.2}' },
 });
 
-function wide(half: number) {
+function wideNetwork(half: number) {
   return on(widths({ N: 128, half: [[half]] }), { delta: 0.5 });
 }

@@ -30,7 +30,10 @@ export default theorem({
       standing:
         'derived: The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
       mutants: {
-        'L^2/(8*k)': { counterexample: turning(0.01, 10), reason: 'omits the penalty for small step sizes' },
+        'L^2/(8*k)': {
+          counterexample: planarRayleighQuotient(0.01, 10),
+          reason: 'omits the penalty for small step sizes',
+        },
       },
     },
     norm: {
@@ -38,10 +41,10 @@ export default theorem({
       summary: 'the norm stays bounded',
       standing:
         'derived: Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
-      tightness: { 0.24: turning(1000, 1) },
+      tightness: { 0.24: planarRayleighQuotient(1000, 1) },
       mutants: {
         '(1 + pi^2*h/2)*size^2': {
-          counterexample: turning(1000, 1),
+          counterexample: planarRayleighQuotient(1000, 1),
           reason: 'omits the term h^2, which dominates for large step sizes',
         },
       },
@@ -57,13 +60,13 @@ export default theorem({
   without: {
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
-      counterexample: turning(4, 10000),
+      counterexample: planarRayleighQuotient(4, 10000),
       reason: 'if the weights are projected onto a sphere, a large effective step size never decreases',
     },
   },
-  informativeFrom: turning(0.2, 209),
+  informativeFrom: planarRayleighQuotient(0.2, 209),
 });
 
-function turning(h: number, T: number, start = [1, 1]) {
+function planarRayleighQuotient(h: number, T: number, start = [1, 1]) {
   return on(rayleighQuotient({ spectrum: [0, 1], start }), { h, T });
 }

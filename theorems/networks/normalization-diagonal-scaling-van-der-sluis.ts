@@ -26,8 +26,8 @@ export default theorem({
       claim: 'kappa(D*A*D) <= d*kappa(S*A*S)',
       standing: 'vandersluis1969',
       mutants: {
-        '0.4*d*kappa(S*A*S)': 'less than half of it',
-        'kappa(S*A*S)/1.1': 'every other scale claimed to be worse',
+        '0.4*d*kappa(S*A*S)': '0.4 times the bound',
+        'kappa(S*A*S)/1.1': 'claims that the unit diagonal is better than every diagonal scaling by the factor 1.1',
       },
     },
     two: {
@@ -38,7 +38,7 @@ export default theorem({
       mutants: {
         'kappa(A) <= kappa(S*A*S) when d == 2': {
           counterexample: on({ X: rows('1 0; 0 0.1'), s: [0.1, 1] }),
-          reason: 'data claimed to be best left alone',
+          reason: 'claims that the unscaled matrix has the smallest condition number',
         },
       },
     },

@@ -3,9 +3,9 @@ import { guardedLinearUnits, normalizedLinearUnits } from 'boundlab/scenarios';
 
 const data = { slopes: [[1, 0.5]], variances: [1, 2], start: [1, -1] };
 const values = { h: 0.3, c: 2, a: 0.15, T: 6 };
-const at = on(normalizedLinearUnits(data), values);
+const scaleInvariantUnit = on(normalizedLinearUnits(data), values);
 
-/** SGD with weight decay, and on the same examples SGD without it, at this rate. */
+/** SGD with weight decay, and SGD without it on the same examples with the given learning rate. */
 const runs = (rate: string) => [
   'i ~ 1..n',
   'x+ = (1 - eta*lambda)*x - eta*∇f_i(x)',
@@ -42,16 +42,21 @@ export default theorem({
     'leads to $c$ times the same point. Decay is such a change of scale, by $1 - \\eta\\lambda$ in each step. ' +
     'Undoing it multiplies the step size by the inverse square.',
 
-  mutants: { '|x - z/c| = 0': { counterexample: at, reason: 'the same weights, not only the same network' } },
+  mutants: {
+    '|x - z/c| = 0': {
+      counterexample: scaleInvariantUnit,
+      reason: 'claims that the weights are equal without the rescaling by (1 - eta lambda)^k',
+    },
+  },
   without: {
     'the exponent 2k + 1': {
       method: runs('c^2*eta/(1 - eta*lambda)^k'),
-      counterexample: at,
+      counterexample: scaleInvariantUnit,
       reason: 'with the exponent k, the learning rate grows too slowly',
     },
     'the square of c': {
       method: runs('c*eta/(1 - eta*lambda)^(2*k + 1)'),
-      counterexample: at,
+      counterexample: scaleInvariantUnit,
       reason: 'scaling the learning rate by c instead of c^2 changes the effective step size',
     },
     'scale-invariant': {

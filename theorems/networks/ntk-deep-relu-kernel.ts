@@ -18,7 +18,7 @@ const network = experiment({
     const squared = layers(weights, phi)
       .gradients(input, [1])
       .map((slope, l) => (2 / units[l]) * dot(slope.flat(), slope.flat()));
-    return { kernel: (squared.reduce((sum, one) => sum + one, 0) * units[0]) / (2 * dot(input, input)) };
+    return { kernel: (squared.reduce((sum, square) => sum + square, 0) * units[0]) / (2 * dot(input, input)) };
   },
 });
 
@@ -52,7 +52,7 @@ export default theorem({
     'A layer adds the squared signal into it times the squared gradient out of it. These weights keep both on ' +
     'average, forwards and backwards.',
 
-  mutants: { '1.3*depth': 'a value that is 30% larger', '1': 'counts only one layer' },
+  mutants: { '1.3*depth': 'claims a mean that is 30% larger', '1': 'counts only one layer' },
   without: {
     'weights of variance 2 over fan-in': {
       variant: { variance: 1 },

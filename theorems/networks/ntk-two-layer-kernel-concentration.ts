@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const leaning = on({ r: rows('1 0.2 0.2; 0.2 1 0.2; 0.2 0.2 1; 1 1 -0.5'), m: 50, delta: 0.05 });
+const correlatedInputs = on({ r: rows('1 0.2 0.2; 0.2 1 0.2; 0.2 0.2 1; 1 1 -0.5'), m: 50, delta: 0.05 });
 
 export default theorem({
   title: 'Concentration of the two-layer tangent kernel',
@@ -44,13 +44,13 @@ export default theorem({
       standing:
         'derived: Each H_ij is a mean of m independent terms in an interval of length at most 1, with the expectation K_ij as in the claim `mean`. By Hoeffding’s inequality it is farther than sqrt(log(2 n^2/delta)/(2 m)) from K_ij with probability at most delta/n^2. Take the union over the n^2 entries.',
       mutants: {
-        'n*sqrt(log(2*n^2/delta)/2)/m': 'a rate 1/m',
-        '0.18*n*sqrt(log(2*n^2/delta)/(2*m))': 'below the quantile, at a quarter of the bound',
+        'n*sqrt(log(2*n^2/delta)/2)/m': 'claims the rate O(1/m)',
+        '0.18*n*sqrt(log(2*n^2/delta)/(2*m))': '0.18 times the bound',
       },
       without: {
         'independent weights': {
           where: { w: '~ normal^d', W: "1_m*w'" },
-          reason: 'all hidden units equal: no concentration at any width',
+          reason: 'if all hidden units are equal, the kernel does not concentrate at any width',
         },
       },
     },
@@ -61,8 +61,11 @@ export default theorem({
       summary: 'the kernel of infinite width is its mean',
       samplingBound: 'min(0, g) <= H_{1,2} <= max(0, g)',
       mutants: {
-        '(pi - acos(g))/(2*pi)': { counterexample: leaning, reason: 'the product of the inputs omitted' },
-        'g*acos(g)/(2*pi)': 'the complementary angle',
+        '(pi - acos(g))/(2*pi)': {
+          counterexample: correlatedInputs,
+          reason: 'omits the inner product of the inputs as a factor',
+        },
+        'g*acos(g)/(2*pi)': 'replaces pi minus the angle by the angle',
       },
     },
   },
@@ -70,5 +73,5 @@ export default theorem({
     'A unit adds the product of two inputs if it is on for both, which has the probability ' +
     '$(\\pi - \\theta)/(2\\pi)$ at the angle $\\theta$. So each entry is a mean of $m$ independent terms in a range ' +
     'of length 1. Use Hoeffding’s inequality for each of the $n^2$.',
-  examples: leaning,
+  examples: correlatedInputs,
 });

@@ -17,14 +17,15 @@ const minimum = experiment({
   run({ N, entries, a }) {
     const d = entries[0].length;
     const W = tabulate(N, (l) => plusRows(identityMatrix(d), a, entries.slice(l * d, (l + 1) * d)));
-    const all = (some: Rows[]): Rows => some.reduce((before, one) => product(one, before), identityMatrix(d));
+    const multiplyLayers = (factors: Rows[]): Rows =>
+      factors.reduce((before, layer) => product(layer, before), identityMatrix(d));
     // How the product moves with each weight of each layer, over a.
     const J = W.flatMap((_, l) =>
-      transpose(all(W.slice(l + 1))).flatMap((after) =>
-        all(W.slice(0, l)).map((before) => outer(after, before).flat()),
+      transpose(multiplyLayers(W.slice(l + 1))).flatMap((after) =>
+        multiplyLayers(W.slice(0, l)).map((before) => outer(after, before).flat()),
       ),
     );
-    const [sharpness, s] = [(a * singularValues(J)[0]) ** 2, singularValues(all(W))[0]];
+    const [sharpness, s] = [(a * singularValues(J)[0]) ** 2, singularValues(multiplyLayers(W))[0]];
     return { sharpness, s, R: norm(entries.slice(0, N * d).flat()) };
   },
 });
@@ -58,15 +59,15 @@ export default theorem({
       claim: 'sharpness <= a^2*N*exp(2*a*sqrt(N)*R)',
       standing:
         'derived: At a minimum the Hessian is J^T J, and the block of J for layer l has a norm of at most a prod_{j != l} (1 + a |W_j|) <= a exp(a sqrt(N) R).',
-      attainedAt: equal(0),
-      mutants: { 'a^2*N*exp(a*sqrt(N)*R)': { counterexample: equal(1), reason: 'half the exponent' } },
+      attainedAt: identicalLayers(0),
+      mutants: { 'a^2*N*exp(a*sqrt(N)*R)': { counterexample: identicalLayers(1), reason: 'halves the exponent' } },
     },
     below: {
       claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
       summary: 'a lower bound at every minimum',
       standing: 'derived: Rescale the lower bound of Mulayoff and Michaeli for the layers I + a W_l by a^2.',
-      attainedAt: equal(1),
-      mutants: { 'a*N*s^(2 - 2/N)': 'the factor of the branches not squared' },
+      attainedAt: identicalLayers(1),
+      mutants: { 'a*N*s^(2 - 2/N)': 'replaces a^2 by the branch scale a' },
     },
   },
   proofIdea:
@@ -75,6 +76,6 @@ export default theorem({
     '$\\sqrt{N}R$.',
 });
 
-function equal(w: number) {
+function identicalLayers(w: number) {
   return minimum({ N: 8, entries: tabulate(16, () => [w]), a: 0.03 });
 }

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-const at = (a: number, b: number, T: number) =>
+const jordanBlock = (a: number, b: number, T: number) =>
   on({ W: rows(`${a} ${b}; 0 ${a}`), u: tabulate(T, () => [0, 0]), gamma: 1 });
 
 export default theorem({
@@ -38,13 +38,13 @@ export default theorem({
     'By the chain rule the Jacobian is a product of $T$ weight matrices and $T$ diagonal matrices of activation ' +
     'derivatives. The norm of a product is at most the product of the norms.',
 
-  attainedAt: at(0.95, 0, 12),
+  attainedAt: jordanBlock(0.95, 0, 12),
   mutants: {
     '(gamma*rho(W))^T': {
-      counterexample: at(0.9, 1, 5),
-      reason: 'eigenvalues for norms: gradients may explode before they vanish',
+      counterexample: jordanBlock(0.9, 1, 5),
+      reason: 'replaces the spectral norm by the spectral radius, which ignores transient growth',
     },
-    '(gamma*|W|_2)^(T + 1)': 'one step more',
+    '(gamma*|W|_2)^(T + 1)': 'claims the bound for T + 1 time steps',
   },
   without: {
     'the slope of the units': {

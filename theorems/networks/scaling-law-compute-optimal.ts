@@ -1,11 +1,13 @@
 import { experiment, on, theorem } from 'boundlab';
 import { lossAfter, spectrum } from './spectrum.js';
 
-/** A model that has the first N of the curvatures i^-a, each of which holds i^-b/2 of the loss, after t steps of size 1. */
+/**
+ * Computes the loss after t steps of size 1 on the first N eigenvalues i^-a. Direction i has the initial loss i^-b/2.
+ */
 const model = experiment({
   run: (_, { number }) => ({ loss: lossAfter(spectrum(number('a'), number('b')), 1, number('t'), number('N')) }),
 });
-const at = (N: number, t: number) => on(model({}), { a: 2, b: 1.5, N, t });
+const powerLawModel = (N: number, t: number) => on(model({}), { a: 2, b: 1.5, N, t });
 
 export default theorem({
   title: 'Compute-optimal scaling on a power-law quadratic',
@@ -39,18 +41,26 @@ export default theorem({
       standing:
         'derived: Direction i <= N keeps the fraction (1 - i^(-a))^(2 t) >= 1 - 2 t i^(-a) of its loss, and the others keep all. So each i > m = min(N, (4 t)^(1/a)) keeps at least i^(-b)/4. As m^(1 + a) <= 4 N t, we have m <= n, and the sum is at least the integral of x^(-b)/4 from n + 1.',
       summary: 'no split of the compute gets below a power law',
-      tightness: { 0.45: on(at(10, 250), { a: 3, b: 1.2 }) },
-      mutants: { '(n + 1)^(1 - b)/(b - 1)': { counterexample: at(100, 2500), reason: 'four times as much' } },
+      tightness: { 0.45: on(powerLawModel(10, 250), { a: 3, b: 1.2 }) },
+      mutants: {
+        '(n + 1)^(1 - b)/(b - 1)': { counterexample: powerLawModel(100, 2500), reason: 'four times the lower bound' },
+      },
     },
     optimal: {
       claim: 'loss <= K*N^(1 - b) when N <= n',
       standing:
         'derived: The directions i > N hold at most the integral of x^(-b)/2 from N. As N <= n means 4 t >= N^a, each of the other N keeps at most N^(-b) u^(b/a) exp(-u/2)/2, where u = (N/i)^a. This is largest at u = 2 b/a.',
       summary: 'and the size n reaches it, up to a constant',
-      tightness: { 0.7: at(100, 3000) },
+      tightness: { 0.7: powerLawModel(100, 3000) },
       mutants: {
-        'when N >= 1': { counterexample: at(300, 3), reason: 'size alone claimed to count' },
-        'K*n^(1 - b)': { counterexample: at(3, 3000), reason: 'a small model, trained long' },
+        'when N >= 1': {
+          counterexample: powerLawModel(300, 3),
+          reason: 'omits the condition N <= n, as if the loss depended only on the model size',
+        },
+        'K*n^(1 - b)': {
+          counterexample: powerLawModel(3, 3000),
+          reason: 'claims the compute-optimal loss also for smaller models that are trained longer',
+        },
       },
     },
   },
@@ -59,5 +69,5 @@ export default theorem({
     '$m = \\min(N, (4t)^{1/a})$ that fraction is at least $1/2$, by Bernoulli’s inequality, and $m \\le n$. The ' +
     'tail of $i^{-b}$ is within integrals of it. If $N \\le n$ then $m = N$, and each of the first $N$ keeps at ' +
     'most the maximum of $i^{-b}\\exp(-2ti^{-a})/2$, which is of the order $N^{-b}$ or less.',
-  examples: [at(2, 1), at(10, 25), at(100, 2500)],
+  examples: [powerLawModel(2, 1), powerLawModel(10, 25), powerLawModel(100, 2500)],
 });

@@ -21,12 +21,12 @@ export default theorem({
   claim: '|u_N - v_N| <= |x - y|',
   standing: 'miyato2018, equations (7) and (8)',
   seen: 'ICLR 2018',
-  attainedAt: ones(),
+  attainedAt: rankOneLayers(),
   mutants: { '|x - y|/sqrt(d)': 'claims the constant of a layer with the largest singular value 1/sqrt(d)' },
   without: {
     'the spectral norm': {
       where: { 'size(A)': '|A|_F/sqrt(d)' },
-      counterexample: ones(),
+      counterexample: rankOneLayers(),
       reason: 'normalizing the mean squared row, as weight normalization does, allows the factor sqrt(d) in each layer',
     },
   },
@@ -38,7 +38,7 @@ export default theorem({
 });
 
 /** Two layers of rank one, and two inputs along their singular vector. */
-function ones() {
+function rankOneLayers() {
   const layer = [
     [1, 1],
     [1, 1],

@@ -9,7 +9,9 @@ export interface SpectralBand {
   readonly curvature: number;
 }
 
-/** Curvatures i^-a with their shares i^-b of the loss, to i = 300 one by one, then in groups a hundredth wide, without end. */
+/**
+ * Returns the eigenvalues i^-a with their loss weights i^-b: singly up to i = 300, then in bands of relative width 1%.
+ */
 export function spectrum(a: number, b: number): SpectralBand[] {
   const beyond = (i: number) => pow(i, 1 - b) / (b - 1);
   const starts = tabulate(1000, (j) => 300.5 * pow(1.01, j));
@@ -24,7 +26,9 @@ export function spectrum(a: number, b: number): SpectralBand[] {
   ];
 }
 
-/** The loss after so many steps of gradient descent from 0, of a model that has the first `size` directions. */
+/**
+ * Returns the loss after `steps` iterations of gradient descent from 0, for a model with the first `size` directions.
+ */
 export const lossAfter = (
   bands: readonly SpectralBand[],
   eta: number,

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { dualAveraging } from 'boundlab/methods';
 import { minimaxConcavePenalty, resistingMax } from 'boundlab/scenarios';
 
-const resisting = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T });
+const nemirovskiFunction = (T: number) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T });
 
 export default theorem({
   title: 'Dual averaging, convex Lipschitz: O(1/√T) rate',
@@ -36,19 +36,19 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', 'convex@h(x, x*)': '2' },
       },
-      attainedAt: [resisting(4), resisting(25)],
+      attainedAt: [nemirovskiFunction(4), nemirovskiFunction(25)],
       mutants: {
         'B/2': 'half the bound',
-        'D^2 / (2*k*eta)': 'no floor for long steps',
-        'G*D / k': 'the rate of smooth functions',
+        'D^2 / (2*k*eta)': 'omits the error floor of a constant step size',
+        'G*D / k': 'claims the rate O(1/k) of smooth functions',
       },
     },
-    mean: { claim: 'avgGap <= B when k >= 1', standing: 'conjectured', attainedAt: resisting(16) },
+    mean: { claim: 'avgGap <= B when k >= 1', standing: 'conjectured', attainedAt: nemirovskiFunction(16) },
     regret: {
       claim: 'linearRegret <= k*B when k >= 1',
       standing: 'conjectured',
       summary: 'whatever the gradients are',
-      attainedAt: resisting(16),
+      attainedAt: nemirovskiFunction(16),
       mutants: { 'k*B/2': 'half the bound' },
     },
   },

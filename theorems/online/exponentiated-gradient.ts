@@ -29,7 +29,7 @@ export default theorem({
       claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
       summary: 'for every step size',
       standing: 'bubeck2015, Theorem 4.2',
-      tightness: { 0.98: leader(100, 0.16), 0.88: alternating(100, 3.5) },
+      tightness: { 0.98: oneBestExpert(100, 0.16), 0.88: alternatingExperts(100, 3.5) },
       mutants: {
         'R*log(d)/(eta*k)': 'omits the term proportional to the step size',
         'R*(log(d)/(eta*k) + 0.88*eta*G^2/2)': 'a second term that is 12% smaller',
@@ -41,7 +41,7 @@ export default theorem({
       claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
       summary: 'with a multiple of the best step size',
       standing: 'bubeck2015, Theorem 4.2',
-      tightness: { 0.45: leader(50) },
+      tightness: { 0.45: oneBestExpert(50) },
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },
@@ -52,22 +52,22 @@ export default theorem({
   testRanges: { T: '1..60', scale: '[0.01, 10]' },
   without: {
     'coordinate-lipschitz-losses': {
-      counterexample: on(alternating(100, 3), { G: 0.5 }),
+      counterexample: on(alternatingExperts(100, 3), { G: 0.5 }),
       reason: 'the gradients are twice the assumed bound',
     },
   },
 });
 
 /** The same one of six experts is best in every round. A small step size is slow to concentrate on it. */
-function leader(T: number, scale = 1) {
+function oneBestExpert(T: number, scale = 1) {
   return on(linearOnSimplex({ slopes: [[-1, 1, 1, 1, 1, 1]] }), { T, scale });
 }
 
-function inTurn() {
+function alternatingLosses() {
   return linearOnSimplex({ slopes: rows('1 -1; -1 1') });
 }
 
 /** Two experts are best in turn, so each update shifts weight to the expert that loses the next round. */
-function alternating(T: number, scale = 1) {
-  return on(inTurn(), { T, scale });
+function alternatingExperts(T: number, scale = 1) {
+  return on(alternatingLosses(), { T, scale });
 }

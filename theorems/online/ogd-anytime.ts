@@ -48,25 +48,25 @@ export default theorem({
       reason: 'since $\\sum_{t=1}^{k} 1/\\sqrt t \\le 2\\sqrt k$',
     },
   ],
-  tightness: { 0.66: on(interval([1]), { T: 1 }) },
+  tightness: { 0.66: on(linearOnInterval([1]), { T: 1 }) },
   mutants: {
-    '0.6*diam*G*sqrt(k)': 'below the worst-case regret of the first round',
+    '0.6*diam*G*sqrt(k)': 'replaces 1.5 by 0.6, which is below the worst-case regret of the first round',
     '0.1*diam*G*sqrt(k)': 'a fifteenth of the bound',
-    'diam*G': { counterexample: on(interval([1, -1]), { T: 10 }), reason: 'claims a bounded regret' },
+    'diam*G': { counterexample: on(linearOnInterval([1, -1]), { T: 10 }), reason: 'claims a bounded regret' },
   },
   without: {
     'bounded-set': {
-      counterexample: on(interval([1]), { T: 1, diam: 1 }),
+      counterexample: on(linearOnInterval([1]), { T: 1, diam: 1 }),
       reason: 'the diameter is twice the assumed one',
     },
     'lipschitz-losses': {
-      counterexample: on(interval([1, -1]), { T: 10, G: 0.1 }),
+      counterexample: on(linearOnInterval([1, -1]), { T: 10, G: 0.1 }),
       reason: 'the gradients are ten times the assumed bound',
     },
   },
 });
 
 /** Linear losses on [-1, 1], started at 1. */
-function interval(slopes: readonly number[]) {
+function linearOnInterval(slopes: readonly number[]) {
   return linearOnBox({ radius: 1, slopes: slopes.map((slope) => [slope]), start: [1] });
 }

@@ -3,8 +3,8 @@ import { identityMatrix, tabulate } from 'boundlab/math';
 import { onlineGradientDescent } from 'boundlab/methods';
 import { linearOnBox } from 'boundlab/scenarios';
 
-/** A cube with one loss for each of its T sides: every step of the balanced length runs along one, from corner to corner. */
-const cube = (T: number) =>
+/** One linear loss per coordinate of a T-dimensional cube. With the optimal step size, each step traverses one edge. */
+const coordinateLosses = (T: number) =>
   on(linearOnBox({ radius: 0.5, slopes: identityMatrix(T), start: tabulate(T, () => 1) }), { s: 1, T });
 
 export default theorem({
@@ -30,12 +30,12 @@ export default theorem({
     conclusion: { scale: '2*eta' },
   },
 
-  attainedAt: [1, 2, 3, 4].map(cube),
+  attainedAt: [1, 2, 3, 4].map(coordinateLosses),
   mutants: {
     'diam^2/(4*eta) + eta*G^2*k/4': 'half the bound',
-    'eta*G^2*k/2': 'the first term forgotten',
-    'diam^2/(2*eta)': 'the second term forgotten',
-    'diam^2/(8*eta) + eta*G^2*k/2': 'the radius in place of the diameter',
+    'eta*G^2*k/2': 'omits the term of the diameter',
+    'diam^2/(2*eta)': 'omits the term proportional to the step size',
+    'diam^2/(8*eta) + eta*G^2*k/2': 'replaces the diameter by the radius',
   },
   without: {
     'bounded-set': {

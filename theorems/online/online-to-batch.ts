@@ -2,7 +2,10 @@ import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
 import { absoluteDeviationsOnBox, noNoise } from 'boundlab/scenarios';
 
-const slope = on(absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [1] }), noNoise({ sigma2: 0 }));
+const absoluteValue = on(
+  absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [1] }),
+  noNoise({ sigma2: 0 }),
+);
 
 export default theorem({
   title: 'Online-to-batch conversion',
@@ -28,8 +31,8 @@ export default theorem({
         step: { 'convex(x, x*)': '1' },
         conclusion: { scale: 'k', 'jensen(mean_{j<k} x_j)': 'k' },
       },
-      attainedAt: on(slope, { c: 0.1, T: 5 }),
-      mutants: { '0.95*E[linearRegret]/k': 'a gap below the regret' },
+      attainedAt: on(absoluteValue, { c: 0.1, T: 5 }),
+      mutants: { '0.95*E[linearRegret]/k': 'claims a gap 5% below the average regret' },
     },
     rate: {
       claim: 'E[avgGap] <= (c + 1/c)*R*G/(2*sqrt(T)) when k == T',
@@ -41,8 +44,10 @@ export default theorem({
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
       summary: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
-      attainedAt: on(slope, { c: 1, T: 1 }),
-      mutants: { '(c + 1/c)*R*G/(2*T)': { counterexample: on(slope, { c: 1, T: 16 }), reason: 'a rate 1/T' } },
+      attainedAt: on(absoluteValue, { c: 1, T: 1 }),
+      mutants: {
+        '(c + 1/c)*R*G/(2*T)': { counterexample: on(absoluteValue, { c: 1, T: 16 }), reason: 'claims the rate O(1/T)' },
+      },
     },
   },
   proofIdea:

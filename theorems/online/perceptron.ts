@@ -39,11 +39,11 @@ export default theorem({
     'their squared norm by at most $R^2$. So $M$ mistakes give $M\\gamma \\le R\\sqrt{M}$.',
 
   testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
-  attainedAt: [orthogonal(1), orthogonal(4)],
-  mutants: { 'R/gamma': 'the square root of the bound' },
+  attainedAt: [orthogonalExamples(1), orthogonalExamples(4)],
+  mutants: { 'R/gamma': 'claims the square root of the bound' },
 });
 
 /** The perceptron errs on each of d orthogonal examples. */
-function orthogonal(d: number) {
+function orthogonalExamples(d: number) {
   return on({ X: tabulate(d, (i) => tabulate(d, (j) => Number(i === j))), u: tabulate(d, () => 1) });
 }

@@ -4,28 +4,31 @@ import { applyTransposed, norm, sum, tabulate } from 'boundlab/math';
 type Point = readonly [s: number, loss: number, slope: number];
 
 /**
- * Points with the weights of Simpson's rule, on ever smaller parts where the slope jumps or bends: until the rule agrees with
- * that on fewer points, and its sum of slopes with the change of the loss.
+ * Returns the nodes and weights of adaptive Simpson quadrature. An interval is halved until the rule agrees with the
+ * coarser rule, and the integral of the slope agrees with the change of the loss.
  */
-function nodes(at: (s: number) => Point, off: number, [first, middle, last]: Point[]): [weight: number, Point][] {
+function nodes(at: (s: number) => Point, tolerance: number, [first, middle, last]: Point[]): [weight: number, Point][] {
   const [left, right] = [first, last].map(([s]) => at((s + middle[0]) / 2));
   const all = [first, left, middle, right, last];
   const part = (last[0] - first[0]) / 12;
   const weights = [1, 4, 2, 4, 1].map((weight) => weight * part);
   const [, ...differences] = applyTransposed(all, [-part, 4 * part, -6 * part, 4 * part, -part]);
   const missed = applyTransposed(all, weights)[2] - (last[1] - first[1]);
-  if (!(norm([...differences, missed]) > off)) return all.map((point, i) => [weights[i], point]);
-  return [...nodes(at, off, [first, left, middle]), ...nodes(at, off, [middle, right, last])];
+  if (!(norm([...differences, missed]) > tolerance)) return all.map((point, i) => [weights[i], point]);
+  return [...nodes(at, tolerance, [first, left, middle]), ...nodes(at, tolerance, [middle, right, last])];
 }
 
-/** The means of a function of s >= 0 and of its derivative under a density, cut off at 20, where e^-s has 2e-9 left. */
+/**
+ * Computes the means of a function of s >= 0 and of its derivative under a density, truncated at 20, where e^-s is
+ * 2e-9.
+ */
 export function means(
   f: (s: number) => number,
   slope: (s: number) => number,
   density: (s: number) => number,
-  off: number,
+  tolerance: number,
 ): number[] {
   const at = (s: number): Point => [s, f(s), slope(s)];
-  const all = tabulate(80, (i) => nodes(at, off, [i / 4, i / 4 + 1 / 8, (i + 1) / 4].map(at))).flat();
+  const all = tabulate(80, (i) => nodes(at, tolerance, [i / 4, i / 4 + 1 / 8, (i + 1) / 4].map(at))).flat();
   return [1, 2].map((i) => sum(all.map(([weight, point]) => weight * density(point[0]) * point[i])));
 }

@@ -22,7 +22,7 @@ const step = experiment({
     return { way: norm(v), change, slope };
   },
 });
-const kink = on(absoluteValues({ weights: [1], center: [0], start: [1] }), step({ direction: [-1, 0, 0] }));
+const absoluteValue = on(absoluteValues({ weights: [1], center: [0], start: [1] }), step({ direction: [-1, 0, 0] }));
 
 export default theorem({
   title: 'Exponentially distributed step lengths',
@@ -43,19 +43,19 @@ export default theorem({
   claim: 'change = slope',
   standing: 'zhang2024scaling',
   scale: 'G*way',
-  // What the integrals are off by.
+  // The error of the quadrature.
   tolerance: 1e-5,
   proofIdea:
     'The change is the integral of the slope, weighted by the probability that the step gets so far. For the ' +
     'exponential distribution that probability is the density itself.',
 
-  examples: kink,
-  mutants: { '1.001*slope': { counterexample: kink, reason: 'one in a thousand off' } },
+  examples: absoluteValue,
+  mutants: { '1.001*slope': { counterexample: absoluteValue, reason: 'multiplies the right side by 1.001' } },
   without: {
     'exponential lengths': {
       variant: { density: (s) => (s < 2 ? 1 / 2 : 0) },
-      counterexample: kink,
-      reason: 'uniformly distributed lengths',
+      counterexample: absoluteValue,
+      reason: 'the identity fails for uniformly distributed step lengths',
     },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { consensusAdmm } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-/** Workers of curvature 1 that agree, and start beside the optimum; or that don't, and start there. */
-const two = (pull: number, c: number) =>
+/** Two workers with different minimizers, started at the optimum. If `pull` is 0, they are identical and start at 1. */
+const twoWorkers = (pull: number, c: number) =>
   on(
     tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[pull], [-pull]], minimizer: [0], start: [pull ? 0 : 1] }),
     {
@@ -46,10 +46,12 @@ export default theorem({
     step: { invariant: 'q^2', 'interpolation@each(x_i+, x*)': '2*q/rho', 'interpolation@each(x*, x_i+)': '2*q/rho' },
   },
 
-  attainedAt: [two(0, 4), two(1, 0.3)],
+  attainedAt: [twoWorkers(0, 4), twoWorkers(1, 0.3)],
   mutants: {
-    '(rho/(mu + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)': 'a weak penalty at no price',
-    '(L/(L + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)': 'a strong one at no price',
-    'q^(2*k)*D^2': 'multipliers that cost nothing',
+    '(rho/(mu + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)':
+      'omits the factor L/(L + rho), which dominates for a small penalty',
+    '(L/(L + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)':
+      'omits the factor rho/(mu + rho), which dominates for a large penalty',
+    'q^(2*k)*D^2': 'omits the initial error of the multipliers',
   },
 });

@@ -31,14 +31,14 @@ export default theorem({
         state: ['v_i = v_i - mean_j v_j'],
         conclusion: { 'convex@each(x_i, x*)': '2/rho', 'convex@each(x*, x_i)': '2/rho' },
       },
-      tightness: { 0.99: on(flat(), { T: 1 }) },
-      mutants: { 'V+ + 2*R+ <= V': 'twice the decrease' },
+      tightness: { 0.99: on(oppositeGradients(), { T: 1 }) },
+      mutants: { 'V+ + 2*R+ <= V': 'doubles the decrease of the Lyapunov function' },
     },
     mean: {
       claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
       summary: 'the squared primal residuals are summable, so their mean is O(1/k)',
       standing: 'boyd2011, Appendix A',
-      tightness: { 0.9: on(flat(), { T: 2 }) },
+      tightness: { 0.9: on(oppositeGradients(), { T: 2 }) },
       mutants: { 'D^2': 'omits the initial error of the multipliers' },
     },
   },
@@ -47,7 +47,7 @@ export default theorem({
 });
 
 /** Two almost linear functions with opposite gradients. */
-function flat() {
+function oppositeGradients() {
   return on(
     balancedQuadratics({ start: [0], workers: [1, -1].map((pull) => ({ log2Curvature: -10, linearTerm: [pull] })) }),
     {

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const game = (c: number, k: number, b = 1) => on({ B: [[1]], a: [1], b: [b], c, k });
+const scalarGame = (c: number, k: number, b = 1) => on({ B: [[1]], a: [1], b: [b], c, k });
 
 export default theorem({
   title: 'Alternating descent-ascent on a bilinear game',
@@ -59,7 +59,7 @@ export default theorem({
       standing: 'bailey2020',
       scale: '|a|^2 + |b|^2',
       summary: 'the players stay on an ellipsoid',
-      mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'a sphere' },
+      mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'claims that the Euclidean norm is conserved' },
       without: {
         'alternating updates': {
           where: { 'v_{t+1}': "v_t + eta*B'*u_t" },
@@ -70,11 +70,11 @@ export default theorem({
     bounded: {
       claim: '|u_k|^2 + |v_k|^2 <= Q_0/(1 - c/2)',
       standing: 'conjectured',
-      attainedAt: game(0.5, 0),
-      mutants: { 'Q_0/(1 - c/2.2)': 'a longer axis forgotten' },
+      attainedAt: scalarGame(0.5, 0),
+      mutants: { 'Q_0/(1 - c/2.2)': 'replaces c/2 by c/2.2 in the denominator' },
       without: {
         c: {
-          counterexample: game(2.2, 40),
+          counterexample: scalarGame(2.2, 40),
           claim: '100*(|a|^2 + |b|^2)',
           reason: 'for c > 2 the conserved quadratic form is indefinite, so the iterates diverge',
         },
@@ -84,9 +84,9 @@ export default theorem({
       claim: '|u_k|^2 + |v_k|^2 >= Q_0/(1 + c/2)',
       standing: 'conjectured',
       summary: 'and never arrive',
-      attainedAt: game(0.5, 0, -1),
+      attainedAt: scalarGame(0.5, 0, -1),
     },
   },
   proofIdea: 'A round is two shears, which keep this quadratic form, as multiplying out shows.',
-  examples: [game(0.5, 40), game(1.9, 40)],
+  examples: [scalarGame(0.5, 40), scalarGame(1.9, 40)],
 });

@@ -2,18 +2,18 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { separableLasso } from 'boundlab/scenarios';
 
-/** The slowest coordinate remains; the solution is 1 in all of them, or 0 where they are not in the support. */
-const coordinates = (spectrum: number[], support: 0 | 1, weight: number, h: number) => {
+/** A separable lasso problem. The minimizer is 1 in every coordinate, or 0 if `support` is 0. */
+const lassoProblem = (spectrum: number[], support: 0 | 1, weight: number, h: number) => {
   const all = <N extends number>(value: N) => tabulate(spectrum.length, () => value);
   return on(separableLasso({ spectrum, weight, support: all(support), values: all(1), dual: all(0), start: all(5) }), {
     eta: `${h}/L`,
     T: 20,
   });
 };
-/** h is linear where the iterates are, so that steps shorten by 1/(1 + eta lambda). */
-const flat = coordinates([0.1, 1], 1, 0.05, 1);
-/** The proximal point of h is 0 throughout, so that steps shorten by eta lambda/(1 + eta lambda). */
-const pinned = coordinates([1, 10], 0, 10, 20);
+/** h is linear at the iterates, so that the steps contract by 1/(1 + eta lambda). */
+const linearPenalty = lassoProblem([0.1, 1], 1, 0.05, 1);
+/** The proximal point of h is always 0, so that the steps contract by eta lambda/(1 + eta lambda). */
+const zeroProximalPoint = lassoProblem([1, 10], 0, 10, 20);
 
 const rate = 'max(1/(1 + eta*mu), eta*L/(1 + eta*L))';
 
@@ -46,13 +46,16 @@ export default theorem({
     },
   },
 
-  attainedAt: [flat, pinned],
+  attainedAt: [linearPenalty, zeroProximalPoint],
   mutants: {
-    '1/(1 + eta*mu) * moved_{k-1}': 'short steps only',
-    'eta*L/(1 + eta*L) * moved_{k-1}': 'long steps only',
-    'max(abs(1 - eta*mu), abs(1 - eta*L)) * moved_{k-1}': 'the rate of the proximal gradient method',
+    '1/(1 + eta*mu) * moved_{k-1}': 'omits the factor eta L/(1 + eta L), which dominates for large step sizes',
+    'eta*L/(1 + eta*L) * moved_{k-1}': 'omits the factor 1/(1 + eta mu), which dominates for small step sizes',
+    'max(abs(1 - eta*mu), abs(1 - eta*L)) * moved_{k-1}': 'uses the contraction factor of the proximal gradient method',
   },
   without: {
-    'strongly-convex': { counterexample: on(flat, { mu: 1 }), reason: 'the assumed mu is ten times the true one' },
+    'strongly-convex': {
+      counterexample: on(linearPenalty, { mu: 1 }),
+      reason: 'the assumed mu is ten times the true one',
+    },
   },
 });

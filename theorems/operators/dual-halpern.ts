@@ -21,8 +21,8 @@ export default theorem({
 
   attainedAt: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }),
   mutants: {
-    '2*D/(T + 2)': 'one step more than was made',
-    '2*D/(k + 1) when k >= 1': 'the same after every step',
+    '2*D/(T + 2)': 'claims the bound for T + 1 iterations',
+    '2*D/(k + 1) when k >= 1': 'claims the bound at every iteration instead of only the last',
   },
   without: {
     'the decreasing weights': {

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { extragradient, forwardStep } from 'boundlab/methods';
 import { bilinearGame } from 'boundlab/scenarios';
 
-const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
+const scalarGame = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
 
 export default theorem({
   title: 'Extragradient method on a bilinear game',
@@ -26,10 +26,13 @@ export default theorem({
   },
 
   mutants: {
-    '(1 - c^2)^(k/2) * D when c < 1': 'what the first order of small steps says',
-    'dist <= D': { counterexample: game(1.2, 10), reason: 'steps as long as one likes' },
-    '(1 - c)^k * D when c < 1': 'a contraction as in minimization',
+    '(1 - c^2)^(k/2) * D when c < 1': 'omits the term c^4, which is negligible only for small step sizes',
+    'dist <= D': {
+      counterexample: scalarGame(1.2, 10),
+      reason: 'claims that the distance never grows, even for c > 1',
+    },
+    '(1 - c)^k * D when c < 1': 'claims the contraction factor 1 - c of gradient descent on a quadratic',
   },
-  examples: [game(0.5, 10), game(1 / Math.SQRT2, 20)],
+  examples: [scalarGame(0.5, 10), scalarGame(1 / Math.SQRT2, 20)],
   without: { 'the extrapolation step': { method: forwardStep, reason: 'plain descent-ascent diverges' } },
 });

@@ -52,22 +52,25 @@ export default theorem({
       },
       mutants: {
         'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': {
-          counterexample: circle(0.7, 8),
+          counterexample: rotationWithStepSize(0.7, 8),
           reason: 'an eighth of the constant',
         },
-        'D^2 / (eta^2*(k + 1)^2)': { counterexample: circle(0.7, 8), reason: 'claims the accelerated rate O(1/k^2)' },
+        'D^2 / (eta^2*(k + 1)^2)': {
+          counterexample: rotationWithStepSize(0.7, 8),
+          reason: 'claims the accelerated rate O(1/k^2)',
+        },
       },
       without: {
         'the extrapolation step': {
           method: forwardStep,
-          counterexample: circle(0.5, 30),
+          counterexample: rotationWithStepSize(0.5, 30),
           reason: 'on a rotation, plain forward steps spiral outward',
         },
       },
     },
   },
 
-  examples: circle(0.7, 30),
+  examples: rotationWithStepSize(0.7, 30),
   without: {
     monotone: {
       counterexample: on(linearField({ planes: [{ real: -1, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), {
@@ -77,16 +80,16 @@ export default theorem({
       reason: 'for the operator -I, the iterates diverge',
     },
     'lipschitz-operator': {
-      counterexample: on(turning(), { eta: '0.9/L', T: 30, L: 0.5 }),
+      counterexample: on(unitRotation(), { eta: '0.9/L', T: 30, L: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
 });
 
-function turning() {
+function unitRotation() {
   return rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
 }
 
-function circle(h: number, T: number) {
-  return on(turning(), { eta: `${h}/L`, T });
+function rotationWithStepSize(h: number, T: number) {
+  return on(unitRotation(), { eta: `${h}/L`, T });
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { extragradient } from 'boundlab/methods';
 import { rotationField } from 'boundlab/scenarios';
 
-const turning = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
+const unitRotation = rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] });
 
 export default theorem({
   title: 'Fast extragradient method',
@@ -21,15 +21,15 @@ export default theorem({
     conclusion: { scale: 'k^2/(4*L)', 'monotone@A(x, x*)': 'k' },
   },
 
-  mutants: { '4*L^2*D^2/(k + 1)^2': 'one step more than was made', '2*L^2*D^2/k^2': 'half of it' },
+  mutants: { '4*L^2*D^2/(k + 1)^2': 'claims the bound of iteration k + 1', '2*L^2*D^2/k^2': 'half the bound' },
   without: {
     'an anchor': {
       method: extragradient({ eta: '0.7/L' }),
-      counterexample: on(turning, { T: 60 }),
+      counterexample: on(unitRotation, { T: 60 }),
       reason: 'the plain extragradient method does not attain the accelerated rate',
     },
     'lipschitz-operator': {
-      counterexample: on(turning, { T: 30, L: 0.5 }),
+      counterexample: on(unitRotation, { T: 30, L: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },

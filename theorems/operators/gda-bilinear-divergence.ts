@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { forwardStep } from 'boundlab/methods';
 import { bilinearGame, stronglyMonotoneField } from 'boundlab/scenarios';
 
-const game = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
+const scalarGame = (c: number, T: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c, T });
 
 export default theorem({
   title: 'Divergence of gradient descent-ascent on a bilinear game',
@@ -21,11 +21,11 @@ export default theorem({
   },
 
   mutants: {
-    'exp(c^2*k/2) * D': 'the growth of a spiral with tiny steps',
-    'dist <= D': 'short steps said to be safe',
-    '(1 + c)^k * D': 'a step straight outwards',
+    'exp(c^2*k/2) * D': 'replaces 1 + c^2 by its small-step approximation exp(c^2)',
+    'dist <= D': 'claims that the distance never grows',
+    '(1 + c)^k * D': 'claims the growth factor 1 + c of a step that points away from the solution',
   },
-  examples: [game(0.05, 30), game(1, 10)],
+  examples: [scalarGame(0.05, 30), scalarGame(1, 10)],
   without: {
     skew: {
       counterexample: on(stronglyMonotoneField({ planes: [{ real: 0.5, imaginary: 1 }], start: [{ u: 1, v: 0 }] }), {

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { forwardStep } from 'boundlab/methods';
 import { rotationField, stronglyMonotoneField } from 'boundlab/scenarios';
 
-/** The operator (mu x + b y, mu y - b x), on which every step shortens by the same factor. */
-const spiral = (mu: number, b: number, h: number, T: number) =>
+/** The operator (mu x + b y, mu y - b x), on which every step contracts the distance by the same factor. */
+const dampedRotation = (mu: number, b: number, h: number, T: number) =>
   on(stronglyMonotoneField({ planes: [{ real: mu, imaginary: -b }], start: [{ u: 1, v: 0.5 }] }), { h, T });
 
 export default theorem({
@@ -32,10 +32,10 @@ export default theorem({
           'lipschitz-operator@A(x, x*)': 'eta^2',
         },
       },
-      attainedAt: [spiral(0.1, 1, 1, 30), spiral(1, 1, 0.5, 10), spiral(2, 0.3, 1.5, 5)],
+      attainedAt: [dampedRotation(0.1, 1, 1, 30), dampedRotation(1, 1, 0.5, 10), dampedRotation(2, 0.3, 1.5, 5)],
       mutants: {
-        '(1 - mu/L)^(2*k) * D^2': 'the rate of minimization',
-        '(1 - mu^2/L^2)^(2*k) * D^2': 'the rate of the distance, squared once more',
+        '(1 - mu/L)^(2*k) * D^2': 'claims the contraction factor of gradient descent on a strongly convex function',
+        '(1 - mu^2/L^2)^(2*k) * D^2': 'squares the contraction factor of the optimal step size',
       },
       without: {
         'steps that are short enough for rotation': {
@@ -52,7 +52,7 @@ export default theorem({
       reason: 'on a rotation, forward steps spiral outward',
     },
     'lipschitz-operator': {
-      counterexample: on(spiral(0.1, 1, 1, 10), { L: 0.5 }),
+      counterexample: on(dampedRotation(0.1, 1, 1, 10), { L: 0.5 }),
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },

@@ -2,9 +2,14 @@ import { on, theorem } from 'boundlab';
 import { krasnoselskiiMann } from 'boundlab/methods';
 import { expansion, rotation } from 'boundlab/scenarios';
 
-/** Turns by 2t with tan(t) = 1/sqrt(T): each averaged step turns by t and shortens by cos(t), the slowest for step T. */
-const turning = (T: number) =>
-  on(rotation({ angles: [2 * Math.atan(1 / Math.sqrt(T))], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] }), { T });
+/**
+ * The worst case for a horizon: a rotation by 2t with tan(t) = 1/sqrt(horizon). Each averaged step contracts by
+ * cos(t).
+ */
+const worstCaseRotation = (horizon: number) =>
+  on(rotation({ angles: [2 * Math.atan(1 / Math.sqrt(horizon))], center: [{ u: 0, v: 0 }], start: [{ u: 1, v: 0 }] }), {
+    T: horizon,
+  });
 
 export default theorem({
   title: 'Krasnoselskii-Mann iteration with weight 1/2',
@@ -16,7 +21,7 @@ export default theorem({
   method: krasnoselskiiMann({ w: '1/2' }),
   claim: 'residual <= 2*D*sqrt((k/(k + 1))^k / (k + 1)) when k >= 1',
   standing: 'lieder2018, Theorem 4.9',
-  // Another potential for each T steps, which a rotation by the angle that is worst for them leaves as it is.
+  // T(x) is the operator, and T alone is the horizon. The invariant is an equality on the worst-case rotation.
   proof: {
     horizon: true,
     invariant: '(1 - k/T)*|x - x*|^2 + k/T*<x - x*, x - T(x)> + k*(T - 1)/(4*T)*|x - T(x)|^2 <= (T/(T + 1))^k*D^2',
@@ -28,10 +33,10 @@ export default theorem({
     conclusion: { scale: '(k + 1)/4', 'nonexpansive@T(x*, x)': '1/2' },
   },
 
-  attainedAt: ({ T }) => turning(T),
+  attainedAt: ({ T }) => worstCaseRotation(T),
   mutants: {
-    '2*D*sqrt((k/(k + 1))^(k + 1) / (k + 1))': 'an exponent one too large',
-    '2*D/(k + 1)': 'the rate of the Halpern iteration',
+    '2*D*sqrt((k/(k + 1))^(k + 1) / (k + 1))': 'replaces the exponent k by k + 1',
+    '2*D/(k + 1)': 'claims the rate O(1/k) of the Halpern iteration',
   },
   without: {
     averaging: {

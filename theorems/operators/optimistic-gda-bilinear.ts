@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { bilinearGame } from 'boundlab/scenarios';
 
-const game = (c: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c });
+const scalarGame = (c: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1, v: 0 }] }), { c });
 
 export default theorem({
   title: 'Optimistic descent-ascent on a bilinear game',
@@ -20,22 +20,25 @@ export default theorem({
       standing:
         'derived: The eigenvalues of eta A are i c and its conjugate, so the characteristic equation is z^2 - (1 - 2 i c) z - i c = 0. Its roots are (1 ± s - 2 i c)/2 with s = sqrt(1 - 4 c^2), and their squared moduli are (1 ± s)/2.',
       tolerance: 1e-7,
-      mutants: { 'sqrt(1 - c^2)': 'the first order of small steps', '1 - c': 'a contraction as in minimization' },
+      mutants: {
+        'sqrt(1 - c^2)': 'uses the approximation for small step sizes',
+        '1 - c': 'claims the contraction factor 1 - c of gradient descent on a quadratic',
+      },
     },
     long: {
       claim: 'rate = sqrt(1 + (2*c + sqrt(4*c^2 - 1))^2)/2 when c >= 1/2',
       standing:
         'derived: For c >= 1/2, the roots in the derivation of the claim `short` are (1 - i (2 c ± sqrt(4 c^2 - 1)))/2.',
       tolerance: 1e-7,
-      mutants: { 'sqrt(1/2)': 'the best radius, that of c = 1/2, for longer steps' },
+      mutants: { 'sqrt(1/2)': 'claims the optimal rate, attained at c = 1/2, also for larger step sizes' },
     },
     stable: {
       claim: 'rate < 1 <=> c < 1/sqrt(3)',
       standing:
         'derived: The rate of the claim `short` is below 1. The rate of the claim `long` increases with c, and is 1 at c = 1/sqrt(3).',
       mutants: {
-        'c < 0.58': { counterexample: game(0.579), reason: 'half a percent beyond the limit' },
-        'c < 1': 'that of extragradient',
+        'c < 0.58': { counterexample: scalarGame(0.579), reason: 'raises the stability limit by 0.5%' },
+        'c < 1': 'uses the stability limit of the extragradient method',
       },
       without: {
         'the last gradient': {
@@ -48,5 +51,5 @@ export default theorem({
   proofIdea:
     'The game turns its plane by a right angle, so the error follows $z^2 - (1 - 2ic)z - ic = 0$. The rate is the ' +
     'size of its larger root.',
-  examples: [game(0.3), game(0.57), game(0.6)],
+  examples: [scalarGame(0.3), scalarGame(0.57), scalarGame(0.6)],
 });

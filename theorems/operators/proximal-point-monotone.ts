@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { resolventIteration } from 'boundlab/methods';
 import { linearField, rotationField } from 'boundlab/scenarios';
 
-/** Each step turns by the angle t with tan(t) = 1/sqrt(n - 1), and shortens by cos(t): the slowest for step n. */
-const turning = (n: number, eta = 1) =>
+/** The worst case for iteration n: each step rotates by t with tan(t) = 1/sqrt(n - 1), and contracts by cos(t). */
+const worstCaseRotation = (n: number, eta = 1) =>
   on(rotationField({ speeds: [1 / (eta * Math.sqrt(n - 1))], start: [{ u: 1, v: 0 }] }), { eta, T: n });
 
 export default theorem({
@@ -28,8 +28,11 @@ export default theorem({
     conclusion: { scale: 'T', 'monotone@A(x*, x)': '2*eta' },
   },
 
-  attainedAt: [turning(2), turning(5), turning(10), turning(30, 0.3)],
-  mutants: { 'D*sqrt((1 - 1/k)^k / k)': 'an exponent one too large', 'D/k': 'a faster rate, which functions have' },
+  attainedAt: [worstCaseRotation(2), worstCaseRotation(5), worstCaseRotation(10), worstCaseRotation(30, 0.3)],
+  mutants: {
+    'D*sqrt((1 - 1/k)^k / k)': 'replaces the exponent k - 1 by k',
+    'D/k': 'claims the rate O(1/k) of convex minimization',
+  },
   without: {
     monotone: {
       counterexample: on(linearField({ planes: [{ real: -0.5, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), {

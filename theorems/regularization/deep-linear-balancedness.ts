@@ -1,8 +1,9 @@
 import { on, theorem } from 'boundlab';
 
-/** Only the first layer moves at first, on a parabola of curvature 2. */
-const first = (eta: number) => on({ X: [[1, 1]], Y: [[0.01, 0.01]], S: [[[0]], [[1]], [[1]]], j: 1, eta, k: 1 });
-const saturated = on({ X: [[1]], Y: [[0]], S: [[[1]], [[1]], [[1]]], j: 1, eta: 0.01, k: 5 });
+/** The first layer is 0, so the first step changes only this layer, on a quadratic of curvature 2. */
+const zeroFirstLayer = (eta: number) =>
+  on({ X: [[1, 1]], Y: [[0.01, 0.01]], S: [[[0]], [[1]], [[1]]], j: 1, eta, k: 1 });
+const unitWeights = on({ X: [[1]], Y: [[0]], S: [[[1]], [[1]], [[1]]], j: 1, eta: 0.01, k: 5 });
 
 export default theorem({
   title: 'Approximate balancedness of deep linear networks',
@@ -70,16 +71,16 @@ export default theorem({
       claim: '|D_k - D_0|_F <= 2*eta*(L_0 - L_k)',
       standing:
         'derived: By hypothesis, the term t of the sum in the claim `steps` is at most 2 (L_t - L_{t+1})/eta. These bounds telescope.',
-      attainedAt: first(0.499999),
-      mutants: { '2*eta^2*(L_0 - L_k)': 'the order of one step, for all of them' },
+      attainedAt: zeroFirstLayer(0.499999),
+      mutants: { '2*eta^2*(L_0 - L_k)': 'claims a total drift of order eta^2 instead of eta' },
       without: {
         'linear units': {
           where: {
             'H_{t,l+1}': 'tanh(W_{t,1}*X) if l = 0 else W_{t,l+1}*H_{t,l}',
             'G_{t,l}': "B_{t,l}*H_{t,l-1}'*(1 - |H_{t,1}|_F^2 if l = 1 else 1)",
           },
-          counterexample: saturated,
-          reason: 'a tanh unit in the first layer',
+          counterexample: unitWeights,
+          reason: 'with a tanh unit in the first layer, the balancedness is not conserved',
         },
       },
     },
@@ -88,8 +89,8 @@ export default theorem({
       standing:
         'derived: Both W_{j+1}^T G_{j+1} and G_j W_j^T equal B_j H_j^T. So the terms of first order in eta cancel, and a step changes D by eta^2 (G_{j+1}^T G_{j+1} - G_j G_j^T). Use the triangle inequality and |G^T G|_F <= |G|_F^2.',
       summary: 'as a step changes it only by its square',
-      attainedAt: first(0.1),
-      mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half of it' },
+      attainedAt: zeroFirstLayer(0.1),
+      mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half the bound' },
     },
   },
   proofIdea:

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = on({ X: [[1, 0.5]], y: [1], alpha: 0.1, h: 0.04, k: 60, z: [0, 0.1] });
+const singleExample = on({ X: [[1, 0.5]], y: [1], alpha: 0.1, h: 0.04, k: 60, z: [0, 0.1] });
 
 export default theorem({
   title: 'Implicit bias of diagonal linear networks',
@@ -63,11 +63,16 @@ export default theorem({
     'and is therefore a combination of the examples. As $Q$ is convex, this is the condition for its minimum among ' +
     'all weights with the same predictions.',
 
-  mutants: { '|w_k| <= |b|': { counterexample: at, reason: 'the fit of least Euclidean norm' } },
+  mutants: {
+    '|w_k| <= |b|': {
+      counterexample: singleExample,
+      reason: 'claims that the iterate has the smallest Euclidean norm among all weights with the same predictions',
+    },
+  },
   without: {
     'an equal start': {
       where: { u_0: '(alpha + 0.5)*1_d' },
-      counterexample: on(at, { X: [[1, 0]], alpha: 0.5, z: [0, -0.5] }),
+      counterexample: on(singleExample, { X: [[1, 0]], alpha: 0.5, z: [0, -0.5] }),
       reason: 'an initialization with u > v changes the implicit regularizer',
     },
   },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = on({ X: [[1, 2]], y: [1], w: [0.5, -0.3], p: 0.8 });
+const singleExample = on({ X: [[1, 2]], y: [1], w: [0.5, -0.3], p: 0.8 });
 
 export default theorem({
   title: 'Dropout is ridge regression',
@@ -39,17 +39,18 @@ export default theorem({
     'Masks keep the mean prediction. So the mean squared error is the clean one plus the variance of the ' +
     'prediction, to which each input adds its own.',
 
-  examples: at,
+  examples: singleExample,
   mutants: {
-    '|y - X*w|^2 + p*(1 - p)*sum_j w_j^2*sum_i X_ij^2': 'the variance of a mask that is not rescaled',
-    '|y - X*w|^2 + (1 - p)/p*|w|^2': 'plain weight decay',
-    '|y - X*w|^2': 'dropout claimed to leave linear models alone',
+    '|y - X*w|^2 + p*(1 - p)*sum_j w_j^2*sum_i X_ij^2':
+      'uses the variance p (1 - p) of a mask that is not divided by p',
+    '|y - X*w|^2 + (1 - p)/p*|w|^2': 'uses plain weight decay, without the column norms of X',
+    '|y - X*w|^2': 'omits the ridge penalty',
   },
   without: {
     'independent masks': {
       where: { 'P(m)': 'p*(|m|_1 == d) + (1 - p)*(|m|_1 == 0)' },
-      counterexample: at,
-      reason: 'all inputs dropped together',
+      counterexample: singleExample,
+      reason: 'if all features are dropped together, the penalty contains their cross terms',
     },
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const at = on({ X: rows('1 2; 0 1'), y: [1, 0], w: [0.5, -0.3], A: rows('1 0; 1 1') });
+const correlatedNoise = on({ X: rows('1 2; 0 1'), y: [1, 0], w: [0.5, -0.3], A: rows('1 0; 1 1') });
 
 export default theorem({
   title: 'Input noise is Tikhonov regularization',
@@ -41,11 +41,15 @@ export default theorem({
     'The noise keeps the mean prediction, and gives each the variance $\\langle w, Cw\\rangle$. That adds to its ' +
     'squared error.',
   mutants: {
-    "|y - X*w|^2 + w'*C*w": 'once for the whole sample',
-    '|y - X*w|^2 + n*sum_j C_jj*w_j^2': 'correlations of the noise omitted',
+    "|y - X*w|^2 + w'*C*w": 'omits the factor n from the penalty',
+    '|y - X*w|^2 + n*sum_j C_jj*w_j^2': 'omits the off-diagonal entries of the noise covariance',
   },
   without: {
-    'noise of mean zero': { where: { Z: 'S*A + 1_{n,d}/10' }, counterexample: at, reason: 'noise of mean 0.1' },
+    'noise of mean zero': {
+      where: { Z: 'S*A + 1_{n,d}/10' },
+      counterexample: correlatedNoise,
+      reason: 'noise of mean 0.1 also shifts the predictions',
+    },
   },
-  examples: at,
+  examples: correlatedNoise,
 });

@@ -3,7 +3,7 @@ import { adam, gradientDescent } from 'boundlab/methods';
 import { interpolatingRegression, singularLeastSquares } from 'boundlab/scenarios';
 
 /** X = diag(2, s) beside a column of zeros, started off the interpolant along one of the singular vectors. */
-const problem = (s: number, offset: number[]) =>
+const underdetermined = (s: number, offset: number[]) =>
   interpolatingRegression({
     rows: [
       [8, 0, 0],
@@ -12,8 +12,8 @@ const problem = (s: number, offset: number[]) =>
     center: [1, 2, 3],
     offset,
   });
-const flat = (h: number, T: number) => on(problem(1, [0, 4]), { h, T });
-const steep = (h: number, T: number) => on(problem(1, [4, 0]), { h, T });
+const smallestCurvature = (h: number, T: number) => on(underdetermined(1, [0, 4]), { h, T });
+const largestCurvature = (h: number, T: number) => on(underdetermined(1, [4, 0]), { h, T });
 
 export default theorem({
   title: 'Implicit bias of gradient descent on least squares',
@@ -57,11 +57,11 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [flat(0.5, 10), flat(1, 20), steep(1.9, 10)],
+      attainedAt: [smallestCurvature(0.5, 10), smallestCurvature(1, 20), largestCurvature(1.9, 10)],
       mutants: {
-        'max(abs(1 - 1.01*eta*mu), abs(1 - eta*L))^k*D': 'a singular value half a percent too large',
-        'abs(1 - eta*mu)^k*D': 'short steps only',
-        'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*D': 'the rate of the loss',
+        'max(abs(1 - 1.01*eta*mu), abs(1 - eta*L))^k*D': 'replaces mu by 1.01 mu',
+        'abs(1 - eta*mu)^k*D': 'omits the factor |1 - eta L|, which dominates for large step sizes',
+        'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*D': 'claims the contraction factor of the loss for the distance',
       },
     },
     never: {
@@ -72,7 +72,7 @@ export default theorem({
         conclusion: { 'interpolation(x-, x*)': '2*eta', 'interpolation(x*, x-)': '2*eta' },
       },
       summary: 'no step leads away from it',
-      mutants: { 'dist_{k-1}/2': 'each one halves the way' },
+      mutants: { 'dist_{k-1}/2': 'claims that every iteration halves the distance' },
     },
 
     loss: {
@@ -88,8 +88,8 @@ export default theorem({
           'range-interpolation(x+, x*)': 'eta*mu',
         },
       },
-      attainedAt: flat(0.5, 10),
-      mutants: { '(1 - eta*mu)^(3*k)*Delta': 'one factor too many' },
+      attainedAt: smallestCurvature(0.5, 10),
+      mutants: { '(1 - eta*mu)^(3*k)*Delta': 'replaces the exponent 2k by 3k' },
     },
   },
   without: {
@@ -97,7 +97,7 @@ export default theorem({
       counterexample: on(singularLeastSquares({ rows: [[1, 0]], center: [0, 0], start: [1, 1] }), { h: 0.5, T: 20 }),
       reason: 'the initial component in the null space never changes, so the limit is another minimizer',
     },
-    h: { counterexample: steep(2.1, 30), reason: 'a step beyond 2/L diverges' },
+    h: { counterexample: largestCurvature(2.1, 30), reason: 'with a step size above 2/L, the iterates diverge' },
     'gradient descent': {
       method: adam({
         alpha: 'eta',

@@ -2,7 +2,7 @@ import { experiment, theorem } from 'boundlab';
 import { addScaled, flow, norm } from 'boundlab/math';
 import { wavy, wavyLoss } from '../sharpness/wavyLoss.js';
 
-/** One gradient step from 0, beside the flow on f + weight eta |grad f|^2 over the time eta. */
+/** Compares one gradient step from 0 with the gradient flow of f + weight eta |grad f|^2 over the time eta. */
 const step = experiment({
   instance: { d: '1..3', ...wavy, h: '[0.01, 1]' },
   only: { 'a slope and a curvature': (loss) => norm(loss.t) > 0.1 && wavyLoss(loss).L > 0.1 },
@@ -18,9 +18,9 @@ const step = experiment({
     return { eta, L, M, G: norm(gradient(start)), apart: norm(addScaled(end, eta, gradient(start))) };
   },
 });
-const bowl = step({ half: [[0.5]], t: [1], c: 0, b: [0], p: 0, h: 0.01 });
-/** Down a steep slope, where the curvature is 0 and changes fastest. */
-const turning = step({ half: [[0]], t: [3], c: 0.03, b: [2], p: Math.PI / 2, h: 0.01 });
+const scalarQuadratic = step({ half: [[0.5]], t: [1], c: 0, b: [0], p: 0, h: 0.01 });
+/** A large gradient at an inflection point, where the curvature is 0 and changes fastest. */
+const inflectionPoint = step({ half: [[0]], t: [3], c: 0.03, b: [2], p: Math.PI / 2, h: 0.01 });
 
 export default theorem({
   title: 'Implicit gradient regularization',
@@ -51,10 +51,10 @@ export default theorem({
     'this penalty lacks it too. The rest is Taylor’s remainder, along which the gradient grows by $e^{\\eta L}$ at ' +
     'most.',
 
-  tightness: { 0.95: bowl, 0.85: turning },
+  tightness: { 0.95: scalarQuadratic, 0.85: inflectionPoint },
   mutants: {
-    'eta^3*L^2*G/3*exp(5*eta*L/2)': 'the change of the Hessian omitted',
-    'eta^4*L*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)': 'one more power',
+    'eta^3*L^2*G/3*exp(5*eta*L/2)': 'omits the term of the Lipschitz constant M of the Hessian',
+    'eta^4*L*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)': 'claims an error of order eta^4 instead of eta^3',
   },
   without: {
     'the penalty': { variant: { weight: 0 }, reason: 'the flow on the unmodified loss has an error of order eta^2' },

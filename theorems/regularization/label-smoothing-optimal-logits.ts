@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const best = on({ z: [Math.log(28), 0, 0], eps: 0.1 });
+const optimalLogits = on({ z: [Math.log(28), 0, 0], eps: 0.1 });
 
 export default theorem({
   title: 'Label smoothing: optimal logits',
@@ -37,9 +37,15 @@ export default theorem({
     'The logits $b$ predict $y$, as they differ by the logarithm of $y_1/y_2$. Cross-entropy is the entropy of $y$, ' +
     'plus its relative entropy to $p$. Pinsker’s inequality bounds that from below.',
 
-  attainedAt: best,
+  attainedAt: optimalLogits,
   mutants: {
-    'log(d)': { counterexample: best, reason: 'no better than guessing' },
-    'L(b) + |p(z) - y|_1^2': { counterexample: on({ z: [0, 0], eps: 0.5 }), reason: 'twice Pinsker’s constant' },
+    'log(d)': {
+      counterexample: optimalLogits,
+      reason: 'claims that no logits have a smaller loss than the uniform prediction',
+    },
+    'L(b) + |p(z) - y|_1^2': {
+      counterexample: on({ z: [0, 0], eps: 0.5 }),
+      reason: 'doubles the constant of Pinsker’s inequality',
+    },
   },
 });

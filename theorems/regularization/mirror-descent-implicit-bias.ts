@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const one = on({ X: [[1, 0.5]], y: [2], s: [0, 0], u: [0.005, -0.01], k: 8, eta: 0.3, p: 3 });
+const singleExample = on({ X: [[1, 0.5]], y: [2], s: [0, 0], u: [0.005, -0.01], k: 8, eta: 0.3, p: 3 });
 
 export default theorem({
   title: 'Implicit bias of mirror descent',
@@ -54,11 +54,11 @@ export default theorem({
     'examples. So $\\nabla\\psi(w_k) - s$ is at a right angle to $v - w_k$. That is the gradient of the convex ' +
     'function $\\psi(w) - \\langle s, w\\rangle$, which lies above its tangent.',
 
-  attainedAt: one,
+  attainedAt: singleExample,
   mutants: {
     '|w_k| <= |v| when |s| == 0': {
-      counterexample: one,
-      reason: 'the nearest in the Euclidean norm, as for gradient descent',
+      counterexample: singleExample,
+      reason: 'claims the implicit bias of gradient descent, toward the smallest Euclidean norm',
     },
   },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const at = on({ X: [[1, 0.5]], C: [[0]], Y: [[-1]], w: [1, 1], a: [0.5], s: 0, eta: 0.1 });
+const singleExample = on({ X: [[1, 0.5]], C: [[0]], Y: [[-1]], w: [1, 1], a: [0.5], s: 0, eta: 0.1 });
 
 export default theorem({
   title: 'Balancedness of a ReLU neuron',
@@ -64,10 +64,16 @@ export default theorem({
     'Scaling the weights into the unit up, and those out of it down, changes nothing: so ' +
     '$\\langle w, g\\rangle = \\langle a, h\\rangle$. The terms of first order in the step cancel by that, and the ' +
     'squares are left.',
-  examples: at,
+  examples: singleExample,
   mutants: {
-    '|w|^2 - |a|^2 + eta*(|g|^2 - |h|^2)': 'a drift of first order',
-    '|w|^2 - |a|^2': 'no drift at all: true of gradient flow, not of steps',
+    '|w|^2 - |a|^2 + eta*(|g|^2 - |h|^2)': 'claims a drift of order eta instead of eta^2',
+    '|w|^2 - |a|^2': 'omits the drift, which vanishes only for the gradient flow',
   },
-  without: { 'a homogeneous unit': { where: { 'phi(z)': 'tanh(z)' }, counterexample: at, reason: 'a tanh unit' } },
+  without: {
+    'a homogeneous unit': {
+      where: { 'phi(z)': 'tanh(z)' },
+      counterexample: singleExample,
+      reason: 'tanh is not positively homogeneous, so the drift has a term of order eta',
+    },
+  },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const two = on({ w: [3, 0], G: rows('1 1; 1 -0.5'), L: 1 });
+const twoExamples = on({ w: [3, 0], G: rows('1 1; 1 -0.5'), L: 1 });
 
 // log(1/l) is at most the least margin, and so at most their mean weighted by the losses, <w, v>/(L l).
 export default theorem({
@@ -42,14 +42,16 @@ export default theorem({
       standing: 'lyu2020, Theorem 4.1 and Lemma 5.1',
       scale: '1',
       attainedAt: on({ w: [3, 0], G: [[1, 1]], L: 2 }),
-      mutants: { 'rise <= 0': { counterexample: two, reason: 'a margin that falls' } },
+      mutants: {
+        'rise <= 0': { counterexample: twoExamples, reason: 'claims that the smoothed margin never increases' },
+      },
     },
     near: {
       claim: 'min_i q_i - log(n) <= log(1/l)',
       standing: 'lyu2020, Theorem 4.1 and Lemma 5.1',
       summary: 'the true margin is at most log(n)/|w|^L above the smoothed one',
       attainedAt: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }),
-      mutants: { 'min_i q_i <= log(1/l)': 'the sum of the losses claimed to be the worst of them' },
+      mutants: { 'min_i q_i <= log(1/l)': 'omits the term log(n), as if the total loss were the largest single loss' },
     },
   },
   proofIdea:

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, worstCaseInstanceFor } from 'boundlab/scenarios';
 
-const best = '1/(2*sqrt((T + 1)*(1 + log(T)/4)))';
+const optimalStepSize = '1/(2*sqrt((T + 1)*(1 + log(T)/4)))';
 
 export default theorem({
   title: 'Subgradient method, constant step size: last iterate',
@@ -15,7 +15,7 @@ export default theorem({
   source: 'zamani2023',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
-  parameters: { T: '1..inf', c: '(0, inf)', eta: `c*D/G*${best}` },
+  parameters: { T: '1..inf', c: '(0, inf)', eta: `c*D/G*${optimalStepSize}` },
   testRanges: { T: '1..40', c: '[0.2, 5]' },
   symbols: { c: 'rate over its best value' },
   method: gradientDescent,
@@ -23,14 +23,14 @@ export default theorem({
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
       standing: 'derived: docs/explanation/derivations.md#constant-steps',
-      attainedAt: on(worstCaseInstanceFor(best, { T: 1 }), { c: 1, T: 1 }),
-      tightness: { 0.95: on(worstCaseInstanceFor(best, { T: 40 }), { c: 1, T: 40 }) },
+      attainedAt: on(worstCaseInstanceFor(optimalStepSize, { T: 1 }), { c: 1, T: 1 }),
+      tightness: { 0.95: on(worstCaseInstanceFor(optimalStepSize, { T: 40 }), { c: 1, T: 40 }) },
       mutants: {
-        'D*G/sqrt(T + 1) * (c + 1/c)/2': 'as good as the average of the iterates',
-        'D*G*sqrt((1 + log(T)/8)/(T + 1)) * (c + 1/c)/2': 'half the logarithm',
+        'D*G/sqrt(T + 1) * (c + 1/c)/2': 'omits the logarithm, as in the bound for the averaged iterate',
+        'D*G*sqrt((1 + log(T)/8)/(T + 1)) * (c + 1/c)/2': 'halves the logarithmic term',
         'D*G*sqrt((1 + log(T)/4)/(T + 1))': {
           counterexample: on(absoluteValues({ weights: [1], center: [0], start: [1] }), { c: 5, T: 1 }),
-          reason: 'no term for a wrong rate',
+          reason: 'omits the penalty for a mistuned step size',
         },
       },
     },
@@ -38,7 +38,7 @@ export default theorem({
       claim: 'min[c] sup[gap] >= 0.94*D*G*sqrt((1 + log(T)/4)/(T + 1))',
       standing: 'conjectured: the 0.94; as T grows the best factor tends to 1',
       summary: 'the logarithm is there for every constant rate',
-      mutants: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'two percent more' },
+      mutants: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'raises the constant of the lower bound from 0.94 to 0.96' },
     },
     order: {
       claim: 'gap = O(D*G*sqrt(log(T)/T)*(c + 1/c))',

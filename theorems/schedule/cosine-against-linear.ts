@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { cosineDecay, gradientDescent } from 'boundlab/methods';
 import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
-const hardest = (c: number, T: number) => on(worstCaseInstanceFor(cosineDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
+const worstCase = (c: number, T: number) => on(worstCaseInstanceFor(cosineDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 
 export default theorem({
   title: 'Cosine decay compared with linear decay',
@@ -34,18 +34,21 @@ export default theorem({
       standing:
         'derived: Let D = G = 1. The upper bound of docs/explanation/derivations.md#any-schedule is (1/R + R)/2 - A for every R >= M. Both M and A are proportional to the step sizes, so here they are c M0 and c A0. Take R = c M0.',
       summary: 'a peak off by a factor 2 costs a quarter more',
-      attainedAt: ({ c, T }) => hardest(Math.max(c, 0.75), T),
-      mutants: { 'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2': 'cosine as good as linear decay, at any peak' },
+      attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),
+      mutants: {
+        'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2':
+          'claims the bound of linear decay, with the optimal peak moved to c = 0.96',
+      },
     },
     tuned: {
       claim: 'min[c] sup[gap] <= 1.036*D*G/sqrt(T + 1)',
       standing: 'conjectured',
-      mutants: { 'D*G/sqrt(T + 1)': 'cosine as good as linear decay' },
+      mutants: { 'D*G/sqrt(T + 1)': 'claims that tuned cosine decay attains the bound of linear decay' },
     },
     noBetter: {
       claim: 'min[c] sup[gap] >= 1.03*D*G/sqrt(T + 1)',
       standing: 'conjectured',
-      mutants: { '1.05*D*G/sqrt(T + 1)': 'five percent' },
+      mutants: { '1.05*D*G/sqrt(T + 1)': 'raises the constant of the lower bound from 1.03 to 1.05' },
     },
   },
   proofIdea:

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const at = (beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { q: 0.1, beta });
+const scalarQuadratic = (beta: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { q: 0.1, beta });
 
 export default theorem({
   title: 'Exponential moving average of SGD: stationary variance',
@@ -27,8 +27,8 @@ export default theorem({
       standing:
         'derived: Var[x] = eta^2/(1 - a^2) = eta/(h (2 - q)), and iterates that are j steps apart have the correlation a^j. So Var[y]/Var[x] is the sum of (1 - beta)^2 beta^(i + j) a^|i - j| over i, j >= 0, which is (1 - beta)^2/(1 - beta^2) times 1 + 2 beta a/(1 - beta a).',
       mutants: {
-        'eta/(h*(2 - q)) * (1 - beta)/(1 + beta)': 'points taken as independent: up to 17 times too low at q = 0.1',
-        'eta/(h*(2 - q))': 'no effect at all',
+        'eta/(h*(2 - q)) * (1 - beta)/(1 + beta)': 'treats the iterates as independent',
+        'eta/(h*(2 - q))': 'claims that averaging does not change the variance',
       },
       without: {
         'SGD without momentum': {
@@ -44,8 +44,8 @@ export default theorem({
       summary: 'a short average keeps nine tenths of the noise',
       mutants: {
         'Var[y] >= 0.9*Var[x] when 1 - beta >= q': {
-          counterexample: at(0.85),
-          reason: 'an average as long as the memory of the weights',
+          counterexample: scalarQuadratic(0.85),
+          reason: 'claims the same for an averaging window as long as the correlation time 1/q of the iterates',
         },
       },
     },
@@ -53,5 +53,5 @@ export default theorem({
   proofIdea:
     'Points $j$ steps apart have the correlation $(1 - \\eta h)^j$. The variance of their moving average is the ' +
     'double geometric sum.',
-  examples: at(0.99),
+  examples: scalarQuadratic(0.99),
 });

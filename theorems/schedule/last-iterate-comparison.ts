@@ -3,7 +3,7 @@ import { gradientDescent } from 'boundlab/methods';
 import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 const shape = '(1 - k/T)^p';
-const hardest = (p: number, h: number) => on(worstCaseInstanceFor(`h*${shape}`, { p, h, T: 40 }), { p, h, T: 40 });
+const worstCase = (p: number, h: number) => on(worstCaseInstanceFor(`h*${shape}`, { p, h, T: 40 }), { p, h, T: 40 });
 
 export default theorem({
   title: 'Polynomial decay compared with linear decay',
@@ -30,14 +30,14 @@ export default theorem({
     tuned: {
       claim: 'min[h] sup[gap] <= (p + 1)/(2*sqrt(p))*D*G/sqrt(T + 1/2)',
       standing: 'derived: docs/explanation/derivations.md#powers-of-linear-decay',
-      mutants: { 'D*G/sqrt(T + 1)': 'all powers as good as linear decay' },
+      mutants: { 'D*G/sqrt(T + 1)': 'claims the bound of linear decay for every power p' },
     },
     anyPeak: {
       claim: 'gap <= D*G*((1 - r)/(4*A0) + r*A0/(1 - r)) when k == T',
       standing: 'derived: docs/explanation/derivations.md#powers-of-linear-decay',
       summary: 'at any peak; the least value of this is the first bound',
-      tightness: { 0.99: [hardest(2, 0.21), hardest(3, 0.255)] },
-      mutants: { 'D*G*sqrt(r)': 'no term for a wrong peak' },
+      tightness: { 0.99: [worstCase(2, 0.21), worstCase(3, 0.255)] },
+      mutants: { 'D*G*sqrt(r)': 'omits the penalty for a mistuned peak step size' },
     },
   },
   proofIdea:

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { linearDecay, stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const bowl = (c: number, T: number) =>
+const noisyQuadratic = (c: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, T });
 
 // The j-th step from the end is q_j = a*j over h, and P_j = prod_{i<j} (1 - q_i)^2 <= exp(-a*j*(j - 1)) is left of its noise.
@@ -30,27 +30,30 @@ export default theorem({
     order: {
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*sqrt(c/T) when k == T',
       standing: 'derived: As a <= 1/2, the last factor of the claim `above` is at most 0.86 sqrt(a), and a <= c/T.',
-      tightness: { 0.4: bowl(0.2, 120) },
-      mutants: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'as if all gradients were averaged' },
+      tightness: { 0.4: noisyQuadratic(0.2, 120) },
+      mutants: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'claims the noise term of order 1/T of the sample mean' },
     },
     above: {
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*(exp(a/4)*sqrt(pi*a)/4 + a/2) when k == T',
       standing:
         'derived: The j-th step size from the end is a j/h. Let P_j be the product of (1 - a i)^2 over i < j, which is at most exp(-a j (j - 1)). By sgd/any-schedule-quadratic-exact, the left side is P_{T+1} D^2 plus sigma2/h^2 times the sum of (a j)^2 P_j = w_j (P_j - P_{j+1}), with w_j = a j/(2 - a j). By parts, this is at most the sum of (w_j - w_{j-1}) P_j. Its first two terms add up to a, and each later one is at most a P_{j-1}/2. That gives at most a (1 + sum_j P_j)/2. Finally P_j <= exp(a/4 - a (j - 1/2)^2), and by Poisson summation exp(-a (j - 1/2)^2) adds up to at most sqrt(pi/a)/2.',
       summary: 'in long runs the constant is sqrt(pi)/4',
-      tightness: { 0.96: bowl(0.2, 120) },
+      tightness: { 0.96: noisyQuadratic(0.2, 120) },
       mutants: {
-        'exp(-c*T)*D^2 + sigma2/h^2*sqrt(pi*a)/4': 'the limit of many steps after any number',
+        'exp(-c*T)*D^2 + sigma2/h^2*sqrt(pi*a)/4': 'uses the asymptotic noise term for every horizon',
       },
     },
     below: {
       claim: 'E[distSquared] >= sigma2/h^2*sqrt(pi*a)/4 when k == T and c*T >= 20',
       standing: 'conjectured',
       summary: 'and long runs leave no less',
-      tightness: { 0.98: bowl(0.2, 120) },
+      tightness: { 0.98: noisyQuadratic(0.2, 120) },
       mutants: {
-        'c*sigma2/(h^2*(2 - c))': 'the floor of a constant rate',
-        'when k == T': { counterexample: bowl(0.2, 5), reason: 'in a short run, where the noise has not yet built up' },
+        'c*sigma2/(h^2*(2 - c))': 'uses the noise floor of a constant step size',
+        'when k == T': {
+          counterexample: noisyQuadratic(0.2, 5),
+          reason: 'claims the lower bound also for short runs, in which the noise has not accumulated',
+        },
       },
     },
   },

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const dropped = on({ g: rows('1; 1; 1'), eta: [1, 1, 0.1], beta: 0.9 });
+const stepSizeDrop = on({ g: rows('1; 1; 1'), eta: [1, 1, 0.1], beta: 0.9 });
 
 export default theorem({
   title: 'Momentum conventions of PyTorch and of textbooks',
@@ -43,18 +43,18 @@ export default theorem({
       standing:
         'derived: Unrolled, v_t is the sum of beta^(t - s) g_s over s <= t, and u_t is the sum of -beta^(t - s) eta_s g_s. Sum -eta_t v_t - u_t over t.',
       summary: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
-      mutants: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'old gradients that do not fade' },
+      mutants: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'omits the discount factor beta^(t - s)' },
     },
     general: {
       claim: 'x_T - x_{T-1} = beta*eta_T/eta_{T-1}*(x_{T-1} - x_{T-2}) - eta_T*g_T',
       standing:
         'derived: Substitute v_{T-1} = -(x_{T-1} - x_{T-2})/eta_{T-1} in x_T - x_{T-1} = -eta_T (beta v_{T-1} + g_T).',
       summary: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
-      mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'with the same momentum' },
+      mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'omits the ratio of the step sizes from the momentum' },
     },
   },
   proofIdea:
     'One form multiplies all old gradients by the rate of today, the other each by the rate of its own day. They ' +
     'agree only while the rate stays the same.',
-  examples: [dropped, on(dropped, { eta: [0.5, 0.5, 0.5] })],
+  examples: [stepSizeDrop, on(stepSizeDrop, { eta: [0.5, 0.5, 0.5] })],
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const best = on({ eta: [1 / 2, 1 / 3, 1 / 4], h: 1, D: 1, sigma: 1 });
+const optimalSchedule = on({ eta: [1 / 2, 1 / 3, 1 / 4], h: 1, D: 1, sigma: 1 });
 
 export default theorem({
   title: 'Optimal schedule on a noisy quadratic',
@@ -39,8 +39,13 @@ export default theorem({
       claim: 'E[x_T^2] >= D^2/(1 + T*h^2*D^2/sigma^2)',
       standing:
         'derived: A step turns V = E[x^2] into (1 - eta h)^2 V + eta^2 sigma^2. The minimum over eta is 1/(1/V + h^2/sigma^2), at eta = 1/(h + sigma^2/(h V)). So each step adds at most h^2/sigma^2 to 1/V.',
-      attainedAt: best,
-      mutants: { 'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': { counterexample: best, reason: 'one gradient not counted' } },
+      attainedAt: optimalSchedule,
+      mutants: {
+        'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': {
+          counterexample: optimalSchedule,
+          reason: 'uses the smallest error for T - 1 gradients',
+        },
+      },
     },
     best: {
       claim: 'E[y_T^2] = D^2/(1 + T*h^2*D^2/sigma^2)',
@@ -48,7 +53,10 @@ export default theorem({
         'derived: If 1/V = 1/D^2 + (t - 1) h^2/sigma^2 before step t, then the step size of y is the minimizer in the derivation of the claim `others`. So the step adds exactly h^2/sigma^2 to 1/V.',
       summary: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
       mutants: {
-        'D^2/(1 + T*h*D^2/sigma^2)': { counterexample: on(best, { h: 2 }), reason: 'the curvature not squared' },
+        'D^2/(1 + T*h*D^2/sigma^2)': {
+          counterexample: on(optimalSchedule, { h: 2 }),
+          reason: 'replaces h^2 by the curvature h',
+        },
       },
     },
   },

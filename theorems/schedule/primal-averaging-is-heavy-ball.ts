@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 
-const bowl = on(quadratic({ spectrum: [1], start: [1] }), { c: 0.1, q: 0.4 });
+const scalarQuadratic = on(quadratic({ spectrum: [1], start: [1] }), { c: 0.1, q: 0.4 });
 
 export default theorem({
   title: 'Primal averaging is the heavy-ball method',
@@ -35,8 +35,8 @@ export default theorem({
   proof: { state: ['y = x', 'z = x + (1 - c)/c*(y - y-)'] },
   scale: 'D',
 
-  examples: bowl,
-  mutants: { '|z - y| = 0': 'the newest point taken for the average' },
+  examples: scalarQuadratic,
+  mutants: { '|z - y| = 0': 'compares the heavy-ball iterate with z instead of the average x' },
   without: {
     'a constant c': {
       method: [

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { heavyBall, linearDecay, scheduleFree } from 'boundlab/methods';
 import { gaussianDip, worstCaseInstanceFor } from 'boundlab/scenarios';
 
-const hardest = (c: number, T: number) => on(worstCaseInstanceFor(linearDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
+const worstCase = (c: number, T: number) => on(worstCaseInstanceFor(linearDecay('c/sqrt(T + 1)'), { c, T }), { c, T });
 
 export default theorem({
   title: 'Schedule-free method, convex Lipschitz: tight bound',
@@ -48,8 +48,11 @@ export default theorem({
   standing: 'defazio2024',
 
   // Steps too short to reach the minimizer do better than the bound.
-  attainedAt: ({ c, T }) => hardest(Math.max(c, 0.75), T),
-  mutants: { 'D*G/sqrt(T + 2) * (c + 1/c)/2': 'one more step counted', 'D*G/sqrt(T + 1)': 'no term for a wrong rate' },
+  attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),
+  mutants: {
+    'D*G/sqrt(T + 2) * (c + 1/c)/2': 'claims the bound for T + 1 iterations',
+    'D*G/sqrt(T + 1)': 'omits the penalty for a mistuned step size',
+  },
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { c: 1, beta: 0.9, T: 30 }),

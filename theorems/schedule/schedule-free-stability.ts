@@ -2,7 +2,8 @@ import { on, theorem } from 'boundlab';
 import { scheduleFree } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-const at = (a: number, beta: number, T: number) => on(isotropicQuadratic({ curvature: 1, start: [1] }), { a, beta, T });
+const scalarQuadratic = (a: number, beta: number, T: number) =>
+  on(isotropicQuadratic({ curvature: 1, start: [1] }), { a, beta, T });
 
 export default theorem({
   title: 'Schedule-free method: stability threshold',
@@ -26,11 +27,11 @@ export default theorem({
     stable: {
       claim: 'sum_{j<=k} gap_j <= ((1 - a/2)^(-2*beta/(1 - beta)) - 1)*D^2/(2*L*(eta*beta)^2) when a < 2 and beta > 0',
       standing: 'derived: docs/explanation/derivations.md#schedule-free-on-a-quadratic',
-      tightness: { 0.45: at(0.1, 0.5, 30) },
+      tightness: { 0.45: scalarQuadratic(0.1, 0.5, 30) },
       mutants: {
         'D^2/(2*eta*beta) when a < 2 and beta > 0': {
-          counterexample: at(1, 0.9, 10),
-          reason: 'the bound of short steps, for all',
+          counterexample: scalarQuadratic(1, 0.9, 10),
+          reason: 'uses the small-step limit of the bound at every stable step size',
         },
       },
     },
@@ -39,8 +40,8 @@ export default theorem({
       standing: 'derived: docs/explanation/derivations.md#schedule-free-on-a-quadratic',
       assumes: ['isotropic(h)'],
       summary: 'beyond the limit the run diverges',
-      attainedAt: at(3, 0, 5),
-      mutants: { '(a - 1)^k*D': 'as fast as gradient descent, for every beta' },
+      attainedAt: scalarQuadratic(3, 0, 5),
+      mutants: { '(a - 1)^k*D': 'claims the growth factor a - 1 of gradient descent, without the division by k + 1' },
     },
   },
   proofIdea:

@@ -3,10 +3,11 @@ import { pow, tabulate } from 'boundlab/math';
 import { gradientDescent } from 'boundlab/methods';
 import { huber, quadratic } from 'boundlab/scenarios';
 
-/** Steps of a decay with waves on top, in units of 1/L; their sum. */
-const h = ({ c, p, b, T }: Record<'c' | 'p' | 'b' | 'T', number>) =>
+/** The step sizes in units of 1/L: a polynomial decay times an oscillating factor. */
+const stepSizes = ({ c, p, b, T }: Record<'c' | 'p' | 'b' | 'T', number>) =>
   tabulate(T, (k) => (c * pow(1 - k / T, p) * (1 + b * Math.cos(2 * k))) / (1 + b));
-const sumOf = (at: Parameters<typeof h>[0]) => h(at).reduce((total, one) => total + one, 0);
+const totalStepSize = (at: Parameters<typeof stepSizes>[0]) =>
+  stepSizes(at).reduce((total, stepSize) => total + stepSize, 0);
 
 export default theorem({
   title: 'Gradient descent, smooth convex: any schedule',
@@ -34,8 +35,11 @@ export default theorem({
     'of the steps. All losses but the last cancel. The remaining terms are squared differences of gradients, with ' +
     'the right sign while no step exceeds $1/L$.',
 
-  attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * sumOf(at)), start: 1 }),
-  mutants: { 'L*D^2/(2*(1 + 2*k))': 'a decay that costs nothing', 'L*D^2/(4*(1 + 2*H))': 'half of it' },
+  attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * totalStepSize(at)), start: 1 }),
+  mutants: {
+    'L*D^2/(2*(1 + 2*k))': 'claims the bound of the constant step size 1/L for every schedule',
+    'L*D^2/(4*(1 + 2*H))': 'half the bound',
+  },
   without: {
     c: {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), { c: 1.9, p: 0, b: 0, T: 1 }),

@@ -4,7 +4,7 @@ import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 /** Constant, then falling linearly to 0 over the last m steps. In units of D/G. */
 const shape = 'min(1, (T - k)/m)/sqrt((2*T + 2 - m)*(1 + log((2*T + 1 - m)/(m - 1))/2))';
-const hardest = (m: number, T: number) => on(worstCaseInstanceFor(shape, { m, T }), { c: 1, m, T });
+const worstCase = (m: number, T: number) => on(worstCaseInstanceFor(shape, { m, T }), { c: 1, m, T });
 
 export default theorem({
   title: 'Warmup-stable-decay: cost of a short cooldown',
@@ -36,10 +36,10 @@ export default theorem({
     'the sum of its steps by 1. Each constant step before it adds $2 + 1/M$. So $M$ comes to at least $N$, and the ' +
     'excess to at most $Q$.',
 
-  attainedAt: hardest(11, 10),
-  tightness: { 0.98: hardest(8, 39) },
+  attainedAt: worstCase(11, 10),
+  tightness: { 0.98: worstCase(8, 39) },
   mutants: {
-    'D*G/sqrt(T + 1)*(c + 1/c)/2': 'a cooldown that loses nothing',
-    'D*G/sqrt(N)*(c + 1/c)/2': 'the logarithm forgotten',
+    'D*G/sqrt(T + 1)*(c + 1/c)/2': 'claims the bound of linear decay for every cooldown length',
+    'D*G/sqrt(N)*(c + 1/c)/2': 'omits the logarithmic factor Q',
   },
 });

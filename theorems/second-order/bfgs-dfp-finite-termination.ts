@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const four = (phi: number) => on({ phi, e: [1, 1, 1, 1], z: [1, 1, 1, 1] });
+const fourEigenvalues = (phi: number) => on({ phi, e: [1, 1, 1, 1], z: [1, 1, 1, 1] });
 
 export default theorem({
   title: 'BFGS and DFP: finite termination on quadratics',
@@ -56,27 +56,33 @@ export default theorem({
       claim: 'x_n = 0',
       standing: 'nocedal2006, Theorem 6.4',
       scale: '|z|',
-      mutants: { 'x_{n-1} = 0': 'a step less' },
+      mutants: { 'x_{n-1} = 0': 'claims termination after n - 1 iterations' },
       without: {
         'exact line search': { where: { s_t: 'p_t' }, reason: 'with unit steps, the directions are not conjugate' },
-        'an update': { where: { 'H_{t+1}': 'H_t' }, reason: 'steepest descent zigzags' },
+        'an update': {
+          where: { 'H_{t+1}': 'H_t' },
+          reason: 'without the update, the method is steepest descent, which does not terminate',
+        },
       },
     },
     inverse: {
       claim: 'H_n = A^-1',
       standing: 'nocedal2006, Theorem 6.4',
-      mutants: { 'H_{n-1} = A^-1': 'one update too few' },
+      mutants: { 'H_{n-1} = A^-1': 'claims the exact inverse Hessian after n - 1 updates' },
     },
     conjugate: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
       standing: 'nocedal2006, Theorem 6.4',
       scale: '|z|',
       summary: 'the iterates are those of conjugate gradients',
-      mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
+      mutants: {
+        'max_{t=1}^{n} |x_t - u_{t-1}| = 0':
+          'compares each iterate with the previous iterate of the conjugate gradient method',
+      },
     },
   },
   proofIdea:
     'On a quadratic each update keeps the secant equations of all earlier steps. So the new direction is conjugate ' +
     'to them, and lies in the span of the gradients. Only one direction does both.',
-  examples: [four(0), four(1)],
+  examples: [fourEigenvalues(0), fourEigenvalues(1)],
 });

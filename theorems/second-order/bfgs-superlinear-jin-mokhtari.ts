@@ -70,26 +70,26 @@ export default theorem({
   },
   mutants: {
     '(1/7)^k*|x_0|': {
-      counterexample: line(1 / 7, 0.02),
+      counterexample: scalarCubic(1 / 7, 0.02),
       reason: 'claims a contraction by 1/7, the largest initial Hessian error, in every iteration',
     },
     '(1/k)^(2*k)*|x_0|/10': {
-      counterexample: line(1 / 7, 0.02),
+      counterexample: scalarCubic(1 / 7, 0.02),
       reason: 'a tenth of the bound, with four times the exponent',
     },
   },
   without: {
     delta: {
-      counterexample: line(10 / 7, 0.02),
+      counterexample: scalarCubic(10 / 7, 0.02),
       reason: 'the error of the initial Hessian estimate is ten times its limit',
     },
     eps: {
-      counterexample: line(1 / 7, 10),
+      counterexample: scalarCubic(1 / 7, 10),
       reason: 'far from the minimizer, the Hessian differs from its initial estimate',
     },
   },
 });
 
-function line(delta: number, eps: number) {
+function scalarCubic(delta: number, eps: number) {
   return on({ b: [[1]], B: [[1]], z: [1], delta, eps, k: 1 });
 }

@@ -1,8 +1,9 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** One example whose d inputs are all equal: every entry of the Hessian is. */
-const equal = (d: number, eta: number) => on({ A: [tabulate(d, () => 1)], b: [0], x: tabulate(d, () => 1), eta });
+/** One example whose d features are all 1, so that every entry of the Hessian is 1. */
+const rankOneHessian = (d: number, eta: number) =>
+  on({ A: [tabulate(d, () => 1)], b: [0], x: tabulate(d, () => 1), eta });
 
 export default theorem({
   title: 'Diagonal Hessian preconditioning on least squares',
@@ -34,9 +35,9 @@ export default theorem({
     'Scaled by its diagonal, the Hessian is positive semidefinite and has the trace $d$. So its largest eigenvalue ' +
     'is at most $d$.',
 
-  attainedAt: equal(4, 0.5),
+  attainedAt: rankOneHessian(4, 0.5),
   mutants: {
-    'when eta <= 3/d': { counterexample: equal(4, 0.7), reason: 'half as long again' },
-    'when eta <= 1': { counterexample: equal(5, 1), reason: 'the step size of Newton’s method' },
+    'when eta <= 3/d': { counterexample: rankOneHessian(4, 0.7), reason: 'allows step sizes up to 3/d instead of 2/d' },
+    'when eta <= 1': { counterexample: rankOneHessian(5, 1), reason: 'allows the step size 1 of Newton’s method' },
   },
 });

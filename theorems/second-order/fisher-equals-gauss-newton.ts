@@ -32,7 +32,7 @@ export default theorem({
 
   examples: on({ z: [1, 0, -1], J: rows('0 1; 1 0; 2 -1') }),
   mutants: {
-    "g_1*g_1' = J'*H*J": 'the empirical Fisher matrix, of the label in the data',
-    "sum_y p_y*g_y*g_y' = J'*diag(p)*J": 'the coupling of the classes omitted',
+    "g_1*g_1' = J'*H*J": 'uses the empirical Fisher matrix, with the observed label instead of a sampled one',
+    "sum_y p_y*g_y*g_y' = J'*diag(p)*J": 'replaces the softmax Hessian by diag(p), which omits its rank-one term',
   },
 });

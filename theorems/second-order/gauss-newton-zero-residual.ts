@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const one = (lambda: number) => on({ A: [[0.2]], B: [[1]], c: [1], x: [0.4], lambda });
+const scalarResidual = (lambda: number) => on({ A: [[0.2]], B: [[1]], c: [1], x: [0.4], lambda });
 
 export default theorem({
   title: 'Gauss-Newton, zero residual: local quadratic convergence',
@@ -59,8 +59,11 @@ export default theorem({
       claim: '|x + p| <= M/(2*sigma)*|x|^2 when lambda == 0',
       standing: 'derived: x + p = pinv(J) (J x - r), and the Taylor remainder satisfies |J x - r| <= M |x|^2/2.',
       scale: '|x|',
-      attainedAt: one(0),
-      mutants: { 'M/2*|x|^2': 'the least singular value omitted', 'M/(2*sigma)*|x|^3': 'cubic convergence' },
+      attainedAt: scalarResidual(0),
+      mutants: {
+        'M/2*|x|^2': 'omits the smallest singular value of the Jacobian',
+        'M/(2*sigma)*|x|^3': 'claims cubic instead of quadratic convergence',
+      },
       without: {
         'a perfect fit': {
           where: { r: 'A*x + c*(B*x)^2/2 + (I - A*pinv(A))*1_n' },
@@ -75,8 +78,8 @@ export default theorem({
         'derived: x + p = (J^T J + lambda I)^-1 (lambda x + J^T (J x - r)). Bound the Taylor remainder as before; s/(s^2 + lambda) decreases for s^2 >= lambda.',
       scale: '|x|',
       summary: 'a fixed damping leaves a fixed fraction',
-      attainedAt: one(0.1),
-      mutants: { 'M/(2*sigma)*|x|^2': 'damping that costs nothing' },
+      attainedAt: scalarResidual(0.1),
+      mutants: { 'M/(2*sigma)*|x|^2': 'claims the bound of the undamped method' },
     },
   },
   proofIdea:

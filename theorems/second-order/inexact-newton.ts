@@ -3,9 +3,9 @@ import { inexactNewton } from 'boundlab/methods';
 import { cubicBowl, holderHessian, relativeError } from 'boundlab/scenarios';
 
 /** Near the minimizer f is a quadratic, and every step leaves the fraction eps of the gradient. */
-const near = (eps: number) =>
+const nearMinimizer = (eps: number) =>
   on(cubicBowl({ curvatures: [1, 0.1], M: 1, start: [1e-6, 1e-6] }), relativeError({ eps, kind: 'short' }), { T: 2 });
-const exact = (start: number) =>
+const exactSolves = (start: number) =>
   on(cubicBowl({ curvatures: [1], M: 1, start: [start] }), relativeError({ eps: 0, kind: 'short' }), { T: 1 });
 
 export default theorem({
@@ -26,18 +26,18 @@ export default theorem({
       claim: 'gradNorm <= eps*gradNorm_{k-1} + (1 + eps)^2*quadratic when k >= 1',
       standing:
         'derived: The new gradient is the residual plus a Taylor remainder of at most M |s|^2/2, and the step satisfies |s| <= (1 + eps) |∇f(x)|/mu.',
-      attainedAt: [near(0.5), near(0.1)],
+      attainedAt: [nearMinimizer(0.5), nearMinimizer(0.1)],
       mutants: {
-        quadratic: 'the error omitted',
-        'eps^2*gradNorm_{k-1} + (1 + eps)^2*quadratic': 'the error squared',
+        quadratic: 'omits the linear term, which comes from the inexact solves',
+        'eps^2*gradNorm_{k-1} + (1 + eps)^2*quadratic': 'replaces eps by eps^2 in the linear term',
       },
     },
     'exact solves': {
       claim: 'gradNorm <= quadratic when k >= 1 and eps == 0',
       standing: 'boyd2004, Section 9.5.3',
       summary: 'near the minimum, exact steps double the correct digits',
-      tightness: { 0.99: exact(0.001) },
-      mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'cubic convergence' },
+      tightness: { 0.99: exactSolves(0.001) },
+      mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'claims cubic instead of quadratic convergence' },
     },
   },
   proofIdea:
@@ -45,7 +45,7 @@ export default theorem({
     'is at most $(1 + \\epsilon)/\\mu$ times the gradient.',
   without: {
     'strongly-convex': {
-      counterexample: on(exact(0.1), { mu: 4 }),
+      counterexample: on(exactSolves(0.1), { mu: 4 }),
       reason: 'the assumed mu is four times the true one',
     },
     'hessian-lipschitz': {

@@ -57,13 +57,16 @@ export default theorem({
     quadratic: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + (h*|R|_2)^2/s when h*|R|_2 <= s',
       standing: 'derived: In the second claim, (1 + t/N)^N - 1 - t <= exp(t) - 1 - t <= t^2 for t <= 1.',
-      tightness: { 0.85: scalar(1, 0.5) },
+      tightness: { 0.85: scalarLayers(1, 0.5) },
       mutants: {
         '|1 - h|*|R|_2': {
-          counterexample: scalar(3, 1),
+          counterexample: scalarLayers(3, 1),
           reason: 'omits the quadratic remainder, which vanishes for a single layer',
         },
-        '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': { counterexample: scalar(3, 1), reason: 'cubic convergence' },
+        '|1 - h|*|R|_2 + s*(h*|R|_2/s)^3': {
+          counterexample: scalarLayers(3, 1),
+          reason: 'claims cubic instead of quadratic convergence',
+        },
       },
     },
     sharp: {
@@ -71,7 +74,7 @@ export default theorem({
       summary: 'the sharp bound, at any distance from the fit',
       standing:
         'derived: The step replaces W_l by A_l (I - (h/N) A_N^-1 R) A_{l-1}^-1, so the product telescopes to A_N (I - (h/N) A_N^-1 R)^N. Expand the power and bound each term by its norm.',
-      attainedAt: [scalar(1, 0.5), scalar(3, 1)],
+      attainedAt: [scalarLayers(1, 0.5), scalarLayers(3, 1)],
     },
   },
   scale: '1',
@@ -102,6 +105,6 @@ export default theorem({
   },
 });
 
-function scalar(N: number, h: number) {
+function scalarLayers(N: number, h: number) {
   return on({ W: tabulate(N, (l) => [[l === 0 ? 2 : 0.8]]), h, X: rows('1; 2; -1'), R: [[-0.3]] });
 }

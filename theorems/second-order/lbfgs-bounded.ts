@@ -39,7 +39,7 @@ export default theorem({
       claim: 'lambdaMin(H_m) >= 1/((m + 1)*kappa)',
       standing:
         'derived: The inverse of H_0 is |y|^2/<s, y> <= kappa times the identity. Each update of the inverse subtracts a positive semidefinite matrix and adds one of norm |y|^2/<s, y> <= kappa.',
-      tightness: { 0.9: slanted([-0.6, 0.8]) },
+      tightness: { 0.9: largeAnglePair([-0.6, 0.8]) },
       mutants: { '1/kappa': 'claims the lower bound 1/L of the exact inverse Hessian' },
     },
     above: {
@@ -49,7 +49,7 @@ export default theorem({
         'derived: |V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
       mutants: {
         '1': {
-          counterexample: slanted([-0.99, 0.14]),
+          counterexample: largeAnglePair([-0.99, 0.14]),
           reason: 'claims the upper bound 1/mu of the exact inverse Hessian',
         },
       },
@@ -64,6 +64,6 @@ export default theorem({
 });
 
 /** One step whose gradient difference makes a large angle with it. */
-function slanted(u: number[]) {
+function largeAnglePair(u: number[]) {
   return on({ s: [[1, 0]], u: [u], kappa: 100 });
 }

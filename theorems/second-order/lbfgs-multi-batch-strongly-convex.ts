@@ -54,12 +54,12 @@ export default theorem({
     'this recursion gives the same power in both terms of the bound.',
 
   testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]' },
-  examples: parabola(),
+  examples: scalarQuadratic(),
   mutants: {
-    '(1 - 2*alpha*a*mu)^k*Delta': { counterexample: parabola(), reason: 'omits the term of the gradients' },
+    '(1 - 2*alpha*a*mu)^k*Delta': { counterexample: scalarQuadratic(), reason: 'omits the term of the gradients' },
   },
 });
 
-function parabola() {
+function scalarQuadratic() {
   return on(quadratic({ spectrum: [1], start: [1] }), { a: 1, b: 1, alpha: 0.25, T: 1 });
 }

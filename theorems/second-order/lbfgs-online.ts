@@ -55,15 +55,15 @@ export default theorem({
     '$2\\mu\\epsilon > C$.',
 
   testRanges: { T: '1..12', m: '1..3', eps: '[0.1, 100]', t0: '[1, 100]' },
-  examples: [parabola(2, 40, 12), parabola(0.1, 20, 1)],
+  examples: [scalarQuadratic(2, 40, 12), scalarQuadratic(0.1, 20, 1)],
   mutants: {
     't0*Delta/(t0 + k)': {
-      counterexample: parabola(2, 1, 1),
+      counterexample: scalarQuadratic(2, 1, 1),
       reason: 'omits the term of the gradients, although the first step can overshoot',
     },
   },
 });
 
-function parabola(eps: number, t0: number, T: number) {
+function scalarQuadratic(eps: number, t0: number, T: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { m: 1, eps, t0, T });
 }

@@ -52,7 +52,7 @@ export default theorem({
       claim: '|u(w_k) - y|^2 <= (1 - eta)^k*|u(w_0) - y|^2',
       standing: 'zhang2019, Theorem 1',
       scale: '|y|^2',
-      mutants: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'one and a half times the rate of linear models' },
+      mutants: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'claims the exponent 3k, although linear models attain only 2k' },
       without: {
         'the Fisher matrix': {
           where: { 'w_{t+1}': "w_t - eta*J_t'*(u(w_t) - y)/|A|_2^2" },
@@ -64,7 +64,7 @@ export default theorem({
       claim: '|u(w_k) - y|^2 = (1 - eta)^(2*k)*|u(w_0) - y|^2 when C == 0',
       standing: 'derived: For a linear model, each step multiplies the residual by 1 - eta.',
       scale: '|y|^2',
-      mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'a rate that is 2% faster' },
+      mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'replaces eta by 1.02 eta in the contraction factor' },
     },
   },
   proofIdea:

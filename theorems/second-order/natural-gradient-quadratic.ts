@@ -47,9 +47,10 @@ export default theorem({
       claim: 'E[h(w_k)] <= (1 - (1 - a)^(2*k))*level + (1 - b)^(2*k)*h(z)',
       standing: 'martens2020, Theorem 5',
       seen: 'JMLR 21',
-      attainedAt: scalar(),
+      attainedAt: scalarQuadratic(),
       mutants: {
-        '(1 - (1 - a)^(2*k))*alpha/4*tr(B^-1*Sigma) + (1 - b)^(2*k)*h(z)': 'uses the floor for small step sizes',
+        '(1 - (1 - a)^(2*k))*alpha/4*tr(B^-1*Sigma) + (1 - b)^(2*k)*h(z)':
+          'uses the small-step approximation of the noise floor',
       },
     },
     lower: {
@@ -58,7 +59,10 @@ export default theorem({
       standing: 'martens2020, Theorem 5',
       seen: 'JMLR 21',
       mutants: {
-        level: { counterexample: on(scalar(), { z: [0] }), reason: 'claims the floor from the first step on' },
+        level: {
+          counterexample: on(scalarQuadratic(), { z: [0] }),
+          reason: 'claims that the noise floor is reached from the first iteration on',
+        },
       },
     },
     averaged: {
@@ -87,6 +91,6 @@ export default theorem({
     'linear image of random signs, so that the expectations of short runs are exact.',
 });
 
-function scalar() {
+function scalarQuadratic() {
   return on({ P: [[1]], Q: [[2]], S: [[1]], z: [1], a: 0.5, k: 3 });
 }

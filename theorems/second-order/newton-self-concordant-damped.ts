@@ -44,7 +44,9 @@ export default theorem({
       summary: 'the decrement converges quadratically',
       standing: 'nesterov2018',
       tightness: { 0.9: barrier(0.99) },
-      mutants: { 'before^2': 'half the constant' },
+      mutants: {
+        'before^2': 'omits the factor (2 + lambda)/(1 + lambda), which is close to 2 for a small decrement lambda',
+      },
     },
   },
   proofIdea:

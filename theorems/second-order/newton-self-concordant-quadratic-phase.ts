@@ -28,7 +28,10 @@ export default theorem({
     '$\\lambda^2/(1 - \\lambda)$ in the old norm. The new norm is at most $1/(1 - \\lambda)$ times as large.',
 
   tightness: { 0.95: barrier(0.99) },
-  mutants: { 'before^2/2': 'half of what a barrier needs', 'before^3': 'cubic convergence' },
+  mutants: {
+    'before^2/2': 'claims half the squared decrement, although a logarithmic barrier attains the full square',
+    'before^3': 'claims cubic instead of quadratic convergence',
+  },
   without: {
     'self-concordant': {
       counterexample: on(barrier(1.3), { s: 16 }),

@@ -35,31 +35,31 @@ export default theorem({
       'orthogonal-step': '1',
     },
   },
-  tightness: { 0.9: round(0.3) },
+  tightness: { 0.9: rotatedDirection(0.3) },
   mutants: {
     '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)',
     'q^(2*k) * Delta': 'squares the contraction factor',
   },
   without: {
     'relative-error': {
-      counterexample: on(round(0.9), { eps: 0.1 }),
+      counterexample: on(rotatedDirection(0.9), { eps: 0.1 }),
       reason: 'the sine of the angle is 0.9 instead of the assumed 0.1',
     },
-    smooth: { counterexample: on(valley(), { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
+    smooth: { counterexample: on(illConditioned(), { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
     'strongly-convex': {
-      counterexample: on(valley(), { mu: 0.9 }),
+      counterexample: on(illConditioned(), { mu: 0.9 }),
       reason: 'the assumed mu is 18 times the true one',
     },
   },
 });
 
 /** An isotropic quadratic, with the direction rotated as far as the error allows. */
-function round(eps: number) {
+function rotatedDirection(eps: number) {
   return on(quadratic({ spectrum: [1, 1], start: [1, 1] }), relativeError({ eps, kind: 'rotated' }), { T: 1 });
 }
 
-/** Steepest descent in a narrow valley. */
-function valley() {
+/** Steepest descent on a quadratic with the condition number 20. */
+function illConditioned() {
   return on(quadratic({ spectrum: [1, 0.05], start: [0.05, 1] }), relativeError({ eps: 0, kind: 'short' }), {
     T: 5,
   });

@@ -57,15 +57,15 @@ export default theorem({
     'the gap, and the constant must cover it.',
 
   testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]', beta: '[0.51/(a*mu), 4/(a*mu)]' },
-  examples: parabola(2),
+  examples: scalarQuadratic(2),
   mutants: {
     'Delta/(k + 1)': {
-      counterexample: parabola(2),
+      counterexample: scalarQuadratic(2),
       reason: 'omits the term of the gradients, although the first step can overshoot',
     },
   },
 });
 
-function parabola(beta: number) {
+function scalarQuadratic(beta: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { a: 1, b: 1, beta, T: 1 });
 }

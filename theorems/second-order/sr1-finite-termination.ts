@@ -41,7 +41,7 @@ export default theorem({
     'matrix is the inverse Hessian, and the next step is Newton’s.',
 
   examples: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
-  mutants: { 'x_n = 0': 'a step less' },
+  mutants: { 'x_n = 0': 'claims termination after n iterations instead of n + 1' },
   without: {
     'the SR1 update': {
       where: { 'H_{t+1}': "H_t + (u_t*s_t' + s_t*u_t' - <u_t, y_t>*s_t*s_t'/<s_t, y_t>)/<s_t, y_t>" },

@@ -30,24 +30,24 @@ export default theorem({
     'costs at most $b^2$ times that of SGD. The rest is the proof for SGD.',
 
   testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
-  attainedAt: parabola(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),
+  attainedAt: noisyQuadratic(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),
   mutants: {
     '(1 - eta*mu*a)^k*Delta': 'omits the error floor',
     'floor + (1 - eta*mu*b)^k*(Delta - floor)': {
-      counterexample: parabola(0.07, { a: 0.2, eta: 'a/(L*b^2)', T: 1 }),
+      counterexample: noisyQuadratic(0.07, { a: 0.2, eta: 'a/(L*b^2)', T: 1 }),
       reason: 'uses the upper eigenvalue bound b in the rate',
     },
   },
-  examples: parabola(0.07, { a: 0.5, eta: 'a/(L*b^2)', T: 5 }),
+  examples: noisyQuadratic(0.07, { a: 0.5, eta: 'a/(L*b^2)', T: 5 }),
   without: {
     'a matrix chosen before the sample': {
       method: ['d = g(x)', 'x+ = x - eta*(b if <d, ∇f(x)> < 0 else a)*d'],
-      counterexample: parabola(3.5, { a: 0.2, eta: '0.1*a/(L*b^2)', T: 5 }),
+      counterexample: noisyQuadratic(3.5, { a: 0.2, eta: '0.1*a/(L*b^2)', T: 5 }),
       reason: 'a matrix that gives uphill samples more weight biases the step',
     },
   },
 });
 
-function parabola(B: number, at: { a: number; eta: string; T: number }) {
+function noisyQuadratic(B: number, at: { a: number; eta: string; T: number }) {
   return on(quadratic({ spectrum: [1], start: [1] }), rademacher({ B }), { ...at, b: 1 });
 }

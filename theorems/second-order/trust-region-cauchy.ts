@@ -38,7 +38,10 @@ export default theorem({
     'to the length $\\|g\\|/\\|B\\|$ it keeps half of the first-order decrease.',
 
   attainedAt: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
-  mutants: { '|g|*min(R, |g|/|B|_2)': 'the factor 1/2 omitted', '|g|*R/2': 'as if the model did not curve' },
+  mutants: {
+    '|g|*min(R, |g|/|B|_2)': 'omits the factor 1/2',
+    '|g|*R/2': 'omits the limit |g|/|B| that the curvature of the model imposes',
+  },
   without: {
     'the best step': { where: { tau: '1' }, reason: 'a step to the boundary can overshoot the minimizer of the model' },
   },

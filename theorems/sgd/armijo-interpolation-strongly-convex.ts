@@ -2,11 +2,11 @@ import { on, theorem } from 'boundlab';
 import { stochasticLineSearch } from 'boundlab/methods';
 import { coveringQuadratics, pulledQuadratics } from 'boundlab/scenarios';
 
-const parabolas = (curvatures: number[], start = 1) =>
+const scalarQuadratics = (curvatures: number[], start = 1) =>
   coveringQuadratics({ curvatures: curvatures.map((c) => [c]), minimizer: [0], start: [start] });
-const oneCurved = on(parabolas([1, 0]), { c: 0.5, b: 0.5, h: 1, T: 6 });
-/** Two parabolas with minimizers of their own. */
-const apart = on(
+const oneCurvedComponent = on(scalarQuadratics([1, 0]), { c: 0.5, b: 0.5, h: 1, T: 6 });
+/** Two quadratics with different minimizers. */
+const differentMinimizers = on(
   pulledQuadratics({
     start: [1],
     workers: [1, 0].map((pull) => ({ spectrum: [1], rankOne: [0], linearTerm: [pull] })),
@@ -48,11 +48,11 @@ export default theorem({
       standing:
         'derived: By the descent lemma every t <= 2 (1 - c)/L passes the test, so the search ends with some t >= A that passes it. As x* minimizes f_i, c t |∇f_i(x)|^2 <= f_i(x) - f_i(x*). With mu_i-strong convexity, expanding the square gives |x+ - x*|^2 <= (1 - mu_i A) |x - x*|^2 - (2 - 1/c) A (f_i(x) - f_i(x*)). Drop the last term, and average over i.',
       assumes: ['mean-strongly-convex(mu)'],
-      tightness: { 0.99: on(oneCurved, { b: 0.7, h: 0.05, T: 1 }) },
+      tightness: { 0.99: on(oneCurvedComponent, { b: 0.7, h: 0.05, T: 1 }) },
       mutants: {
         '(1 - mu*min(cap, 2*(1 - c)/L))^k*D^2': {
-          counterexample: on(oneCurved, { h: 1.1 }),
-          reason: 'a search that loses nothing',
+          counterexample: on(oneCurvedComponent, { h: 1.1 }),
+          reason: 'omits the backtracking factor b',
         },
       },
     },
@@ -63,8 +63,8 @@ export default theorem({
       summary: 'needs no strong convexity',
       mutants: {
         'c*D^2/(8*(2*c - 1)*A*k)': {
-          counterexample: on(parabolas([1, 1]), { c: 0.9, b: 0.7, h: 0.1, T: 9 }),
-          reason: 'an eighth',
+          counterexample: on(scalarQuadratics([1, 1]), { c: 0.9, b: 0.7, h: 0.1, T: 9 }),
+          reason: 'an eighth of the bound',
         },
       },
     },
@@ -75,7 +75,7 @@ export default theorem({
     'each step comes closer to it.',
   without: {
     interpolation: {
-      counterexample: apart,
+      counterexample: differentMinimizers,
       reason: 'the components have different minimizers, which leaves a noise floor',
     },
   },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const one = (n: number, q: number) => on({ X: [[1]], z: [1], sigma: 0, n, q });
+const singleExample = (n: number, q: number) => on({ X: [[1]], z: [1], sigma: 0, n, q });
 
 export default theorem({
   title: 'Averaged SGD on least squares: O(1/n) rate',
@@ -58,13 +58,13 @@ export default theorem({
     'the recursion with the mean Hessian telescopes. What the random Hessians add is expanded in a geometric series ' +
     'in $\\sqrt{q}$.',
 
-  tightness: { 0.85: one(1, 0.9) },
+  tightness: { 0.85: singleExample(1, 0.9) },
   mutants: {
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(4*n)': 'half the bound',
-    '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)))^2/(2*n)': 'the start forgotten at once',
+    '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)))^2/(2*n)': 'omits the term of the initial distance',
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n^2)': {
-      counterexample: one(8, 0.25),
-      reason: 'a rate 1/n^2',
+      counterexample: singleExample(8, 0.25),
+      reason: 'claims the rate O(1/n^2)',
     },
   },
 });

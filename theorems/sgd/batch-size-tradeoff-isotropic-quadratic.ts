@@ -1,7 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { multiplicative, quadratic } from 'boundlab/scenarios';
 
-const round = (B: number) => on(quadratic({ spectrum: [1], start: [1] }), multiplicative({ size: 2 }), { B, T: 2 });
+const noisyQuadratic = (B: number) =>
+  on(quadratic({ spectrum: [1], start: [1] }), multiplicative({ size: 2 }), { B, T: 2 });
 
 export default theorem({
   title: 'Trade-off between steps and examples',
@@ -35,9 +36,9 @@ export default theorem({
     step: { invariant: '1 - eta*mu', 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/(2*B)', 'pl(x)': 'eta/2' },
   },
 
-  attainedAt: [round(1), round(4)],
+  attainedAt: [noisyQuadratic(1), noisyQuadratic(4)],
   mutants: {
-    '(1 - mu/L)^k*Delta': 'a batch as good as all data',
-    '(1 - mu/(L*(1 + b/B^2)))^k*Delta': 'noise that falls with the square of the batch',
+    '(1 - mu/L)^k*Delta': 'claims the rate of full-batch gradient descent',
+    '(1 - mu/(L*(1 + b/B^2)))^k*Delta': 'claims a variance of order 1/B^2 instead of 1/B',
   },
 });

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { clippedSgd } from 'boundlab/methods';
 import { absoluteDeviationsOnBox, symmetricSpikes } from 'boundlab/scenarios';
 
-const slope = absoluteDeviationsOnBox({ rows: [[0.5]], below: 1, above: 1, start: [1] });
+const absoluteValue = absoluteDeviationsOnBox({ rows: [[0.5]], below: 1, above: 1, start: [1] });
 
 export default theorem({
   title: 'Clipped SGD under heavy-tailed noise',
@@ -25,11 +25,11 @@ export default theorem({
     'Clipping at $\\tau$ leaves a mean square of at most $G^p \\tau^{2 - p}$, and a bias of the order ' +
     '$G^p \\tau^{1 - p}$. Put both into the proof for SGD. Step and threshold make the terms alike.',
 
-  tightness: { 0.15: on(slope, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
-  mutants: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'a rate 1/k' },
+  tightness: { 0.15: on(absoluteValue, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
+  mutants: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'claims the rate O(1/k)' },
   without: {
     'bounded-moment': {
-      counterexample: on(slope, symmetricSpikes({ m: 2, size: 10, p: 2 }), { T: 30, G: 0.05 }),
+      counterexample: on(absoluteValue, symmetricSpikes({ m: 2, size: 10, p: 2 }), { T: 30, G: 0.05 }),
       reason: 'the noise is far above the assumed moment bound',
     },
   },

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const point = (size: number, p: 1.5 | 2, tau: number) => on({ x: [[size]], p, tau });
+const singleGradient = (size: number, p: 1.5 | 2, tau: number) => on({ x: [[size]], p, tau });
 
 export default theorem({
   title: 'Gradient clipping: bias and second moment',
@@ -27,17 +27,20 @@ export default theorem({
       claim: '|mean_i (1 - c_i)*x_i| <= (p - 1)^(p - 1)/p^p*moment*tau^(1 - p)',
       standing:
         'derived: Clipping moves a vector of norm r by max(0, r - tau). The quotient (r - tau)/r^p is largest at r = p tau/(p - 1), where it is tau^(1 - p) (p - 1)^(p - 1)/p^p. Use the triangle inequality.',
-      attainedAt: [point(3, 1.5, 1), point(4, 2, 2)],
+      attainedAt: [singleGradient(3, 1.5, 1), singleGradient(4, 2, 2)],
       mutants: {
-        '(p - 1)^(p - 1)/p^p*moment*tau^(-p)': 'a power of the length too many',
-        'moment*tau^(1 - p)/5': 'a fifth for every power',
+        '(p - 1)^(p - 1)/p^p*moment*tau^(-p)': 'replaces tau^(1 - p) by tau^(-p)',
+        'moment*tau^(1 - p)/5': 'uses the constant 1/5 for every p',
       },
     },
     square: {
       claim: 'mean_i |c_i*x_i|^2 <= moment*tau^(2 - p)',
       standing: 'derived: For a vector of norm r, min(r, tau)^2 <= r^p tau^(2 - p). Take the mean.',
-      attainedAt: point(3, 1.5, 3),
-      mutants: { 'moment*tau^(1 - p)': 'the power of the bias', moment: 'the moment alone' },
+      attainedAt: singleGradient(3, 1.5, 3),
+      mutants: {
+        'moment*tau^(1 - p)': 'uses the exponent 1 - p of the bias instead of 2 - p',
+        moment: 'omits the factor tau^(2 - p)',
+      },
     },
   },
   proofIdea:

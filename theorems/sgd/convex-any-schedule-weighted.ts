@@ -35,8 +35,8 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*S1', 'jensen(sum_{j<k} eta_j*x_j)': '2*S1' },
       },
-      tightness: { 0.95: descent(20) },
-      mutants: { 'D^2/(2*S1)': 'no term for the noise', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
+      tightness: { 0.95: stepsToMinimizer(20) },
+      mutants: { 'D^2/(2*S1)': 'omits the term of the squared step sizes', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
     },
     decaying: {
       claim:
@@ -49,7 +49,7 @@ export default theorem({
     gaps: {
       claim: 'E[(sum_{j<k} eta_j*(f(x_j) - f*))/(sum_{j<k} eta_j)] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
       standing: 'nemirovski2009, Section 2.2',
-      attainedAt: descent(20),
+      attainedAt: stepsToMinimizer(20),
     },
   },
   proofIdea:
@@ -57,24 +57,24 @@ export default theorem({
     'and use Jensen’s inequality for the weighted mean.',
 
   testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
-  examples: on(descent(12), { c: 1, q: 0.5 }),
+  examples: on(stepsToMinimizer(12), { c: 1, q: 0.5 }),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, q: 0.5, b: 0, T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     unbiased: {
-      counterexample: on(slope(), constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
+      counterexample: on(absoluteValue(), constantBias({ bias: 2 }), { c: 1, q: 0, b: 0, T: 30 }),
       reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
 });
 
-function slope() {
+function absoluteValue() {
   return absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] });
 }
 
 /** T steps of equal size on |x| that end at the minimizer. */
-function descent(T: number) {
-  return on(slope(), noNoise({ sigma2: 0 }), { c: 1 / T, q: 0, b: 0, T });
+function stepsToMinimizer(T: number) {
+  return on(absoluteValue(), noNoise({ sigma2: 0 }), { c: 1 / T, q: 0, b: 0, T });
 }

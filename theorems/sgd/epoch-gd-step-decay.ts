@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { epochSgd } from 'boundlab/methods';
 import { noNoise, stronglyConvexOnBox } from 'boundlab/scenarios';
 
-const exact = noNoise({ sigma2: 0 });
-const wide = on(stronglyConvexOnBox({ mu: 0.1, radius: 10, kink: 1.54, asymmetry: -0.14, start: [-1] }), exact);
+const noiseless = noNoise({ sigma2: 0 });
+const largeBox = on(stronglyConvexOnBox({ mu: 0.1, radius: 10, kink: 1.54, asymmetry: -0.14, start: [-1] }), noiseless);
 
 export default theorem({
   title: 'Epoch-GD: step decay for strongly convex functions',
@@ -22,12 +22,15 @@ export default theorem({
     'An epoch leaves a gap of at most $D^2/(2\\eta T) + \\eta G^2/2$. By strong convexity $D^2$ is at most $2/\\mu$ ' +
     'times the gap before. With half the step for twice as long, both terms halve.',
 
-  tightness: { 0.08: on(wide, { T: 4 }) },
-  mutants: { 'G^2/(8*mu*2^k)': 'a sixteenth', '2*G^2/(mu*4^k)': 'a rate of one over the square of the steps' },
+  tightness: { 0.08: on(largeBox, { T: 4 }) },
+  mutants: {
+    'G^2/(8*mu*2^k)': 'a sixteenth of the bound',
+    '2*G^2/(mu*4^k)': 'claims that each epoch divides the gap by 4 instead of 2',
+  },
   without: {
     'strongly-convex': {
-      counterexample: on(wide, { T: 6, mu: 10 }),
-      reason: 'a hundred times the true strong convexity',
+      counterexample: on(largeBox, { T: 6, mu: 10 }),
+      reason: 'the assumed mu is 100 times the true one',
     },
   },
 });

@@ -2,9 +2,14 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-const pair = (one: number, other: number, tilt: 0 | 1, start: number) =>
+const twoQuadratics = (firstCurvature: number, secondCurvature: number, tilt: 0 | 1, start: number) =>
   on(
-    tiltedQuadratics({ curvatures: [[one], [other]], linearTerms: [[tilt], [0]], minimizer: [0], start: [start] }),
+    tiltedQuadratics({
+      curvatures: [[firstCurvature], [secondCurvature]],
+      linearTerms: [[tilt], [0]],
+      minimizer: [0],
+      start: [start],
+    }),
     uniformSampling({}),
   );
 
@@ -49,13 +54,13 @@ export default theorem({
           'bounded-below(x)': '2*eta*(1 - 2*eta*L)',
         },
       },
-      tightness: { 0.31: on(pair(1, 0.1, 1, 0), { h: 1, T: 7 }) },
+      tightness: { 0.31: on(twoQuadratics(1, 0.1, 1, 0), { h: 1, T: 7 }) },
       mutants: {
-        start: 'no floor',
-        'start + noise/4': 'a quarter of the floor',
+        start: 'omits the noise floor',
+        'start + noise/4': 'a quarter of the noise floor',
         '(1 - 4*eta*mu)^k*D^2 + noise': {
-          counterexample: on(pair(1, 1, 0, 1), { h: 0.2, T: 20 }),
-          reason: 'four times the rate',
+          counterexample: on(twoQuadratics(1, 1, 0, 1), { h: 0.2, T: 20 }),
+          reason: 'replaces eta mu by 4 eta mu in the contraction factor',
         },
       },
     },
@@ -73,17 +78,17 @@ export default theorem({
           'strongly-convex(x*, x)': '2*eta*(1 - 2*eta*L)',
         },
       },
-      tightness: { 0.36: on(pair(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
-      mutants: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of this floor' },
+      tightness: { 0.36: on(twoQuadratics(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
+      mutants: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of the noise floor' },
     },
   },
   without: {
     'expected-smoothness': {
-      counterexample: on(pair(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }),
+      counterexample: on(twoQuadratics(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }),
       reason: 'the expected smoothness constant is ten times the assumed L',
     },
     'strongly-convex': {
-      counterexample: on(pair(0.1, 0.1, 0, 1), { h: 0.1, T: 20, L: 1, mu: 1 }),
+      counterexample: on(twoQuadratics(0.1, 0.1, 0, 1), { h: 0.1, T: 20, L: 1, mu: 1 }),
       reason: 'the assumed mu is ten times the true one',
     },
   },

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { implicitSgd, stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const run = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { q: 10, T: 5 });
+const noisyQuadratic = on(isotropicQuadratic({ curvature: 1, start: [1] }), gaussian({ sigma2: 1 }), { q: 10, T: 5 });
 
 export default theorem({
   title: 'Implicit SGD on a quadratic',
@@ -26,12 +26,12 @@ export default theorem({
     step: { invariant: '1/(1 + q)^2' },
   },
 
-  examples: run,
+  examples: noisyQuadratic,
   mutants: {
-    'left*D^2 + (1 - left)*eta*sigma2/(h*(2 - q))': 'the floor of explicit steps',
-    'left*D^2 + (1 - left)*eta*sigma2/(2*h)': 'the floor of short steps, for all',
+    'left*D^2 + (1 - left)*eta*sigma2/(h*(2 - q))': 'uses the noise floor of explicit SGD',
+    'left*D^2 + (1 - left)*eta*sigma2/(2*h)': 'uses the small-step approximation of the noise floor at every step size',
   },
   without: {
-    'the implicit step': { method: stochasticGradientDescent, reason: 'explicit steps of this length diverge' },
+    'the implicit step': { method: stochasticGradientDescent, reason: 'explicit SGD diverges for eta h > 2' },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { importanceSampledSgd, stochasticGradientDescent } from 'boundlab/methods';
 import { unequalCurvatures, uniformSampling } from 'boundlab/scenarios';
 
-/** One steep parabola among flat ones, all with the minimizer 0. */
-const steepOne = (tilts: number[], start: number, h: number, T: number) =>
+/** Three quadratics with curvatures 12, 1 and 1, whose mean has the minimizer 0. */
+const oneLargeCurvature = (tilts: number[], start: number, h: number, T: number) =>
   on(
     unequalCurvatures({
       h: 1,
@@ -45,15 +45,18 @@ export default theorem({
     'An example drawn in proportion to its curvature is divided by it, so all have the mean curvature. Expand the ' +
     'squared distance: cocoercivity bounds the squared step by the progress and the noise at the minimizer.',
 
-  examples: steepOne([0, 0, 0], 1, 0.5, 4),
+  examples: oneLargeCurvature([0, 0, 0], 1, 0.5, 4),
   mutants: {
-    start: { counterexample: steepOne([1, 0, 0], 0, 0.3, 4), reason: 'no floor' },
-    'start + noise/4': { counterexample: steepOne([0, 1, 0], 0, 0.05, 60), reason: 'a quarter of the floor' },
+    start: { counterexample: oneLargeCurvature([1, 0, 0], 0, 0.3, 4), reason: 'omits the noise floor' },
+    'start + noise/4': {
+      counterexample: oneLargeCurvature([0, 1, 0], 0, 0.05, 60),
+      reason: 'a quarter of the noise floor',
+    },
   },
   without: {
     'sampling proportional to the smoothness constants': {
       method: stochasticGradientDescent,
-      counterexample: on(steepOne([0, 0, 0], 1, 0.95, 4), uniformSampling({})),
+      counterexample: on(oneLargeCurvature([0, 0, 0], 1, 0.95, 4), uniformSampling({})),
       reason: 'with uniform sampling, steps on the component of largest curvature overshoot',
     },
   },

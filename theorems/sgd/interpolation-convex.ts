@@ -27,8 +27,8 @@ export default theorem({
     step: { 'interpolation@each(x, x*)': '2*eta' },
     conclusion: { scale: '2*eta*k' },
   },
-  attainedAt: oneCurved(1, 1, 3),
-  tightness: { 0.98: oneCurved(2, 1, 7) },
+  attainedAt: oneCurvedComponent(1, 1, 3),
+  tightness: { 0.98: oneCurvedComponent(2, 1, 7) },
   mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'divides the bound by the number of components' },
   without: {
     interpolation: {
@@ -40,14 +40,14 @@ export default theorem({
       reason: 'the components have different minimizers, and each step jumps to one of them',
     },
     eta: {
-      counterexample: oneCurved(1, 1.9, 30),
+      counterexample: oneCurvedComponent(1, 1.9, 30),
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },
 });
 
 /** One component is x^2/2 and the others are constant. A step of size 1/L on the first reaches the minimizer. */
-function oneCurved(n: number, h: number, T: number) {
+function oneCurvedComponent(n: number, h: number, T: number) {
   return on(
     interpolatingQuadratics({ curvatures: tabulate(n, (i) => [Number(i === 0)]), minimizer: [0], start: [1] }),
     uniformSampling({}),

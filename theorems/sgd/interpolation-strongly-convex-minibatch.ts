@@ -2,10 +2,10 @@ import { on, theorem } from 'boundlab';
 import { minibatchSgd } from 'boundlab/methods';
 import { coveringQuadratics, tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-const sampled = uniformSampling({});
+const sampling = uniformSampling({});
 /** One curved and one flat component: the bound is an equality for every step and batch. */
-const oneCurved = (h: number, b: number, T: number) =>
-  on(coveringQuadratics({ curvatures: [[1], [0]], minimizer: [0], start: [1] }), sampled, { h, b, T });
+const oneCurvedComponent = (h: number, b: number, T: number) =>
+  on(coveringQuadratics({ curvatures: [[1], [0]], minimizer: [0], start: [1] }), sampling, { h, b, T });
 
 export default theorem({
   title: 'Mini-batch SGD under interpolation: linear rate',
@@ -76,16 +76,16 @@ export default theorem({
     ],
   },
 
-  attainedAt: [oneCurved(1, 1, 4), oneCurved(1, 2, 4), oneCurved(0.3, 3, 2)],
+  attainedAt: [oneCurvedComponent(1, 1, 4), oneCurvedComponent(1, 2, 4), oneCurvedComponent(0.3, 3, 2)],
   mutants: {
-    '(1 - 1.05*eta*mu*(2 - h))^k*D^2': 'a rate larger by a twentieth',
-    '(1 - b*eta*mu*(2 - h))^k*D^2': 'as if every example of the batch counted in full',
+    '(1 - 1.05*eta*mu*(2 - h))^k*D^2': 'claims a decrease per iteration that is 5% larger',
+    '(1 - b*eta*mu*(2 - h))^k*D^2': 'multiplies the decrease per iteration by the batch size b',
   },
   without: {
     interpolation: {
       counterexample: on(
         tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [0]], minimizer: [0], start: [1] }),
-        sampled,
+        sampling,
         {
           h: 0.5,
           b: 1,

@@ -20,27 +20,27 @@ export default theorem({
     'losses is little above that of the last $j + 1$. These differences add up to a harmonic sum.',
 
   testRanges: { T: '1..20', c: '[0.1, 10]' },
-  informativeFrom: on(interval(1), exact(), { c: 1, T: 1358 }),
-  tightness: { 0.1: on(interval(1), exact(), { c: 1, T: 1 }) },
+  informativeFrom: on(absoluteValue(1), noiseless(), { c: 1, T: 1358 }),
+  tightness: { 0.1: on(absoluteValue(1), noiseless(), { c: 1, T: 1 }) },
   mutants: {
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
     'diam*G*c*(2 + log(k + 1))/sqrt(k + 1)': {
-      counterexample: on(interval(1), exact(), { c: 0.1, T: 3 }),
+      counterexample: on(absoluteValue(1), noiseless(), { c: 0.1, T: 3 }),
       reason: 'omits the term 1/c, which dominates for small step sizes',
     },
   },
   without: {
     'lipschitz, bounded-second-moment': {
-      counterexample: on(interval(1), exact(), { c: 1, T: 100, G: 0.01 }),
-      reason: 'gradients above the assumed bound',
+      counterexample: on(absoluteValue(1), noiseless(), { c: 1, T: 100, G: 0.01 }),
+      reason: 'the gradients are 100 times the assumed bound',
     },
   },
 });
 
-function interval(start: number) {
+function absoluteValue(start: number) {
   return absoluteDeviationsOnBox({ rows: [[1]], below: 1, above: 1, start: [start] });
 }
 
-function exact() {
+function noiseless() {
   return noNoise({ sigma2: 0 });
 }

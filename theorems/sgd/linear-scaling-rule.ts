@@ -45,7 +45,7 @@ export default theorem({
             'y+ = y - sqrt(c)*eta*mean_j g_j(y)',
             'y0 = x0',
           ],
-          counterexample: at(),
+          counterexample: tripledBatch(),
           reason: 'scaling the step size by sqrt(c) gives a smaller variance',
         },
       },
@@ -54,9 +54,9 @@ export default theorem({
   proofIdea: 'A step turns the variance $V$ into $(1 - \\eta h)^2 V + \\eta^2/B$. At rest that is $V$ again.',
 
   testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
-  examples: at(),
+  examples: tripledBatch(),
 });
 
-function at() {
+function tripledBatch() {
   return on(isotropicQuadratic({ curvature: 1, start: [1] }), { eta: '0.6/h', B: 1, c: 3 });
 }

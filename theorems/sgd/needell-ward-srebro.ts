@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { tiltedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-/** Parabolas with the minimizer 0 of their mean, of which the first pulls one way and the last the other. */
-const parabolas = (curvatures: number[], start: number, h: number, T: number) => {
+/** Scalar quadratics whose mean has the minimizer 0, at which their gradients do not all vanish. */
+const scalarQuadratics = (curvatures: number[], start: number, h: number, T: number) => {
   const tilts = curvatures.map((_, i) => [Number(i === 0)]);
   const f = tiltedQuadratics({
     curvatures: curvatures.map((c) => [c]),
@@ -50,21 +50,21 @@ export default theorem({
     },
   },
 
-  examples: parabolas([1, 0.1], 0, 0.05, 12),
+  examples: scalarQuadratics([1, 0.1], 0, 0.05, 12),
   mutants: {
-    start: 'no floor',
+    start: 'omits the noise floor',
     '(1 - 2*eta*mu*(1 - h))^(2*k)*D^2 + noise': {
-      counterexample: parabolas([2, 1], 3, 0.3, 8),
-      reason: 'the exponent of the fourth moment',
+      counterexample: scalarQuadratics([2, 1], 3, 0.3, 8),
+      reason: 'squares the contraction factor',
     },
     'start + noise*mu/L': {
-      counterexample: parabolas([2, 0.1, 0.1], 0, 0.1, 60),
-      reason: 'the floor with L in place of mu',
+      counterexample: scalarQuadratics([2, 0.1, 0.1], 0, 0.1, 60),
+      reason: 'replaces mu by L in the noise floor',
     },
   },
   without: {
     'variance-at-minimizer': {
-      counterexample: on(parabolas([1, 0.1], 0, 0.5, 12), { sigma2: 0.01 }),
+      counterexample: on(scalarQuadratics([1, 0.1], 0, 0.5, 12), { sigma2: 0.01 }),
       reason: 'the variance at the minimizer is larger than assumed',
     },
   },

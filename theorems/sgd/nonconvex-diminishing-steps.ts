@@ -38,12 +38,12 @@ export default theorem({
     step: { 'descent(x, x+)': '2', 'bounded-variance': 'L*eta^2', 'square(∇f(x))': 'eta*(1 - L*eta)' },
     conclusion: { scale: 'S1', 'bounded-below(x)': '2' },
   },
-  attainedAt: on(parabola(), noNoise({ sigma2: 0 })),
+  attainedAt: on(scalarQuadratic(), noNoise({ sigma2: 0 })),
   mutants: {
-    '2*Delta/S1': { counterexample: on(parabola(), gaussian({ sigma2: 1 })), reason: 'no term for the noise' },
+    '2*Delta/S1': { counterexample: on(scalarQuadratic(), gaussian({ sigma2: 1 })), reason: 'omits the noise term' },
   },
 });
 
-function parabola() {
+function scalarQuadratic() {
   return on(quadratic({ spectrum: [1], start: [1] }), { h: 1, p: 1, b: 0, T: 10 });
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 
-const run = on(isotropicQuadratic({ curvature: 0.5, start: [1] }), gaussian({ sigma2: 1 }), { T: 10 });
+const noisyQuadratic = on(isotropicQuadratic({ curvature: 0.5, start: [1] }), gaussian({ sigma2: 1 }), { T: 10 });
 
 export default theorem({
   title: 'SGD with step sizes 1/(hk) computes the sample mean',
@@ -17,11 +17,14 @@ export default theorem({
   claim: 'E[distSquared] = sigma2/(h^2*k) when k >= 1',
   proof: { invariant: 'k^2*|x - x*|^2 = k*sigma2/h^2', conclusion: { scale: 'k^2' } },
 
-  examples: run,
-  mutants: { 'sigma2/(h^2*(k + 1))': 'one sample too many', 'sigma2/(h^2*k^2)': 'a rate 1/k^2' },
+  examples: noisyQuadratic,
+  mutants: {
+    'sigma2/(h^2*(k + 1))': 'uses the variance of the mean of k + 1 samples',
+    'sigma2/(h^2*k^2)': 'claims the rate O(1/k^2)',
+  },
   without: {
     isotropic: {
-      counterexample: on(run, { h: 2 }),
+      counterexample: on(noisyQuadratic, { h: 2 }),
       reason: 'the assumed curvature is four times the true one, so the step sizes are too small',
     },
   },

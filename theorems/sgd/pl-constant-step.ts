@@ -59,13 +59,13 @@ export default theorem({
         invariant: 'gap - noise <= (1 - eta*mu)^k*(Delta - noise)',
         step: { invariant: '1 - eta*mu', 'descent(x, x+)': '1', 'pl(x)': 'eta/2', 'bounded-variance': 'L*eta^2/2' },
       },
-      attainedAt: on(steady(1), { eta: 0.25, T: 1 }),
+      attainedAt: on(noisyFromMinimizer(1), { eta: 0.25, T: 1 }),
       mutants: {
         '(1 - eta*mu)^k*Delta': 'omits the error floor',
-        'noise/2 + (1 - eta*mu)^k*(Delta - noise/2)': 'half the floor',
+        'noise/2 + (1 - eta*mu)^k*(Delta - noise/2)': 'half the noise floor',
         'noise + (1 - 2*eta*mu)^k*(Delta - noise)': {
-          counterexample: on(parabola(1), { eta: 0.02, T: 50 }),
-          reason: 'twice the rate',
+          counterexample: on(noiselessQuadratic(1), { eta: 0.02, T: 50 }),
+          reason: 'replaces eta mu by 2 eta mu in the contraction factor',
         },
       },
     },
@@ -97,13 +97,13 @@ export default theorem({
           bounded: 'L^2*eta^2',
         },
       },
-      attainedAt: [on(steady(25), { eta: 0.25, T: 40 }), on(steady(1), { eta: 0.495, T: 20 })],
+      attainedAt: [on(noisyFromMinimizer(25), { eta: 0.25, T: 40 }), on(noisyFromMinimizer(1), { eta: 0.495, T: 20 })],
       mutants: {
         '(1 - 2*mu*eta)^k*Delta': 'omits the error floor',
-        '(1 - 2*mu*eta)^k*Delta + floor/2': 'half the floor',
+        '(1 - 2*mu*eta)^k*Delta + floor/2': 'half the noise floor',
         '(1 - 4*mu*eta)^k*Delta + floor': {
-          counterexample: on(parabola(1), { eta: 0.02, T: 50 }),
-          reason: 'twice the rate',
+          counterexample: on(noiselessQuadratic(1), { eta: 0.02, T: 50 }),
+          reason: 'replaces 2 eta mu by 4 eta mu in the contraction factor',
         },
       },
     },
@@ -121,28 +121,28 @@ export default theorem({
         },
         conclusion: { invariant: '2*L', 'gradient-bound(x)': '2*L' },
       },
-      tightness: { 0.9: on(steady(1), { eta: 0.25, T: 40 }) },
+      tightness: { 0.9: on(noisyFromMinimizer(1), { eta: 0.25, T: 40 }) },
     },
   },
 
-  examples: on(parabola(1), { eta: 0.1, T: 40 }),
+  examples: on(noiselessQuadratic(1), { eta: 0.1, T: 40 }),
   without: {
     pl: {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: 0.2, T: 60, mu: 0.5 }),
       reason: 'on the linear part of a Huber function, the gap decreases by only a constant per iteration',
     },
     smooth: {
-      counterexample: on(parabola(1), { eta: 4.5, T: 20, L: 0.1, mu: 0.1 }),
+      counterexample: on(noiselessQuadratic(1), { eta: 4.5, T: 20, L: 0.1, mu: 0.1 }),
       reason: 'the curvature is ten times the assumed L',
     },
   },
 });
 
-function parabola(start: number) {
+function noiselessQuadratic(start: number) {
   return on(quadratic({ spectrum: [1], start: [start] }), noNoise({ sigma2: 0 }));
 }
 
 /** Started at the minimizer, the expected gap increases to the noise floor. */
-function steady(sigma2: number) {
-  return on(parabola(0), gaussian({ sigma2 }));
+function noisyFromMinimizer(sigma2: number) {
+  return on(noiselessQuadratic(0), gaussian({ sigma2 }));
 }

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { noNoise, rademacher, ridgeLogistic } from 'boundlab/scenarios';
 
-const parabola = (start: number) => ridgeLogistic({ rows: [[0]], ridge: 1, start: [start] });
+const scalarQuadratic = (start: number) => ridgeLogistic({ rows: [[0]], ridge: 1, start: [start] });
 
 export default theorem({
   title: 'Polyak-Ruppert averaging, strongly convex',
@@ -38,12 +38,12 @@ export default theorem({
     'telescopes to $(x_0 - x_k)/(\\eta k)$. So the Hessian times the mean error is, up to small terms, the mean of ' +
     'the noise.',
 
-  tightness: { 0.49: on(parabola(1), noNoise({ sigma2: 0 }), { h: 1, T: 10 }) },
+  tightness: { 0.49: on(scalarQuadratic(1), noNoise({ sigma2: 0 }), { h: 1, T: 10 }) },
   mutants: {
     'transient + bias': {
-      counterexample: on(parabola(0), rademacher({ B: 1 }), { h: 1, T: 9 }),
-      reason: 'no leading term',
+      counterexample: on(scalarQuadratic(0), rademacher({ B: 1 }), { h: 1, T: 9 }),
+      reason: 'omits the leading term, of order 1/sqrt(k)',
     },
-    'sqrt(sigma2/k)/mu + bias': 'no term for the initial point',
+    'sqrt(sigma2/k)/mu + bias': 'omits the transient term',
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-const run = on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), z: [2, 1], eta: 0.9, k: 4 });
+const planarQuadratic = on({ A: rows('0.7 0.2; 0 0.5'), B: rows('1 1; 0.5 -0.2'), z: [2, 1], eta: 0.9, k: 4 });
 
 export default theorem({
   title: 'Polyak-Ruppert averaging on a quadratic: exact error',
@@ -60,16 +60,16 @@ export default theorem({
     'Each iterate is linear in the initial point and in the noise, and so is their mean. A noise enters it by a ' +
     'geometric sum that tends to $H^{-1}$, whatever the step.',
 
-  examples: run,
+  examples: planarQuadratic,
   mutants: {
-    'S + tr(H^-1*C)/(2*k)': 'the limit of many steps after any number',
-    'S + eta*tr(C)/(2*k)': 'a noise that a shorter step would shrink',
-    N: 'the start forgotten at once',
+    'S + tr(H^-1*C)/(2*k)': 'uses the asymptotic noise term at every iteration',
+    'S + eta*tr(C)/(2*k)': 'claims a noise term proportional to the step size',
+    N: 'omits the term of the initial point',
   },
   without: {
     'independent noise': {
       where: { xi_t: '1_d' },
-      counterexample: run,
+      counterexample: planarQuadratic,
       reason: 'the same error in each step does not average out',
     },
   },

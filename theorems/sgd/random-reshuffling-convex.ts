@@ -2,8 +2,13 @@ import { on, theorem } from 'boundlab';
 import { randomReshuffling } from 'boundlab/methods';
 import { coveringQuadratics, tiltedQuadratics } from 'boundlab/scenarios';
 
-const apart = tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] });
-const oneCurved = coveringQuadratics({ curvatures: [[1], [0], [0]], minimizer: [0], start: [1] });
+const differentMinimizers = tiltedQuadratics({
+  curvatures: [[1], [1]],
+  linearTerms: [[1], [0]],
+  minimizer: [0],
+  start: [0],
+});
+const oneCurvedComponent = coveringQuadratics({ curvatures: [[1], [0], [0]], minimizer: [0], start: [1] });
 
 export default theorem({
   title: 'Random reshuffling, smooth convex',
@@ -25,16 +30,19 @@ export default theorem({
     'depends on partial sums of the gradients at the minimizer. Drawn without replacement, these have a variance of ' +
     'the order $n\\sigma^2$.',
 
-  tightness: { 0.3: on(oneCurved, { h: 1, T: 30 }) },
+  tightness: { 0.3: on(oneCurvedComponent, { h: 1, T: 30 }) },
   mutants: {
-    'D^2/(8*eta*n*k) + eta^2*L*n*sigma2/4': 'a quarter of the start',
-    'D^2/(2*eta*n*k)': { counterexample: on(apart, { h: 1, T: 4 }), reason: 'no floor' },
+    'D^2/(8*eta*n*k) + eta^2*L*n*sigma2/4': 'a quarter of the first term',
+    'D^2/(2*eta*n*k)': { counterexample: on(differentMinimizers, { h: 1, T: 4 }), reason: 'omits the noise floor' },
   },
   without: {
     'variance-at-minimizer': {
-      counterexample: on(apart, { h: 1, T: 4, sigma2: 0.01 }),
+      counterexample: on(differentMinimizers, { h: 1, T: 4, sigma2: 0.01 }),
       reason: 'the variance at the minimizer is larger than assumed',
     },
-    h: { counterexample: on(oneCurved, { h: 12, T: 20 }), reason: 'steps beyond 2/L diverge' },
+    h: {
+      counterexample: on(oneCurvedComponent, { h: 12, T: 20 }),
+      reason: 'with a step size above 2/L, the iterates diverge',
+    },
   },
 });

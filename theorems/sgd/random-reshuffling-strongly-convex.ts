@@ -31,30 +31,30 @@ export default theorem({
     'contracts towards it.',
 
   testRanges: { T: '1..3' },
-  attainedAt: apart(),
-  examples: on(sum([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
+  attainedAt: differentMinimizers(),
+  examples: on(scalarQuadratics([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
   mutants: {
     start: 'omits the error floor',
     'start + noise/n': 'omits the factor n from the noise floor',
     '(1 - eta*mu)^(3*n*k)*D^2 + noise': {
-      counterexample: on(sum([1, 1], [0, 0], 1), { eta: '0.5/L', T: 1 }),
-      reason: 'three times the rate',
+      counterexample: on(scalarQuadratics([1, 1], [0, 0], 1), { eta: '0.5/L', T: 1 }),
+      reason: 'cubes the contraction factor',
     },
   },
   without: {
     shuffling: {
       method: stochasticGradientDescent,
-      counterexample: on(sum([1, 1], [1, 0], 0), uniformSampling({}), { eta: '0.1/L', T: 40 }),
+      counterexample: on(scalarQuadratics([1, 1], [1, 0], 0), uniformSampling({}), { eta: '0.1/L', T: 40 }),
       reason: 'sampling with replacement has a noise floor of order eta instead of eta^2',
     },
     'strongly-convex': {
-      counterexample: on(sum([0.1, 0.1], [0, 0], 1), { eta: '0.1/L', T: 10, mu: 1, L: 1 }),
+      counterexample: on(scalarQuadratics([0.1, 0.1], [0, 0], 1), { eta: '0.1/L', T: 10, mu: 1, L: 1 }),
       reason: 'the assumed mu is ten times the true one',
     },
   },
 });
 
-function sum(curvatures: number[], tilts: number[], start: number) {
+function scalarQuadratics(curvatures: number[], tilts: number[], start: number) {
   return tiltedQuadratics({
     curvatures: curvatures.map((c) => [c]),
     linearTerms: tilts.map((t) => [t]),
@@ -64,6 +64,6 @@ function sum(curvatures: number[], tilts: number[], start: number) {
 }
 
 /** Two components with different minimizers: a step of size 1/L jumps to the minimizer of its component. */
-function apart() {
-  return on(sum([1, 1], [1, 0], 1), { eta: '1/L', T: 4 });
+function differentMinimizers() {
+  return on(scalarQuadratics([1, 1], [1, 0], 1), { eta: '1/L', T: 4 });
 }

@@ -43,8 +43,8 @@ export default theorem({
 
   attainedAt: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }),
   mutants: {
-    '(1 - 1.05/kappa^2)^k*|e|^2': 'a rate larger by a twentieth',
-    '(1 - 1/(kappa^2 - 1))^k*|e|^2': 'the least singular value left out of the norm',
+    '(1 - 1.05/kappa^2)^k*|e|^2': 'claims a decrease per iteration that is 5% larger',
+    '(1 - 1/(kappa^2 - 1))^k*|e|^2': 'replaces kappa^2 by kappa^2 - 1',
   },
   without: {
     'sampling proportional to the squared row norms': {

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { gaussian, hilltop, noNoise } from 'boundlab/scenarios';
 
-const top = hilltop({ curvature: 1, start: [0] });
+const atMaximum = hilltop({ curvature: 1, start: [0] });
 
 export default theorem({
   title: 'Escape from a quadratic saddle point by noise',
@@ -26,14 +26,15 @@ export default theorem({
     step: { invariant: '(1 + q)^2' },
   },
 
-  examples: on(top, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
+  examples: on(atMaximum, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
   mutants: {
-    'growth*normSquared0 + eta^2*sigma2*(growth - 1)/(2*q)': 'the form for short steps',
-    'growth*normSquared0 + eta^2*sigma2*k': 'noise that only adds up',
+    'growth*normSquared0 + eta^2*sigma2*(growth - 1)/(2*q)':
+      'replaces (1 + q)^2 - 1 by its small-step approximation 2q',
+    'growth*normSquared0 + eta^2*sigma2*k': 'ignores that the negative curvature amplifies earlier noise',
   },
   without: {
     'additive-noise': {
-      counterexample: on(top, noNoise({ sigma2: 0 }), { q: 0.5, T: 6, sigma2: 1 }),
+      counterexample: on(atMaximum, noNoise({ sigma2: 0 }), { q: 0.5, T: 6, sigma2: 1 }),
       reason: 'without noise, the iterate stays at the stationary point',
     },
   },

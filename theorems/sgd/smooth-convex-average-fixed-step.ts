@@ -30,9 +30,9 @@ export default theorem({
         step: { 'interpolation(x, x*)': '2*eta', 'bounded-variance': 'eta^2' },
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), exact(), { h: 1, c: 1000, T: 10 }),
+      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), noiseless(), { h: 1, c: 1000, T: 10 }),
       mutants: {
-        'D^2/(2*eta*k)': { counterexample: settled(1, 40, 100), reason: 'omits the error floor' },
+        'D^2/(2*eta*k)': { counterexample: noisyQuadratic(1, 40, 100), reason: 'omits the error floor' },
         'D^2/(4*eta*k) + eta*sigma2/2': 'half the first term',
       },
     },
@@ -52,7 +52,7 @@ export default theorem({
           conclusion: { scale: '2*eta*(2 - eta*L)*k' },
         },
       ],
-      tightness: { 0.98: settled(1.9, 400) },
+      tightness: { 0.98: noisyQuadratic(1.9, 400) },
       mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     tuned: {
@@ -70,24 +70,24 @@ export default theorem({
   testRanges: { T: '1..24', c: '[0.1, 1000]' },
   without: {
     convex: {
-      counterexample: on(gaussianDip({ start: 6 }), exact(), { h: 1, c: 1000, T: 100 }),
+      counterexample: on(gaussianDip({ start: 6 }), noiseless(), { h: 1, c: 1000, T: 100 }),
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
     'bounded-variance': {
-      counterexample: on(settled(1, 40), { sigma2: 0.1 }),
+      counterexample: on(noisyQuadratic(1, 40), { sigma2: 0.1 }),
       reason: 'the variance is ten times the assumed one',
     },
   },
 });
 
-function parabola() {
+function scalarQuadratic() {
   return quadratic({ spectrum: [1], start: [1] });
 }
 
-function settled(h: number, T: number, sigma2 = 1) {
-  return on(parabola(), gaussian({ sigma2 }), { h, c: 1000, T });
+function noisyQuadratic(h: number, T: number, sigma2 = 1) {
+  return on(scalarQuadratic(), gaussian({ sigma2 }), { h, c: 1000, T });
 }
 
-function exact() {
+function noiseless() {
   return noNoise({ sigma2: 0 });
 }

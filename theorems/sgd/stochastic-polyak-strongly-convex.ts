@@ -2,10 +2,15 @@ import { on, theorem } from 'boundlab';
 import { stochasticPolyak } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const pair = (one: number, other: number, tilt: 0 | 1, start = 1) =>
-  tiltedQuadratics({ curvatures: [[one], [other]], linearTerms: [[tilt], [0]], minimizer: [0], start: [start] });
-/** Two parabolas with minimizers of their own: every step jumps to one of them. */
-const apart = on(pair(1, 1, 1), { c: 0.5, h: 1, T: 6 });
+const twoQuadratics = (firstCurvature: number, secondCurvature: number, tilt: 0 | 1, start = 1) =>
+  tiltedQuadratics({
+    curvatures: [[firstCurvature], [secondCurvature]],
+    linearTerms: [[tilt], [0]],
+    minimizer: [0],
+    start: [start],
+  });
+/** Two quadratics with different minimizers: every step jumps to one of them. */
+const differentMinimizers = on(twoQuadratics(1, 1, 1), { c: 0.5, h: 1, T: 6 });
 
 export default theorem({
   title: 'Stochastic Polyak step size (SPS)',
@@ -31,14 +36,17 @@ export default theorem({
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2 + noise/mu',
       standing: 'loizou2021, Theorems 3.1 and 3.4',
       assumes: ['strongly-convex(mu)'],
-      attainedAt: apart,
-      mutants: { '(1 - mu*A)^k*D^2': 'no floor', '(1 - mu*A)^k*D^2 + noise/(2*mu)': 'half the floor' },
+      attainedAt: differentMinimizers,
+      mutants: {
+        '(1 - mu*A)^k*D^2': 'omits the noise floor',
+        '(1 - mu*A)^k*D^2 + noise/(2*mu)': 'half the noise floor',
+      },
     },
     average: {
       claim: 'E[avgGap] <= c/(2*c - 1)*(D^2/(A*k) + noise) when k >= 1 and c > 0.5',
       standing: 'loizou2021, Theorems 3.1 and 3.4',
       summary: 'needs no strong convexity',
-      mutants: { 'D^2/(8*A*k)': 'no floor, and an eighth of the start' },
+      mutants: { 'D^2/(8*A*k)': 'omits the noise floor, and replaces the factor c/(2c - 1) by 1/8' },
     },
   },
   proofIdea:
@@ -47,7 +55,7 @@ export default theorem({
     'the minimizer.',
   without: {
     'component-minima': {
-      counterexample: on(apart, { S: 0.1 }),
+      counterexample: on(differentMinimizers, { S: 0.1 }),
       reason: 'the interpolation error S is larger than assumed',
     },
   },

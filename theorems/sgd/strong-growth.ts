@@ -26,7 +26,7 @@ export default theorem({
         step: { 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/2' },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
       },
-      tightness: { 0.95: bowl([1], 0.5, 8) },
+      tightness: { 0.95: noisyQuadratic([1], 0.5, 8) },
       mutants: { '2*L*Delta/k': 'omits the factor rho' },
     },
     values: {
@@ -63,8 +63,8 @@ export default theorem({
           },
         ],
       },
-      attainedAt: bowl([1], 1, 8),
-      mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'a rate that is 10% faster' },
+      attainedAt: noisyQuadratic([1], 1, 8),
+      mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'claims a decrease per iteration that is 10% larger' },
     },
   },
 
@@ -77,6 +77,6 @@ export default theorem({
   },
 });
 
-function bowl(spectrum: number[], size: number, T: number) {
+function noisyQuadratic(spectrum: number[], size: number, T: number) {
   return on(quadratic({ spectrum, start: spectrum.map(() => 1) }), multiplicative({ size }), { T });
 }

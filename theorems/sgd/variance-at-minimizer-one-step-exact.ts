@@ -2,8 +2,11 @@ import { on, theorem } from 'boundlab';
 import { stochasticGradientDescent } from 'boundlab/methods';
 import { mirroredQuadratics, uniformSampling } from 'boundlab/scenarios';
 
-/** Curvatures 1/10 and 1, turned so that what a component does to x_0 - x* and its gradient at x* point the same way. */
-const attaining = (h: number, tilt: number) => {
+/**
+ * Curvatures 1/10 and 1, rotated so that the two sources of error, from x_0 - x* and from the gradient at x*, are
+ * aligned.
+ */
+const worstCase = (h: number, tilt: number) => {
   const angle = Math.atan2(-h * tilt, 1 - (h * 1.1) / 2) / 4;
   return on(mirroredQuadratics({ mu: 0.1, L: 1, linearTerm: tilt, start: [1, 0], angle }), uniformSampling({}), {
     h,
@@ -53,20 +56,21 @@ export default theorem({
     ],
   },
 
-  attainedAt: [attaining(1, 1), attaining(0.3, 1), attaining(1.5, 0.3), attaining(1, 0)],
+  attainedAt: [worstCase(1, 1), worstCase(0.3, 1), worstCase(1.5, 0.3), worstCase(1, 0)],
   mutants: {
-    'max(abs(1 - eta*mu), abs(1 - eta*L))^2*D^2 + eta^2*sigma2': 'contraction and variance simply added up',
-    '(abs(c) + r)^2*D^2': 'no variance',
-    'c^2*D^2 + eta^2*sigma2': 'the spread of curvatures forgotten',
+    'max(abs(1 - eta*mu), abs(1 - eta*L))^2*D^2 + eta^2*sigma2':
+      'adds the contraction term and the variance term without their cross term',
+    '(abs(c) + r)^2*D^2': 'omits the variance',
+    'c^2*D^2 + eta^2*sigma2': 'omits the term r D, which comes from the difference between L and mu',
   },
   without: {
     'variance-at-minimizer': {
-      counterexample: on(attaining(1, 2), { sigma2: 1 }),
-      reason: 'four times the variance claimed',
+      counterexample: on(worstCase(1, 2), { sigma2: 1 }),
+      reason: 'the variance at the minimizer is four times the assumed one',
     },
     'strongly-convex': {
-      counterexample: on(attaining(0.3, 0), { mu: 0.9 }),
-      reason: 'nine times the true strong convexity',
+      counterexample: on(worstCase(0.3, 0), { mu: 0.9 }),
+      reason: 'the assumed mu is nine times the true one',
     },
   },
 });

@@ -3,10 +3,10 @@ import { projectedSgd } from 'boundlab/methods';
 import { absoluteQuadratic, minimaxConcavePenalty, noNoise } from 'boundlab/scenarios';
 
 /** |x^2 - 1| on [-stretch, stretch]. */
-const wells = (stretch: number, at: number) =>
+const doubleWell = (stretch: number, at: number) =>
   on(absoluteQuadratic({ weights: [1], root: 1, boxRatio: stretch, relativeStart: [at] }), noNoise({ sigma2: 0 }));
-/** Down the bent side of the minimax concave penalty, which costs the envelope all its gap. */
-const downhill = (start: number) =>
+/** The concave part of the minimax concave penalty, along which the Moreau envelope decreases by its whole gap. */
+const concavePenalty = (start: number) =>
   on(minimaxConcavePenalty({ weights: [1], width: 3, start: [start] }), noNoise({ sigma2: 0 }));
 
 export default theorem({
@@ -32,24 +32,26 @@ export default theorem({
     'so a step comes closer. That lowers the Moreau envelope by a multiple of its squared gradient, up to the ' +
     'squared step.',
 
-  tightness: { 0.7: [on(downhill(2.3), { eta: 0.067, T: 60 }), on(downhill(2.58), { eta: 0.028, T: 200 })] },
+  tightness: {
+    0.7: [on(concavePenalty(2.3), { eta: 0.067, T: 60 }), on(concavePenalty(2.58), { eta: 0.028, T: 200 })],
+  },
   mutants: {
     '2*V / (k*eta)': {
-      counterexample: on(wells(2, 0.99), { eta: 0.3, T: 200 }),
-      reason: 'no noise floor: a constant step does not converge',
+      counterexample: on(doubleWell(2, 0.99), { eta: 0.3, T: 200 }),
+      reason: 'omits the noise floor of a constant step size',
     },
-    '2*rho*G^2*eta': 'the noise floor alone',
-    '(V + rho*G^2*k*eta^2) / (k*eta)': 'the factor 2 forgotten, which the envelope’s curvature costs',
-    '2*(V + rho*G^2*k*eta^2) / k^2': 'a rate 1/k^2',
-    '2*(V + rho*G^2*k*eta^2) / (k*eta)^2': 'the total step squared',
+    '2*rho*G^2*eta': 'omits the initial gap of the Moreau envelope',
+    '(V + rho*G^2*k*eta^2) / (k*eta)': 'omits the factor 2',
+    '2*(V + rho*G^2*k*eta^2) / k^2': 'divides by k^2 instead of k eta',
+    '2*(V + rho*G^2*k*eta^2) / (k*eta)^2': 'squares the denominator k eta',
   },
   without: {
     'weakly-convex': {
-      counterexample: on(wells(1, 0.05), { eta: 0.01, T: 120, rho: 1.05 }),
+      counterexample: on(doubleWell(1, 0.05), { eta: 0.01, T: 120, rho: 1.05 }),
       reason: 'the negative curvature is almost twice the assumed rho',
     },
     'bounded-second-moment': {
-      counterexample: on(wells(2, 0.3), { eta: 0.2, T: 400, G: 0.5 }),
+      counterexample: on(doubleWell(2, 0.3), { eta: 0.2, T: 400, G: 0.5 }),
       reason: 'the gradients are up to eight times the assumed bound',
     },
   },

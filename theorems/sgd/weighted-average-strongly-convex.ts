@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { projectedSgd } from 'boundlab/methods';
 import { noNoise, stronglyConvexOnBox } from 'boundlab/scenarios';
 
-const bowl = (mu: number, T: number) =>
+const quadraticOnInterval = (mu: number, T: number) =>
   on(stronglyConvexOnBox({ mu, radius: 1, kink: 0, asymmetry: 0, start: [1] }), noNoise({ sigma2: 0 }), { T });
 
 export default theorem({
@@ -32,9 +32,9 @@ export default theorem({
   },
   standing: 'lacoste2012',
 
-  tightness: { 0.49: bowl(1, 1) },
+  tightness: { 0.49: quadraticOnInterval(1, 1) },
   mutants: {
-    'G^2/(2.1*mu*(k + 1))': 'less than a quarter',
+    'G^2/(2.1*mu*(k + 1))': 'divides the bound by 4.2',
     '2*G^2/(mu*(k + 1)^2)': {
       counterexample: on(
         stronglyConvexOnBox({ mu: 1, radius: 1, kink: 4, asymmetry: 0.8, start: [1] }),
@@ -43,10 +43,13 @@ export default theorem({
           T: 100,
         },
       ),
-      reason: 'a rate 1/k^2',
+      reason: 'claims the rate O(1/k^2)',
     },
   },
   without: {
-    'strongly-convex': { counterexample: on(bowl(0.1, 100), { mu: 1 }), reason: 'ten times the true strong convexity' },
+    'strongly-convex': {
+      counterexample: on(quadraticOnInterval(0.1, 100), { mu: 1 }),
+      reason: 'the assumed mu is ten times the true one',
+    },
   },
 });

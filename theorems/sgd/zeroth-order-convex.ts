@@ -3,8 +3,8 @@ import { tabulate } from 'boundlab/math';
 import { gradientFreeDescent } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
-/** A bowl in many directions. */
-const bowl = (d: number, T: number, s: number) =>
+/** An isotropic quadratic in d dimensions. */
+const isotropic = (d: number, T: number, s: number) =>
   on(quadratic({ spectrum: tabulate(d, () => 1), start: tabulate(d, () => 1) }), { T, q: s });
 
 export default theorem({
@@ -27,10 +27,10 @@ export default theorem({
     'The difference quotient is an unbiased gradient of the smoothed loss. Its mean square is about $d + 4$ times ' +
     'the squared gradient, plus a term in $s^2$. So the proof for SGD goes through with steps that much shorter.',
 
-  tightness: { 0.25: bowl(8, 200, 0.001) },
+  tightness: { 0.25: isotropic(8, 200, 0.001) },
   mutants: {
     '(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'a quarter of the first term',
-    '4*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'as many steps in any dimension',
+    '4*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'omits the factor d + 4 from the first term',
   },
-  without: { eta: { parameters: { eta: '3/((d + 4)*L)' }, reason: 'twelve times the step' } },
+  without: { eta: { parameters: { eta: '3/((d + 4)*L)' }, reason: 'the step size is 12 times the prescribed one' } },
 });

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const plane = (kappa: number) => on({ g: [1, 0], kappa });
+const planarGradient = (kappa: number) => on({ g: [1, 0], kappa });
 
 export default theorem({
   title: 'Second moment of a random directional gradient',
@@ -24,9 +24,9 @@ export default theorem({
     d: 'dimension',
     g: 'gradient',
     u: 'direction: independent entries of mean 0 and variance 1',
-    kappa: '$\\kappa$ their fourth moment',
-    s: 'their signs',
-    j: 'dice with kappa sides: an entry of u is 0 unless its die shows 1',
+    kappa: '$\\kappa$ fourth moment of the entries of u',
+    s: 'signs of the entries of u',
+    j: 'uniform indices: an entry of u is nonzero only if its index is 1',
   },
   claim: 'E[|<g, u>*u|^2] = (d + kappa - 1)*|g|^2',
   standing:
@@ -35,8 +35,14 @@ export default theorem({
     'The square is $\\sum_{i,j,l} g_i g_j u_i u_j u_l^2$, and only terms with $i = j$ have a mean. That of $l = i$ ' +
     'has the fourth moment $\\kappa$, and each of the other $d - 1$ adds 1.',
   mutants: {
-    'd*|g|^2': { counterexample: plane(3), reason: 'that of signs for all' },
-    '(d + 2)*|g|^2': { counterexample: plane(1), reason: 'that of normal directions for all' },
-    '|g|^2': { counterexample: plane(1), reason: 'no price at all' },
+    'd*|g|^2': {
+      counterexample: planarGradient(3),
+      reason: 'uses the factor d of random signs for every distribution',
+    },
+    '(d + 2)*|g|^2': {
+      counterexample: planarGradient(1),
+      reason: 'uses the factor d + 2 of Gaussian directions for every distribution',
+    },
+    '|g|^2': { counterexample: planarGradient(1), reason: 'omits the factor d + kappa - 1' },
   },
 });

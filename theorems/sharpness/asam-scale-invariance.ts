@@ -61,17 +61,17 @@ export default theorem({
     v: '[-1, 1]^(p x m)',
     c: '[0.1, 10]^m',
   },
-  examples: one(),
+  examples: singleUnit(),
   mutants: { '0': 'claims that adaptive sharpness is always 0' },
   without: {
     'perturbations proportional to the weights': {
       where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
-      counterexample: one(),
+      counterexample: singleUnit(),
       reason: 'ordinary sharpness changes when the units are rescaled',
     },
   },
 });
 
-function one() {
+function singleUnit() {
   return on({ W: [[2]], a: [0.3], c: [4], U: [[[0.2]]], v: [[0.1]], X: [[1]], y: [0] });
 }

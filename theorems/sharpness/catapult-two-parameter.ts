@@ -24,7 +24,7 @@ export default theorem({
     sharpness: {
       claim: '|x+|^2 = |x|^2 + 2*eta*f(x)*(eta*|x|^2 - 4)',
       standing: 'derived: Expand the squares of u (1 - eta v^2) and v (1 - eta u^2).',
-      mutants: { '|x|^2 + 2*eta*f(x)*(eta*|x|^2 - 2)': 'a limit at 2' },
+      mutants: { '|x|^2 + 2*eta*f(x)*(eta*|x|^2 - 2)': 'replaces the threshold 4 by the linear stability threshold 2' },
     },
     flatter: {
       claim: '|x+|^2 <= |x|^2',
@@ -42,7 +42,7 @@ export default theorem({
       standing: 'derived: By the first two claims, each step decreases |x|^2 by at least 2 eta (4 - q) f(x).',
       summary: 'so the loss goes to 0',
       tightness: { 0.8: on({ x0: [1, 1], eta: 0.05 }) },
-      mutants: { '|x0|^2/(4*eta*(4 - q))': 'half of it' },
+      mutants: { '|x0|^2/(4*eta*(4 - q))': 'half the bound' },
     },
   },
   proofIdea:

@@ -1,7 +1,7 @@
 import { experiment, theorem } from 'boundlab';
 import { identityMatrix, outer, product, type Rows, singularValues, tabulate, transpose } from 'boundlab/math';
 
-const largest = (A: Rows): number => singularValues(A)[0];
+const spectralNorm = (A: Rows): number => singularValues(A)[0];
 
 /** Any square layers, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
 const minimum = experiment({
@@ -9,19 +9,20 @@ const minimum = experiment({
   run({ N, entries }) {
     const d = entries[0].length;
     const W = tabulate(N, (l) => entries.slice(l * d, (l + 1) * d));
-    const all = (some: Rows[]): Rows => some.reduce((before, one) => product(one, before), identityMatrix(d));
+    const multiplyLayers = (factors: Rows[]): Rows =>
+      factors.reduce((before, layer) => product(layer, before), identityMatrix(d));
     // How the product moves with each weight of each layer.
     const J = W.flatMap((_, l) =>
-      transpose(all(W.slice(l + 1))).flatMap((after) =>
-        all(W.slice(0, l)).map((before) => outer(after, before).flat()),
+      transpose(multiplyLayers(W.slice(l + 1))).flatMap((after) =>
+        multiplyLayers(W.slice(0, l)).map((before) => outer(after, before).flat()),
       ),
     );
-    return { sharpness: largest(J) ** 2, s: largest(all(W)) };
+    return { sharpness: spectralNorm(J) ** 2, s: spectralNorm(multiplyLayers(W)) };
   },
 });
 
-/** All layers alike. */
-const balanced = (N: number, w: number) =>
+/** A network with identical diagonal layers. */
+const identicalLayers = (N: number, w: number) =>
   minimum({ N, entries: tabulate(12, (i) => (i % 2 === 0 ? [w, 0] : [0, 0.5])) });
 
 export default theorem({
@@ -49,6 +50,9 @@ export default theorem({
     '$u^T W_N \\cdots W_1 v$, for the first singular vectors $u$ and $v$. That is a sum of $N$ terms, one for each ' +
     'layer, whose product is at least $s^{2N - 2}$ by Cauchy-Schwarz. A mean is at least the geometric mean, and ' +
     'equal layers attain it.',
-  attainedAt: [balanced(2, 1.5), balanced(3, 1.5), balanced(4, 1)],
-  mutants: { 'N*s^2': 'the same for all depths but for the factor', 'N^2*s^(2 - 2/N)': 'a square too much' },
+  attainedAt: [identicalLayers(2, 1.5), identicalLayers(3, 1.5), identicalLayers(4, 1)],
+  mutants: {
+    'N*s^2': 'replaces the exponent 2 - 2/N by its limit 2 for a large depth',
+    'N^2*s^(2 - 2/N)': 'replaces the depth factor N by N^2',
+  },
 });

@@ -27,20 +27,22 @@ export default theorem({
       standing:
         'derived: The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
       samplingBound: '-2*G*r <= <∇f(x) - ∇f(y), x - y> <= 2*G*r',
-      mutants: { 'G/(2*s)*r^2': { counterexample: kink(), reason: 'the constant 1/2 instead of sqrt(2/pi)' } },
+      mutants: {
+        'G/(2*s)*r^2': { counterexample: absoluteValue(), reason: 'replaces the constant sqrt(2/pi) by 1/2' },
+      },
     },
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
       standing: 'nesterov2017, Theorem 1',
-      tightness: { 0.75: on(kink(), { s: '0.1*D' }) },
-      mutants: { 's*G*sqrt(d)/2': { counterexample: on(kink(), { s: '0.1*D' }), reason: 'half the bound' } },
+      tightness: { 0.75: on(absoluteValue(), { s: '0.1*D' }) },
+      mutants: { 's*G*sqrt(d)/2': { counterexample: on(absoluteValue(), { s: '0.1*D' }), reason: 'half the bound' } },
     },
     // The inner product is nonnegative for a convex function, so that sampling detects a smaller excess.
     convex: {
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
       assumes: ['convex'],
       standing: 'derived: A special case of the first claim.',
-      tightness: { 0.9: kink() },
+      tightness: { 0.9: absoluteValue() },
     },
   },
   proofIdea:
@@ -52,6 +54,6 @@ export default theorem({
 });
 
 /** |x|, with two points on both sides of the kink. */
-function kink() {
+function absoluteValue() {
   return on(absoluteValues({ weights: [1], center: [0], start: [1] }), { s: '2*D', r: 's' });
 }

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { quadratic } from 'boundlab/scenarios';
 
-/** In more dimensions the length of the noise varies less, and fewer samples tell its mean. */
-const bowl = on(quadratic({ spectrum: tabulate(8, () => 1), start: tabulate(8, () => 1) }), { q: 3 });
+/** An isotropic quadratic in eight dimensions, where the norm of the noise concentrates and fewer samples suffice. */
+const isotropic = on(quadratic({ spectrum: tabulate(8, () => 1), start: tabulate(8, () => 1) }), { q: 3 });
 
 export default theorem({
   title: 'Gaussian smoothing of a smooth function',
@@ -20,20 +20,20 @@ export default theorem({
     above: {
       claim: 'E[f(x) - f*] <= f(x0) - f* + L*d*s^2/2',
       standing: 'nesterov2017, Theorem 1',
-      tightness: { 0.95: bowl },
-      mutants: { 'Delta + L*s^2/2': { counterexample: bowl, reason: 'the dimension omitted' } },
+      tightness: { 0.95: isotropic },
+      mutants: { 'Delta + L*s^2/2': { counterexample: isotropic, reason: 'omits the dimension d' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0) - <∇f(x0), x - x0>|] <= L*d*s^2/2',
       standing: 'derived: By smoothness the Taylor remainder is at most L s^2 |u|^2/2, and E|u|^2 = d.',
       summary: 'and as far below: the tangent has the mean f(x0)',
-      tightness: { 0.95: bowl },
+      tightness: { 0.95: isotropic },
     },
     gradient: {
       claim: 'E[|∇f(x) - ∇f(x0)|] <= L*s*sqrt(d)',
       standing: 'derived: By smoothness the difference is at most L s |u|, and E|u| <= sqrt(d).',
-      tightness: { 0.8: bowl },
-      mutants: { 'L*s*sqrt(d)/2': { counterexample: bowl, reason: 'half of it' } },
+      tightness: { 0.8: isotropic },
+      mutants: { 'L*s*sqrt(d)/2': { counterexample: isotropic, reason: 'half the bound' } },
     },
   },
   proofIdea:

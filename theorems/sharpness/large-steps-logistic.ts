@@ -42,9 +42,12 @@ export default theorem({
     'other part pays for the squared steps, as the gradient is at most the mean gradient norm of the examples.',
   tightness: { 0.8: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
   mutants: {
-    '(2 + log(a)^2)/(2*a)': { reason: 'long steps for free', counterexample: on({ r: [[1]], u: [1], eta: 100, T: 1 }) },
+    '(2 + log(a)^2)/(2*a)': {
+      reason: 'omits the term eta/2, which dominates for large step sizes',
+      counterexample: on({ r: [[1]], u: [1], eta: 100, T: 1 }),
+    },
     'f(x_{T-1}) <= f(x_0) when a >= 1': {
-      reason: 'a loss that never rises',
+      reason: 'claims that the loss never exceeds its initial value',
       counterexample: on({ r: rows('0.2 0.9; 0.2 0.9; 0.2 -0.9'), u: [1, 0], eta: 70, T: 2 }),
     },
   },

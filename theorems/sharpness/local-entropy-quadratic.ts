@@ -31,7 +31,7 @@ const smoothed = experiment({
     };
   },
 });
-const at = smoothed({ half: rows('0.5 0.2; 0 0.1'), x: [0.5, -0.3], gamma: 2, B: 1 });
+const planarQuadratic = smoothed({ half: rows('0.5 0.2; 0 0.1'), x: [0.5, -0.3], gamma: 2, B: 1 });
 
 export default theorem({
   title: 'Local entropy of a quadratic',
@@ -64,15 +64,15 @@ export default theorem({
     'The exponent, with that of the normal density, is a quadratic with the Hessian $B(H + \\gamma I)$. Complete ' +
     'the square. Its least value gives the first term, and the normal integral that is left the determinant.',
 
-  examples: at,
+  examples: planarQuadratic,
   mutants: {
-    'gamma/2*bowl': 'the Moreau envelope, at temperature 0',
-    'gamma/2*bowl + volume/B': 'twice the determinant',
+    'gamma/2*bowl': 'omits the log-determinant, which leaves the Moreau envelope',
+    'gamma/2*bowl + volume/B': 'doubles the log-determinant term',
   },
   without: {
     'a quadratic': {
       variant: { power: 2 },
-      counterexample: at,
+      counterexample: planarQuadratic,
       reason: 'the formula fails for the square of a quadratic',
     },
   },

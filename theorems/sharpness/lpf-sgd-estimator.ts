@@ -32,9 +32,9 @@ export default theorem({
     'variance.',
 
   testRanges: { T: '1..12', M: '1..4', s: '[0.01*D, 10*D]' },
-  tightness: { 0.45: bowl(1, 0.01, 1, 1) },
+  tightness: { 0.45: planarQuadratic(1, 0.01, 1, 1) },
   mutants: {
-    '(D^2/(2*eta) + Delta)/k': { counterexample: bowl(0.1, 10, 1, 12), reason: 'omits the error floor' },
+    '(D^2/(2*eta) + Delta)/k': { counterexample: planarQuadratic(0.1, 10, 1, 12), reason: 'omits the error floor' },
     '(D^2/(2*eta) + Delta)/k + noise': {
       counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0.1] }), {
         eta: '0.2/L',
@@ -45,9 +45,9 @@ export default theorem({
       reason: 'omits the smoothing bias',
     },
   },
-  examples: bowl(1, 0.01, 1, 8),
+  examples: planarQuadratic(1, 0.01, 1, 8),
 });
 
-function bowl(start: number, q: number, M: number, T: number) {
+function planarQuadratic(start: number, q: number, M: number, T: number) {
   return on(quadratic({ spectrum: [1, 1], start: [start, 0] }), { eta: '1/L', s: `${q}*D`, M, T });
 }

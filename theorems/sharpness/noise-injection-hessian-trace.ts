@@ -2,8 +2,11 @@ import { experiment, theorem } from 'boundlab';
 import { dot, identityMatrix, norm, normalMean, pow, sum } from 'boundlab/math';
 import { wavy, wavyLoss } from './wavyLoss.js';
 
-/** The mean loss around 0, for Gaussian noise of width s. To the wavy loss a ridge r |x_1 - a|^3/6 is added, whose Hessian has a kink. */
-const shaken = experiment({
+/**
+ * Computes the mean loss around 0 under Gaussian noise of standard deviation s. The loss is `wavyLoss` plus r |x_1 -
+ * a|^3/6, whose Hessian has a kink.
+ */
+const perturbedLoss = experiment({
   instance: { d: '1..3', ...wavy, r: '[0, 3]', a: '[-1, 1]', s: '[0.05, 2]' },
   only: { 'a Hessian that changes': (loss) => loss.r + wavyLoss(loss).M > 0.01 },
   variant: { power: 3 },
@@ -22,7 +25,7 @@ const shaken = experiment({
     };
   },
 });
-const corner = shaken({ half: [[1]], t: [1], c: 0, b: [0], p: 0, r: 1, a: 0, s: 0.5 });
+const kinkAtOrigin = perturbedLoss({ half: [[1]], t: [1], c: 0, b: [0], p: 0, r: 1, a: 0, s: 0.5 });
 
 export default theorem({
   title: 'Weight noise penalizes the trace of the Hessian',
@@ -35,7 +38,7 @@ export default theorem({
   notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
   source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula'],
 
-  experiment: shaken,
+  experiment: perturbedLoss,
   symbols: {
     d: 'number of weights',
     s: 'standard deviation of the Gaussian noise of a weight [X]',
@@ -50,10 +53,10 @@ export default theorem({
     'Expand to second order. The linear term has mean 0, and of the quadratic one only the diagonal has a mean. The ' +
     'rest is at most $M\\|\\xi\\|^3/6$, whose mean Cauchy-Schwarz bounds by the second and fourth moments.',
 
-  tightness: { 0.92: corner },
+  tightness: { 0.92: kinkAtOrigin },
   mutants: {
-    'M*s^3*d/6': 'Taylor’s remainder at one standard deviation',
-    'abs(rise - s^2*trace) <= M*s^3*d*sqrt(d + 2)/6': 'twice the penalty',
+    'M*s^3*d/6': 'omits the factor sqrt(d + 2), which comes from the third moment of the noise',
+    'abs(rise - s^2*trace) <= M*s^3*d*sqrt(d + 2)/6': 'doubles the trace penalty',
   },
   without: {
     'a second derivative': {

@@ -24,22 +24,22 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'smooth(x, query(k, 2))': 'eta/2', normalized: 'eta*L^2*rho^2/2' },
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
-  attainedAt: bouncing(0, 1),
-  examples: [bouncing(5, 50), bouncing(0.1, 10)],
+  attainedAt: oscillatingIterates(0, 1),
+  examples: [oscillatingIterates(5, 50), oscillatingIterates(0.1, 10)],
   mutants: {
     start: 'omits the error floor',
-    'start + floor/2': 'half the floor',
+    'start + floor/2': 'half the error floor',
     'start/2 + floor': 'half the first term',
   },
   without: {
     smooth: {
-      counterexample: on(bouncing(0.5, 50), { L: 0.4 }),
+      counterexample: on(oscillatingIterates(0.5, 50), { L: 0.4 }),
       reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit',
     },
   },
 });
 
 /** x^2/2 with eta = 1: after the first step x jumps between rho and -rho. */
-function bouncing(r: number, T: number) {
+function oscillatingIterates(r: number, T: number) {
   return on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: `${r}*sqrt(Delta/L)`, T });
 }

@@ -24,19 +24,19 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'smooth(x, x + rho*∇f(x))': 'eta/2' },
     conclusion: { scale: 'eta*(1 - rho^2*L^2)/2*k', 'bounded-below(x)': '1' },
   },
-  attainedAt: bowl(),
+  attainedAt: scalarQuadratic(),
   mutants: {
     '2*Delta/(eta*k)': 'omits the factor 1 - rho^2 L^2 that the ascent step causes',
     'Delta/(eta*k*(1 - rho^2*L^2))': 'half the bound',
   },
   without: {
     smooth: {
-      counterexample: on(bowl(), { L: 0.4 }),
+      counterexample: on(scalarQuadratic(), { L: 0.4 }),
       reason: 'the curvature is 2.5 times the assumed L, so the step size exceeds the stability limit',
     },
   },
 });
 
-function bowl() {
+function scalarQuadratic() {
   return on(quadratic({ spectrum: [1], start: [1] }), { eta: '1/L', rho: '0.3/L', T: 50 });
 }

@@ -1,8 +1,10 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
 
-/** The curvatures 2.25, 0 and 0: descent stays for steps up to 8/3, SGD on single examples up to 8/9. */
-const uneven = (B: number) => on({ z: rows('1.5; 0; 0'), s: [1], B, eta: 1.2, k: 1 });
+/**
+ * The curvatures 2.25, 0 and 0. Gradient descent is stable for step sizes up to 8/3, and single-example SGD up to 8/9.
+ */
+const oneCurvedComponent = (B: number) => on({ z: rows('1.5; 0; 0'), s: [1], B, eta: 1.2, k: 1 });
 
 export default theorem({
   title: 'Linear stability of SGD at an interpolating minimum',
@@ -52,12 +54,14 @@ export default theorem({
     stays: {
       claim: 'E[|x_k|^2] <= lambdaMax(M)^k*|s|^2',
       standing: 'wu2018selects, Theorem 1',
-      attainedAt: [uneven(1), on(uneven(2), { k: 2 })],
-      mutants: { '|I - eta*A|_2^(2*k)*|s|^2': 'the factor of gradient descent' },
+      attainedAt: [oneCurvedComponent(1), on(oneCurvedComponent(2), { k: 2 })],
+      mutants: {
+        '|I - eta*A|_2^(2*k)*|s|^2': 'uses the growth factor of gradient descent, without the sampling variance',
+      },
       without: {
         'no example twice in a batch': {
           where: { p_t: '~ (1..n)^n' },
-          counterexample: uneven(2),
+          counterexample: oneCurvedComponent(2),
           reason: 'sampling with replacement has a larger variance',
         },
       },
@@ -67,8 +71,8 @@ export default theorem({
       standing: 'conjectured',
       summary: 'and if M > I it leaves in the mean square, from every start but 0',
       scale: '|s|^2',
-      attainedAt: uneven(1),
-      mutants: { 'lambdaMax(M)^k*|s|^2': 'as fast from every start' },
+      attainedAt: oneCurvedComponent(1),
+      mutants: { 'lambdaMax(M)^k*|s|^2': 'uses the largest eigenvalue of M instead of the smallest' },
     },
   },
   proofIdea:

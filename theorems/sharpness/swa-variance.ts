@@ -31,17 +31,17 @@ export default theorem({
     'noise enters the mean with a weight of at most $(1 - r^k)/(k(1 - r))$.',
 
   testRanges: { T: '1..4', c: '1..2' },
-  attainedAt: parabola(0.1, 1),
+  attainedAt: noisyQuadratic(0.1, 1),
   mutants: {
     '(r/(1 - r)*D/k)^2 + V/k': {
-      counterexample: parabola(0.1, 4),
+      counterexample: noisyQuadratic(0.1, 4),
       reason: 'treats the snapshots as independent',
     },
-    '(1 + r)/(1 - r)*V/k': { counterexample: parabola(10, 3), reason: 'omits the term of the initial distance' },
+    '(1 + r)/(1 - r)*V/k': { counterexample: noisyQuadratic(10, 3), reason: 'omits the term of the initial distance' },
   },
-  examples: parabola(10, 4),
+  examples: noisyQuadratic(10, 4),
 });
 
-function parabola(start: number, T: number) {
+function noisyQuadratic(start: number, T: number) {
   return on(quadratic({ spectrum: [1], start: [start] }), rademacher({ B: 1 }), { eta: '0.3/L', c: 2, T });
 }

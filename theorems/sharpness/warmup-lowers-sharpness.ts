@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const sharp = on({ x0: [1, 0.1], eta: 2.5, T: 100 });
+const sharpInitialPoint = on({ x0: [1, 0.1], eta: 2.5, T: 100 });
 
 export default theorem({
   title: 'Warmup lowers the sharpness of a product of two weights',
@@ -26,11 +26,16 @@ export default theorem({
     '$1 - \\eta S + \\eta^2u^2v^2$. While $\\eta S \\le 3$ that factor is at least $\\eta S_k - 1$ in size, for the ' +
     'sharpness $S_k$ at the end. But $|uv|$ never exceeds $S_0/2$.',
 
-  tightness: { 0.98: on(sharp, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
-  mutants: { '2': { counterexample: sharp, reason: 'at the edge after one step' } },
+  tightness: { 0.98: on(sharpInitialPoint, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
+  mutants: {
+    '2': {
+      counterexample: sharpInitialPoint,
+      reason: 'claims that the sharpness is at most 2/eta after one iteration',
+    },
+  },
   without: {
     'eta*|x0|^2 <= 3': {
-      counterexample: on(sharp, { eta: 4.5, T: 5 }),
+      counterexample: on(sharpInitialPoint, { eta: 4.5, T: 5 }),
       reason: 'starting at the peak learning rate makes the iterates diverge',
     },
   },

@@ -28,7 +28,7 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/(n*m)',
       standing:
         'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
-      attainedAt: [flip(1, 0.5), flip(2, 0.1)],
+      attainedAt: [opposedLosses(1, 0.5), opposedLosses(2, 0.1)],
       mutants: {
         'G*eta*k/(n*m)': 'half the bound',
       },
@@ -38,8 +38,8 @@ export default theorem({
       summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
       standing:
         'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
-      tightness: { 0.49: flip(2, 0.5) },
-      mutants: { '2*G^2*eta*k/(n*m)^2': 'an extra factor 1/(n m)' },
+      tightness: { 0.49: opposedLosses(2, 0.5) },
+      mutants: { '2*G^2*eta*k/(n*m)^2': 'multiplies the bound by 1/(n m)' },
     },
   },
   proofIdea:
@@ -49,12 +49,12 @@ export default theorem({
   without: {
     'the average of the nodes': {
       method: gossip('sum_j W_ij*y_j', 'y_1'),
-      counterexample: flip(2, 0.1),
+      counterexample: opposedLosses(2, 0.1),
       reason: 'the node that holds the replaced example moves further',
     },
     'a doubly stochastic mixing matrix': {
       method: gossip('y_1 if i = 1 else sum_j W_ij*y_j'),
-      counterexample: flip(2, 0.5),
+      counterexample: opposedLosses(2, 0.5),
       reason: 'the node with the replaced example sends but never receives, so it dominates the average',
     },
     convex: {
@@ -69,6 +69,6 @@ export default theorem({
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */
-function flip(T: number, weight: number) {
+function opposedLosses(T: number, weight: number) {
   return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), pair({ weight }), { m: 2, T, eta: '1/L' });
 }

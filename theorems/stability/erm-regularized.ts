@@ -17,11 +17,11 @@ const neighbours = experiment({
         number('d'),
         (2 * number('G')) / mu,
       );
-    const [one, two] = [best(sample), best(sample.with(0, by))];
+    const [original, replaced] = [best(sample), best(sample.with(0, by))];
     return {
       n: sample.length,
-      moved: norm(addScaled(one, -1, two)),
-      change: Math.max(...tabulate(count, (z) => Math.abs(loss(z, one) - loss(z, two)))),
+      moved: norm(addScaled(original, -1, replaced)),
+      change: Math.max(...tabulate(count, (z) => Math.abs(loss(z, original) - loss(z, replaced)))),
     };
   },
 });
@@ -52,15 +52,15 @@ export default theorem({
     loss: {
       claim: 'change <= 2*G^2/(mu*n)',
       standing: 'derived: The losses are G-Lipschitz, so multiply the second claim by G.',
-      attainedAt: flip(4),
-      mutants: { '2*G^2/(mu*n^2)': 'an extra factor 1/n' },
+      attainedAt: opposedLosses(4),
+      mutants: { '2*G^2/(mu*n^2)': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
     weights: {
       claim: 'moved <= 2*G/(mu*n)',
       summary: 'the distance of the two minimizers',
       standing:
         'derived: Add the strong convexity inequalities of the two objectives at each other’s minimizers. The common terms cancel, which leaves mu |w - v|^2 <= 2 G |w - v|/n.',
-      attainedAt: [flip(1), flip(8)],
+      attainedAt: [opposedLosses(1), opposedLosses(8)],
       mutants: {
         'G/(mu*n)': 'uses the constant for removing an example instead of replacing it',
         '2*G/(mu*(n + 1))': 'replaces n by n + 1',
@@ -74,14 +74,14 @@ export default theorem({
   without: {
     'the penalty': {
       variant: { penalty: 0.001 },
-      counterexample: flip(8),
+      counterexample: opposedLosses(8),
       reason: 'with a thousandth of the penalty, the minimizer moves 1,000 times as far',
     },
   },
 });
 
 /** Linear losses: all n examples have the loss w, and the replacement has the loss -w. */
-export function flip(n: number) {
+export function opposedLosses(n: number) {
   return on(
     linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }),
     neighbours({ sample: tabulate(n, () => 0), by: 1, mu: 0.5 }),

@@ -4,9 +4,10 @@ import { gradientDescent } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, huber, quadratic, saddle } from 'boundlab/scenarios';
 
 const runs = coupledRuns(gradientDescent);
-const square = (h: number, T: number) => on(quadratic({ spectrum: [1], start: [1] }), runs({ other: [0] }), { h, T });
+const scalarQuadratic = (h: number, T: number) =>
+  on(quadratic({ spectrum: [1], start: [1] }), runs({ other: [0] }), { h, T });
 /** Two initial points that differ along one eigenvector of a quadratic. */
-const along = (spectrum: number[], other: number[], h: number, T: number) =>
+const offsetAlongEigenvector = (spectrum: number[], other: number[], h: number, T: number) =>
   on(quadratic({ spectrum, start: [1, 1] }), runs({ other }), { h, T });
 
 export default theorem({
@@ -38,7 +39,10 @@ export default theorem({
         step: { invariant: '(1 + h)^2', 'smooth(query(k, 1), query(k, 2))': 'eta^2 + eta/L' },
       },
       attainedAt: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
-      mutants: { apart0: 'a nonexpansive step', 'exp(eta*L/2)^k*apart0': 'half of the growth' },
+      mutants: {
+        apart0: 'claims that the step is nonexpansive, which requires convexity',
+        'exp(eta*L/2)^k*apart0': 'replaces the growth factor 1 + eta L by exp(eta L/2)',
+      },
       without: {
         smooth: {
           counterexample: on(absoluteValues({ weights: [1], center: [0], start: [0.1] }), runs({ other: [-0.1] }), {
@@ -62,15 +66,18 @@ export default theorem({
           'interpolation(query(k, 2), query(k, 1))': '2*eta',
         },
       },
-      attainedAt: square(2, 5),
+      attainedAt: scalarQuadratic(2, 5),
       mutants: {
-        '(1 - h/50)^k*apart0': 'a contraction without strong convexity',
-        'when h <= 2.5': { counterexample: square(2.5, 3), reason: 'step sizes above 2/L' },
+        '(1 - h/50)^k*apart0': 'claims a contraction, which requires strong convexity',
+        'when h <= 2.5': {
+          counterexample: scalarQuadratic(2.5, 3),
+          reason: 'allows step sizes up to 2.5/L instead of 2/L',
+        },
       },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 2 }), runs({ other: [2.2] }), { h: 1, T: 3 }),
-          reason: 'a region of negative curvature',
+          reason: 'in a region of negative curvature, the two runs move apart',
         },
       },
     },
@@ -100,10 +107,10 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [along([0.1, 1], [0, 1], 1, 5), along([0.1, 1], [1, 0], 1.95, 5)],
+      attainedAt: [offsetAlongEigenvector([0.1, 1], [0, 1], 1, 5), offsetAlongEigenvector([0.1, 1], [1, 0], 1.95, 5)],
       mutants: {
-        'abs(1 - eta*mu)^k*apart0': 'the factor of small step sizes, for all step sizes',
-        'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*apart0': 'the factor of the squared distance',
+        'abs(1 - eta*mu)^k*apart0': 'omits the factor |1 - eta L|, which dominates for large step sizes',
+        'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*apart0': 'uses the contraction factor of the squared distance',
       },
       without: {
         'strongly-convex': {

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { hilltops } from 'boundlab/scenarios';
 
-/** So near the top that the hill is a parabola. */
-const hill = (tilts: number[], h: number, T: number) =>
+/** Losses so close to a local maximum that they are almost concave quadratics. */
+const nearMaximum = (tilts: number[], h: number, T: number) =>
   on(hilltops({ linearTerms: tilts.map((tilt) => tilt / 10000), start: 0 }), { h, T });
 
 export default theorem({
@@ -32,14 +32,14 @@ export default theorem({
   proofIdea:
     'Each step stretches the distance by at most $1 + \\eta L$. The gradients of two examples differ by at most ' +
     '$\\sqrt{2n}\\,\\zeta$, which adds $\\eta/(n - 1)$ times that. That is a geometric series.',
-  attainedAt: [hill([1, 0, -1], 0.1, 30), hill([1, 0, 0, -1], 1, 5)],
+  attainedAt: [nearMaximum([1, 0, -1], 0.1, 30), nearMaximum([1, 0, 0, -1], 1, 5)],
   mutants: {
-    'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'the linear growth of convex losses',
-    'sqrt(n*zeta2/2)/(L*(n - 1))*((1 + eta*L)^k - 1)': 'half of it',
+    'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'claims that the distance grows linearly in k, as for convex losses',
+    'sqrt(n*zeta2/2)/(L*(n - 1))*((1 + eta*L)^k - 1)': 'half the bound',
   },
   without: {
     smooth: {
-      counterexample: on(hill([1, 0, -1], 0.1, 5), { L: 0.1 }),
+      counterexample: on(nearMaximum([1, 0, -1], 0.1, 5), { L: 0.1 }),
       reason: 'the negative curvature is ten times the assumed L',
     },
   },

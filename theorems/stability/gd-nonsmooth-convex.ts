@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const many = on({ n: 100000, d: 32, T: 16, eta: 1 });
+const largeSample = on({ n: 100000, d: 32, T: 16, eta: 1 });
 
 export default theorem({
   title: 'Instability of the subgradient method',
@@ -42,9 +42,12 @@ export default theorem({
     below: {
       claim: '|w_T - v_T| >= (1 - 1/n)*eta*sqrt(T - 1)',
       standing: 'conjectured',
-      tightness: { 0.7: many },
+      tightness: { 0.7: largeSample },
       mutants: {
-        '(1 - 1/n)*eta*sqrt(2*T)': { counterexample: many, reason: 'the first step counted, in which both runs agree' },
+        '(1 - 1/n)*eta*sqrt(2*T)': {
+          counterexample: largeSample,
+          reason: 'replaces T - 1 by 2T under the square root',
+        },
       },
       without: {
         kinks: {
@@ -52,7 +55,7 @@ export default theorem({
             'w_{t+1}': 'w_t - eta*exp(w_t)/|exp(w_t)|_1',
             'v_{t+1}': 'v_t - eta*((n - 1)*exp(v_t)/|exp(v_t)|_1 + a)/n',
           },
-          counterexample: many,
+          counterexample: largeSample,
           reason: 'with log-sum-exp in place of the maximum, the two runs stay close',
         },
       },
@@ -61,10 +64,13 @@ export default theorem({
       claim: '|w_T - v_T| <= 2*eta*sqrt(T) + 4*eta*T/n',
       standing: 'bassily2020',
       summary: 'which meets the general upper bound, up to a factor',
-      tightness: { 0.68: many },
+      tightness: { 0.68: largeSample },
       mutants: {
-        '2*eta*T/n': { counterexample: many, reason: 'the bound of smooth losses' },
-        '2*eta + 4*eta*T/n': { counterexample: many, reason: 'one kink counted for all steps' },
+        '2*eta*T/n': {
+          counterexample: largeSample,
+          reason: 'claims the bound for smooth losses, without the term of order sqrt(T)',
+        },
+        '2*eta + 4*eta*T/n': { counterexample: largeSample, reason: 'omits the factor sqrt(T) from the first term' },
       },
     },
   },

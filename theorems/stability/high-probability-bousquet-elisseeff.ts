@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 
-const fair = on({ p: 0.5, m: 1000, n: 60, delta: 0.1 });
+const fairCoin = on({ p: 0.5, m: 1000, n: 60, delta: 0.1 });
 
 export default theorem({
   title: 'Generalization from uniform stability (Bousquet and Elisseeff)',
@@ -41,17 +41,21 @@ export default theorem({
     'Stability bounds the mean of the gap by $2\\beta$. One example changes the gap by at most $4\\beta + 1/n$, so ' +
     'McDiarmid’s inequality keeps it near its mean.',
 
-  examples: fair,
+  examples: fairCoin,
   mutants: {
-    '2*beta': { counterexample: fair, reason: 'no room for an unlucky sample' },
-    '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { counterexample: fair, reason: 'a rate 1/n' },
+    '2*beta': { counterexample: fairCoin, reason: 'omits the deviation term' },
+    '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { counterexample: fairCoin, reason: 'claims the rate O(1/n)' },
   },
   without: {
     'independent examples': {
       where: { Z: '(U_1 < p)*1_n' },
-      counterexample: fair,
+      counterexample: fairCoin,
       reason: 'with copies of one example, the empirical risk does not concentrate',
     },
-    'losses in [0, 1]': { where: { 'l(z)': '10*|w - z|' }, counterexample: fair, reason: 'losses up to 10' },
+    'losses in [0, 1]': {
+      where: { 'l(z)': '10*|w - z|' },
+      counterexample: fairCoin,
+      reason: 'losses in [0, 10] multiply the generalization gap by 10',
+    },
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { cosines } from 'boundlab/scenarios';
 
-const twoWaves = on(
+const twoCosineLosses = on(
   cosines({
     rows: [
       [1, 0],
@@ -31,17 +31,17 @@ export default theorem({
   proofIdea:
     'The thermal noise makes the laws of two runs overlap. Each step adds $O(\\beta\\eta G^2/n^2)$ to their squared ' +
     'Hellinger distance, and that distance limits the difference of the means of a bounded loss.',
-  examples: on(twoWaves, { n: 2, beta: 1, eta: 0.15, T: 4 }),
+  examples: on(twoCosineLosses, { n: 2, beta: 1, eta: 0.15, T: 4 }),
   mutants: {
     'G*C/(100*n)*sqrt(beta*eta*k)': {
-      counterexample: on(twoWaves, { beta: 1, eta: 0.15, T: 2 }),
+      counterexample: on(twoCosineLosses, { beta: 1, eta: 0.15, T: 2 }),
       reason: 'divides the bound on the generalization gap by 400',
     },
   },
   without: {
     'the thermal noise': {
       method: 'x+ = x - eta*∇f_i(x)',
-      counterexample: on(twoWaves, { beta: 1e-4, eta: 1, T: 1 }),
+      counterexample: on(twoCosineLosses, { beta: 1e-4, eta: 1, T: 1 }),
       reason: 'without noise, one step already fits the training set',
     },
   },

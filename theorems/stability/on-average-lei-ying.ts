@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 
-/** Two examples to either side of 0, and the models learned from the first samples. */
-const apart = (n: number, models: number[], gamma: number) =>
+/** Two examples on opposite sides of 0. `models` lists the learned model for the first few training sets. */
+const oppositeExamples = (n: number, models: number[], gamma: number) =>
   on({ n, x: rows('0.02; -0.02'), a: [1, 1], W: tabulate(27, (S) => [0.02 * (models[S] ?? 0)]), L: 1, gamma });
 
 export default theorem({
@@ -59,13 +59,13 @@ export default theorem({
     '$\\|\\nabla\\ell\\|^2 \\le 2L\\ell$.',
 
   // One example, learned by heart; and half a step to the mean of two.
-  tightness: { 0.98: apart(1, [1, -1], 0.01), 0.7: apart(2, [0.5, 0, 0, -0.5], 2.2) },
+  tightness: { 0.98: oppositeExamples(1, [1, -1], 0.01), 0.7: oppositeExamples(2, [0.5, 0, 0, -0.5], 2.2) },
   mutants: {
     '(L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]': {
-      counterexample: apart(1, [0.1, -0.1], 1),
-      reason: 'the training loss left out',
+      counterexample: oppositeExamples(1, [0.1, -0.1], 1),
+      reason: 'omits the term of the training loss',
     },
-    'L/gamma*E[R]': 'the movement of the model left out',
+    'L/gamma*E[R]': 'omits the term of the model stability',
   },
   without: {
     'losses that are not negative': {
@@ -74,7 +74,7 @@ export default theorem({
     },
     'smooth losses': {
       where: { 'l(w, z)': 'L*|w - x_z|' },
-      counterexample: apart(1, [1, -1], 1),
+      counterexample: oppositeExamples(1, [1, -1], 1),
       reason: 'for the absolute loss, the gap is linear in the distance of the models',
     },
   },

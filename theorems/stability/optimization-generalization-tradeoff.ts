@@ -5,7 +5,7 @@ import { contradictingLabels, cosines } from 'boundlab/scenarios';
 const averagedSgd = (gradient: string) => ['y0 = x0', `y+ = y - eta*${gradient}`, 'x+ = (k*x + y)/(k + 1)'];
 
 /** One input with both labels: each example alone leads away from the minimizer. */
-const labels = (start: number, n: number, h: number, T: number) =>
+const oppositeLabels = (start: number, n: number, h: number, T: number) =>
   on(contradictingLabels({ rows: [[2]], minimizer: [0], start: [start] }), { n, h, T });
 
 export default theorem({
@@ -25,15 +25,15 @@ export default theorem({
   proofIdea:
     'The excess risk is at most the error on the sample plus the generalization gap. The usual bound for SGD gives ' +
     'the first. Stability gives the second, which grows with the sum of the steps.',
-  tightness: { 0.4: labels(4, 100, 2, 1) },
+  tightness: { 0.4: oppositeLabels(4, 100, 2, 1) },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2*(k - 1)/n': {
-      counterexample: labels(0, 100, 2, 2),
-      reason: 'the length of the steps omitted',
+      counterexample: oppositeLabels(0, 100, 2, 2),
+      reason: 'omits the term eta G^2/2 of the optimization error',
     },
     'D^2/(2*eta*k) + eta*G^2/2': {
-      counterexample: labels(0, 1, 0.1, 100),
-      reason: 'the cost of using examples again',
+      counterexample: oppositeLabels(0, 1, 0.1, 100),
+      reason: 'omits the stability term',
     },
   },
   without: {
@@ -43,8 +43,8 @@ export default theorem({
     },
     'independent examples': {
       method: averagedSgd('∇f_1(y)'),
-      counterexample: labels(0, 100, 0.05, 100),
-      reason: 'copies of one example',
+      counterexample: oppositeLabels(0, 100, 0.05, 100),
+      reason: 'on copies of one example, SGD minimizes its loss instead of the risk',
     },
   },
 });

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 
-const strict = on({ eps: 0.9, b: 5, q: 0.01 });
-const lax = on({ eps: 0.999, b: 0.01, q: 0.01 });
+const smallDelta = on({ eps: 0.9, b: 5, q: 0.01 });
+const largeDelta = on({ eps: 0.999, b: 0.01, q: 0.01 });
 
 export default theorem({
   title: 'Gaussian mechanism',
@@ -36,16 +36,16 @@ export default theorem({
     noise: {
       claim: 'Phi(1/s - t) - exp(eps)*Phi(-t) <= delta',
       standing: 'dwork2014, Theorem A.1',
-      tightness: { 0.2: lax },
-      mutants: { 'delta/10': { counterexample: lax, reason: 'a tenth of the probability' } },
+      tightness: { 0.2: largeDelta },
+      mutants: { 'delta/10': { counterexample: largeDelta, reason: 'claims the failure probability delta/10' } },
       without: {
         eps: {
-          counterexample: on(strict, { eps: 11 }),
+          counterexample: on(smallDelta, { eps: 11 }),
           reason: 'for eps = 11, the classical noise level is too small',
         },
         'the sensitivity': {
           where: { s: 'sqrt(2*log(1.25/delta))/(2*eps)' },
-          counterexample: strict,
+          counterexample: smallDelta,
           reason: 'the noise is calibrated to half the true sensitivity',
         },
       },
@@ -54,12 +54,12 @@ export default theorem({
       claim: 'q*Phi(1/s - t) + (1 - q)*Phi(-t) - (1 + q*(exp(eps) - 1))*Phi(-t) <= q*delta',
       standing: 'balle2018sampling',
       summary: 'if each example is drawn with probability q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
-      tightness: { 0.2: lax },
-      mutants: { 'q^2*delta': { counterexample: lax, reason: 'the square of the fraction' } },
+      tightness: { 0.2: largeDelta },
+      mutants: { 'q^2*delta': { counterexample: largeDelta, reason: 'squares the sampling probability q' } },
     },
   },
   proofIdea:
     'The logarithm of the ratio of the two densities is itself normal. With this much noise, its tail beyond ' +
     '$\\epsilon$ is below $\\delta$.',
-  examples: strict,
+  examples: smallDelta,
 });

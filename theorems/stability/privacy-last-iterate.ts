@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { absoluteError, quadratic } from 'boundlab/scenarios';
 
 /** Far from the minimizer, so that the gradients of the two data sets differ the same way in every step. */
-const parabola = (T: number) =>
+const farFromMinimizer = (T: number) =>
   on(quadratic({ spectrum: [1], start: [5] }), absoluteError({ delta: 0.01, kind: 'short' }), { h: 0.1, T });
 
 export default theorem({
@@ -36,22 +36,22 @@ export default theorem({
       claim: 'S <= (eta*delta)^2*(1 + c)*(1 - c^T)/((1 - c)*(1 + c^T))',
       standing:
         'derived: A gradient step contracts by c, so |x+ - z| <= c |x - y| + eta delta. Measure lengths in units of eta delta/((1 - c)(1 + c^T)), and let b_k = (1 - c^k)(1 - c^(T - k)). If |x - y| <= b_k, as at k = 0, then |x+ - z| <= c b_k + (1 - c)(1 + c^T) = a + b_{k+1}. The point y+ divides this segment in the ratio a to b_{k+1}, so |y+ - z| <= a and |x+ - y+| <= b_{k+1}. The sum of a^2 over k < T is (1 - c^2)(1 - c^(2 T)).',
-      attainedAt: [parabola(1), parabola(20)],
-      mutants: { '(eta*delta)^2': 'the cost of one step' },
+      attainedAt: [farFromMinimizer(1), farFromMinimizer(20)],
+      mutants: { '(eta*delta)^2': 'counts only the privacy loss of one iteration' },
     },
     limit: {
       claim: 'S <= (eta*delta)^2*(1 + c)/(1 - c)',
       standing: 'derived: Use 1 - c^T <= 1 + c^T in the claim `exact`.',
       summary: 'whatever the number of steps; publishing every iterate costs T (eta delta)^2',
-      tightness: { 0.95: parabola(40) },
-      mutants: { '(eta*delta)^2/(1 - c)': 'the factor 1 + c omitted' },
+      tightness: { 0.95: farFromMinimizer(40) },
+      mutants: { '(eta*delta)^2/(1 - c)': 'omits the factor 1 + c' },
     },
     ends: {
       claim: '|x - y| = 0 when k == T',
       standing: 'derived: In the last step c^(T - k - 1) = 1, so the factor of x+ - z is 1.',
       summary: 'the shifts do make the runs meet',
       scale: 'eta*delta',
-      mutants: { 'when k >= 1': 'all iterates the same' },
+      mutants: { 'when k >= 1': 'claims that the two runs agree at every iteration instead of only the last' },
     },
   },
   proofIdea:
@@ -61,7 +61,7 @@ export default theorem({
     'the least sum of squares.',
   without: {
     'strongly-convex': {
-      counterexample: on(parabola(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),
+      counterexample: on(farFromMinimizer(20), quadratic({ spectrum: [0.1, 1], start: [5, 0] }), { mu: 1 }),
       reason: 'the assumed mu is ten times the true one',
     },
   },

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
-/** The first example is learned by heart. */
-const rote = on({ n: 2, c: tabulate(27, (S) => tabulate(3, (z) => Number(S % 3 !== z))) });
+/** An algorithm that memorizes the first example. */
+const memorizeFirstExample = on({ n: 2, c: tabulate(27, (S) => tabulate(3, (z) => Number(S % 3 !== z))) });
 
 export default theorem({
   title: 'Generalization gap equals on-average stability',
@@ -39,14 +39,17 @@ export default theorem({
     'mean loss on $Z_i$ of the model that has not seen it.',
 
   mutants: {
-    'E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]/2': { counterexample: rote, reason: 'half of it' },
-    '0': { counterexample: rote, reason: 'no overfitting' },
+    'E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]/2': {
+      counterexample: memorizeFirstExample,
+      reason: 'halves the on-average stability',
+    },
+    '0': { counterexample: memorizeFirstExample, reason: 'claims that the expected generalization gap is 0' },
   },
   without: {
     'independent examples': {
       where: { U: '~ 1..3', 'Z_{i<=n}': 'U' },
-      counterexample: rote,
-      reason: 'copies of one example',
+      counterexample: memorizeFirstExample,
+      reason: 'with copies of one example, a replaced example still occurs in the training set',
     },
   },
 });

@@ -27,10 +27,10 @@ export default theorem({
     distance: {
       claim: 'E[argStability] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
       standing: 'derived: docs/explanation/derivations.md#stability-with-momentum',
-      tightness: { 0.99: signs(0) },
+      tightness: { 0.99: opposedLosses(0) },
       mutants: {
-        '2*G/(mu*n)': { counterexample: signs(0.2), reason: 'the bound without momentum' },
-        '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'an extra factor 1/n',
+        '2*G/(mu*n)': { counterexample: opposedLosses(0.2), reason: 'claims the bound of SGD without momentum' },
+        '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'claims a bound of order 1/n^2 instead of 1/n',
       },
     },
     gap: {
@@ -38,11 +38,11 @@ export default theorem({
       summary: 'the expected generalization gap',
       standing:
         'derived: The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
-      tightness: { 0.49: signs(0) },
+      tightness: { 0.49: opposedLosses(0) },
       mutants: {
         'G^2/(2*mu*n)': 'a quarter of the bound without momentum',
         '2*G^2/(mu*n^2)*(1 + theta)/(1 - theta)': {
-          counterexample: on(signs(0), { n: 4, T: 2 }),
+          counterexample: on(opposedLosses(0), { n: 4, T: 2 }),
           reason: 'claims a bound of order 1/n^2 instead of 1/n',
         },
       },
@@ -63,14 +63,14 @@ export default theorem({
   without: {
     'strong convexity': {
       method: sgdWithWeightDecay({ lambda: '0*mu', beta: 'beta' }),
-      counterexample: signs(0),
+      counterexample: opposedLosses(0),
       reason: 'on linear losses without weight decay, the distance of the runs grows with T',
     },
   },
 });
 
 /** Linear losses: both examples have the loss w, and the replacement has the loss -w. */
-function signs(beta: number) {
+function opposedLosses(beta: number) {
   return on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] }), {
     n: 2,
     eta: '(1 - beta)/(L + mu)',

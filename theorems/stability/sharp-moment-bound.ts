@@ -2,7 +2,7 @@ import { experiment, on, theorem } from 'boundlab';
 import { binomial, pow, sum } from 'boundlab/math';
 
 /** The exact p-th moment for g_i = M Z_i + beta/2 Z_i sum_{j != i} Z_j, with n Rademacher variables Z_i. */
-const chaos = experiment({
+const rademacherChaos = experiment({
   run(_, { number }) {
     const [n, p, M, beta] = ['n', 'p', 'M', 'beta'].map(number);
     const terms = Array.from(binomial(n, 0.5).probability, (probability, heads) => {
@@ -13,8 +13,8 @@ const chaos = experiment({
   },
 });
 
-const linear = on(chaos({}), { n: 200, p: 2, M: 1, beta: 0 });
-const quadratic = on(chaos({}), { n: 200, p: 2, M: 0, beta: 1 });
+const samplingTermOnly = on(rademacherChaos({}), { n: 200, p: 2, M: 1, beta: 0 });
+const stabilityTermOnly = on(rademacherChaos({}), { n: 200, p: 2, M: 0, beta: 1 });
 
 export default theorem({
   title: 'Sharp moment bound for uniformly stable algorithms',
@@ -29,7 +29,7 @@ export default theorem({
     'sqrt(n) from stability/high-probability-bousquet-elisseeff. The tests use the Rademacher chaos with which the ' +
     'source shows that the bound is tight up to the logarithm.',
   source: 'bousquet2020',
-  experiment: chaos,
+  experiment: rademacherChaos,
   parameters: { n: '2..inf', p: '[2, inf)', M: '[0, inf)', beta: '[0, inf)' },
   testRanges: { n: '2..200', p: '[2, 6]', M: '[0, 1]', beta: '[0, 1]' },
   symbols: {
@@ -46,9 +46,15 @@ export default theorem({
     'expectations over the $\\lceil\\log_2 n\\rceil$ levels. Within a block the increments are conditionally ' +
     'independent, and McDiarmid’s inequality bounds their moments. The Marcinkiewicz-Zygmund inequality then bounds ' +
     'each level by a multiple of $pn\\beta$.',
-  tightness: { 0.17: linear },
+  tightness: { 0.17: samplingTermOnly },
   mutants: {
-    '4*M*sqrt(p*n) + p*sqrt(n)*beta': { counterexample: quadratic, reason: 'a stability term of order sqrt(n)' },
-    '12*sqrt(2)*p*n*beta*ceil(log2(n)) + 4*M*sqrt(p)': { counterexample: linear, reason: 'no sampling error' },
+    '4*M*sqrt(p*n) + p*sqrt(n)*beta': {
+      counterexample: stabilityTermOnly,
+      reason: 'claims a stability term of order sqrt(n) instead of n log(n)',
+    },
+    '12*sqrt(2)*p*n*beta*ceil(log2(n)) + 4*M*sqrt(p)': {
+      counterexample: samplingTermOnly,
+      reason: 'omits the factor sqrt(n) from the sampling term',
+    },
   },
 });

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const parabolas = (curvatures: number[], T: number) =>
+const scalarQuadratics = (curvatures: number[], T: number) =>
   on(
     tiltedQuadratics({
       curvatures: curvatures.map((c) => [c]),
@@ -12,7 +12,7 @@ const parabolas = (curvatures: number[], T: number) =>
     }),
     { T },
   );
-const oneSteep = parabolas([1, ...tabulate(3, () => 0.1)], 2);
+const oneLargeCurvature = scalarQuadratics([1, ...tabulate(3, () => 0.1)], 2);
 
 export default theorem({
   title: 'Loopless Katyusha: accelerated variance reduction',
@@ -52,21 +52,27 @@ export default theorem({
     linear: {
       claim: 'E[V] <= q^k*V0',
       standing: 'kovalev2020',
-      mutants: { '(1 - theta)^k*V0': 'a rate that n does not limit' },
+      mutants: {
+        '(1 - theta)^k*V0':
+          'claims the contraction factor 1 - theta, which ignores that the snapshot is rarely updated',
+      },
     },
     step: {
       claim: 'E[V+] <= Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W',
       standing: 'kovalev2020',
       summary: 'since each part shrinks by a factor of its own',
-      mutants: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': 'five percent less' },
+      mutants: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': '0.95 times the bound' },
     },
   },
   proofIdea:
     'The variance of the estimate is bounded by how far the loss at the reference lies above the tangent plane at ' +
     'the query. Pulling the query towards the reference gives exactly that term with the other sign. The rest is ' +
     'Nesterov’s potential, each of whose parts shrinks by $q$ at least.',
-  examples: oneSteep,
+  examples: oneLargeCurvature,
   without: {
-    smooth: { counterexample: on(oneSteep, { L: 0.1, mu: 0.1 }), reason: 'the curvature is ten times the assumed L' },
+    smooth: {
+      counterexample: on(oneLargeCurvature, { L: 0.1, mu: 0.1 }),
+      reason: 'the curvature is ten times the assumed L',
+    },
   },
 });

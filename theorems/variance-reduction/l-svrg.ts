@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { looplessSvrg } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const alike = (m: number, T: number) =>
+const identicalComponents = (m: number, T: number) =>
   on(
     tiltedQuadratics({
       curvatures: tabulate(4, () => [1]),
@@ -51,15 +51,19 @@ export default theorem({
     },
   },
 
-  tightness: { 0.9: alike(2, 1) },
+  tightness: { 0.9: identicalComponents(2, 1) },
   mutants: {
-    'max(1 - 2*eta*mu, 1 - 1/m)^k*(D^2 + 4*eta^2*m*referenceSpread0)': 'twice the rate',
+    'max(1 - 2*eta*mu, 1 - 1/m)^k*(D^2 + 4*eta^2*m*referenceSpread0)':
+      'doubles both eta mu and 1/(2m) in the contraction factor',
     '(1 - eta*mu)^k*(D^2 + 4*eta^2*m*referenceSpread0)': {
-      counterexample: alike(100, 10),
-      reason: 'as if the reference were always fresh',
+      counterexample: identicalComponents(100, 10),
+      reason: 'omits the factor 1 - 1/(2m), which the stale snapshot imposes',
     },
   },
   without: {
-    smooth: { counterexample: on(alike(2, 20), { L: 0.05 }), reason: 'twenty times the curvature that is assumed' },
+    smooth: {
+      counterexample: on(identicalComponents(2, 20), { L: 0.05 }),
+      reason: 'the curvature is 20 times the assumed L',
+    },
   },
 });

@@ -2,8 +2,8 @@ import { on, theorem } from 'boundlab';
 import { page } from 'boundlab/methods';
 import { pulledQuadratics } from 'boundlab/scenarios';
 
-const parabola = { spectrum: [1], rankOne: [0], linearTerm: [0] };
-const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
+const quadraticComponent = { spectrum: [1], rankOne: [0], linearTerm: [0] };
+const identicalComponents = pulledQuadratics({ start: [1], workers: [quadraticComponent, quadraticComponent] });
 
 export default theorem({
   title: 'PAGE, non-convex finite sums: O(1/k) rate',
@@ -40,11 +40,11 @@ export default theorem({
     conclusion: { scale: 'k', 'bounded-below(x)': '2/eta' },
   },
 
-  tightness: { 0.95: on(two, { m: 1, b: 1, h: 1, T: 40 }) },
-  mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'a rate 1/k^2' },
+  tightness: { 0.95: on(identicalComponents, { m: 1, b: 1, h: 1, T: 40 }) },
+  mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     h: {
-      counterexample: on(two, { m: 1, b: 1, h: 1.9, T: 40 }),
+      counterexample: on(identicalComponents, { m: 1, b: 1, h: 1.9, T: 40 }),
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },

@@ -27,7 +27,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       assumes: ['strongly-convex(mu)'],
       standing: 'schmidt2017, Theorem 1',
-      tightness: { 0.3: on(alike(4), { T: 1 }) },
+      tightness: { 0.3: on(identicalComponents(4), { T: 1 }) },
       mutants: {
         '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the bound',
         '(1 - min(mu/L, 1/n))^k*start': 'omits the constants 16 and 8 from the rate',
@@ -39,14 +39,17 @@ export default theorem({
     'were found with a computer, so that it decreases by a multiple of the gap in each step.',
 
   testRanges: { T: '1..4' },
-  examples: on(alike(2), { T: 40 }),
-  informativeFrom: on(alike(2), { T: 321 }),
+  examples: on(identicalComponents(2), { T: 40 }),
+  informativeFrom: on(identicalComponents(2), { T: 321 }),
   without: {
-    smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: 'the curvature is 200 times the assumed L' },
+    smooth: {
+      counterexample: on(identicalComponents(4), { T: 4, L: 0.005 }),
+      reason: 'the curvature is 200 times the assumed L',
+    },
   },
 });
 
-function alike(n: number) {
+function identicalComponents(n: number) {
   return tiltedQuadratics({
     curvatures: tabulate(n, () => [1]),
     linearTerms: tabulate(n, () => [0]),

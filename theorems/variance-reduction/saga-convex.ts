@@ -3,7 +3,7 @@ import { tabulate } from 'boundlab/math';
 import { saga } from 'boundlab/methods';
 import { tiltedQuadratics } from 'boundlab/scenarios';
 
-const alike = (n: number) =>
+const identicalComponents = (n: number) =>
   tiltedQuadratics({
     curvatures: tabulate(n, () => [1]),
     linearTerms: tabulate(n, () => [0]),
@@ -33,12 +33,18 @@ export default theorem({
     conclusion: { scale: 'k', 'jensen(mean_{j<k} x_j)': 'k' },
   },
 
-  tightness: { 0.11: on(alike(2), { T: 1 }) },
+  tightness: { 0.11: on(identicalComponents(2), { T: 1 }) },
   mutants: {
-    '(3*L*D^2 + 4*n*Delta/3)/(7*k)': 'a seventh',
-    '(3*L*D^2 + 4*n*Delta/3)/k^3': { counterexample: on(alike(4), { T: 8 }), reason: 'a rate 1/k^3' },
+    '(3*L*D^2 + 4*n*Delta/3)/(7*k)': 'a seventh of the bound',
+    '(3*L*D^2 + 4*n*Delta/3)/k^3': {
+      counterexample: on(identicalComponents(4), { T: 8 }),
+      reason: 'claims the rate O(1/k^3)',
+    },
   },
   without: {
-    smooth: { counterexample: on(alike(4), { T: 8, L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
+    smooth: {
+      counterexample: on(identicalComponents(4), { T: 8, L: 0.1 }),
+      reason: 'the curvature is ten times the assumed L',
+    },
   },
 });

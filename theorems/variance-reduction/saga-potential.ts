@@ -4,7 +4,7 @@ import { sagaFromMemory } from 'boundlab/methods';
 import { rememberedQuadratics } from 'boundlab/scenarios';
 
 /** Two identical components with curvatures 1/10 and 1, and a table that was filled at x*. */
-const forgotten = (start: [flat: number, steep: number]) => {
+const tableAtMinimizer = (start: [flat: number, steep: number]) => {
   const [zeros, both] = [[0, 0], <V>(row: V) => [row, row]];
   return on(
     rememberedQuadratics({
@@ -17,10 +17,10 @@ const forgotten = (start: [flat: number, steep: number]) => {
     { T: 1 },
   );
 };
-/** A table that was filled far away, when the iterate has arrived: it fades by one entry of five a step, and pushes x away. */
-const [one, zero] = [tabulate(5, () => [1]), tabulate(5, () => [0])];
-const stale = on(
-  rememberedQuadratics({ curvatures: one, linearTerms: zero, minimizer: [0], start: [0], stored: one }),
+/** The iterate is at the minimizer, but the table of five gradients was filled elsewhere and moves it away. */
+const [ones, zero] = [tabulate(5, () => [1]), tabulate(5, () => [0])];
+const staleTable = on(
+  rememberedQuadratics({ curvatures: ones, linearTerms: zero, minimizer: [0], start: [0], stored: ones }),
   {
     T: 1,
   },
@@ -56,18 +56,21 @@ export default theorem({
     },
   },
 
-  attainedAt: forgotten([1, 0]),
+  attainedAt: tableAtMinimizer([1, 0]),
   mutants: {
-    '(1 - 1.1*eta*mu)*V0': 'a rate larger by a tenth',
-    '(1 - mu/(3*L))*V0': { counterexample: stale, reason: 'a rate that n does not limit' },
+    '(1 - 1.1*eta*mu)*V0': 'replaces eta mu by 1.1 eta mu in the contraction factor',
+    '(1 - mu/(3*L))*V0': {
+      counterexample: staleTable,
+      reason: 'claims a contraction factor that does not depend on n',
+    },
   },
   without: {
     'strongly-convex': {
-      counterexample: on(forgotten([1, 0]), { mu: 0.5 }),
+      counterexample: on(tableAtMinimizer([1, 0]), { mu: 0.5 }),
       reason: 'the assumed mu is five times the true one',
     },
     smooth: {
-      counterexample: on(forgotten([0, 1]), { L: 0.1 }),
+      counterexample: on(tableAtMinimizer([0, 1]), { L: 0.1 }),
       reason: 'the curvature is ten times the assumed L, so the step overshoots',
     },
     'the weight of the distance': {

@@ -42,9 +42,9 @@ export default theorem({
       'square(x - x*)': 'mu/(3*L) - rate',
     },
   },
-  tightness: { 0.98: on(flat(0.1, 10), { T: 5 }) },
+  tightness: { 0.98: on(smallestCurvature(0.1, 10), { T: 5 }) },
   mutants: {
-    '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'two and a half times the rate',
+    '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'claims 2.5 times the decrease per iteration',
     '(1 - rate)^k*D^2/4': 'omits the term of the gradient table, and divides the rest by 4',
     '(1 - mu/(3*L))^k*(D^2 + memory*Delta)': {
       counterexample: on(quadratics([[0.9], [1], [1], [1], [1]]), { T: 40 }),
@@ -53,11 +53,11 @@ export default theorem({
   },
   without: {
     'strongly-convex': {
-      counterexample: on(flat(0.1, 2), { T: 6, mu: 1 }),
+      counterexample: on(smallestCurvature(0.1, 2), { T: 6, mu: 1 }),
       reason: 'the assumed mu is ten times the true one',
     },
     smooth: {
-      counterexample: on(flat(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
+      counterexample: on(smallestCurvature(10, 10), { T: 4, L: 0.5, mu: 0.5 }),
       reason: 'the curvature is 20 times the assumed L, so every step overshoots',
     },
   },
@@ -75,6 +75,6 @@ function quadratics(curvatures: number[][]) {
 }
 
 /** Two identical components, started along the eigenvector of the eigenvalue mu. */
-function flat(mu: number, L: number) {
+function smallestCurvature(mu: number, L: number) {
   return quadratics(tabulate(2, () => [mu, L]));
 }

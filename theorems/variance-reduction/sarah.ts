@@ -27,7 +27,7 @@ export default theorem({
     'do the rest.',
 
   testRanges: { T: '1', m: '1..6' },
-  tightness: { 0.35: parabolas([1, 1], 0.3, 5) },
+  tightness: { 0.35: scalarQuadratics([1, 1], 0.3, 5) },
   mutants: {
     'eta*L/(2 - eta*L)*gradSquared0': 'omits the first term',
     'gradSquared0/(mu*eta*(m + 1))': 'omits the second term',
@@ -35,7 +35,7 @@ export default theorem({
   without: {
     smooth: {
       counterexample: on(
-        parabolas(
+        scalarQuadratics(
           tabulate(4, () => 1),
           0.75,
           6,
@@ -47,7 +47,7 @@ export default theorem({
   },
 });
 
-function parabolas(curvatures: number[], h: number, m: number) {
+function scalarQuadratics(curvatures: number[], h: number, m: number) {
   return on(
     tiltedQuadratics({
       curvatures: curvatures.map((c) => [c]),

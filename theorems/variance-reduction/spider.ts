@@ -31,22 +31,22 @@ export default theorem({
 
   testRanges: { T: '1..5', m: '1..4', b: '1..2' },
   tightness: {
-    0.95: on(two(), { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
-    0.7: on(two(), { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+    0.95: on(identicalComponents(), { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+    0.7: on(identicalComponents(), { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
   },
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     eta: {
-      counterexample: on(two(), { m: 1, b: 1, eta: '2*1.9/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
+      counterexample: on(identicalComponents(), { m: 1, b: 1, eta: '2*1.9/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },
 });
 
-function parabola() {
+function quadraticComponent() {
   return { spectrum: [1], rankOne: [0], linearTerm: [0] };
 }
 
-function two() {
-  return pulledQuadratics({ start: [1], workers: [parabola(), parabola()] });
+function identicalComponents() {
+  return pulledQuadratics({ start: [1], workers: [quadraticComponent(), quadraticComponent()] });
 }

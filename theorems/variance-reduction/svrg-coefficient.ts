@@ -33,15 +33,18 @@ export default theorem({
       scale: 'V(g)',
       attainedAt: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }),
       mutants: {
-        'V(g)/2': { counterexample: on({ g: [1, -1], h: [1, -1], alpha: 1 }), reason: 'half the noise at best' },
+        'V(g)/2': {
+          counterexample: on({ g: [1, -1], h: [1, -1], alpha: 1 }),
+          reason: 'claims that a control variate removes at most half of the variance',
+        },
       },
     },
     worse: {
       claim: 'V(g - h) > V(g) <=> r < sqrt(V(h)/V(g))/2',
       standing: 'conjectured',
       mutants: {
-        'r < 0': 'only old gradients that point the other way',
-        'V(g - h) <= V(g)': 'old gradients that always help',
+        'r < 0': 'claims that the variance increases only for a negative correlation',
+        'V(g - h) <= V(g)': 'claims that the control variate never increases the variance',
       },
     },
   },

@@ -1,8 +1,8 @@
 import { on, theorem } from 'boundlab';
 import { pulledQuadratics } from 'boundlab/scenarios';
 
-const parabola = { spectrum: [1], rankOne: [0], linearTerm: [0] };
-const two = pulledQuadratics({ start: [1], workers: [parabola, parabola] });
+const quadraticComponent = { spectrum: [1], rankOne: [0], linearTerm: [0] };
+const identicalComponents = pulledQuadratics({ start: [1], workers: [quadraticComponent, quadraticComponent] });
 
 export default theorem({
   title: 'SVRG, non-convex: O(1/k) rate',
@@ -28,14 +28,17 @@ export default theorem({
     'times the squared gradients. The descent lemma charges $\\eta^2L^3/2$ for them. That is a small fraction of ' +
     'the descent while $(\\eta L)^3m^2$ is small.',
 
-  tightness: { 0.74: on(two, { h: 1, m: 1, T: 6 }) },
+  tightness: { 0.74: on(identicalComponents, { h: 1, m: 1, T: 6 }) },
   mutants: {
     'Delta/(eta*k)': 'half the bound',
-    '3*L*Delta/k': { counterexample: on(two, { h: 1, m: 6, T: 6 }), reason: 'long epochs at no price' },
+    '3*L*Delta/k': {
+      counterexample: on(identicalComponents, { h: 1, m: 6, T: 6 }),
+      reason: 'omits the factor m^(2/3) of the epoch length',
+    },
   },
   without: {
     h: {
-      counterexample: on(two, { h: 2.8, m: 1, T: 6 }),
+      counterexample: on(identicalComponents, { h: 2.8, m: 1, T: 6 }),
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },

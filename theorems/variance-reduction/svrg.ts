@@ -40,27 +40,27 @@ export default theorem({
         },
         { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
-      tightness: { 0.19: parabolas([1, 1], { eta: '0.2/L', m: 3 }), 0.41: alone() },
+      tightness: { 0.19: scalarQuadratics([1, 1], { eta: '0.2/L', m: 3 }), 0.41: singleComponent() },
       mutants: {
         '2*L*eta/(1 - 2*L*eta)*Delta': 'omits the first term',
         '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces m by m^2',
-        '(1/(L*eta*m) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'L in place of mu',
+        '(1/(L*eta*m) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces mu by L',
       },
     },
   },
 
   testRanges: { T: '1', m: '2..64' },
-  examples: parabolas([1, 0.5], { eta: '0.05/L', m: 64 }),
+  examples: scalarQuadratics([1, 0.5], { eta: '0.05/L', m: 64 }),
   without: {
     'strongly-convex': {
-      counterexample: on(parabolas([0.1, 0.1], { eta: '0.2/L', m: 4 }), { mu: 100, L: 1 }),
+      counterexample: on(scalarQuadratics([0.1, 0.1], { eta: '0.2/L', m: 4 }), { mu: 100, L: 1 }),
       reason: 'the assumed mu is 1,000 times the true one',
     },
   },
 });
 
 /** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */
-function parabolas(curvatures: readonly number[], at: { eta: string; m: number }) {
+function scalarQuadratics(curvatures: readonly number[], at: { eta: string; m: number }) {
   return on(
     tiltedQuadratics({
       curvatures: curvatures.map((c) => [c]),
@@ -74,7 +74,7 @@ function parabolas(curvatures: readonly number[], at: { eta: string; m: number }
 }
 
 /** A single component. Only the choice of the snapshot is random, so the expectation is computed exactly for any m. */
-function alone() {
+function singleComponent() {
   return on(pulledQuadratics({ start: [1], workers: [{ spectrum: [1], rankOne: [0], linearTerm: [0] }] }), {
     eta: '0.025/L',
     m: 64,

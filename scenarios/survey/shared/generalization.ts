@@ -2,7 +2,7 @@
 import { on } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
 import type { SurveyCell } from '../../../src/reader/surveyRow.js';
-import { flip } from '../../../theorems/stability/erm-regularized.js';
+import { opposedLosses } from '../../../theorems/stability/erm-regularized.js';
 
 /** The bound of Lei for an adaptive method. Few runs draw the replaced example, so many short ones are needed. */
 export const withinOneEpoch = (theorem: string, parameters: Record<string, number>): SurveyCell => ({
@@ -41,7 +41,7 @@ export const atMinimizer: SurveyCell = {
   variant: 'any exact solver',
   note: 'the minimizer of convex losses with a penalty, whichever method finds it',
   rate: {
-    on: ({ n }) => on(flip(n), linearLosses({ examples: [[1], [-0.5]], L: 1, start: [0] })),
+    on: ({ n }) => on(opposedLosses(n), linearLosses({ examples: [[1], [-0.5]], L: 1, start: [0] })),
     sweep: { n: [1, 8] },
     points: 4,
     xLabel: 'training examples',
