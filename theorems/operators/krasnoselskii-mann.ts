@@ -17,17 +17,18 @@ export default theorem({
   notes: 'The same as the proximal point method of a monotone operator, whose resolvent is (I + T)/2.',
   source: ['lieder2018, Theorem 4.9', 'gu2020'],
 
+  notation: { horizon: 'N' },
   assumes: ['nonexpansive@T', 'fixed-point'],
   method: krasnoselskiiMann({ w: '1/2' }),
   claim: 'residual <= 2*D*sqrt((k/(k + 1))^k / (k + 1)) when k >= 1',
   standing: 'lieder2018, Theorem 4.9',
-  // T(x) is the operator, and T alone is the horizon. The invariant is an equality on the worst-case rotation.
+  // The invariant is an equality on the worst-case rotation.
   proof: {
     horizon: true,
-    invariant: '(1 - k/T)*|x - x*|^2 + k/T*<x - x*, x - T(x)> + k*(T - 1)/(4*T)*|x - T(x)|^2 <= (T/(T + 1))^k*D^2',
+    invariant: '(1 - k/N)*|x - x*|^2 + k/N*<x - x*, x - T(x)> + k*(N - 1)/(4*N)*|x - T(x)|^2 <= (N/(N + 1))^k*D^2',
     step: {
-      invariant: 'T/(T + 1)',
-      'nonexpansive@T(x*, x)': '(T - 1 - k)/(2*(T + 1))',
+      invariant: 'N/(N + 1)',
+      'nonexpansive@T(x*, x)': '(N - 1 - k)/(2*(N + 1))',
       'nonexpansive@T(x, x+)': '(k + 1)/2',
     },
     conclusion: { scale: '(k + 1)/4', 'nonexpansive@T(x*, x)': '1/2' },
