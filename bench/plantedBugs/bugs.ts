@@ -36,9 +36,9 @@ const OF_EACH_METHOD: readonly Bug[] = [
   {
     row: 'adagrad',
     fault: 'adds epsilon outside the root',
-    file: 'theorems/adaptive/adagrad-nonconvex.ts',
-    correct: 'g(x)/sqrt(eps + v+)',
-    wrong: 'g(x)/(sqrt(eps) + sqrt(v+))',
+    file: 'src/library/methods/adaptive.ts',
+    correct: "g(x)/sqrt(eps + v+)'",
+    wrong: "g(x)/(sqrt(eps) + sqrt(v+))'",
   },
   {
     row: 'rmsprop',
@@ -120,7 +120,7 @@ const OF_EACH_METHOD: readonly Bug[] = [
   {
     row: 'leader-sgd',
     fault: 'pulls with half the strength',
-    file: 'theorems/distributed/leader-sgd-nonconvex.ts',
+    file: 'src/library/methods/local.ts',
     correct: "lambda*(x_i - x))'",
     wrong: "lambda/2*(x_i - x))'",
   },
@@ -166,7 +166,7 @@ const ONCE_MISSED: readonly Bug[] = [
   {
     row: 'adam',
     fault: 'ascends',
-    file: 'theorems/adam/nonconvex-momentum.ts',
+    file: 'src/library/methods/adaptive.ts',
     correct: "'x+ = x - alpha*sqrt(",
     wrong: "'x+ = x + alpha*sqrt(",
   },

@@ -69,10 +69,13 @@ export function rewriteMethod({ title, rule = '', parameters }: Method, replacem
 /** Changes the update rule, whether the theorem writes it out or takes it from the library. */
 export const editRule =
   (replacements: Replacements): Edit =>
-  (original) =>
-    typeof original.method === 'function'
-      ? { method: rewriteMethod(original.method as Method, replacements) }
-      : editText('method', replacements)(original);
+  (original) => {
+    const { method: used } = original;
+    if (typeof used === 'function') return { method: rewriteMethod(used as Method, replacements) };
+    if (typeof used === 'object' && 'method' in used)
+      return { method: rewriteMethod(used.method, replacements)(used.with) };
+    return editText('method', replacements)(original);
+  };
 
 /** Replaces a method of the library by a variant. */
 export const replaceMethod =

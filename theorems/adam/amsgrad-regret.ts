@@ -1,13 +1,9 @@
 import { on, theorem } from 'boundlab';
+import { onlineAdam, onlineAmsGrad } from 'boundlab/methods';
 import { linearOnBox, reddiLosses } from 'boundlab/scenarios';
 
-/** The update rule, given the second moment that scales the step. Adam uses s+ itself. */
-const amsGrad = (secondMoment: string) => [
-  'm+ = beta1*m + (1 - beta1)*∇l(x)',
-  's+ = beta2*s + (1 - beta2)*∇l(x)^2',
-  `v+ = ${secondMoment}`,
-  'x+ = proj(x - alpha/sqrt(k + 1)*m+/sqrt(v+))',
-];
+/** The sources have decreasing step sizes, no bias corrections and no epsilon. */
+const UNCORRECTED = { alpha: 'alpha/sqrt(k + 1)', c1: 1, c2: 1, eps: 0 };
 
 export default theorem({
   title: 'AMSGrad: regret bound',
@@ -17,7 +13,7 @@ export default theorem({
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   assumes: ['online-losses', 'box(Dinf)'],
-  method: amsGrad('max(v, s+)'),
+  method: onlineAmsGrad(UNCORRECTED),
   where: ['0 < beta2 < 1', '0 <= beta1 < sqrt(beta2)', 'gamma = beta1^2/beta2', 'alpha > 0'],
   symbols: {
     gamma: '$\\gamma$ the ratio beta1^2/beta2, which is below 1',
@@ -35,7 +31,7 @@ export default theorem({
       without: {
         'the running maximum of the second moment': {
           name: 'maximum',
-          method: amsGrad('s+'),
+          method: onlineAdam(UNCORRECTED),
           counterexample: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), {
             alpha: '0.45*Dinf*sqrt(1 - beta2)',
             beta1: 0,

@@ -1,7 +1,6 @@
 import { on, theorem } from 'boundlab';
+import { warmStartedAdam } from 'boundlab/methods';
 import { huber, noNoise, rademacher, spike } from 'boundlab/scenarios';
-
-const ADAPTIVE_STEP = ['v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2', 'x+ = x - eta*m+/(sqrt(v+) + eps)'];
 
 export default theorem({
   title: 'Adam with a fixed epsilon, smooth non-convex: O(1/√T) rate',
@@ -18,7 +17,7 @@ export default theorem({
     'bounded-variance(sigma2)',
     'surely-bounded-gradient(G)',
   ],
-  method: ['m+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)', ...ADAPTIVE_STEP],
+  method: warmStartedAdam,
   where: ['G > 0', '0 <= beta1 < 1', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= (1 - beta1)*eps/L'],
   symbols: {
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
@@ -94,7 +93,7 @@ export default theorem({
       reason: 'the step size is three times the largest admissible one',
     },
     momentum: {
-      method: ['m+ = g(x)', ...ADAPTIVE_STEP],
+      method: warmStartedAdam({ beta1: 0 }),
       counterexample: on(huber({ L: 1, kink: 0.7, start: 0 }), spike({ m: 3, sigma2: 2 }), {
         beta1: 0.988,
         beta2: 0,

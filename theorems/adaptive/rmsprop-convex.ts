@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { onlineRmsProp } from 'boundlab/methods';
 import { linearOnBox } from 'boundlab/scenarios';
 import { largestSequence } from '../sequences.js';
 
@@ -10,7 +11,7 @@ export default theorem({
   source: 'mukkamala2017, Theorem 4.1',
 
   assumes: ['online-losses', 'box(Dinf)'],
-  method: ['v+ = beta_k*v + (1 - beta_k)*∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))'],
+  method: onlineRmsProp({ beta: 'beta_k' }),
   where: ['0 < c <= 1', '1 - 1/(k + 1) <= beta_k <= 1 - c/(k + 1)', 'delta > 0', 'alpha > 0'],
   symbols: {
     alpha: 'step size [X]',

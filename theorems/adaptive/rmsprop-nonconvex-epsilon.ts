@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { movingAverageRmsProp } from 'boundlab/methods';
 import { huber, noNoise, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
@@ -16,7 +17,7 @@ export default theorem({
     'bounded-variance(sigma2)',
     'surely-bounded-gradient(G)',
   ],
-  method: ['v+ = beta2*v + (1 - beta2)*g(x)^2', 'x+ = x - eta*g(x)/(sqrt(v+) + eps)'],
+  method: movingAverageRmsProp,
   where: ['G > 0', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= eps/L'],
   symbols: { eps: '$\\varepsilon$ constant added to the denominator [F/X]', eta: 'step size [X]' },
   claim: 'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps) when k >= 1',

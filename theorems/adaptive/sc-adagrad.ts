@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { scAdaGrad } from 'boundlab/methods';
 import { squaredOnInterval } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'mukkamala2017, Theorem 3.1',
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
-  method: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(v+ + delta))'],
+  method: scAdaGrad,
   where: ['delta > 0', 'alpha >= Ginf^2/mu'],
   symbols: {
     Ginf: '$G_\\infty$ bound on the entries of the gradients [F/X]',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { scRmsProp } from 'boundlab/methods';
 import { squaredOnInterval } from 'boundlab/scenarios';
 import { largestSequence } from '../sequences.js';
 
@@ -10,12 +11,7 @@ export default theorem({
   source: 'mukkamala2017, Theorem 4.2',
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
-  method: [
-    'v+ = beta_k*v + (1 - beta_k)*∇l(x)^2',
-    'x+ = proj(x - alpha*∇l(x)/((k + 1)*v+ + delta))',
-    'u0 = 0',
-    'u+ = v+ if k = 0 else min(u, (k + 1)*v+)',
-  ],
+  method: scRmsProp({ beta: 'beta_k' }),
   where: [
     '0 < c <= 1',
     '1 - 1/(k + 1) <= beta_k <= 1 - c/(k + 1)',

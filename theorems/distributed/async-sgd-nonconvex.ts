@@ -1,6 +1,7 @@
 import { on, theorem } from 'boundlab';
+import { minibatchDelaySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { delayIndex, LONGEST_DELAYS } from './orders.js';
+import { LONGEST_DELAYS } from './orders.js';
 
 export default theorem({
   title: 'Asynchronous SGD with a delay for each gradient, non-convex',
@@ -11,12 +12,7 @@ export default theorem({
   source: 'lian2015, Theorem 1',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: [
-    'i = 1..tau + 1',
-    'j = 1..M',
-    `x+ = x - eta*sum_j g_j(z_{${delayIndex('k*M + j')}})`,
-    'z_i+ = x+ if i = 1 else z_{i-1}',
-  ],
+  method: minibatchDelaySgd,
   where: ['M ∈ ℕ', 'tau ∈ ℕ_0', '0 <= o < 1', '0 < eta <= 2/(L*M*(1 + sqrt(1 + 8*tau^2)))'],
   symbols: {
     M: 'number of gradients in a step',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { cooperativeEasgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
@@ -8,14 +9,7 @@ export default theorem({
   source: ['wang2021cooperative', 'zhang2015, for the method'],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: [
-    'i = 1..p',
-    'z0 = x0',
-    'y_i = x_i - eta*g_i(x_i)',
-    'x_i+ = y_i - alpha*(y_i - z)',
-    'z+ = z + alpha*sum_i (y_i - z)',
-    'x+ = (sum_i x_i+ + z+)/(p + 1)',
-  ],
+  method: cooperativeEasgd,
   where: [
     'p ∈ ℕ',
     '0 < alpha < 2/(p + 1)',

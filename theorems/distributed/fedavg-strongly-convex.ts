@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { heterogeneousLocalSgd } from 'boundlab/methods';
 import { noNoise, rademacher, tiltedQuadratics } from 'boundlab/scenarios';
 
 export default theorem({
@@ -16,11 +17,7 @@ export default theorem({
     'unbiased',
     'bounded-variance(sigma2)',
   ],
-  method: [
-    'y_i = x_i - 2/(mu*(gamma + k))*∇f_i(x_i; ξ_i)',
-    'x+ = mean_i y_i',
-    'x_i+ = x+ if mod(k + 1, H) = 0 else y_i',
-  ],
+  method: heterogeneousLocalSgd({ eta: '2/(mu*(gamma + k))' }),
   where: [
     'H ∈ ℕ',
     'gamma = max(8*kappa, H)',

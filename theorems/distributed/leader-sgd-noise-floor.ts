@@ -8,8 +8,8 @@ export default theorem({
     'For $\\eta \\le \\frac{1}{2L}$ and $\\eta\\lambda \\le \\frac{1}{2\\kappa}$, every worker satisfies ' +
     '$\\mathbb{E}[f(x_k)] - f^* \\le (1 - \\eta\\mu)^k\\Delta + \\frac{\\eta\\kappa\\sigma^2}{2}$',
   notes:
-    'The source states the limit eta kappa sigma^2/2. The leader is the worker with the smallest loss, and x ' +
-    'is the first worker. ' +
+    'The source states the limit eta kappa sigma^2/2. The leader is the worker with the smallest loss. The claim ' +
+    'averages the bound over the workers. ' +
     'Here the exact loss selects the leader in every step. The source also covers estimated losses.',
   source: 'teng2019',
   tier: 'core',
@@ -22,7 +22,7 @@ export default theorem({
     p: 'number of workers',
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
   },
-  claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*kappa*sigma2/2',
+  claim: 'E[mean_i f(x_i) - f*] <= (1 - eta*mu)^k*Delta + eta*kappa*sigma2/2',
   standing:
     'derived: The leader z satisfies f(z) <= f(x), so the first claim of distributed/leader-sgd-one-step gives E[gap+] <= (1 - eta mu) E[gap] + eta^2 L sigma^2/2. Unroll the recursion.',
   proofIdea:

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { leaderSgd } from 'boundlab/methods';
 import { gaussian, noNoise, quadratic, sumOfCosines } from 'boundlab/scenarios';
 
 /** Each worker takes an SGD step, and is pulled toward the leader x. */
@@ -12,12 +13,7 @@ export default theorem({
   source: 'teng2019',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: [
-    ...WORKERS,
-    'b = min_i f(x_i+)',
-    'm = min_i (i if f(x_i+) = b else p)',
-    'x+ = sum_i (x_i+ if i = m else 0*x_i+)',
-  ],
+  method: leaderSgd,
   where: ['p ∈ ℕ', '0 < eta <= 1/L', 'lambda >= 0'],
   symbols: {
     p: 'number of workers',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { movingAverageSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'liu2020momentum',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
-  method: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - alpha*m+'],
+  method: movingAverageSgd,
   where: ['0 <= beta < 1', '0 < alpha <= (1 - beta)/(2*L)'],
   symbols: { alpha: 'step size [X^2/F]' },
   claim: 'E[gap] <= 2*(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu',

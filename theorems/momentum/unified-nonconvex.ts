@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { unifiedMomentum } from 'boundlab/methods';
 import { gaussian, gaussianDip, huber, noNoise } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'yan2018',
 
   assumes: ['smooth(L)', 'lipschitz(G)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
+  method: unifiedMomentum,
   where: [
     '0 <= beta < 1',
     '0 <= s <= 1/(1 - beta)',

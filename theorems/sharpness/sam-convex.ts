@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { additiveNoiseSam } from 'boundlab/methods';
 import { noNoise, quadratic } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'foret2021, for the method',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
-  method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
+  method: additiveNoiseSam,
   where: ['0 < eta <= 1/L', 'rho > 0'],
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { minibatchSam } from 'boundlab/methods';
 import { shiftedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'andriushchenko2022, Theorem 2',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'uniform-sampling', 'dissimilarity(sigma2)'],
-  method: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
+  method: minibatchSam,
   where: ['b ∈ ℕ', 'eta = 1/(L*sqrt(T))', 'rho = 1/(L*T^(1/4))'],
   symbols: { b: 'batch size', rho: 'step size of the ascent step [X^2/F]' },
   claims: {

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { minibatchSam } from 'boundlab/methods';
 import { shiftedQuadratics, uniformSampling } from 'boundlab/scenarios';
 
 export default theorem({
@@ -10,7 +11,7 @@ export default theorem({
   source: 'andriushchenko2022, Theorem 2',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'pl(mu)', 'minimizer', 'uniform-sampling', 'dissimilarity(sigma2)'],
-  method: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
+  method: minibatchSam,
   where: ['b ∈ ℕ', 'eta = min((8*k + 4)/(3*mu*(k + 1)^2), 1/(2*L))', 'rho = sqrt(eta/L)'],
   symbols: { b: 'batch size', rho: 'step size of the ascent step [X^2/F]' },
   claims: {

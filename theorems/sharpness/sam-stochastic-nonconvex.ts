@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { additiveNoiseSam } from 'boundlab/methods';
 import { quadratic, rademacher } from 'boundlab/scenarios';
 
 export default theorem({
@@ -10,7 +11,7 @@ export default theorem({
   source: ['si2023', 'andriushchenko2022, without normalization'],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
-  method: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
+  method: additiveNoiseSam,
   where: [
     '0 < eta <= 1/L',
     'rho > 0',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { diffusionSgdAtNode } from 'boundlab/methods';
 import { linearLosses, path } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'richards2020, Lemma 13',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
-  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = sum_j (1 if j = min(r, n) else 0)*x_j+'],
+  method: diffusionSgdAtNode,
   where: ['r ∈ ℕ', '0 < eta <= 2/L'],
   symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
   claims: {

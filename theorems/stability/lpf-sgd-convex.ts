@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { singleSampleLpfSgd } from 'boundlab/methods';
 import { axisLosses, hilltops, linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: ['hardt2016, for the argument', 'bisla2022, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
-  method: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'],
+  method: singleSampleLpfSgd,
   where: ['s >= 0', '0 < eta <= 2/L'],
   symbols: {
     s: 'standard deviation of the perturbation of each weight [X]',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { samWithWeightDecay } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'tan2025, Theorem 5',
 
   assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
-  method: ['c ~ 1..n', 'y = x + rho*(∇f_c(x) + mu*x)', 'x+ = x - eta*(∇f_c(y) + mu*y)'],
+  method: samWithWeightDecay,
   where: [
     'mu > 0',
     'L = K + mu',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { projectedHeavyBall } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'ramezani2024, Theorem 18',
 
   assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
-  method: ['y = x + beta*(x - x-) - eta*(∇f_i(x) + mu*x)', 'x+ = R/max(R, |y|)*y'],
+  method: projectedHeavyBall,
   where: [
     'mu > 0',
     'R > 0',

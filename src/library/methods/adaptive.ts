@@ -269,3 +269,105 @@ export const prodigyAdam = method({
   ],
   where: { c: '1' },
 });
+
+/**
+ * Diagonal AdaGrad with a constant under the root.
+ * Update: `v+ = v + g(x)^2`; `x+ = x - alpha*g(x)/sqrt(eps + v+)`.
+ * Parameters: `alpha` (step size), `eps` (constant under the root).
+ *
+ * @see Défossez et al. (2022), arXiv:2003.02395.
+ */
+export const dampedAdaGrad = method({
+  title: 'AdaGrad, damped',
+  steps: ['v+ = v + g(x)^2', 'x+ = x - alpha*g(x)/sqrt(eps + v+)'],
+});
+
+/**
+ * AdaGrad without the square root, for strongly convex online losses.
+ * Update: `v+ = v + ∇l(x)^2`; `x+ = proj(x - alpha*∇l(x)/(v+ + delta))`.
+ * Parameters: `alpha` (step size), `delta` (damping).
+ *
+ * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ */
+export const scAdaGrad = method({
+  title: 'SC-Adagrad',
+  steps: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(v+ + delta))'],
+});
+
+/**
+ * Projected RMSProp for online learning, with step sizes of order `1/sqrt(k)`.
+ * Update: `v+ = beta*v + (1 - beta)*∇l(x)^2`; `x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))`.
+ * Parameters: `beta` (decay of the second moment), `alpha` (step size), `delta` (damping).
+ *
+ * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ */
+export const onlineRmsProp = method({
+  title: 'RMSProp, online',
+  steps: ['v+ = beta*v + (1 - beta)*∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))'],
+});
+
+/**
+ * RMSProp without the square root, for strongly convex online losses. Only its regret bound uses the variable u.
+ * Update: `v+ = beta*v + (1 - beta)*∇l(x)^2`; `x+ = proj(x - alpha*∇l(x)/((k + 1)*v+ + delta))`; `u0 = 0`;
+ * `u+ = v+ if k = 0 else min(u, (k + 1)*v+)`.
+ * Parameters: `beta` (decay of the second moment), `alpha` (step size), `delta` (damping).
+ *
+ * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ */
+export const scRmsProp = method({
+  title: 'SC-RMSProp',
+  steps: [
+    'v+ = beta*v + (1 - beta)*∇l(x)^2',
+    'x+ = proj(x - alpha*∇l(x)/((k + 1)*v+ + delta))',
+    'u0 = 0',
+    'u+ = v+ if k = 0 else min(u, (k + 1)*v+)',
+  ],
+});
+
+/**
+ * RMSProp in the form of PyTorch, with a moving average of the squares and eps outside the root.
+ * Update: `v+ = beta2*v + (1 - beta2)*g(x)^2`; `x+ = x - eta*g(x)/(sqrt(v+) + eps)`.
+ * Parameters: `beta2` (decay of the second moment), `eta` (step size), `eps` (regularizer of the denominator).
+ *
+ * @see Tieleman and Hinton (2012), "Neural networks for machine learning", lecture 6.5.
+ */
+export const movingAverageRmsProp = method({
+  title: 'RMSProp with a moving average',
+  steps: ['v+ = beta2*v + (1 - beta2)*g(x)^2', 'x+ = x - eta*g(x)/(sqrt(v+) + eps)'],
+});
+
+/**
+ * Adam without the bias correction of the first moment, and with eps under the root.
+ * Update: `m+ = beta1*m + (1 - beta1)*g(x)`; `v+ = beta2*v + g(x)^2`;
+ * `x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*m+/sqrt(eps + v+)`.
+ * Parameters: `beta1` (decay of the first moment), `beta2` (decay of the second moment), `alpha` (step size), `eps`
+ * (constant under the root).
+ *
+ * @see Défossez et al. (2022), arXiv:2003.02395.
+ */
+export const simplifiedAdam = method({
+  title: 'Adam, simplified',
+  steps: [
+    'm+ = beta1*m + (1 - beta1)*g(x)',
+    'v+ = beta2*v + g(x)^2',
+    'x+ = x - alpha*sqrt((1 - beta2^(k + 1))/(1 - beta2))*m+/sqrt(eps + v+)',
+  ],
+});
+
+/**
+ * Adam whose moments start at the first gradient and its square, and so need no bias correction.
+ * Update: `m+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)`; `v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2`;
+ * `x+ = x - eta*m+/(sqrt(v+) + eps)`.
+ * Parameters: `beta1` (decay of the first moment), `beta2` (decay of the second moment), `eta` (step size), `eps`
+ * (regularizer of the denominator).
+ *
+ * @see Guo et al. (2021), arXiv:2112.03459.
+ */
+export const warmStartedAdam = method({
+  title: 'Adam, started at the first gradient',
+  steps: [
+    'm+ = g(x) if k = 0 else beta1*m + (1 - beta1)*g(x)',
+    'v+ = g(x)^2 if k = 0 else beta2*v + (1 - beta2)*g(x)^2',
+    'x+ = x - eta*m+/(sqrt(v+) + eps)',
+  ],
+});

@@ -148,3 +148,29 @@ export const chocoSgd = method({
   title: 'SGD with compressed gossip (CHOCO-SGD)',
   steps: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', ...compressed('y_i')],
 });
+
+const DIFFUSION = ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j'];
+
+/**
+ * Decentralized SGD in which the nodes average after their gradient steps (adapt-then-combine diffusion).
+ * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x_i+ = sum_j W_ij*y_j`; `x+ = mean_i x_i+`.
+ * Parameter: `eta` (step size).
+ *
+ * @see Koloskova et al. (2020), arXiv:2003.10422.
+ */
+export const diffusionSgd = method({
+  title: 'Decentralized SGD, mixing after the step',
+  steps: [...DIFFUSION, MEAN],
+});
+
+/**
+ * The method `diffusionSgd`, with one node as the iterate.
+ * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x_i+ = sum_j W_ij*y_j`; `x+ = sum_j (1 if j = min(r, n) else 0)*x_j+`.
+ * Parameters: `eta` (step size), `r` (index of the node, from 1).
+ *
+ * @see Richards and Rebeschini (2020), arXiv:1809.06958.
+ */
+export const diffusionSgdAtNode = method({
+  title: 'Decentralized SGD, at one node',
+  steps: [...DIFFUSION, 'x+ = sum_j (1 if j = min(r, n) else 0)*x_j+'],
+});

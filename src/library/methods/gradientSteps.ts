@@ -356,3 +356,39 @@ export const dampedNewton = method({
   title: 'Damped Newton',
   steps: ['d = ∇²f(x)^-1*∇f(x)', 'x+ = x - d/(1 + sqrt(<∇f(x), d>/s))'],
 });
+
+/**
+ * SAM without normalization. Both gradients of an iteration use the same mini-batch.
+ * Update: `j = 1..b`; `y = x + rho*mean_j g_j(x)`; `x+ = x - eta*mean_j g_j(y)`.
+ * Parameters: `b` (batch size), `rho` (step size of the ascent), `eta` (step size).
+ *
+ * @see Andriushchenko and Flammarion (2022), arXiv:2206.06232.
+ */
+export const minibatchSam = method({
+  title: 'Mini-batch SAM without normalization',
+  steps: ['j = 1..b', 'y = x + rho*mean_j g_j(x)', 'x+ = x - eta*mean_j g_j(y)'],
+});
+
+/**
+ * Stochastic SAM whose two gradients have the same error. For additive noise it equals `stochasticSam`.
+ * Update: `v = g(x)`; `x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))`.
+ * Parameters: `eta` (step size), `rho` (radius of the ascent step).
+ *
+ * @see Foret et al. (2021), arXiv:2010.01412.
+ */
+export const additiveNoiseSam = method({
+  title: 'SAM with additive noise',
+  steps: ['v = g(x)', 'x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))'],
+});
+
+/**
+ * SAM without normalization, on one random component with weight decay.
+ * Update: `c ~ 1..n`; `y = x + rho*(∇f_c(x) + mu*x)`; `x+ = x - eta*(∇f_c(y) + mu*y)`.
+ * Parameters: `rho` (step size of the ascent), `mu` (weight decay), `eta` (step size).
+ *
+ * @see Andriushchenko and Flammarion (2022), arXiv:2206.06232.
+ */
+export const samWithWeightDecay = method({
+  title: 'SAM with weight decay',
+  steps: ['c ~ 1..n', 'y = x + rho*(∇f_c(x) + mu*x)', 'x+ = x - eta*(∇f_c(y) + mu*y)'],
+});

@@ -178,3 +178,74 @@ export const varyingDelaySgd = method({
   steps: ['i = 1..tau + 1', 'x+ = x - eta*g(z_m)', 'z_i+ = x+ if i = 1 else z_{i-1}'],
   where: { m: '1 + mod(k, tau + 1)' },
 });
+
+/**
+ * Asynchronous SGD that sums several gradients in each step, each with its own delay.
+ * Update: `i = 1..tau + 1`; `j = 1..M`;
+ * `x+ = x - eta*sum_j g_j(z_{tau + 1 - mod(floor(o*(tau + 1)^(1 + mod(k*M + j, 11))), tau + 1)})`;
+ * `z_i+ = x+ if i = 1 else z_{i-1}`.
+ * Parameters: `tau` (largest delay), `M` (gradients in a step), `eta` (step size), `o` (number in [0, 1) whose first 11
+ * digits in base tau + 1 are, in turn, tau minus the delay).
+ *
+ * @see Lian et al. (2015), arXiv:1506.08272.
+ */
+export const minibatchDelaySgd = method({
+  title: 'Mini-batch SGD with a delay for each gradient',
+  steps: [
+    'i = 1..tau + 1',
+    'j = 1..M',
+    'x+ = x - eta*sum_j g_j(z_{tau + 1 - mod(floor(o*(tau + 1)^(1 + mod(k*M + j, 11))), tau + 1)})',
+    'z_i+ = x+ if i = 1 else z_{i-1}',
+  ],
+});
+
+/**
+ * EASGD in which the pull follows the gradient step. The iterate is the mean of the workers and the center z.
+ * Update: `i = 1..p`; `z0 = x0`; `y_i = x_i - eta*g_i(x_i)`; `x_i+ = y_i - alpha*(y_i - z)`;
+ * `z+ = z + alpha*sum_i (y_i - z)`; `x+ = (sum_i x_i+ + z+)/(p + 1)`.
+ * Parameters: `p` (number of workers), `eta` (step size), `alpha` (pull).
+ *
+ * @see Wang and Joshi (2021), arXiv:1808.07576.
+ */
+export const cooperativeEasgd = method({
+  title: 'Elastic averaging as cooperative SGD',
+  steps: [
+    'i = 1..p',
+    'z0 = x0',
+    'y_i = x_i - eta*g_i(x_i)',
+    'x_i+ = y_i - alpha*(y_i - z)',
+    'z+ = z + alpha*sum_i (y_i - z)',
+    'x+ = (sum_i x_i+ + z+)/(p + 1)',
+  ],
+});
+
+/**
+ * Leader SGD. The iterate is the leader, which is the first worker with the smallest loss.
+ * Update: `i = 1..p`; `x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - x))`; `b = min_i f(x_i+)`;
+ * `m = min_i (i if f(x_i+) = b else p)`; `x+ = sum_i (x_i+ if i = m else 0*x_i+)`.
+ * Parameters: `p` (number of workers), `eta` (step size), `lambda` (strength of the pull).
+ *
+ * @see Teng et al. (2019), arXiv:1905.10395.
+ */
+export const leaderSgd = method({
+  title: 'Leader SGD',
+  steps: [
+    'i = 1..p',
+    'x_i+ = x_i - eta*(g_i(x_i) + lambda*(x_i - x))',
+    'b = min_i f(x_i+)',
+    'm = min_i (i if f(x_i+) = b else p)',
+    'x+ = sum_i (x_i+ if i = m else 0*x_i+)',
+  ],
+});
+
+/**
+ * Local SGD in which each worker samples its own function. This is FedAvg with full participation.
+ * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x+ = mean_i y_i`; `x_i+ = x+ if mod(k + 1, H) = 0 else y_i`.
+ * Parameters: `eta` (step size), `H` (local steps in each round).
+ *
+ * @see Li et al. (2020), arXiv:1907.02189.
+ */
+export const heterogeneousLocalSgd = method({
+  title: 'Local SGD on different data',
+  steps: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
+});

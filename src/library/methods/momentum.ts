@@ -271,3 +271,39 @@ export const outerMomentum = method({
     'x+ = x - alpha*(d + beta*v+)',
   ],
 });
+
+/**
+ * SGD with momentum, in the form that keeps a moving average m of the gradients.
+ * Update: `m+ = beta*m + (1 - beta)*g(x)`; `x+ = x - alpha*m+`.
+ * Parameters: `beta` (momentum), `alpha` (step size).
+ *
+ * @see Liu, Gao and Yin (2020), arXiv:2007.07989.
+ */
+export const movingAverageSgd = method({
+  title: 'SGD with a moving average of the gradients',
+  steps: ['m+ = beta*m + (1 - beta)*g(x)', 'x+ = x - alpha*m+'],
+});
+
+/**
+ * SGD with heavy-ball momentum for `s = 0`, and with Nesterov's for `s = 1`.
+ * Update: `y+ = x - s*alpha*g(x)`; `x+ = x - alpha*g(x) + beta*(y+ - y)`.
+ * Parameters: `s` (interpolation between the two), `alpha` (step size), `beta` (momentum).
+ *
+ * @see Yan et al. (2018), arXiv:1808.10396.
+ */
+export const unifiedMomentum = method({
+  title: 'Stochastic unified momentum',
+  steps: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
+});
+
+/**
+ * SGD with momentum and weight decay, projected onto a ball around 0.
+ * Update: `y = x + beta*(x - x-) - eta*(g(x) + mu*x)`; `x+ = R/max(R, |y|)*y`.
+ * Parameters: `beta` (momentum), `eta` (step size), `mu` (weight decay), `R` (radius).
+ *
+ * @see Ramezani-Kebrya et al. (2024), arXiv:1809.04564.
+ */
+export const projectedHeavyBall = method({
+  title: 'Projected SGD with momentum',
+  steps: ['y = x + beta*(x - x-) - eta*(g(x) + mu*x)', 'x+ = R/max(R, |y|)*y'],
+});

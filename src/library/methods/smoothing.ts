@@ -45,3 +45,15 @@ export const entropySgd = method({
     'x+ = x - eta*gamma*(x - z)',
   ],
 });
+
+/**
+ * LPF-SGD with one gradient per iteration.
+ * Update: `u ~ normal`; `x+ = x - eta*g(x + s*u)`.
+ * Parameters: `eta` (step size), `s` (width of the filter).
+ *
+ * @see Bisla, Wang and Choromanska (2022), arXiv:2201.08025.
+ */
+export const singleSampleLpfSgd = method({
+  title: 'Low-pass-filter SGD with one sample',
+  steps: ['u ~ normal', 'x+ = x - eta*g(x + s*u)'],
+});
