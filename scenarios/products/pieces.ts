@@ -49,6 +49,14 @@ export const PIECES: Readonly<Record<string, Piece>> = {
     // The slope vanishes at D and at 1.5*D. Workers that fall into different wells have a mean that is not stationary.
     side: (c, { D }) => ({ knots: [D / 2, 1.25 * D], curvatures: [c, -c, c] }),
   },
+  hill: {
+    title: 'Double well with linear tails, started at its local maximum',
+    fields: ['asymmetry'],
+    // Stability theorems assume a Lipschitz loss, which excludes the double well.
+    onlyFor: ['lipschitz'],
+    scaling: { D: [0.5, 1], asymmetry: [0, 1] },
+    side: (c, { D }) => ({ knots: [D / 2, 1.25 * D, 2 * D], curvatures: [c, -c, c, 0] }),
+  },
   'kinked-parabola': {
     title: 'Parabola with a kink',
     fields: ['kappa', 'asymmetry', 'knot'],

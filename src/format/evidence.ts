@@ -73,9 +73,11 @@ function testLines(verdict: Verdict): string[] {
   const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
   const longest = Math.max(search?.maxIterations ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
   const { maxDimension = 0, maxConditionNumber = 0, maxWorkers = 0, maxIntegers = {} } = search ?? {};
+  const inverseGap = Math.round(search?.maxInverseSpectralGap ?? 0);
   const sizes = [
     ...(longest > 1 ? [plural(longest, 'iteration')] : []),
     ...(maxWorkers > 1 ? [plural(maxWorkers, 'worker')] : []),
+    ...(inverseGap > 1 ? [`inverse spectral gap ${formatCount(inverseGap)}`] : []),
     ...(maxDimension > 1 ? [`dimension ${formatCount(maxDimension)}`] : []),
     ...Object.entries(maxIntegers).map(([name, value]) => `${name} = ${formatCount(value)}`),
     ...(maxConditionNumber > 1 ? [`condition number ${formatNumber(maxConditionNumber, 2)}`] : []),

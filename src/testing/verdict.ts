@@ -253,6 +253,8 @@ export interface TestedSizes {
   readonly maxConditionNumber?: number;
   /** The number of workers that have their own copy of the iterate. */
   readonly maxWorkers?: number;
+  /** 1/(1 - rho), for a network with the mixing rate rho. */
+  readonly maxInverseSpectralGap?: number;
   /** The integer parameters of a method, or the sizes of the arrays and the other integers of a theorem about data. */
   readonly maxIntegers?: Readonly<Record<string, number>>;
 }

@@ -92,7 +92,7 @@ function confirmLongRun(
   return { ...decision.violation, isShrunk: testCase.parameters.T > MAX_SHRINKING_HORIZON };
 }
 
-function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers }: Trial): TestedSizes {
+function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers, inverseGap }: Trial): TestedSizes {
   const integers = Object.entries(theorem.parameters)
     .filter(([name, rule]) => rule.kind === 'range' && rule.isInteger && !isOfFamily(theorem, name))
     .filter(([name]) => name in parameters)
@@ -102,5 +102,5 @@ function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers
     ...extendedLengths(theorem, instance.own),
     ...Object.fromEntries(integers),
   };
-  return { maxIterations: parameters.T, maxWorkers: workers, maxIntegers };
+  return { maxIterations: parameters.T, maxWorkers: workers, maxInverseSpectralGap: inverseGap, maxIntegers };
 }

@@ -39,6 +39,8 @@ export interface Trial {
   work: number;
   /** The number of copies of the iterate, if the method has any. */
   workers?: number;
+  /** The inverse of the spectral gap of a connected network. */
+  inverseGap?: number;
 }
 
 /** Measured/bound after a quarter of a run, and toward its end. */
@@ -76,6 +78,8 @@ export class Screen {
     const trial: Trial = { testCase, isAtMinimizer, ratios: [], rises: [], isRandom: false, work: 0 };
     if (!this.addRun(trial, limit)) return undefined;
     trial.workers = this.workers ?? network?.nodes;
+    const [rho] = network?.facts.mixing ?? [1];
+    if (rho < 1) trial.inverseGap = 1 / (1 - rho);
     return trial;
   }
 
