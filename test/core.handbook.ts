@@ -11,7 +11,7 @@ import { drawTestCase, scenarioCombinations } from '../src/simulation/generateTe
 import { TestRunner } from '../src/simulation/testRunner.js';
 import { testClaim } from '../src/testing/testClaim.js';
 import { library } from './support/library.js';
-import { convergenceClaim, firstInformativeHorizon, killsAutomaticMutants } from './support/trivialBound.js';
+import { convergenceClaim, killsAutomaticMutants } from './support/trivialBound.js';
 
 const { theorems, works } = library;
 const ids = Object.keys(theorems);
@@ -104,21 +104,18 @@ describe('the standing of a claim', () => {
 const EFFORT = { ...effortOf({ runs: 64 }), runs: 2, paths: 300, sampled: 1 };
 const HINT = 'See "Tests that are able to fail" in docs/how-to/add-to-the-handbook.md';
 
-const withMethod = ids.filter((id) => theorems[id].method && (core.includes(id) || theorems[id].informativeFrom));
+const withMethod = core.filter((id) => theorems[id].method);
 
 describe.each(withMethod)('%s', (id) => {
   const underTest = theoremUnderTest(id, theorems[id], library);
-  const { informativeFrom, assumptions, claims } = underTest.theorem;
+  const { assumptions, claims } = underTest.theorem;
 
-  it('kills both automatic mutants in named test cases, or states from which horizon its bound is informative', () => {
-    const claim = convergenceClaim(underTest);
-    if (informativeFrom)
-      expect(informativeFrom.parameters?.T).toBe(firstInformativeHorizon(underTest, claim!, informativeFrom));
-    const passes = !claim || informativeFrom !== undefined || killsAutomaticMutants(underTest, claim);
+  it('kills both automatic mutants in named test cases', () => {
+    const passes = !convergenceClaim(underTest) || killsAutomaticMutants(underTest);
     expect(passes, HINT).toBe(true);
   });
 
-  if (assumptions.includes('unbiased') && core.includes(id))
+  if (assumptions.includes('unbiased'))
     it('holds with the noise of sampled components', () => {
       const sampled = scenarioCombinations(underTest).filter(({ parts }) =>
         parts.some(([axis, , { needs }]) => axis === 'noise' && needs.includes('finite-sum')),

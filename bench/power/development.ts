@@ -117,6 +117,7 @@ export const DEVELOPMENT_SET: readonly FalseTheorem[] = [
   },
   {
     id: 'adaptive/rmsprop-nonconvex',
+    claim: 'rate',
     change: 'the second moment has no memory',
     edit: editRule(NO_SECOND_MOMENT),
     reason: SIGN_DESCENT,

@@ -21,7 +21,7 @@ export const HELD_OUT_SET: readonly FalseTheorem[] = [
     id: 'adam/amsgrad-regret',
     claim: 'momentum',
     change: 'the step size does not decay',
-    edit: editRule({ 'alpha/sqrt(k + 1)': 'alpha' }),
+    edit: editRule({ 'x - alpha*': 'x - sqrt(k + 1)*alpha*' }),
     reason: 'The alternating losses x and -x cause linear regret, but the bound is O(sqrt(k*log(k))).',
   },
   {

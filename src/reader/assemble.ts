@@ -66,7 +66,6 @@ export function assemble(
     proofIdea: spec.proofIdea,
     sources: listSources(spec.source),
     tier: spec.tier,
-    informativeFrom: spec.informativeFrom && testCase(context, spec.informativeFrom, context.at('informativeFrom')),
     assumptions: context.assumptions,
     ...(iterated ?? { with: {} }),
     ...(longRun && { iterated: longRun }),

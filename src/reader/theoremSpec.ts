@@ -239,11 +239,6 @@ export interface TheoremSpec<P, V = object>
 export interface HandbookSpec<P, V = object> extends TheoremSpec<P, V> {
   /** Marks a theorem of the handbook's core. The others form its supplement. */
   readonly tier?: 'core';
-  /**
-   * For a bound that short runs cannot test: a test case whose `T` is the first horizon at which the bound is below the
-   * left side of a method that does not move. It is never run to that horizon.
-   */
-  readonly informativeFrom?: CaseInput;
 }
 
 const formulas = recordOf(formula, 'a formula');
@@ -329,7 +324,6 @@ export const THEOREM_FIELDS: Readonly<Record<keyof HandbookSpec<Rules>, Check>> 
   title: text,
   source: texts,
   tier: (value) => (value === 'core' ? undefined : "'core', or no tier for the supplement"),
-  informativeFrom: code,
   method: isMethod,
   experiment,
   notation: record,

@@ -33,13 +33,7 @@ import {
   symbolText,
   variableFor,
 } from './describe.js';
-import {
-  type ComposedInstance,
-  resolveDeclaredCase,
-  scenarioLabel,
-  type TheoremUnderTest,
-  theoremUnderTest,
-} from './experiment.js';
+import { type ComposedInstance, resolveDeclaredCase, type TheoremUnderTest, theoremUnderTest } from './experiment.js';
 import { describeParameter, hypothesesOf } from './hypotheses.js';
 import { candidates, type Library, requirementsOf } from './registry.js';
 
@@ -56,8 +50,6 @@ export interface Statement {
   readonly worstCaseClaims: readonly (ClaimDescription & { readonly best?: string })[];
   /** The claims with an unspecified constant. */
   readonly asymptoticClaims: readonly ClaimDescription[];
-  /** A test case, and the first horizon at which the convergence bound is below the trivial one there. */
-  readonly informativeFrom?: TestCaseStatement & { readonly steps: number; readonly text: string };
   readonly assumptions: readonly {
     readonly text: string;
     readonly property: string;
@@ -149,7 +141,6 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     claims: theorem.claims.map((claim) => claimOf(claim, typesetter, library)),
     worstCaseClaims: theorem.worstCaseClaims.map((claim) => ({ ...describe(claim), best: claim.best })),
     asymptoticClaims: theorem.asymptoticClaims.map(describe),
-    informativeFrom: informativeFromOf(underTest),
     assumptions: requirementsOf(library, theorem, location).map(({ text: stated, requirement, assumption }) => {
       const { definition, text, latex } = statedAssumption(assumption, requirement);
       const isSelfDescribing = text === undefined || isCondition(requirement.property);
@@ -204,19 +195,6 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
       on: casesOf(underTest, on),
     })),
   };
-}
-
-/** Describes the `informativeFrom` field of a theorem, if it has one. */
-export function informativeFromOf(underTest: TheoremUnderTest): Statement['informativeFrom'] {
-  const { informativeFrom } = underTest.theorem;
-  if (!informativeFrom) return undefined;
-  const { instance, params } = caseOf(underTest, informativeFrom);
-  const { T: steps, ...others } = params;
-  const values = Object.entries(others).map(([name, value]) => `, ${name} = ${Number(value.toPrecision(6))}`);
-  const text =
-    `The bound is below the trivial one (that of a method that does not move) only from T = ${steps} on, ` +
-    `for ${scenarioLabel(instance)}${values.join('')}. Shorter runs there say nothing about convergence.`;
-  return { instance, params, steps, text };
 }
 
 function horizonText([low, high]: readonly [number, number], { horizon } = DEFAULT_NOTATION): string {

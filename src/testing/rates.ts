@@ -12,11 +12,7 @@ export function decreasesWithSteps(underTest: TheoremUnderTest, claim: Claim, te
 }
 
 /** The right side as a function of k, unless it uses a measured value. */
-export function boundOf(
-  underTest: TheoremUnderTest,
-  claim: Claim,
-  testCase: TestCase,
-): ((k: number) => number) | undefined {
+function boundOf(underTest: TheoremUnderTest, claim: Claim, testCase: TestCase): ((k: number) => number) | undefined {
   const setup = buildSetup(underTest, testCase.instance);
   const right = compile(claim.right, floatField);
   const scopeAt = (T: number): Record<string, Scalar> =>

@@ -52,7 +52,7 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, Edits>>>> = {
     'the order 1/n^2': { 'G/n': 'G/n^2' },
     'step sizes up to 3/L': { '2/L': '3/L' },
     'non-convex losses': { '"convex@each",': '' },
-    'a bound on every run': { 'E[argStability]': 'argStability', '∇f_i(x)': 'g(x)' },
+    'a bound on every run': { 'E[argStability]': 'argStability' },
   },
   'stability/gd-convex#distance': { 'half the bound': { '2*G*': 'G*' } },
   'adaptive/adagrad-norm-damped-regret': {

@@ -3,13 +3,12 @@
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
 
-import type { Claim, DeclaredCase } from '../../src/definitions/theorem.js';
-import { comparisonRecords } from '../../src/simulation/comparisonRecords.js';
+import type { Claim } from '../../src/definitions/theorem.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
 import { caseEntries, drawPool } from '../../src/simulation/testCasePool.js';
 import type { Entry } from '../../src/simulation/testRunner.js';
-import { boundOf, decreasesWithSteps } from '../../src/testing/rates.js';
+import { decreasesWithSteps } from '../../src/testing/rates.js';
 import { fails, mutantRunners } from '../../src/testing/vacuity.js';
 
 const EFFORT = effortOf({});
@@ -31,40 +30,12 @@ export function convergenceClaim(underTest: TheoremUnderTest): Claim | undefined
   });
 }
 
-/** Returns whether the theorem's named test cases kill both the method that does not move and the reversed method. */
-export function killsAutomaticMutants(underTest: TheoremUnderTest, claim: Claim): boolean {
-  const named = caseEntries(underTest, underTest.theorem.tight);
-  return mutantRunners(underTest, SEED, EFFORT).every((runner) => named.some((entry) => fails(runner, claim, entry)));
-}
-
-/**
- * Returns the smallest horizon at which the bound is below the trivial one, which is the left side of the claim for
- * a method that does not move. It evaluates the bound's formula, and so needs no long run.
- *
- * @returns undefined if there is no such horizon up to 2^50, or if the bound depends on the run.
- */
-export function firstInformativeHorizon(
-  underTest: TheoremUnderTest,
-  claim: Claim,
-  declaredCase: DeclaredCase,
-): number | undefined {
-  const [entry] = caseEntries(underTest, declaredCase);
-  const bound = boundOf(underTest, claim, entry.testCase);
-  const short = { ...entry, testCase: { ...entry.testCase, parameters: { ...entry.testCase.parameters, T: 8 } } };
-  const [still] = mutantRunners(underTest, SEED, EFFORT);
-  const record = comparisonRecords(still, claim, short, { run: 0, mode: 'every-run', outside: true }).at(-1);
-  if (!bound || !record) return undefined;
-  const isInformative = (T: number): boolean => bound(T) < record.comparison.left;
-  let high = 1;
-  while (!isInformative(high)) {
-    high *= 2;
-    if (high > 2 ** 50) return undefined;
-  }
-  let low = Math.floor(high / 2);
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if (isInformative(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
+/** Tests whether one true claim refutes both automatic mutants, on the test cases that the theorem names. */
+export function killsAutomaticMutants(underTest: TheoremUnderTest): boolean {
+  const mutants = mutantRunners(underTest, SEED, EFFORT);
+  const { claims, tight } = underTest.theorem;
+  const named = caseEntries(underTest, tight);
+  return claims
+    .filter(({ expected }) => expected === 'holds')
+    .some((claim) => mutants.every((runner) => named.some((entry) => fails(runner, claim, entry))));
 }

@@ -10,7 +10,6 @@ test.each([...DEVELOPMENT_SET, ...HELD_OUT_SET])('derives one claim without test
   expect(theorem.claims).toHaveLength(1);
   expect(theorem.claims[0].proof).toBeUndefined();
   expect(theorem).toMatchObject({ tight: [], mutants: [], ablations: [] });
-  expect(theorem.informativeFrom).toBeUndefined();
 });
 
 test('throws if a change no longer applies', () => {

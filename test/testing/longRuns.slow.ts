@@ -119,5 +119,54 @@ it('makes the fast-check property of a broken method fail', () => {
 it('reports the longest horizon and the most workers', () => {
   const verdict = check('distributed/easgd-nonconvex');
   expect(verdict.search?.maxIterations).toBeGreaterThanOrEqual(4096);
-  expect(evidenceRows(verdict)[0][1]).toContain('32 workers');
+  expect(verdict.search?.maxWorkers).toBeGreaterThanOrEqual(32);
+  expect(evidenceRows(verdict)[0][1]).toContain(`${verdict.search?.maxWorkers} workers`);
+});
+
+describe('the exponent of a size', () => {
+  function refutingParameters(text: TestText) {
+    const underTest = stated(text);
+    const runner = new TestRunner(underTest, 1, effortOf({ isNew: true }));
+    return testLongRuns(runner, targets(underTest.theorem.claims), []).refuted.get(0)?.record.entry.testCase.parameters;
+  }
+
+  it('refutes a drift of local SGD that is linear in the number of local steps', () => {
+    const parameters = refutingParameters({
+      assumes: [
+        'finite-sum(n)',
+        'smooth(L)@each',
+        'dissimilarity(zeta2)',
+        'pl(mu)',
+        'bounded-below',
+        'unbiased',
+        'bounded-variance(sigma2)',
+      ],
+      method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
+      where: ['H ∈ ℕ', '0 < eta <= 1/(2*L*H)'],
+      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (eta*L*sigma2/n + 2*L^2*eta^2*(H - 1)*(sigma2 + zeta2))/(2*mu)',
+    });
+    expect(parameters?.H).toBeGreaterThan(32);
+  });
+
+  it('refutes polynomial stability near a local maximum, with a large sample', () => {
+    const parameters = refutingParameters({
+      assumes: ['smooth(L)', 'lipschitz(G)'],
+      method: [
+        'y0 = x0',
+        'any u: |u| <= G',
+        'any v: |v| <= G',
+        'x+ = x - eta*((1 - 1/N)*∇f(x) + u/N)',
+        'y+ = y - eta*((1 - 1/N)*∇f(y) + v/N)',
+      ],
+      where: ['0 < eta <= 1/L', 'N ∈ ℕ'],
+      claim: '|x - y| <= 2*G*eta*k/N*(1 + eta*L*k)^2',
+    });
+    expect(parameters?.N).toBeGreaterThan(32);
+  });
+
+  it('grows the inverse spectral gap, and reports it', () => {
+    const verdict = check('decentralized/al-dsgd');
+    expect(verdict.search?.maxInverseSpectralGap).toBeGreaterThan(11);
+    expect(evidenceRows(verdict)[0][1]).toContain('inverse spectral gap');
+  });
 });

@@ -60,6 +60,7 @@ export default theorem({
     'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
     'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
     'under a square root, which gives the logarithm.',
+  examples: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, T: 60 }),
   testRanges: {
     T: '1..60',
     beta2: '{0.75, 0.1, 0.99}',

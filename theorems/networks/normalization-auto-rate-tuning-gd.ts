@@ -9,8 +9,8 @@ export default theorem({
     'mean squared normalized gradient of $O(1/k)$',
   notes:
     '|x| |∇f(x)| is the gradient norm at the normalized weights. Steps that are too large increase |x|, which ' +
-    'lowers the effective step size. The source has the same rate with other constants. The theorem also ' +
-    'holds for -f, so no test can exclude gradient ascent.',
+    'lowers the effective step size. The source has the same rate with other constants. The rate also ' +
+    'holds for -f, so only the claim on one step excludes gradient ascent.',
   source: 'arora2019',
   tier: 'core',
 
@@ -46,6 +46,18 @@ export default theorem({
         },
       },
     },
+    descent: {
+      claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
+      summary: 'a short step descends',
+      standing:
+        'derived: The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
+      mutants: {
+        'eta*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1': {
+          counterexample: turning(0.2, 20),
+          reason: 'ignores the curvature',
+        },
+      },
+    },
   },
   proofIdea:
     'The gradient is orthogonal to the weights, so a step adds its own square to their squared norm. Below ' +
@@ -53,6 +65,7 @@ export default theorem({
     '$2\\eta$ times the decrease of the loss, whose range is below $\\pi^2L/4$. So the squared steps have a bounded ' +
     'sum.',
 
+  examples: turning(0.2, 20),
   testRanges: { h: '[0.01, 1000]' },
   without: {
     'weights that may grow': {
@@ -61,7 +74,6 @@ export default theorem({
       reason: 'if the weights are projected onto a sphere, a large effective step size never decreases',
     },
   },
-  informativeFrom: turning(0.2, 209),
 });
 
 function turning(h: number, T: number, start = [1, 1]) {

@@ -20,7 +20,7 @@ export default theorem({
     'losses is little above that of the last $j + 1$. These differences add up to a harmonic sum.',
 
   testRanges: { T: '1..20', c: '[0.1, 10]' },
-  informativeFrom: on(interval(1), exact(), { c: 1, T: 1358 }),
+  examples: on(interval(1), exact(), { c: 1, T: 1500 }),
   tightness: { 0.1: on(interval(1), exact(), { c: 1, T: 1 }) },
   mutants: {
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',

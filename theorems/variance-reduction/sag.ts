@@ -39,8 +39,7 @@ export default theorem({
     'were found with a computer, so that it decreases by a multiple of the gap in each step.',
 
   testRanges: { T: '1..4' },
-  examples: on(alike(2), { T: 40 }),
-  informativeFrom: on(alike(2), { T: 321 }),
+  examples: [on(alike(2), { T: 40 }), on(alike(2), { T: 400 })],
   without: {
     smooth: { counterexample: on(alike(4), { T: 4, L: 0.005 }), reason: 'the curvature is 200 times the assumed L' },
   },

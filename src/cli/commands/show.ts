@@ -40,10 +40,6 @@ function formatTheorem(theorem: TheoremDescription, verbose = false): string {
       theorem.asymptoticClaims.map((claim) => `${claim.text}${remarks(claim)}`),
     ),
     section(
-      'Where the bound is informative',
-      theorem.informativeFrom ? [wrapHanging(theorem.informativeFrom.text)] : [],
-    ),
-    section(
       'Assumptions',
       theorem.assumptions.map(({ text, definition }) => wrapHanging(`${text}: ${definition}`)),
     ),

@@ -36,11 +36,6 @@ describe('boundlab show', () => {
     expect(claims).toMatchObject([{ standing: { kind: 'conjectured' } }, { standing: { kind: 'proved' } }]);
   });
 
-  it('prints the horizon from which a loose bound is informative', async () => {
-    const { stdout } = await boundlab(['show', 'sgd/last-iterate-convex-sqrt-steps']);
-    expect(stdout.replace(/\s+/g, ' ')).toMatch(/below the trivial one .* only from T = \d+ on/);
-  });
-
   it('gives tight cases as commands that can be run', async () => {
     const { stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact', '--json']);
     const { tightCases, claims } = JSON.parse(stdout);

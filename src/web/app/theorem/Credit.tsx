@@ -13,7 +13,7 @@ interface Props {
   readonly claim: number;
 }
 
-export function Credit({ theorem: { sources, claims, informativeFrom }, claim }: Props) {
+export function Credit({ theorem: { sources, claims }, claim }: Props) {
   const [isOpen, open] = useState(false);
   const { cited, latex, proof, published, standing } = claims[claim];
   const bibtex = sources.flatMap((source) => source.bibtex ?? []).join('\n\n');
@@ -40,7 +40,6 @@ export function Credit({ theorem: { sources, claims, informativeFrom }, claim }:
           Cite it
         </button>
       </p>
-      {informativeFrom && <p>{informativeFrom}</p>}
       {isOpen && (
         <>
           <pre class="wrap">{cited}</pre>
