@@ -1,4 +1,4 @@
-/** Tests every scenario: its generator, its certified constants and its gradients. */
+/** Tests every scenario: its generator and its gradients. survey/scenarios.test.ts audits its constants. */
 
 import { describe, expect, it } from 'vitest';
 import { precise } from '../src/numerics/arithmetic.js';
@@ -7,34 +7,15 @@ import { stream } from '../src/numerics/random.js';
 import type { Field, Scalar } from '../src/numerics/spaces/space.js';
 import { sample } from '../src/problems/generators.js';
 import type { Objective, Problem } from '../src/problems/problem.js';
-import type { ProblemSetup } from '../src/problems/problemSetup.js';
-import type { Scenario } from '../src/problems/scenario.js';
-import { allFacts, satisfiesAll } from '../src/simulation/registry.js';
-import { testAssumption } from '../src/simulation/validateScenario.js';
+import { buildAlone } from './support/buildAlone.js';
 import { library } from './support/library.js';
-import { byRun } from './support/nightly.js';
 
 const DRAWS = 12;
-const AUDITED_DRAWS = byRun({ regular: 2, nightly: DRAWS });
 const A = precise as unknown as Field;
-
-/** Returns a problem that has the properties that a noise, a network or a compressor needs. */
-function host({ needs }: Scenario): Problem {
-  const wanted = needs.length > 0 ? needs : ['quadratic'];
-  const [, found] = Object.entries(library.scenarios).find(
-    ([, scenario]) => scenario.axis === 'objective' && satisfiesAll(library, scenario, wanted),
-  )!;
-  return found.build(sample(found.instance, 5)) as Problem;
-}
 
 describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
   const scenario = library.scenarios[name];
   const instances = Array.from({ length: DRAWS }, (_, seed) => sample(scenario.instance, seed + 1));
-  const problem = scenario.axis === 'objective' ? undefined : host(scenario);
-  const worldOf = (instance: unknown): ProblemSetup => ({
-    objective: problem,
-    [scenario.axis]: scenario.build(instance, problem),
-  });
 
   it('generates valid instances that survive JSON', () => {
     for (const instance of instances) {
@@ -45,24 +26,8 @@ describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
 
   it('has facts for every property it claims, and no other', () => {
     for (const instance of instances) {
-      const { facts } = worldOf(instance)[scenario.axis]!;
+      const { facts } = buildAlone(scenario, instance)[scenario.axis]!;
       expect(Object.keys(facts).sort()).toEqual([...scenario.satisfies].sort());
-    }
-  });
-
-  it('passes the audits of its properties and of all implied ones', () => {
-    for (const [draw, instance] of instances.slice(0, AUDITED_DRAWS).entries()) {
-      const setup = worldOf(instance);
-      const facts = allFacts(library, setup[scenario.axis]!.facts);
-      for (const [fact, constants] of Object.entries(facts)) {
-        const [property, target = ''] = fact.split('@');
-        const assumption = library.assumptions[property];
-        expect(assumption, `the assumption ${property}`).toBeDefined();
-        const found = testAssumption(assumption, setup, constants, stream('audit', name, draw), target);
-        // Strongly convex components are PL, also if the scenario cannot compute the f_i* of that inequality.
-        if (!scenario.satisfies.includes(fact) && found?.includes('no known minima of its components')) continue;
-        expect(found, `${fact} ${JSON.stringify(constants)} on ${JSON.stringify(instance)}`).toBeUndefined();
-      }
     }
   });
 

@@ -1,4 +1,4 @@
-/** Compares the methods of the survey that are written as code with their definitions. Their bounds are too loose for this. */
+/** Tests special cases of the survey's methods that are written as code. test/survey/methods compares whole runs. */
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
 import type { Method } from '../../../src/definitions/method.js';

@@ -1,0 +1,20 @@
+import { sample } from '../../src/problems/generators.js';
+import type { Problem } from '../../src/problems/problem.js';
+import type { ProblemSetup } from '../../src/problems/problemSetup.js';
+import type { Scenario } from '../../src/problems/scenario.js';
+import { satisfiesAll } from '../../src/simulation/registry.js';
+import { library } from './library.js';
+
+/** Returns a problem that has the properties that a noise, a network or a compressor needs. */
+function host({ needs }: Scenario): Problem {
+  const wanted = needs.length > 0 ? needs : ['quadratic'];
+  const [, found] = Object.entries(library.scenarios).find(
+    ([, scenario]) => scenario.axis === 'objective' && satisfiesAll(library, scenario, wanted),
+  )!;
+  return found.build(sample(found.instance, 5)) as Problem;
+}
+
+export function buildAlone(scenario: Scenario, instance: unknown): ProblemSetup {
+  const problem = scenario.axis === 'objective' ? undefined : host(scenario);
+  return { objective: problem, [scenario.axis]: scenario.build(instance, problem) };
+}

@@ -1,0 +1,59 @@
+/** The survey's results for convex functions. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problems } from '../../src/fastCheck.js';
+import { runMethod } from '../../src/math.js';
+import { nesterov } from '../../src/methods.js';
+import { testResults } from './results.js';
+
+type Bound = (k: number, constants: { L: number; D: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe("Nesterov's method with the step size 1/L", () => {
+  const scenario = problems(['smooth(L)', 'convex', 'minimizer']);
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ L, D, start, minimum = 0, value, gradient }) => {
+      const iterates = runMethod(nesterov({ eta: 1 / L }), gradient, start, 20);
+      const gaps = iterates.map((x) => value(x) - minimum);
+      const allowance = ROUNDING * (gaps[0] + Math.abs(minimum));
+      return gaps.every((gap, k) => gap <= bound(k, { L, D }) + allowance);
+    });
+
+  it('has a gap of order 1/k^2 (Beck and Teboulle 2009)', () => {
+    const bound: Bound = (k, { L, D }) => (2 * L * D ** 2) / (k + 1) ** 2;
+    fc.assert(staysBelow(bound));
+  });
+
+  it('does not have a gap of order 1/k^3', () => {
+    const falseBound: Bound = (k, { L, D }) => (2 * L * D ** 2) / (k + 1) ** 3;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('convex', [
+  ['GD', '1/k', 'gd/convex-last-iterate-exact'],
+  ['SGD', '1/√T', 'sgd/convex-lipschitz-average-fixed-step'],
+  ['Momentum', '1/k²', 'momentum/nesterov-convex'],
+  ['AdaGrad', 'regret √T', 'adaptive/adagrad-diagonal-regret'],
+  ['AdaGrad', 'regret √T', 'adaptive/adagrad-norm-damped-regret'],
+  ['RMSProp', 'regret √T', 'adaptive/rmsprop-convex'],
+  ['Adam, AMSGrad', 'regret √(T log T)', 'adam/amsgrad-regret'],
+  ['Newton', '1/k²', 'second-order/cubic-regularization-convex'],
+  ['SAM', '1/√T + floor', 'sharpness/sam-convex'],
+  ['Entropy-SGD', '1/√T + floor', 'sharpness/entropy-sgd'],
+  ['LPF-SGD', '1/√T + floor', 'sharpness/lpf-sgd'],
+  ['SmoothOut', '1/√T + floor', 'sharpness/smoothout'],
+  ['Downpour, async', '1/√T + τ/T', 'distributed/async-sgd-convex'],
+  ['Downpour, async', '1/√T + M/T', 'distributed/async-sgd-random-arrivals'],
+  ['EASGD', '1/√T', 'distributed/easgd-convex'],
+  ['Leader SGD', '1/T^(1/3)', 'distributed/leader-sgd-pl-and-convex'],
+  ['GRAWA', '1/T^(1/3)', 'distributed/grawa'],
+  ['Local SGD', '1/√(nT)', 'distributed/local-sgd-identical-convex'],
+  ['D-PSGD', '1/√(nT)', 'decentralized/dsgd-convex'],
+  ['MATCHA', '1/√(nT)', 'decentralized/matcha'],
+  ['AL-DSGD', '1/√(nT) + floor', 'decentralized/al-dsgd'],
+]);

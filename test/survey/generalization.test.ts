@@ -1,0 +1,72 @@
+/** The survey's results on stability and generalization. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { addScaled, mean, runMethod } from '../../src/math.js';
+import { gradientDescent } from '../../src/methods.js';
+import { testResults } from './results.js';
+
+type Bound = (k: number, constants: { eta: number; n: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe('gradient descent on two training sets that differ in one example', () => {
+  // The loss of an example z is sqrt(1 + (x - z)^2). It is convex, 1-smooth and 1-Lipschitz.
+  const loss = (x: number, z: number) => Math.hypot(1, x - z);
+  const slope = (x: number, z: number) => (x - z) / loss(x, z);
+  const example = fc.integer({ min: -10, max: 10 });
+  const scenario = fc.record({
+    examples: fc.array(example, { minLength: 1 }),
+    replacement: example,
+    testExample: example,
+    eta: fc.double({ min: 0.01, max: 2, noNaN: true }),
+  });
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ examples, replacement, testExample, eta }) => {
+      const testLosses = (trainingSet: number[]) => {
+        const gradient = ([x]: readonly number[]) => [mean(trainingSet.map((z) => slope(x, z)))];
+        return runMethod(gradientDescent({ eta }), gradient, [0], 20).map(([x]) => loss(x, testExample));
+      };
+      const changes = addScaled(testLosses(examples), -1, testLosses(examples.with(0, replacement)));
+      return changes.every((change, k) => Math.abs(change) <= (1 + ROUNDING) * bound(k, { eta, n: examples.length }));
+    });
+
+  it('changes the loss of any example by at most 2 eta k/n (after Hardt et al. 2016)', () => {
+    const bound: Bound = (k, { eta, n }) => (2 * eta * k) / n;
+    fc.assert(staysBelow(bound));
+  });
+
+  it('does not have a stability of order 1/n^2', () => {
+    const falseBound: Bound = (k, { eta, n }) => (2 * eta * k) / n ** 2;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('generalization', [
+  ['GD', 'ηT/n', 'stability/gd-convex'],
+  ['GD', 'ηT/n', 'stability/gd-convex'],
+  ['SGD', 'ηT/n', 'stability/sgd-convex-uniform'],
+  ['SGD', 'T^q/n, q < 1', 'stability/sgd-nonconvex-decaying-step'],
+  ['SGD', 'ηT/n', 'stability/sgd-convex-uniform'],
+  ['Momentum', '1/n', 'stability/sgd-momentum-projected'],
+  ['AdaGrad', 'αT²/n', 'stability/rmsprop-sampling'],
+  ['AdaGrad', 'T/n', 'stability/rmsprop-sampling'],
+  ['RMSProp', 'αT²/n', 'stability/rmsprop-sampling'],
+  ['RMSProp', 'T/n', 'stability/rmsprop-sampling'],
+  ['Adam, AMSGrad', 'αT²/n', 'stability/adam-sampling'],
+  ['Adam, AMSGrad', 'T/n', 'stability/adam-sampling'],
+  ['SAM', 'η(T + ρT²)/n', 'stability/sam-convex'],
+  ['SAM', '1/n', 'stability/sam-strongly-convex'],
+  ['SAM', '√(d/n)', 'generalization/pac-bayes-sam'],
+  ['Entropy-SGD', 'ηT/n', 'stability/entropy-sgd-convex'],
+  ['LPF-SGD', 'ηT/n', 'stability/lpf-sgd-convex'],
+  ['LPF-SGD', 'T^q/n, q < 1', 'stability/lpf-sgd'],
+  ['LPF-SGD', 'ηT/n', 'stability/lpf-sgd-convex'],
+  ['SmoothOut', 'ηT/n', 'stability/smoothout-convex'],
+  ['SmoothOut', 'ηT/n', 'stability/smoothout-convex'],
+  ['Local SGD', 'ηT/(nm)', 'stability/local-sgd-convex'],
+  ['D-PSGD', 'ηT/(nm)', 'stability/decentralized-sgd-per-node'],
+  ['MATCHA', 'ηT/(nm)', 'stability/matcha-convex'],
+]);

@@ -1,0 +1,151 @@
+/** The pseudocode of AdaGrad, RMSProp and Adam. */
+import { addScaled, norm, sum, tabulate } from '../../../src/math.js';
+import * as methods from '../../../src/methods.js';
+import { byCoordinate, combine, gradient, lossGradient, type Point, project, sample, times, ZERO } from './problem.js';
+import { pseudocode } from './pseudocode.js';
+
+const squares = (g: Point): Point => g.map((entry) => entry ** 2);
+const average = (decay: number, old: Point, latest: Point): Point => combine([decay, 1 - decay], [old, latest]);
+
+export const ADAPTIVE = [
+  pseudocode(methods.dampedAdaGrad, { alpha: 0.3, eps: 0.2 }, ({ alpha, eps }) => {
+    let v = ZERO;
+    return (x, _k, random) => {
+      const g = sample(x, random);
+      v = addScaled(v, 1, squares(g));
+      return byCoordinate((j) => x[j] - (alpha * g[j]) / Math.sqrt(v[j] + eps));
+    };
+  }),
+
+  pseudocode(methods.onlineAdaGrad, { eta: 0.3 }, ({ eta }) => {
+    let v = ZERO;
+    return (x, k) => {
+      const g = lossGradient(k, x);
+      v = addScaled(v, 1, squares(g));
+      return project(byCoordinate((j) => x[j] - (eta * g[j]) / Math.sqrt(v[j])));
+    };
+  }),
+
+  pseudocode(methods.scAdaGrad, { alpha: 0.3, delta: 0.2 }, ({ alpha, delta }) => {
+    let v = ZERO;
+    return (x, k) => {
+      const g = lossGradient(k, x);
+      v = addScaled(v, 1, squares(g));
+      return project(byCoordinate((j) => x[j] - (alpha * g[j]) / (v[j] + delta)));
+    };
+  }),
+
+  pseudocode(methods.adaGradNorm, { eta: 0.3, b0: 0.6 }, ({ eta, b0 }) => {
+    let b = b0;
+    return (x) => {
+      b = Math.hypot(b, norm(gradient(x)));
+      return addScaled(x, -eta / b, gradient(x));
+    };
+  }),
+
+  pseudocode(methods.onlineAdaGradNorm, { eta: 0.3, b0: 0.6 }, ({ eta, b0 }) => {
+    let b = b0;
+    return (x, k) => {
+      const g = lossGradient(k, x);
+      b = Math.hypot(b, norm(g));
+      return project(addScaled(x, -eta / b, g));
+    };
+  }),
+
+  pseudocode(methods.rmsProp, { alpha: 0.3, beta2: 0.6, c: 0.2 }, ({ alpha, beta2, c }) => {
+    let v = ZERO;
+    return (x, _k, random) => {
+      const g = sample(x, random);
+      v = addScaled(squares(g), beta2, v);
+      return byCoordinate((j) => x[j] - (alpha * g[j]) / Math.sqrt(v[j] + c));
+    };
+  }),
+
+  pseudocode(methods.movingAverageRmsProp, { eta: 0.3, beta2: 0.6, eps: 0.2 }, ({ eta, beta2, eps }) => {
+    let v = ZERO;
+    return (x, _k, random) => {
+      const g = sample(x, random);
+      v = average(beta2, v, squares(g));
+      return byCoordinate((j) => x[j] - (eta * g[j]) / (Math.sqrt(v[j]) + eps));
+    };
+  }),
+
+  pseudocode(methods.onlineRmsProp, { alpha: 0.3, beta: 0.6, delta: 0.2 }, ({ alpha, beta, delta }) => {
+    let v = ZERO;
+    return (x, k) => {
+      const g = lossGradient(k, x);
+      const root = Math.sqrt(k + 1);
+      v = average(beta, v, squares(g));
+      return project(byCoordinate((j) => x[j] - ((alpha / root) * g[j]) / (Math.sqrt(v[j]) + delta / root)));
+    };
+  }),
+
+  pseudocode(methods.scRmsProp, { alpha: 0.3, beta: 0.6, delta: 0.2 }, ({ alpha, beta, delta }) => {
+    let v = ZERO;
+    return (x, k) => {
+      const g = lossGradient(k, x);
+      const t = k + 1;
+      v = average(beta, v, squares(g));
+      return project(byCoordinate((j) => x[j] - ((alpha / t) * g[j]) / (v[j] + delta / t)));
+    };
+  }),
+
+  pseudocode(methods.adam, { alpha: 0.3, beta1: 0.8, beta2: 0.6, eps: 0.2 }, ({ alpha, beta1, beta2, eps }) => {
+    let m = ZERO;
+    let v = ZERO;
+    return (x, k, random) => {
+      const g = sample(x, random);
+      m = average(beta1, m, g);
+      v = average(beta2, v, squares(g));
+      const mHat = times(1 / (1 - beta1 ** (k + 1)), m);
+      const vHat = times(1 / (1 - beta2 ** (k + 1)), v);
+      return byCoordinate((j) => x[j] - (alpha * mHat[j]) / (Math.sqrt(vHat[j]) + eps));
+    };
+  }),
+
+  pseudocode(
+    methods.onlineAmsGrad,
+    { alpha: 0.3, beta1: 0.8, beta2: 0.6, eps: 0.2 },
+    ({ alpha, beta1, beta2, eps }) => {
+      let m = ZERO;
+      let v = ZERO;
+      let largest = ZERO;
+      return (x, k) => {
+        const g = lossGradient(k, x);
+        m = average(beta1, m, g);
+        v = average(beta2, v, squares(g));
+        largest = byCoordinate((j) => Math.max(largest[j], v[j]));
+        const mHat = times(1 / (1 - beta1 ** (k + 1)), m);
+        const vHat = times(1 / (1 - beta2 ** (k + 1)), largest);
+        return project(byCoordinate((j) => x[j] - (alpha * mHat[j]) / (Math.sqrt(vHat[j]) + eps)));
+      };
+    },
+  ),
+
+  pseudocode(
+    methods.simplifiedAdam,
+    { alpha: 0.3, beta1: 0.8, beta2: 0.6, eps: 0.2 },
+    ({ alpha, beta1, beta2, eps }) => {
+      let m = ZERO;
+      let v = ZERO;
+      return (x, k, random) => {
+        const g = sample(x, random);
+        m = addScaled(g, beta1, m);
+        v = addScaled(squares(g), beta2, v);
+        const stepSize = alpha * (1 - beta1) * Math.sqrt(sum(tabulate(k + 1, (i) => beta2 ** i)));
+        return byCoordinate((j) => x[j] - (stepSize * m[j]) / Math.sqrt(v[j] + eps));
+      };
+    },
+  ),
+
+  pseudocode(methods.warmStartedAdam, { eta: 0.3, beta1: 0.8, beta2: 0.6, eps: 0.2 }, ({ eta, beta1, beta2, eps }) => {
+    let m = ZERO;
+    let v = ZERO;
+    return (x, k, random) => {
+      const g = sample(x, random);
+      m = average(k === 0 ? 0 : beta1, m, g);
+      v = average(k === 0 ? 0 : beta2, v, squares(g));
+      return byCoordinate((j) => x[j] - (eta * m[j]) / (Math.sqrt(v[j]) + eps));
+    };
+  }),
+];

@@ -1,0 +1,182 @@
+/** The pseudocode of the methods with several workers. */
+import { addScaled, meanVector, norm, sum, tabulate } from '../../../src/math.js';
+import * as methods from '../../../src/methods.js';
+import { MEAN_RATE, optimizeRates } from '../../../src/numerics/matchings.js';
+import { combine, gradient, loss, minus, type Point, randomOf, START, sample, times, value, W } from './problem.js';
+import { pseudocode } from './pseudocode.js';
+
+/** Returns a function that lets each worker take one SGD step. */
+function localSteps(count: number, eta: number, data: 'shared' | 'own'): (workers: Point[]) => Point[] {
+  const streams = tabulate(count, randomOf);
+  return (workers) => workers.map((x, i) => addScaled(x, -eta, sample(x, streams[i], data === 'own' ? i : 0)));
+}
+
+const gossip = (workers: Point[]): Point[] => W.map((row) => combine(row, workers));
+const argmin = <T>(items: T[], score: (item: T) => number): T => items.toSorted((a, b) => score(a) - score(b))[0];
+/** Each node is its own neighbor. */
+const neighbors = (i: number): number[] => [...W.keys()].filter((j) => W[i][j] > 0);
+
+export const DISTRIBUTED = [
+  pseudocode(methods.asynchronousSgd, { eta: 0.1, M: 3 }, ({ eta, M }) => {
+    const arrivals = randomOf();
+    const received = tabulate(M, () => START);
+    return (x, _k, random) => {
+      const worker = arrivals.index(M);
+      received[worker] = addScaled(x, -eta, sample(received[worker], random));
+      return received[worker];
+    };
+  }),
+
+  pseudocode(methods.roundRobinSgd, { eta: 0.1, M: 3 }, ({ eta, M }) => {
+    const received = tabulate(M, () => START);
+    return (x, k, random) => {
+      const worker = k % M;
+      received[worker] = addScaled(x, -eta, sample(received[worker], random));
+      return received[worker];
+    };
+  }),
+
+  pseudocode(methods.varyingDelaySgd, { eta: 0.1, tau: 3 }, ({ eta, tau }) => {
+    const history: Point[] = [];
+    return (x, k, random) => {
+      history.push(x);
+      const delay = k % (tau + 1);
+      return addScaled(x, -eta, sample(history[k - delay], random));
+    };
+  }),
+
+  pseudocode(methods.minibatchDelaySgd, { eta: 0.1, tau: 3, M: 2, o: 0.7137 }, ({ eta, tau, M, o }) => {
+    const history: Point[] = [];
+    const streams = tabulate(M, randomOf);
+    const digits = o.toString(tau + 1).slice('0.'.length);
+    return (x, k) => {
+      history.push(x);
+      const gradients = streams.map((stream, j) => {
+        const delay = tau - Number(digits[(k * M + j + 1) % 11]);
+        return sample(history[k - delay] ?? START, stream);
+      });
+      return addScaled(x, -eta * M, meanVector(gradients));
+    };
+  }),
+
+  pseudocode(methods.easgd, { eta: 0.1, al: 0.2, be: 0.7, p: 3 }, ({ eta, al, be, p }) => {
+    const descend = localSteps(p, eta, 'shared');
+    let workers = tabulate(p, () => START);
+    return (x) => {
+      const offsets = workers.map((worker) => minus(worker, x));
+      workers = descend(workers).map((y, i) => addScaled(y, -al, offsets[i]));
+      return addScaled(x, be, meanVector(offsets));
+    };
+  }),
+
+  pseudocode(methods.cooperativeEasgd, { eta: 0.1, alpha: 0.2, p: 3 }, ({ eta, alpha, p }) => {
+    const descend = localSteps(p, eta, 'shared');
+    let workers = tabulate(p, () => START);
+    let center = START;
+    return () => {
+      const stepped = descend(workers);
+      workers = stepped.map((y) => combine([1 - alpha, alpha], [y, center]));
+      center = combine([1 - p * alpha, p * alpha], [center, meanVector(stepped)]);
+      return meanVector([...workers, center]);
+    };
+  }),
+
+  pseudocode(methods.leaderSgd, { eta: 0.3, lambda: 0.7, p: 3 }, ({ eta, lambda, p }) => {
+    const descend = localSteps(p, eta, 'shared');
+    let workers = tabulate(p, () => START);
+    return () => {
+      const leader = argmin(workers, value);
+      workers = descend(workers).map((y, i) => addScaled(y, eta * lambda, minus(leader, workers[i])));
+      return argmin(workers, value);
+    };
+  }),
+
+  pseudocode(methods.grawa, { eta: 0.1, alpha: 0.2, p: 3 }, ({ eta, alpha, p }) => {
+    const descend = localSteps(p, eta, 'shared');
+    let workers = tabulate(p, () => START);
+    return () => {
+      const weights = workers.map((worker) => 1 / norm(gradient(worker)));
+      const center = times(1 / sum(weights), combine(weights, workers));
+      workers = descend(workers).map((y, i) => addScaled(y, alpha, minus(center, workers[i])));
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.localSgd, { eta: 0.1, M: 3, H: 4 }, ({ eta, M, H }) => {
+    const descend = localSteps(M, eta, 'shared');
+    let workers = tabulate(M, () => START);
+    return (_x, k) => {
+      workers = descend(workers);
+      if (k % H === H - 1) workers.fill(meanVector(workers));
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.heterogeneousLocalSgd, { eta: 0.1, H: 3 }, ({ eta, H }) => {
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return (_x, k) => {
+      workers = descend(workers);
+      if (k % H === H - 1) workers.fill(meanVector(workers));
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.decentralizedSgd, { eta: 0.1 }, ({ eta }) => {
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return () => {
+      const steps = descend(workers).map((y, i) => minus(y, workers[i]));
+      workers = gossip(workers).map((y, i) => addScaled(y, 1, steps[i]));
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.diffusionSgd, { eta: 0.1 }, ({ eta }) => {
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return () => {
+      workers = gossip(descend(workers));
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.diffusionSgdAtNode, { eta: 0.1, r: 2 }, ({ eta, r }) => {
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return () => {
+      workers = gossip(descend(workers));
+      return workers[r - 1];
+    };
+  }),
+
+  pseudocode(methods.matcha, { eta: 0.1, alpha: 0.8, m: 3 }, ({ eta, alpha, m }) => {
+    const rates = optimizeRates(W, m);
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return (_x, _k, random) => {
+      const isActive = rates.map((rate) => rate > 0 && random.index(m * MEAN_RATE) < rate);
+      const stepped = descend(workers);
+      workers = stepped.map((y, i) => {
+        const weights = W[i].map((weight, j) => (isActive[(i + j) % W.length] ? weight : 0));
+        const differences = stepped.map((other) => minus(other, y));
+        return addScaled(y, alpha, combine(weights, differences));
+      });
+      return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.adjacentLeaderSgd, { eta: 0.1, omega1: 0.2, omega2: 0.3 }, ({ eta, omega1, omega2 }) => {
+    const descend = localSteps(W.length, eta, 'own');
+    let workers = tabulate(W.length, () => START);
+    return () => {
+      const stepped = descend(workers);
+      workers = gossip(stepped).map((average, i) => {
+        const best = argmin(neighbors(i), (j) => loss(j, workers[j]));
+        const hub = argmin(neighbors(i), (j) => -neighbors(j).length);
+        return combine([1 - omega1 - omega2, omega1, omega2], [average, stepped[best], stepped[hub]]);
+      });
+      return meanVector(workers);
+    };
+  }),
+];

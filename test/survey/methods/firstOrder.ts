@@ -1,0 +1,79 @@
+/** The pseudocode of gradient descent, SGD and momentum. */
+import { addScaled, norm } from '../../../src/math.js';
+import * as methods from '../../../src/methods.js';
+import { combine, gradient, minus, project, START, sample, times, ZERO } from './problem.js';
+import { pseudocode } from './pseudocode.js';
+
+export const FIRST_ORDER = [
+  pseudocode(
+    methods.gradientDescent,
+    { eta: 0.1 },
+    ({ eta }) =>
+      (x) =>
+        addScaled(x, -eta, gradient(x)),
+  ),
+
+  pseudocode(
+    methods.stochasticGradientDescent,
+    { eta: 0.1 },
+    ({ eta }) =>
+      (x, _k, random) =>
+        addScaled(x, -eta, sample(x, random)),
+  ),
+
+  pseudocode(
+    methods.projectedSgd,
+    { eta: 0.1 },
+    ({ eta }) =>
+      (x, _k, random) =>
+        project(addScaled(x, -eta, sample(x, random))),
+  ),
+
+  pseudocode(methods.nesterov, { eta: 0.1 }, ({ eta }) => {
+    let y = START;
+    let weight = 1;
+    return (x) => {
+      const next = addScaled(y, -eta, gradient(y));
+      const nextWeight = (1 + Math.sqrt(4 * weight ** 2 + 1)) / 2;
+      y = addScaled(next, (weight - 1) / nextWeight, minus(next, x));
+      weight = nextWeight;
+      return next;
+    };
+  }),
+
+  pseudocode(methods.nesterovWithMomentum, { eta: 0.1, beta: 0.7 }, ({ eta, beta }) => {
+    let velocity = ZERO;
+    return (x) => {
+      const g = gradient(addScaled(x, beta, velocity));
+      velocity = combine([beta, -eta], [velocity, g]);
+      return addScaled(x, 1, velocity);
+    };
+  }),
+
+  pseudocode(methods.movingAverageSgd, { alpha: 0.1, beta: 0.7 }, ({ alpha, beta }) => {
+    let m = ZERO;
+    return (x, _k, random) => {
+      m = combine([beta, 1 - beta], [m, sample(x, random)]);
+      return addScaled(x, -alpha, m);
+    };
+  }),
+
+  pseudocode(methods.unifiedMomentum, { alpha: 0.1, beta: 0.7, s: 0.4 }, ({ alpha, beta, s }) => {
+    let y = START;
+    return (x, _k, random) => {
+      const g = sample(x, random);
+      const previous = y;
+      y = addScaled(x, -s * alpha, g);
+      return combine([1, -alpha, beta], [x, g, minus(y, previous)]);
+    };
+  }),
+
+  pseudocode(methods.projectedHeavyBall, { eta: 0.1, beta: 0.3, mu: 0.2, R: 2 }, ({ eta, beta, mu, R }) => {
+    let previous = START;
+    return (x, _k, random) => {
+      const y = combine([1 - eta * mu, -eta, beta], [x, sample(x, random), minus(x, previous)]);
+      previous = x;
+      return norm(y) > R ? times(R / norm(y), y) : y;
+    };
+  }),
+];

@@ -1,0 +1,65 @@
+/** The survey's results on neural networks and on training. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { testResults } from './results.js';
+
+type Bound = (depth: number, constants: { largestWeight: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe('a chain of sigmoid units', () => {
+  const coefficient = fc.integer({ min: -30, max: 30 }).map((tenths) => tenths / 10);
+  const layer = fc.record({ weight: coefficient, bias: coefficient });
+  const scenario = fc.record({ input: coefficient, layers: fc.array(layer, { minLength: 1 }) });
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ input, layers }) => {
+      let activation = input;
+      let derivative = 1;
+      for (const { weight, bias } of layers) {
+        activation = 1 / (1 + Math.exp(-(weight * activation + bias)));
+        derivative *= weight * activation * (1 - activation);
+      }
+      const largestWeight = Math.max(...layers.map(({ weight }) => Math.abs(weight)));
+      return Math.abs(derivative) <= (1 + ROUNDING) * bound(layers.length, { largestWeight });
+    });
+
+  it('multiplies the gradient by at most a quarter of the largest weight in each layer', () => {
+    const bound: Bound = (depth, { largestWeight }) => (largestWeight / 4) ** depth;
+    fc.assert(staysBelow(bound));
+  });
+
+  it('may multiply it by more than an eighth', () => {
+    const falseBound: Bound = (depth, { largestWeight }) => (largestWeight / 8) ** depth;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('networks', [
+  ['Vanishing gradients', 'landscape/scalar-depth-slowdown'],
+  ['Vanishing gradients', 'networks/sigmoid-vanishing-gradient'],
+  ['Initialization', 'networks/init-he-forward-variance'],
+  ['Initialization', 'networks/init-xavier-linear-forward-backward'],
+  ['Initialization', 'networks/init-relu-backward-variance'],
+  ['Normalization', 'networks/normalization-scale-invariance-norm-growth'],
+  ['Normalization', 'networks/batch-normalization-gradient'],
+  ['Infinite width', 'networks/ntk-two-layer-lazy-training'],
+  ['Local minima', 'landscape/deep-linear-flow-rate'],
+  ['Local minima', 'landscape/relu-spurious-local-minimum'],
+  ['Local minima', 'landscape/three-layer-linear-non-strict-saddle'],
+  ['Local minima', 'landscape/wide-network-no-bad-valley'],
+  ['Mode connectivity', 'landscape/dropout-stable-mode-connectivity'],
+  ['Flatness', 'sharpness/relu-rescaling'],
+  ['Pruning', 'model-compression/pruning-network-perturbation-bound'],
+  ['Lottery tickets', 'model-compression/lottery-ticket-subset-sum'],
+  ['Lottery tickets', 'model-compression/strong-lottery-ticket'],
+  ['Quantization', 'model-compression/quantization-ldl-rounding'],
+  ['Quantization', 'model-compression/quantization-low-precision-gd-floor'],
+  ['Distillation', 'model-compression/distillation-linear-student-projection'],
+  ['Generalization', 'stability/sgd-strongly-convex'],
+  ['Batch size', 'sgd/critical-batch-size'],
+  ['Schedules', 'schedule/any-schedule-last-iterate-exact'],
+  ['Early stopping', 'regularization/early-stopping-vs-ridge'],
+]);

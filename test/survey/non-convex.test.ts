@@ -1,0 +1,66 @@
+/** The survey's results for smooth functions that need not be convex. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problems } from '../../src/fastCheck.js';
+import { mean, norm, runMethod } from '../../src/math.js';
+import { gradientDescent } from '../../src/methods.js';
+import { testResults } from './results.js';
+
+type Bound = (k: number, constants: { L: number; initialGap: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe('gradient descent with the step size 1/L', () => {
+  const scenario = problems(['smooth(L)', 'minimizer']);
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ L, start, minimum = 0, value, gradient }) => {
+      const iterates = runMethod(gradientDescent({ eta: 1 / L }), gradient, start, 20);
+      const squares = iterates.map((x) => norm(gradient(x)) ** 2);
+      const means = squares.map((_, k) => mean(squares.slice(0, k + 1)));
+      const initialGap = value(start) - minimum;
+      const allowance = ROUNDING * L * (initialGap + Math.abs(minimum));
+      return means.every((meanSquare, k) => meanSquare <= bound(k, { L, initialGap }) + allowance);
+    });
+
+  it('has a mean squared gradient of order 1/k (Nesterov 2018)', () => {
+    const bound: Bound = (k, { L, initialGap }) => (2 * L * initialGap) / (k + 1);
+    fc.assert(staysBelow(bound));
+  });
+
+  it('does not have one of order 1/k^2', () => {
+    const falseBound: Bound = (k, { L, initialGap }) => (2 * L * initialGap) / (k + 1) ** 2;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('non-convex', [
+  ['GD', '1/k', 'gd/nonconvex-min-gradient'],
+  ['SGD', '1/√T', 'sgd/nonconvex-fixed-step'],
+  ['Momentum', '1/√T', 'momentum/unified-nonconvex'],
+  ['AdaGrad', 'log T/√T', 'adaptive/adagrad-nonconvex'],
+  ['AdaGrad', '1/k', 'adaptive/adagrad-norm-any-step-size'],
+  ['RMSProp', 'log T/√T', 'adaptive/rmsprop-nonconvex'],
+  ['RMSProp', '1/k + floor', 'adaptive/rmsprop-nonconvex-epsilon'],
+  ['Adam, AMSGrad', 'log T/√T', 'adam/nonconvex-momentum'],
+  ['Adam, AMSGrad', '1/√T', 'adam/nonconvex-epsilon'],
+  ['Newton', '1/k^(4/3)', 'second-order/cubic-regularization-nonconvex'],
+  ['L-BFGS', '1/√T', 'second-order/lbfgs-multi-batch-nonconvex'],
+  ['L-BFGS', '1/k', 'second-order/lbfgs-nonconvex'],
+  ['SAM', '1/√T', 'sharpness/sam-minibatch-nonconvex'],
+  ['SAM', '1/√T + floor', 'sharpness/sam-stochastic-nonconvex'],
+  ['Entropy-SGD', '1/√T + floor', 'sharpness/entropy-sgd'],
+  ['LPF-SGD', '1/√T + floor', 'sharpness/lpf-sgd'],
+  ['SmoothOut', '1/√T + floor', 'sharpness/smoothout'],
+  ['Downpour, async', '1/√(MT) + τ/T', 'distributed/async-sgd-nonconvex'],
+  ['Downpour, async', '1/√T + M/T', 'distributed/async-sgd-random-arrivals'],
+  ['EASGD', '1/√(nT)', 'distributed/easgd-nonconvex'],
+  ['Leader SGD', '1/√T', 'distributed/leader-sgd-nonconvex'],
+  ['GRAWA', '1/√T', 'distributed/grawa'],
+  ['Local SGD', '1/√(nT)', 'distributed/local-sgd-identical-nonconvex'],
+  ['D-PSGD', '1/√(nT)', 'decentralized/d-psgd'],
+  ['MATCHA', '1/√(nT)', 'decentralized/matcha'],
+  ['AL-DSGD', '1/√(nT) + floor', 'decentralized/al-dsgd'],
+]);

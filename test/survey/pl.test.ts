@@ -1,0 +1,57 @@
+/** The survey's results for functions that satisfy the Polyak-Łojasiewicz (PL) inequality. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problems } from '../../src/fastCheck.js';
+import { runMethod } from '../../src/math.js';
+import { gradientDescent } from '../../src/methods.js';
+import { testResults } from './results.js';
+
+type Bound = (k: number, constants: { L: number; mu: number; initialGap: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe('gradient descent with the step size 1/L', () => {
+  const scenario = problems(['smooth(L)', 'pl(mu)', 'minimizer']);
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ L, mu, start, minimum = 0, value, gradient }) => {
+      const iterates = runMethod(gradientDescent({ eta: 1 / L }), gradient, start, 20);
+      const gaps = iterates.map((x) => value(x) - minimum);
+      const initialGap = gaps[0];
+      const allowance = ROUNDING * (initialGap + Math.abs(minimum));
+      return gaps.every((gap, k) => gap <= bound(k, { L, mu, initialGap }) + allowance);
+    });
+
+  it('shrinks the gap by 1 - mu/L in each iteration (Karimi et al. 2016)', () => {
+    const bound: Bound = (k, { L, mu, initialGap }) => (1 - mu / L) ** k * initialGap;
+    fc.assert(staysBelow(bound));
+  });
+
+  it('does not shrink it by (1 - mu/L)^3', () => {
+    const falseBound: Bound = (k, { L, mu, initialGap }) => (1 - mu / L) ** (3 * k) * initialGap;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('pl', [
+  ['GD', 'linear', 'gd/pl-linear'],
+  ['SGD', '1/k', 'sgd/bottou-curtis-nocedal-decaying'],
+  ['Momentum', 'linear + floor', 'momentum/stochastic-pl'],
+  ['Newton', 'linear', 'second-order/cubic-regularization-pl'],
+  ['L-BFGS', 'linear', 'second-order/lbfgs-nonconvex'],
+  ['SAM', '1/k', 'sharpness/sam-minibatch-pl'],
+  ['SAM', 'linear + floor', 'sharpness/sam-pl-linear'],
+  ['Entropy-SGD', 'linear + floor', 'sharpness/entropy-sgd'],
+  ['LPF-SGD', 'linear + floor', 'sharpness/lpf-sgd'],
+  ['SmoothOut', 'linear + floor', 'sharpness/smoothout'],
+  ['Downpour, async', 'linear + floor', 'distributed/async-sgd-random-arrivals'],
+  ['Downpour, async', 'q^(k/τ)+floor', 'distributed/downpour-round-robin'],
+  ['Leader SGD', 'linear + floor', 'distributed/leader-sgd-pl-and-convex'],
+  ['GRAWA', 'linear + floor', 'distributed/grawa'],
+  ['Local SGD', 'linear + floor', 'distributed/local-sgd-pl'],
+  ['D-PSGD', 'linear + floor', 'decentralized/d-psgd-pl'],
+  ['MATCHA', 'linear + floor', 'decentralized/matcha'],
+  ['AL-DSGD', 'linear + floor', 'decentralized/al-dsgd'],
+]);

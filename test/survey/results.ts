@@ -1,0 +1,39 @@
+/** Turns a list of the survey's results into property tests. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { findClaim } from '../../src/api/declaredDemos.js';
+import { listPositions, rowOf, surveyRows } from '../../src/api/surveyRows.js';
+import type { SurveyPosition, SurveySetting } from '../../src/definitions/surveyPosition.js';
+import { property } from '../../src/fastCheck.js';
+import { library } from '../support/library.js';
+
+/** The theorem with an id is in theorems/ID.ts. */
+type Result = readonly [method: string, rate: string, id: string] | readonly [topic: string, id: string];
+
+/** `npm run survey` and test/survey.handbook.ts draw more test cases, and add long runs. */
+const TEST_CASES = 5;
+
+function resultAt(position: SurveyPosition): Result {
+  const { name } = surveyRows[rowOf(position)];
+  return 'order' in position ? [name, position.order, position.id] : [name, position.id];
+}
+
+/** Tests each result, and that the list is a whole column of the survey's table. */
+export function testResults(column: SurveySetting | 'networks', results: readonly Result[]): void {
+  const positions = listPositions().filter(
+    (position) => column === ('setting' in position ? position.setting : 'networks'),
+  );
+
+  it('lists the results that the rows in scenarios/survey declare', () => {
+    expect(results).toEqual(positions.map(resultAt));
+  });
+
+  for (const position of positions)
+    it(resultAt(position).join(', '), () => {
+      const theorem = library.theorems[position.id];
+      // A file may have claims for several classes of functions, and the test cases must be of this one.
+      const { assumes } = findClaim(position.id, position.claim);
+      const claims = theorem.claims.filter((claim) => String(claim.assumes) === String(assumes));
+      fc.assert(property({ ...theorem, claims }), { numRuns: TEST_CASES });
+    });
+}

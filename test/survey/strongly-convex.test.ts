@@ -1,0 +1,61 @@
+/** The survey's results for strongly convex functions. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problems } from '../../src/fastCheck.js';
+import { addScaled, norm, runMethod } from '../../src/math.js';
+import { gradientDescent } from '../../src/methods.js';
+import { testResults } from './results.js';
+
+type Bound = (k: number, constants: { kappa: number; D: number }) => number;
+
+/** The relative allowance for rounding errors. */
+const ROUNDING = 1e-9;
+
+// This test is written out: a scenario, a simulation, a bound and a property. The results below have the same parts.
+describe('gradient descent with the step size 2/(L + mu)', () => {
+  const scenario = problems(['smooth(L)', 'strongly-convex(mu)', 'minimizer']);
+
+  const staysBelow = (bound: Bound) =>
+    fc.property(scenario, ({ L, mu, D, start, minimizer = [], gradient }) => {
+      const iterates = runMethod(gradientDescent({ eta: 2 / (L + mu) }), gradient, start, 20);
+      const distances = iterates.map((x) => norm(addScaled(x, -1, minimizer)));
+      const allowance = ROUNDING * (D + norm(minimizer));
+      return distances.every((distance, k) => distance <= bound(k, { kappa: L / mu, D }) + allowance);
+    });
+
+  it('shrinks the distance to the minimizer by (kappa - 1)/(kappa + 1) in each iteration (Nesterov 2018)', () => {
+    const bound: Bound = (k, { kappa, D }) => ((kappa - 1) / (kappa + 1)) ** k * D;
+    fc.assert(staysBelow(bound));
+  });
+
+  it('does not have the accelerated rate 1 - 1/sqrt(kappa)', () => {
+    const falseBound: Bound = (k, { kappa, D }) => (1 - 1 / Math.sqrt(kappa)) ** k * D;
+    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+  });
+});
+
+testResults('strongly-convex', [
+  ['GD', 'linear', 'gd/strongly-convex-distance'],
+  ['SGD', '1/k', 'sgd/strongly-convex-distance-1-over-t'],
+  ['Momentum', 'linear, √κ', 'momentum/nesterov-strongly-convex'],
+  ['AdaGrad', 'regret log T', 'adaptive/sc-adagrad'],
+  ['RMSProp', 'regret log T', 'adaptive/sc-rmsprop'],
+  ['Newton', 'quadratic', 'second-order/newton-local-quadratic'],
+  ['BFGS', 'linear', 'second-order/bfgs-global'],
+  ['BFGS', 'superlinear', 'second-order/bfgs-superlinear-rodomanov-nesterov'],
+  ['L-BFGS', 'linear', 'second-order/lbfgs-strongly-convex'],
+  ['L-BFGS', 'linear', 'second-order/lbfgs-stochastic-linear'],
+  ['SAM', '1/k', 'sharpness/sam-minibatch-pl'],
+  ['Entropy-SGD', 'linear + floor', 'sharpness/entropy-sgd'],
+  ['LPF-SGD', 'linear + floor', 'sharpness/lpf-sgd'],
+  ['SmoothOut', 'linear + floor', 'sharpness/smoothout'],
+  ['Downpour, async', 'q^(k/τ)+floor', 'distributed/async-sgd-strongly-convex'],
+  ['EASGD', 'linear + floor', 'distributed/easgd-strongly-convex'],
+  ['Leader SGD', 'linear + floor', 'distributed/leader-sgd-pl-and-convex'],
+  ['Leader SGD', 'linear + floor', 'distributed/leader-sgd-one-step'],
+  ['GRAWA', 'linear + floor', 'distributed/grawa'],
+  ['Local SGD', '1/k', 'distributed/fedavg-strongly-convex'],
+  ['D-PSGD', 'linear + floor', 'decentralized/d-psgd-pl'],
+  ['MATCHA', 'linear + floor', 'decentralized/matcha'],
+  ['AL-DSGD', 'linear + floor', 'decentralized/al-dsgd'],
+]);

@@ -1,0 +1,62 @@
+/** Tests that the theorems of the survey's methods are able to notice a wrong method. */
+import { expect, it } from 'vitest';
+import { listPositions } from '../../src/api/surveyRows.js';
+import type { Method } from '../../src/definitions/method.js';
+import type { Schedule } from '../../src/definitions/methodContext.js';
+import { effortOf } from '../../src/simulation/effort.js';
+import { theoremUnderTest } from '../../src/simulation/experiment.js';
+import { caseEntries } from '../../src/simulation/testCasePool.js';
+import { TestRunner } from '../../src/simulation/testRunner.js';
+import { testClaim } from '../../src/testing/testClaim.js';
+import { library } from '../support/library.js';
+import { killsAutomaticMutants } from '../support/trivialBound.js';
+import { PSEUDOCODE } from './methods/index.js';
+
+const HINT = 'See "Tests that are able to fail" in docs/how-to/add-to-the-handbook.md';
+
+const { theorems } = library;
+const positions = listPositions().filter((position) => 'method' in position);
+const ids = [...new Set(positions.map(({ id }) => id))].filter((id) => theorems[id].method);
+const isOnGeneralization = (id: string): boolean =>
+  positions.some((position) => position.id === id && position.setting === 'generalization');
+
+/** These are lemmas about a step with an arbitrary matrix or an arbitrary leader, which stands for many methods. */
+const ABOUT_ANY_STEP = ['second-order/lbfgs-multi-batch-nonconvex', 'distributed/leader-sgd-one-step'];
+
+it('uses only methods of the library that are compared with their pseudocode', () => {
+  const compared = PSEUDOCODE.map(({ method }) => method.title);
+  expect(
+    ids.filter((id) => !compared.includes(theorems[id].method!.title)),
+    HINT,
+  ).toEqual(ABOUT_ANY_STEP);
+});
+
+it.each(ids.filter((id) => !isOnGeneralization(id)))('%s refutes the method at rest and the reversed method', (id) => {
+  expect(killsAutomaticMutants(theoremUnderTest(id, theorems[id], library)), HINT).toBe(true);
+});
+
+// A method at rest generalizes perfectly.
+it.each(ids.filter(isOnGeneralization))('%s refutes ten times the step size, or says that it does not', (id) => {
+  const theorem = theorems[id];
+  const underTest = theoremUnderTest(id, theorem, library);
+  const mutant = { ...underTest, theorem: { ...theorem, method: withLongSteps(theorem.method!) } };
+  const runner = new TestRunner(mutant, 1, effortOf({}));
+  const named = caseEntries(underTest, theorem.tight);
+  const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
+  const survives = claims.every((claim) => testClaim(runner, claim, named).verdict !== 'violated');
+  expect(survives, HINT).toBe(theorem.notes?.includes('ten times too long') ?? false);
+});
+
+function withLongSteps({ title, latex, parameters, init }: Method): Method {
+  const name = 'eta' in parameters ? 'eta' : 'alpha';
+  return {
+    title,
+    latex,
+    parameters,
+    init(context, values) {
+      const { of, mul } = context.space.scalar;
+      const stepSize = values[name] as Schedule;
+      return init(context, { ...values, [name]: (k: number) => mul(of(10), stepSize(k)) });
+    },
+  };
+}
