@@ -53,6 +53,7 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
 const programs: Readonly<Record<string, string>> = {
   'asked-proofs': 'bench/askedProofs.ts',
   'missing-proofs': 'bench/proofReasons.ts',
+  'planted-bugs': 'bench/plantedBugs/main.ts',
   power: 'bench/power.ts',
   'proof-search': 'bench/proofSearch.ts',
   rates: 'bench/rates.ts',

@@ -1,0 +1,73 @@
+/**
+ * `npm run bench -- planted-bugs [ROW...]`: plants one bug at a time in a copy of the repository, and reports the first
+ * command of the README that fails. The likeliest parts of `npm test` run first.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { BUGS, type Bug } from './bugs.js';
+
+/** The arguments of npm. */
+type Command = readonly string[];
+
+const copy = mkdtempSync(join(tmpdir(), 'boundlab-bugs-'));
+const statusOf = (command: Command) => spawnSync('npm', command, { cwd: copy, stdio: 'ignore' }).status;
+
+/** The files of `npm test` that concern each folder. They need no build. */
+const LIKELIEST_TESTS = {
+  'src/library/methods/': 'test/survey/methods/iterates.test.ts',
+  'scenarios/survey/': 'test/survey/standIns.test.ts',
+  'scenarios/': 'test/survey/scenarios.test.ts',
+  'src/problems/': 'test/survey/scenarios.test.ts',
+};
+
+function listCommands({ file, row }: Bug): Map<string, Command> {
+  const commands = new Map<string, Command>();
+  const [, tests] = Object.entries(LIKELIEST_TESTS).find(([folder]) => file.startsWith(folder)) ?? [];
+  if (tests) commands.set(`npm test (${tests})`, ['exec', '--', 'vitest', 'run', '--bail=1', tests]);
+  commands.set(`npm run survey (${row})`, ['run', 'survey', '--', row]);
+  commands.set('npm test', ['test', '--', '--bail=1']);
+  return commands;
+}
+
+const passWithoutBugs = new Set<string>();
+
+/** Returns the name of the first command that fails with the bug, and passes without it. */
+function findFailure(bug: Bug): string | undefined {
+  const path = join(copy, bug.file);
+  const original = readFileSync(path, 'utf8');
+  const parts = original.split(bug.correct);
+  if (parts.length !== 2) throw new Error(`${bug.file} must contain this text once: ${bug.correct}`);
+  writeFileSync(path, parts.join(bug.wrong));
+  const failure = [...listCommands(bug)].find(([, command]) => statusOf(command) === 1);
+  writeFileSync(path, original);
+  if (!failure) return undefined;
+  const [name, command] = failure;
+  if (!passWithoutBugs.has(name) && statusOf(command) !== 0) throw new Error(`${name} also fails without a bug`);
+  passWithoutBugs.add(name);
+  return name;
+}
+
+function copyRepository(): void {
+  const files = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(Boolean);
+  for (const file of files) cpSync(file, join(copy, file));
+  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction');
+  execFileSync('npm', ['run', 'build', 'sources'], { cwd: copy });
+}
+
+try {
+  const rows = process.argv.slice(2);
+  const bugs = BUGS.filter(({ row }) => rows.length === 0 || rows.includes(row));
+  if (bugs.length === 0) throw new Error(`no bug is planted in ${rows.join(', ')}; name a row such as adam`);
+  copyRepository();
+  let noticed = 0;
+  for (const bug of bugs) {
+    const failure = findFailure(bug);
+    if (failure) noticed++;
+    console.log(`${bug.row.padEnd(12)} ${bug.fault.padEnd(42)} ${failure ?? 'NOT NOTICED'}`);
+  }
+  console.log(`\n${noticed} of ${bugs.length} bugs are noticed.`);
+} finally {
+  rmSync(copy, { recursive: true });
+}
