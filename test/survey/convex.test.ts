@@ -36,6 +36,7 @@ describe("Nesterov's method with the step size 1/L", () => {
 
 testResults('convex', [
   ['GD', '1/k', 'gd/convex-last-iterate-exact'],
+  ['GD', '1/k', 'gd/convex-exact-all-steps'],
   ['SGD', '1/√T', 'sgd/convex-lipschitz-average-fixed-step'],
   ['Momentum', '1/k²', 'momentum/nesterov-convex'],
   ['AdaGrad', 'regret √T', 'adaptive/adagrad-diagonal-regret'],
@@ -49,6 +50,7 @@ testResults('convex', [
   ['SmoothOut', '1/√T + floor', 'sharpness/smoothout'],
   ['Downpour, async', '1/√T + τ/T', 'distributed/async-sgd-convex'],
   ['Downpour, async', '1/√T + M/T', 'distributed/async-sgd-random-arrivals'],
+  ['Downpour, async', '√(M/T)', 'distributed/async-sgd-arbitrary-delay-convex'],
   ['EASGD', '1/√T', 'distributed/easgd-convex'],
   ['Leader SGD', '1/T^(1/3)', 'distributed/leader-sgd-pl-and-convex'],
   ['GRAWA', '1/T^(1/3)', 'distributed/grawa'],

@@ -1,6 +1,8 @@
 /** Tests that the theorems of the survey's methods are able to notice a wrong method. */
 import { expect, it } from 'vitest';
+import { rewriteMethod } from '../../bench/power/falseTheorem.js';
 import { listPositions } from '../../src/api/surveyRows.js';
+import { refuteOtherClaims } from '../../src/api/surveyTheorems.js';
 import type { Method } from '../../src/definitions/method.js';
 import type { Schedule } from '../../src/definitions/methodContext.js';
 import { effortOf } from '../../src/simulation/effort.js';
@@ -33,6 +35,13 @@ it('uses only methods of the library that are compared with their pseudocode', (
 
 it.each(ids.filter((id) => !isOnGeneralization(id)))('%s refutes the method at rest and the reversed method', (id) => {
   expect(killsAutomaticMutants(theoremUnderTest(id, theorems[id], library)), HINT).toBe(true);
+});
+
+it('refutes an Adam that ascends by a lemma that is in no cell', () => {
+  const id = 'adam/nonconvex-momentum';
+  const method = rewriteMethod(theorems[id].method!, { 'x - alpha': 'x + alpha' });
+  const refuted = refuteOtherClaims(id, { ...theorems[id], method }, [], 1);
+  expect(refuted.map(({ name }) => name)).toEqual(['descent']);
 });
 
 // A method at rest generalizes perfectly.
