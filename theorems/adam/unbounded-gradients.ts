@@ -38,6 +38,7 @@ export default theorem({
     'lemma turns this into a decrease by $\\alpha \\|\\nabla f\\|_1$.',
 
   tightness: { 0.8: on(slope, { c: 0.002, T: 1500 }) },
+  examples: on(slope, { c: 0.016, T: 400 }),
   mutants: {
     'Delta/(alpha*k) + (3 + U)*sqrt(d*sigma2)': {
       counterexample: on(slope, { c: 1, T: 100 }),

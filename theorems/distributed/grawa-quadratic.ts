@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { grawaAtCenter } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher, ridgedHuber } from 'boundlab/scenarios';
 
 export default theorem({
@@ -13,11 +14,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
-  method: [
-    'i = 1..p',
-    'x_i+ = x_i - eta*g_i(x_i) - alpha*(x_i - x)',
-    'x+ = (sum_i x_i+/|∇f(x_i+)|)/(sum_i 1/|∇f(x_i+)|)',
-  ],
+  method: grawaAtCenter,
   parameters: { p: '1..inf', alpha: '[0, 1)' },
   where: ['0 < eta < (1 - alpha)/L'],
   when: 'D > 0',

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { smoothOut } from 'boundlab/methods';
 import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './valley.js';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'wen2018, for the method',
 
   where: VALLEY,
-  method: ['u ~ uniform', 'x+ = x - eta*∇f(x + sqrt(3)*s*(2*u - 1))'],
+  method: smoothOut({ a: 'sqrt(3)*s' }),
   parameters: { eta: '(0, 1]', s: '(0, 0.5]', x0: '(-inf, inf)^2' },
   symbols: { s: 'standard deviation of the perturbation of a coordinate' },
   claim: 'E[exp(x[1])] <= 1/(exp(-x0[1]) + (1 - 2.5*eta*s^2)*eta*s^2*k/2) when x0[1] <= 0',
@@ -20,6 +21,7 @@ export default theorem({
     'the sharpness.',
 
   testRanges: { x0: '[-1, 0]^2' },
+  examples: on({ eta: 0.1, s: 0.3, x0: [0, 0], T: 40 }),
   mutants: {
     '1/(exp(-x0[1]) + eta*s^2*k)': {
       counterexample: on({ eta: 0.1, s: 0.3, x0: [0, 0], T: 40 }),

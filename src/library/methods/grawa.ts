@@ -49,3 +49,19 @@ export const grawa = method({
     };
   },
 });
+
+/**
+ * GRAWA with the center as the iterate. No worker may be stationary.
+ * Update: `i = 1..p`; `x_i+ = x_i - eta*g_i(x_i) - alpha*(x_i - x)`; `x+ = (sum_i x_i+/|∇f(x_i+)|)/(sum_i 1/|∇f(x_i+)|)`.
+ * Parameters: `p` (number of workers), `eta` (step size), `alpha` (pull).
+ *
+ * @see Dimlioglu and Choromanska (2024), arXiv:2403.04206.
+ */
+export const grawaAtCenter = method({
+  title: 'Gradient-based weighted averaging, at the center',
+  steps: [
+    'i = 1..p',
+    'x_i+ = x_i - eta*g_i(x_i) - alpha*(x_i - x)',
+    'x+ = (sum_i x_i+/|∇f(x_i+)|)/(sum_i 1/|∇f(x_i+)|)',
+  ],
+});

@@ -16,6 +16,11 @@ const argmin = <T>(items: T[], score: (item: T) => number): T => items.toSorted(
 /** Each node is its own neighbor. */
 const neighbors = (i: number): number[] => [...W.keys()].filter((j) => W[i][j] > 0);
 
+function weightedCenter(workers: Point[]): Point {
+  const weights = workers.map((worker) => 1 / norm(gradient(worker)));
+  return times(1 / sum(weights), combine(weights, workers));
+}
+
 export const DISTRIBUTED = [
   pseudocode(methods.asynchronousSgd, { eta: 0.1, M: 3 }, ({ eta, M }) => {
     const arrivals = randomOf();
@@ -27,14 +32,16 @@ export const DISTRIBUTED = [
     };
   }),
 
-  pseudocode(methods.roundRobinSgd, { eta: 0.1, M: 3 }, ({ eta, M }) => {
-    const received = tabulate(M, () => START);
-    return (x, k, random) => {
-      const worker = k % M;
-      received[worker] = addScaled(x, -eta, sample(received[worker], random));
-      return received[worker];
-    };
-  }),
+  ...[methods.roundRobinSgd, methods.orderedAsynchronousSgd].map((method) =>
+    pseudocode(method, { eta: 0.1, M: 3 }, ({ eta, M }) => {
+      const received = tabulate(M, () => START);
+      return (x, k, random) => {
+        const worker = k % M;
+        received[worker] = addScaled(x, -eta, sample(received[worker], random));
+        return received[worker];
+      };
+    }),
+  ),
 
   pseudocode(methods.varyingDelaySgd, { eta: 0.1, tau: 3 }, ({ eta, tau }) => {
     const history: Point[] = [];
@@ -95,10 +102,18 @@ export const DISTRIBUTED = [
     const descend = localSteps(p, eta, 'shared');
     let workers = tabulate(p, () => START);
     return () => {
-      const weights = workers.map((worker) => 1 / norm(gradient(worker)));
-      const center = times(1 / sum(weights), combine(weights, workers));
+      const center = weightedCenter(workers);
       workers = descend(workers).map((y, i) => addScaled(y, alpha, minus(center, workers[i])));
       return meanVector(workers);
+    };
+  }),
+
+  pseudocode(methods.grawaAtCenter, { eta: 0.1, alpha: 0.2, p: 3 }, ({ eta, alpha, p }) => {
+    const descend = localSteps(p, eta, 'shared');
+    let workers = tabulate(p, () => START);
+    return (center) => {
+      workers = descend(workers).map((y, i) => addScaled(y, alpha, minus(center, workers[i])));
+      return weightedCenter(workers);
     };
   }),
 
