@@ -39,6 +39,8 @@ testResults('convex', [
   ['GD', '1/k', 'gd/convex-exact-all-steps'],
   ['SGD', '1/√T', 'sgd/convex-lipschitz-average-fixed-step'],
   ['Momentum', '1/k²', 'momentum/nesterov-convex'],
+  ['Momentum', '1/√T', 'momentum/unified-convex'],
+  ['SVRG, SAGA', 'n/k', 'variance-reduction/saga-convex'],
   ['AdaGrad', 'regret √T', 'adaptive/adagrad-diagonal-regret'],
   ['AdaGrad', 'regret √T', 'adaptive/adagrad-norm-damped-regret'],
   ['RMSProp', 'regret √T', 'adaptive/rmsprop-convex'],

@@ -5,6 +5,7 @@ import { listPositions } from '../../src/api/surveyRows.js';
 import { refuteOtherClaims } from '../../src/api/surveyTheorems.js';
 import type { Method } from '../../src/definitions/method.js';
 import type { Schedule } from '../../src/definitions/methodContext.js';
+import { conjugateGradient, saga, svrg } from '../../src/methods.js';
 import { effortOf } from '../../src/simulation/effort.js';
 import { theoremUnderTest } from '../../src/simulation/experiment.js';
 import { caseEntries } from '../../src/simulation/testCasePool.js';
@@ -25,8 +26,11 @@ const isOnGeneralization = (id: string): boolean =>
 /** These are lemmas about a step with an arbitrary matrix or an arbitrary leader, which stands for many methods. */
 const ABOUT_ANY_STEP = ['second-order/lbfgs-multi-batch-nonconvex', 'distributed/leader-sgd-one-step'];
 
+/** See test/library/methods/pseudocode.test.ts. */
+const COMPARED_ELSEWHERE = [saga, svrg, conjugateGradient];
+
 it('uses only methods of the library that are compared with their pseudocode', () => {
-  const compared = PSEUDOCODE.map(({ method }) => method.title);
+  const compared = [...PSEUDOCODE.map(({ method }) => method), ...COMPARED_ELSEWHERE].map(({ title }) => title);
   expect(
     ids.filter((id) => !compared.includes(theorems[id].method!.title)),
     HINT,

@@ -9,7 +9,7 @@ export default theorem({
     'expected generalization gap of at most $\\frac{2\\eta G^2 T}{nm}$',
   source: 'richards2020, Lemma 13',
 
-  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
+  assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'unbiased', 'doubly-stochastic'],
   method: diffusionSgdAtNode,
   where: ['r ∈ ℕ', '0 < eta <= 2/L'],
   symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
