@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { unifiedMomentum } from 'boundlab/methods';
 import { absoluteDeviations, gaussianDip, noNoise } from 'boundlab/scenarios';
 
 // Proof idea: z = x + beta/(1 - beta)*(x - x_- + s*alpha*g_-) moves by -alpha/(1 - beta)*g. Expand |z - x*|^2.
@@ -15,7 +16,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
-  method: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
+  method: unifiedMomentum,
   parameters: { beta: '[0, 1)', s: '[0, 1/(1 - beta)]', c: '(0, inf)', alpha: 'c*(1 - beta)*D/(G*sqrt(T))' },
   where: {
     start: '(beta*Delta/(1 - beta) + (1 - beta)*D^2/(2*alpha))/k',

@@ -1,4 +1,6 @@
-import { theorem } from 'boundlab';
+import { on, theorem } from 'boundlab';
+import { projectedDelaySgd } from 'boundlab/methods';
+import { tiltedQuadratics } from 'boundlab/scenarios';
 
 export default theorem({
   title: 'On-average stability of asynchronous SGD, smooth convex',
@@ -8,12 +10,7 @@ export default theorem({
   source: 'deng2024, Theorem 1',
 
   assumes: ['convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)', 'uniform-sampling'],
-  method: [
-    'i = 1..tau + 1',
-    'y = x - eta*g(z_{tau+1}) - x0',
-    'x+ = x0 + r/max(r, 2*|y|)*y',
-    'z_i+ = x+ if i = 1 else z_{i-1}',
-  ],
+  method: projectedDelaySgd,
   where: ['tau ∈ ℕ_0', '0 < eta <= 1/(2*L)', 'r > 2*D'],
   symbols: { tau: '$\\tau$ delay in iterations', r: 'diameter of the feasible ball [X]' },
   claim:
@@ -24,6 +21,13 @@ export default theorem({
   proofIdea:
     'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +
     'bounds the gradient of the replaced example by its loss, so no Lipschitz constant is needed.',
+  examples: on(tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0.01] }), {
+    n: 1,
+    tau: 0,
+    eta: 0.001,
+    r: 0.05,
+    T: 1,
+  }),
   mutants: {
     '16*exp(1)*L*(1 + k/n)/n*eta*D^2': 'keeps only the term of the initial distance',
   },

@@ -34,6 +34,7 @@ export default theorem({
   },
 
   tightness: { 0.11: on(alike(2), { T: 1 }) },
+  examples: on(alike(2), { T: 12 }),
   mutants: {
     '(3*L*D^2 + 4*n*Delta/3)/(7*k)': 'a seventh',
     '(3*L*D^2 + 4*n*Delta/3)/k^3': { counterexample: on(alike(4), { T: 8 }), reason: 'a rate 1/k^3' },

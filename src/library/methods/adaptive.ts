@@ -287,7 +287,7 @@ export const dampedAdaGrad = method({
  * Update: `v+ = v + ∇l(x)^2`; `x+ = proj(x - alpha*∇l(x)/(v+ + delta))`.
  * Parameters: `alpha` (step size), `delta` (damping).
  *
- * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ * @see Mukkamala and Hein (2017), "Variants of RMSProp and Adagrad with logarithmic regret bounds".
  */
 export const scAdaGrad = method({
   title: 'SC-Adagrad',
@@ -299,7 +299,7 @@ export const scAdaGrad = method({
  * Update: `v+ = beta*v + (1 - beta)*∇l(x)^2`; `x+ = proj(x - alpha*∇l(x)/(sqrt((k + 1)*v+) + delta))`.
  * Parameters: `beta` (decay of the second moment), `alpha` (step size), `delta` (damping).
  *
- * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ * @see Mukkamala and Hein (2017), "Variants of RMSProp and Adagrad with logarithmic regret bounds".
  */
 export const onlineRmsProp = method({
   title: 'RMSProp, online',
@@ -312,7 +312,7 @@ export const onlineRmsProp = method({
  * `u+ = v+ if k = 0 else min(u, (k + 1)*v+)`.
  * Parameters: `beta` (decay of the second moment), `alpha` (step size), `delta` (damping).
  *
- * @see Mukkamala and Hein (2017), arXiv:1706.05507.
+ * @see Mukkamala and Hein (2017), "Variants of RMSProp and Adagrad with logarithmic regret bounds".
  */
 export const scRmsProp = method({
   title: 'SC-RMSProp',

@@ -168,7 +168,7 @@ export const diffusionSgd = method({
  * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x_i+ = sum_j W_ij*y_j`; `x+ = sum_j (1 if j = min(r, n) else 0)*x_j+`.
  * Parameters: `eta` (step size), `r` (index of the node, from 1).
  *
- * @see Richards and Rebeschini (2020), arXiv:1809.06958.
+ * @see Richards and Rebeschini (2020), "Graph-dependent implicit regularisation for distributed stochastic subgradient descent".
  */
 export const diffusionSgdAtNode = method({
   title: 'Decentralized SGD, at one node',

@@ -187,7 +187,7 @@ export const varyingDelaySgd = method({
  * Parameters: `tau` (largest delay), `M` (gradients in a step), `eta` (step size), `o` (number in [0, 1) whose first 11
  * digits in base tau + 1 are, in turn, tau minus the delay).
  *
- * @see Lian et al. (2015), arXiv:1506.08272.
+ * @see Lian et al. (2015), "Asynchronous parallel stochastic gradient for nonconvex optimization".
  */
 export const minibatchDelaySgd = method({
   title: 'Mini-batch SGD with a delay for each gradient',
@@ -248,4 +248,23 @@ export const leaderSgd = method({
 export const heterogeneousLocalSgd = method({
   title: 'Local SGD on different data',
   steps: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
+});
+
+/**
+ * SGD with a fixed delay, projected onto a ball around the initial point.
+ * Update: `i = 1..tau + 1`; `y = x - eta*g(z_{tau+1}) - x0`; `x+ = x0 + r/max(r, 2*|y|)*y`;
+ * `z_i+ = x+ if i = 1 else z_{i-1}`.
+ * Parameters: `tau` (delay), `eta` (step size), `r` (diameter of the ball).
+ *
+ * @see Deng et al. (2024), "Stability and generalization of asynchronous SGD: sharper bounds beyond Lipschitz and
+ * smoothness".
+ */
+export const projectedDelaySgd = method({
+  title: 'Projected SGD with a fixed delay',
+  steps: [
+    'i = 1..tau + 1',
+    'y = x - eta*g(z_{tau+1}) - x0',
+    'x+ = x0 + r/max(r, 2*|y|)*y',
+    'z_i+ = x+ if i = 1 else z_{i-1}',
+  ],
 });

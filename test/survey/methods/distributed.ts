@@ -52,6 +52,15 @@ export const DISTRIBUTED = [
     };
   }),
 
+  pseudocode(methods.projectedDelaySgd, { eta: 0.1, tau: 2, r: 4 }, ({ eta, tau, r }) => {
+    const history: Point[] = [];
+    return (x, k, random) => {
+      history.push(x);
+      const offset = addScaled(minus(x, START), -eta, sample(history[k - tau] ?? START, random));
+      return addScaled(START, Math.min(1, r / 2 / norm(offset)), offset);
+    };
+  }),
+
   pseudocode(methods.minibatchDelaySgd, { eta: 0.1, tau: 3, M: 2, o: 0.7137 }, ({ eta, tau, M, o }) => {
     const history: Point[] = [];
     const streams = tabulate(M, randomOf);
