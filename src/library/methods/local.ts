@@ -190,7 +190,7 @@ export const varyingDelaySgd = method({
  * @see Lian et al. (2015), "Asynchronous parallel stochastic gradient for nonconvex optimization".
  */
 export const minibatchDelaySgd = method({
-  title: 'Mini-batch SGD with a delay for each gradient',
+  title: 'SGD with a delay for each gradient',
   steps: [
     'i = 1..tau + 1',
     'j = 1..M',
@@ -246,7 +246,7 @@ export const leaderSgd = method({
  * @see Li et al. (2020), arXiv:1907.02189.
  */
 export const heterogeneousLocalSgd = method({
-  title: 'Local SGD on different data',
+  title: 'Local SGD on the components',
   steps: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
 });
 

@@ -292,7 +292,7 @@ export const movingAverageSgd = method({
  * @see Yan et al. (2018), arXiv:1808.10396.
  */
 export const unifiedMomentum = method({
-  title: 'Stochastic unified momentum',
+  title: 'Unified heavy ball and Nesterov steps',
   steps: ['y+ = x - s*alpha*g(x)', 'x+ = x - alpha*g(x) + beta*(y+ - y)'],
 });
 
