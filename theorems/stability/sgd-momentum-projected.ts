@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab';
+import { projectedHeavyBall } from 'boundlab/methods';
 import { linearLosses } from 'boundlab/scenarios';
 
 export default theorem({
@@ -9,7 +10,7 @@ export default theorem({
   source: 'ramezani2024, Theorem 18',
 
   assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
-  method: ['y = x + beta*(x - x-) - eta*(∇f_i(x) + mu*x)', 'x+ = R/max(R, |y|)*y'],
+  method: projectedHeavyBall,
   where: [
     'mu > 0',
     'R > 0',
@@ -59,6 +60,7 @@ export default theorem({
     'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
     'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$.',
+  examples: on(opposedLosses(0.2, 12), { R: 6, n: 30 }),
   testRanges: { mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
 
   notes:

@@ -39,8 +39,7 @@ export default theorem({
     'were found with a computer, so that it decreases by a multiple of the gap in each step.',
 
   testRanges: { T: '1..4' },
-  examples: on(identicalComponents(2), { T: 40 }),
-  informativeFrom: on(identicalComponents(2), { T: 321 }),
+  examples: [on(identicalComponents(2), { T: 40 }), on(identicalComponents(2), { T: 400 })],
   without: {
     smooth: {
       counterexample: on(identicalComponents(4), { T: 4, L: 0.005 }),

@@ -34,6 +34,7 @@ export default theorem({
   },
 
   tightness: { 0.11: on(identicalComponents(2), { T: 1 }) },
+  examples: on(identicalComponents(2), { T: 12 }),
   mutants: {
     '(3*L*D^2 + 4*n*Delta/3)/(7*k)': 'a seventh of the bound',
     '(3*L*D^2 + 4*n*Delta/3)/k^3': {
