@@ -131,10 +131,10 @@ const engines: (typeof runOf)[] = [runOf, process.argv[2] ? (await import(proces
 
 const [STEPS, SHORT] = [1000, 10];
 const all = [5, 20, 100].flatMap((d) =>
-  Object.entries(cases).map(([name, one]) => ({
+  Object.entries(cases).map(([name, benchmark]) => ({
     name,
     d,
-    runs: bothOf(one).map((init, i) => engines[i](init, d)),
+    runs: bothOf(benchmark).map((init, i) => engines[i](init, d)),
   })),
 );
 for (const { name, d, runs } of all) {

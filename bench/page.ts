@@ -105,7 +105,7 @@ const timeSlider = (page: Page): Promise<number[]> =>
 const timeBreakIt = (page: Page): Promise<number> =>
   page.evaluate<number>(`(async () => {
     const began = performance.now();
-    [...document.querySelectorAll('.hero button')].find((one) => one.textContent === 'Break it').click();
+    [...document.querySelectorAll('.hero button')].find((button) => button.textContent === 'Break it').click();
     while (!document.querySelector('.hero .verdict.broken')) await new Promise(requestAnimationFrame);
     return performance.now() - began;
   })()`);

@@ -38,7 +38,7 @@ const asking = (work: (ask: Asking) => string): Promise<string> =>
     const program = createHash('sha256').update(readFileSync(join(folder, 'program.mjs')));
     const kept = BOUNDLAB_KEEP ?? join(tmpdir(), `boundlab-asked-${program.digest('hex').slice(0, 16)}`);
     const solved = BOUNDLAB_SOLVED ?? join(kept, 'solved');
-    for (const one of [kept, solved]) mkdirSync(one, { recursive: true });
+    for (const folder of [kept, solved]) mkdirSync(folder, { recursive: true });
     return work((name, of, proofSeconds = Number(BOUNDLAB_PROVE)) => {
       const file = join(kept, `${name}.jsonl`);
       const series: AskedSeries = { of, file, solved, seconds: Number(BOUNDLAB_SECONDS), proofSeconds };
@@ -48,10 +48,11 @@ const asking = (work: (ask: Asking) => string): Promise<string> =>
   });
 
 const isFound = ({ result }: AskedTheorem): boolean => result !== undefined;
-const isWhole = (one: AskedTheorem): boolean => isFound(one) && !one.where;
-const isPart = (one: AskedTheorem): boolean => isFound(one) && !isWhole(one) && !one.simpler;
-const fails = ({ fresh = {} }: AskedTheorem): boolean => Object.values(fresh).some((one) => Math.abs(one - 1) > FRESH);
-const share = (some: readonly AskedTheorem[], wanted: (one: AskedTheorem) => boolean): string =>
+const isWhole = (theorem: AskedTheorem): boolean => isFound(theorem) && !theorem.where;
+const isPart = (theorem: AskedTheorem): boolean => isFound(theorem) && !isWhole(theorem) && !theorem.simpler;
+const fails = ({ fresh = {} }: AskedTheorem): boolean =>
+  Object.values(fresh).some((ratio) => Math.abs(ratio - 1) > FRESH);
+const share = (some: readonly AskedTheorem[], wanted: (theorem: AskedTheorem) => boolean): string =>
   `${some.filter(wanted).length} of ${some.length}`;
 const median = (numbers: readonly number[]): string =>
   [...numbers].sort((a, b) => a - b)[numbers.length >> 1]?.toFixed(1) ?? '-';
@@ -75,11 +76,11 @@ function summaryRows(all: readonly AskedTheorem[]): string[][] {
 const answers = (all: readonly AskedTheorem[]): string =>
   table(
     ['question', 'found', 'worth', 'CPU s'],
-    all.map((one) => [
-      one.id,
-      `${one.result ?? (one.above ? `below ${one.above.formula}` : '-')}${one.where ? ' (on a part)' : ''}`,
-      fails(one) ? 'FAILS' : one.status,
-      one.seconds?.toFixed(1) ?? '-',
+    all.map((theorem) => [
+      theorem.id,
+      `${theorem.result ?? (theorem.above ? `below ${theorem.above.formula}` : '-')}${theorem.where ? ' (on a part)' : ''}`,
+      fails(theorem) ? 'FAILS' : theorem.status,
+      theorem.seconds?.toFixed(1) ?? '-',
     ]),
   );
 
@@ -105,7 +106,7 @@ export const questionsBench = (): Promise<string> =>
   asking((ask) => {
     const all = ask('handbook', { words: BOUNDLAB_ASK.split(',') });
     const rows = [true, false].flatMap((isTight) => {
-      const some = all.filter((one) => one.isTight === isTight);
+      const some = all.filter((theorem) => theorem.isTight === isTight);
       return [
         [`published bound ${isTight ? 'exact' : 'not exact'}: formula found`, share(some, isWhole)],
         ['the same on a part of the range only', share(some, isPart)],
@@ -161,10 +162,15 @@ export const askedBench = (): Promise<string> =>
 export const sharperBench = (): Promise<string> =>
   asking((ask) => {
     const all = ask('handbook', { words: [''] }, 0);
-    const words = all.filter((one) => isFound(one) && !one.isTight && !one.simpler && !fails(one)).map(({ id }) => id);
+    const words = all
+      .filter((theorem) => isFound(theorem) && !theorem.isTight && !theorem.simpler && !fails(theorem))
+      .map(({ id }) => id);
     const proved = new Map(
-      ask('handbook', { words }, Number(BOUNDLAB_PROVE) || PROOF_SECONDS).map((one) => [one.id, one]),
+      ask('handbook', { words }, Number(BOUNDLAB_PROVE) || PROOF_SECONDS).map((theorem) => [theorem.id, theorem]),
     );
-    writeFileSync(PAGE, sharperPage(all.filter((one) => !fails(one)).map((one) => proved.get(one.id) ?? one)));
+    writeFileSync(
+      PAGE,
+      sharperPage(all.filter((theorem) => !fails(theorem)).map((theorem) => proved.get(theorem.id) ?? theorem)),
+    );
     return 'docs/reference/sharper.md is written.';
   });

@@ -30,7 +30,7 @@ export class TimedWork implements ResultCache {
 
   constructor(folder: string, id: string) {
     this.file = join(folder, `${createHash('sha256').update(id).digest('hex').slice(0, 16)}.jsonl`);
-    this.known = new Map(linesOf<Timed>(this.file).map((one) => [one.name, one]));
+    this.known = new Map(linesOf<Timed>(this.file).map((timed) => [timed.name, timed]));
   }
 
   get seconds(): number {

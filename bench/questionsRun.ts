@@ -68,7 +68,7 @@ function answerQuestion(id: string, question: Question, index: number): AskedThe
   let next = work.next();
   for (; !next.done && cache.seconds < series.seconds; next = work.next()) slack.push(next.value.slack!);
   if (next.done && next.value.values.length === 0) return { id, status: 'no worst case' };
-  const isTight = slack.every((one) => Math.abs(one - 1) < TIGHT);
+  const isTight = slack.every((ratio) => Math.abs(ratio - 1) < TIGHT);
   const about = { isTight, worstCases: slack.length, seconds: cache.seconds };
   if (!next.done) return { id, ...about, status: 'too slow' };
   const found = comparePublished(question, next.value);
@@ -87,8 +87,8 @@ function answerQuestion(id: string, question: Question, index: number): AskedThe
 }
 
 /** Whether a formula is still to be proved. */
-const isOpen = (one: AskedTheorem): one is AskedTheorem & Answer =>
-  one.bound !== undefined && one.status !== 'proved' && one.unproved === undefined;
+const isOpen = (theorem: AskedTheorem): theorem is AskedTheorem & Answer =>
+  theorem.bound !== undefined && theorem.status !== 'proved' && theorem.unproved === undefined;
 
 function withProof(question: Question, found: Answer): Answer {
   const end = clock() + series.proofSeconds;
@@ -122,7 +122,7 @@ function questions(of: Exclude<AskedSeries['of'], 'schedules'>): (readonly [id: 
   });
 }
 
-const cache = new Map(linesOf<AskedTheorem>(series.file).map((one) => [one.id, one]));
+const cache = new Map(linesOf<AskedTheorem>(series.file).map((theorem) => [theorem.id, theorem]));
 
 /** Appends a result. A later line about the same question replaces an earlier one. */
 function keep(outcome: AskedTheorem): AskedTheorem {

@@ -74,7 +74,7 @@ export function sharperPage(all: readonly AskedTheorem[]): string {
   // A formula that is exact only for one worker or one local step says nothing new about the method.
   const found = loose.filter(({ result, simpler }) => result !== undefined && !simpler);
   const numbers = loose
-    .filter((one) => !found.includes(one))
+    .filter((theorem) => !found.includes(theorem))
     .map(({ id, published }) => [linked(id), shortNumber(published!.slack, 3)]);
   const slow = all.filter(({ status }) => status === 'too slow').length;
   return `${[

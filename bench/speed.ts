@@ -65,7 +65,7 @@ function trueClaimRows(checkouts: readonly string[], name: string, source: strin
 }
 
 /** Returns the geometric mean of the least time of each example. */
-function meanTime(turns: readonly (readonly Measured[])[], time: (one: Measured) => number): number {
+function meanTime(turns: readonly (readonly Measured[])[], time: (measured: Measured) => number): number {
   return geometricMean(turns[0].map((_, i) => Math.min(...turns.map((turn) => time(turn[i])))));
 }
 
@@ -76,7 +76,7 @@ function pepitRows(checkouts: readonly string[]): Promise<Row[]> {
   return inProcess<Measured[], Row[]>(ours, (runOurs) =>
     inProcess<Measured[], Row[]>(theirs, (runTheirs) => {
       const turns = Array.from({ length: TURNS.pepit }, () => [runOurs(jobs), runTheirs(jobs)]);
-      const means = (time: (one: Measured) => number): number[] =>
+      const means = (time: (measured: Measured) => number): number[] =>
         [0, 1].map((i) =>
           meanTime(
             turns.map((turn) => turn[i]),
@@ -84,8 +84,11 @@ function pepitRows(checkouts: readonly string[]): Promise<Row[]> {
           ),
         );
       return [
-        [`PEPit's ${names.length} examples with reading, mean ms`, means((one) => one.reading + one.milliseconds)],
-        ['the same, solving only', means((one) => one.milliseconds)],
+        [
+          `PEPit's ${names.length} examples with reading, mean ms`,
+          means((measured) => measured.reading + measured.milliseconds),
+        ],
+        ['the same, solving only', means((measured) => measured.milliseconds)],
       ];
     }),
   );
@@ -93,7 +96,9 @@ function pepitRows(checkouts: readonly string[]): Promise<Row[]> {
 
 const ROWS: Readonly<Record<string, (checkouts: readonly string[]) => Row[] | Promise<Row[]>>> = {
   first(checkouts) {
-    const runs = alternating(checkouts, Array.from({ length: TURNS.first }), (one) => timedCommand(one, FIRST_CHECK));
+    const runs = alternating(checkouts, Array.from({ length: TURNS.first }), (checkout) =>
+      timedCommand(checkout, FIRST_CHECK),
+    );
     return timeRows(`the README's first check, least of ${TURNS.first}`, runs, Math.min);
   },
   sgd: (checkouts) => trueClaimRows(checkouts, 'the textbook bound of SGD', theoremSource(SGD)),
@@ -107,7 +112,7 @@ const ROWS: Readonly<Record<string, (checkouts: readonly string[]) => Row[] | Pr
   'd-psgd': (checkouts) =>
     timeRows(
       'D-PSGD without its proof',
-      checkouts.map((one) => [checkExpecting(one, DPSGD_WITHOUT_PROOF, ['holds', 'proved'])]),
+      checkouts.map((checkout) => [checkExpecting(checkout, DPSGD_WITHOUT_PROOF, ['holds', 'proved'])]),
     ),
   pepit: pepitRows,
 };

@@ -79,12 +79,12 @@ const seconds = (all: readonly { readonly milliseconds: number }[]): string =>
 /** Returns the ratios of our times to PEPit's, for the examples in which both solve the same SDP. */
 function timeRatios(all: readonly Compared[]): string[] {
   const alike = all.filter(({ name }) => isAlike(name));
-  const summary = (time: (one: Compared) => number): string => {
-    const ratios = alike.map((one) => time(one) / one.theirs!.milliseconds);
+  const summary = (time: (compared: Compared) => number): string => {
+    const ratios = alike.map((compared) => time(compared) / compared.theirs!.milliseconds);
     return `${geometricMean(ratios).toFixed(3)}, above 1 for ${ratios.filter((ratio) => ratio > 1).length}`;
   };
   const at = (which: 'fine' | 'rough'): string =>
-    `${summary((one) => one[which].milliseconds)}; with the reading ${summary((one) => one[which].reading + one[which].milliseconds)}.`;
+    `${summary((compared) => compared[which].milliseconds)}; with the reading ${summary((compared) => compared[which].reading + compared[which].milliseconds)}.`;
   return [
     `Of them ${alike.length} are the same program in PEPit, which takes ${seconds(alike.map(({ theirs }) => theirs!))} s for these. Ours over theirs in the geometric mean:`,
     `to the usual 1e-8, ${at('fine')}`,

@@ -211,10 +211,12 @@ describe('an experiment on networks', () => {
 
   it('tests a theorem in seven cases', () => expect(withTheorem).toHaveLength(7));
 
-  it.each(experiments.flatMap((one) => byRun({ regular: [1], nightly: [1, 2, 3] }).map((seed) => ({ ...one, seed }))))(
-    'passes: $headline, at seed $seed',
-    ({ seed, ...experiment }) =>
-      expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),
+  it.each(
+    experiments.flatMap((experiment) =>
+      byRun({ regular: [1], nightly: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
+    ),
+  )('passes: $headline, at seed $seed', ({ seed, ...experiment }) =>
+    expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),
   );
 
   it.each([1, 2, 3])('ends at three times the bound or more if it rounds to nearest, at seed %i', (seed) => {

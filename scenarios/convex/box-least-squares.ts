@@ -38,7 +38,7 @@ export const boxLeastSquares = scenario({
     const minimizer = face.map((side, i) => side || interior[i]);
     const force = face.map((side, i) => (side === 0 ? 0 : -side * multipliers[i]));
     const ones = face.map(() => 1);
-    const lows = ones.map((one) => -one);
+    const lows = ones.map((entry) => -entry);
     return {
       dim: face.length,
       start,

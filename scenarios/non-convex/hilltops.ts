@@ -28,7 +28,7 @@ export const hilltops = scenario({
 
   build({ linearTerms, start }) {
     const components = linearTerms.map((linearTerm) => sum([separable(hilltop, [1]), linear([linearTerm])]));
-    const average = (all: readonly number[]): number => all.reduce((total, one) => total + one) / all.length;
+    const average = (all: readonly number[]): number => all.reduce((total, term) => total + term) / all.length;
     const spread = average(linearTerms.map((linearTerm) => (linearTerm - average(linearTerms)) ** 2));
     return {
       dim: 1,

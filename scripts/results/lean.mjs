@@ -52,13 +52,13 @@ const records = new Map(stored.map((record) => [label(record), record]));
 function select() {
   if (prefixes.length > 0) return claims.filter(({ id }) => prefixes.some((prefix) => id.startsWith(prefix)));
   if (all || changed) return claims;
-  const accepted = claims.filter((one) => records.get(label(one))?.status === 'accepted');
+  const accepted = claims.filter((claim) => records.get(label(claim))?.status === 'accepted');
   return Array.from({ length: SAMPLE_SIZE }, () => accepted.splice(Math.random() * accepted.length, 1)).flat();
 }
 
 /** Writes one record per line, and drops those of claims that have no proof any more. */
 function save() {
-  const lines = claims.flatMap((one) => records.get(label(one)) ?? []).map((record) => JSON.stringify(record));
+  const lines = claims.flatMap((claim) => records.get(label(claim)) ?? []).map((record) => JSON.stringify(record));
   if (write) writeFileSync(PATH, `[\n${lines.join(',\n')}\n]\n`);
 }
 
@@ -67,7 +67,7 @@ for (const { id, claim } of select()) {
   const exported = exportClaim(id, theorems[id], claim);
   // The record of a claim that was only renamed or moved is still valid.
   const current =
-    changed && [records.get(label(exported)) ?? [], stored].flat().find((one) => isCurrent(one, exported));
+    changed && [records.get(label(exported)) ?? [], stored].flat().find((record) => isCurrent(record, exported));
   const record = current ? { ...current, id, claim } : check(exported);
   const { status, reason, seconds } = record;
   if (!current)
@@ -76,7 +76,7 @@ for (const { id, claim } of select()) {
   records.set(label(record), record);
   save();
 }
-const total = (status) => `${claims.filter((one) => records.get(label(one)).status === status).length} ${status}`;
+const total = (status) => `${claims.filter((claim) => records.get(label(claim)).status === status).length} ${status}`;
 if ((all || changed) && prefixes.length === 0)
   console.log([...Object.values(STATUSES), 'not exported'].map(total).join(', '));
 process.exit(hasFailed ? 1 : 0);

@@ -135,7 +135,7 @@ export function bindToProblem(
     : [];
   const used = new Set([...Object.values(values), ...defaults].flatMap((formula) => freeSymbols(String(formula))));
   const constants: Record<string, number> = {};
-  for (const symbol of CONSTANTS.filter((one) => used.has(one) && !(one in values)))
+  for (const symbol of CONSTANTS.filter((constant) => used.has(constant) && !(constant in values)))
     constants[symbol] = available[symbol] ?? rejectMissingConstant(title, symbol, values);
   const isParameter = (key: string): boolean => isCode(selected) && key in selected.parameters;
   const entries = Object.entries(values).map(([key, value]) => [key, String(value)] as const);

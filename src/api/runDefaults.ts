@@ -129,7 +129,7 @@ export function typicalRun(underTest: TheoremUnderTest, given: UserTestCase, see
   if (isFree && underTest.theorem.tight.length > 0) return tightRun(underTest, given);
   if (admissible.length > 0) return { underTest, testCase: admissible[0] };
   // This reports the hypothesis that fails, unless the caller ignores the assumptions.
-  const first = attempts.find((one) => one.first)?.first;
+  const first = attempts.find((attempt) => attempt.first)?.first;
   const point = first ? { ...given, instance: first.instance, params: first.parameters } : given;
   return { underTest, testCase: completeTestCase(underTest, point, seed) };
 }
@@ -157,7 +157,7 @@ function withRichestParts(
     if (axis === 'objective' || name === pinned) return part;
     const { scenarios } = axes.find((other) => other.axis === axis)!;
     const [richest] = scenarios
-      .filter(([, one]) => fits(one))
+      .filter(([, scenario]) => fits(scenario))
       .sort(([, a], [, b]) => b.satisfies.length - a.satisfies.length);
     return richest ? [axis, ...richest] : part;
   });

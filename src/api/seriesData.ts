@@ -185,15 +185,16 @@ function resolveQuery(underTest: TheoremUnderTest, options: SeriesQuery): PlotTa
     });
   const declaredCases: readonly DeclaredCase[] = [ablation.on].flat();
   const testCases = declaredCases.map((declaredCase) => resolveDeclaredCase(underTest, declaredCase));
-  const variants = perClaimChanges(theorem, ablation).map((one) => ({
-    underTest: changeTheorem(underTest, one),
-    statedIndex: one.claim ?? 0,
+  const variants = perClaimChanges(theorem, ablation).map((change) => ({
+    underTest: changeTheorem(underTest, change),
+    statedIndex: change.claim ?? 0,
   }));
   const applies = (other: TheoremUnderTest): boolean =>
     firstApplicable(other, other.theorem.claims[0], testCases, { ...options, runs: 1 }).rows.some(
       (row) => row !== undefined,
     );
-  const first = variants.length === 1 ? variants[0] : (variants.find((one) => applies(one.underTest)) ?? variants[0]);
+  const first =
+    variants.length === 1 ? variants[0] : (variants.find((variant) => applies(variant.underTest)) ?? variants[0]);
   return { ...first, claimIndex: 0, testCases };
 }
 

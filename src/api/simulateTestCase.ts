@@ -149,7 +149,7 @@ function plotData(simulation: Simulation, claimIndex: number | undefined): Resul
       problem: 'the claim applies to no iteration of this run',
       advice: 'Try another instance, or more --steps.',
     });
-  return series.map((one) => plotTable(simulation, one));
+  return series.map((plotted) => plotTable(simulation, plotted));
 }
 
 function plotTable({ underTest, testCase, runs }: Simulation, series: Series): ResultTable {

@@ -50,7 +50,7 @@ export function junitFile(finished: readonly JUnitCase[], left = 0): string {
     return `    ${open}>${text === undefined ? `${tag}/>` : `${tag}>${escapeXml(text)}</${kind}>`}</testcase>`;
   });
   const count = (kind: string): number => all.filter(({ reason }) => reason?.kind === kind).length;
-  const seconds = all.reduce((sum, one) => sum + one.seconds, 0);
+  const seconds = all.reduce((sum, testCase) => sum + testCase.seconds, 0);
   const totals = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds.toFixed(3)}"`;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

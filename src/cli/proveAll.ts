@@ -99,7 +99,9 @@ export function proveReport(results: readonly ProveResult[], { json, timings }: 
   const proved = found.filter(({ status }) => status === 'proved').length;
   if (json) for (const result of found) stdout().write(`${JSON.stringify(result)}\n`);
   else {
-    for (const result of new Map(found.flatMap((one) => (one.reading ? [[one.id, one] as const] : []))).values())
+    for (const result of new Map(
+      found.flatMap((result) => (result.reading ? [[result.id, result] as const] : [])),
+    ).values())
       stdout().write(`${[result.id, ...readingLines(result.reading)].join('\n')}\n\n`);
     const rows = found.map((result) => [result.id, result.statement ?? `claim ${result.claim}`, statusText(result)]);
     if (rows.length > 0)

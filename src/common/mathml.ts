@@ -45,8 +45,8 @@ export function mathml(latex: string, options: { readonly display?: boolean } = 
       // The prime of the font is raised already.
       .replaceAll(
         /<msup>(<mi>[^<]*<\/mi>)(?:<mrow>((?:<mo[^>]*>′<\/mo>)+)<\/mrow>|(<mo[^>]*>′<\/mo>))<\/msup>/g,
-        (_, symbol, several, one) =>
-          `<mrow>${symbol}<mi mathvariant="normal">${(several ?? one).replaceAll(/<[^>]*>/g, '')}</mi></mrow>`,
+        (_, symbol, several, single) =>
+          `<mrow>${symbol}<mi mathvariant="normal">${(several ?? single).replaceAll(/<[^>]*>/g, '')}</mi></mrow>`,
       )
       // A minus after a bracket, a comma or a relation is unary.
       .replaceAll(/(?<=<mo[^>]*>[([{,=≤≥<>]<\/mo>)<mo>−/g, '<mo form="prefix">−')

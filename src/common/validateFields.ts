@@ -6,7 +6,7 @@ import { didYouMean } from './suggestions.js';
 /** Validates a value. Returns undefined if it is valid, and otherwise a description of the expected value. */
 export type Check = ((value: unknown) => string | undefined) & {
   /** For a record: the check of each entry, and its description. */
-  readonly entry?: { readonly one: Check; readonly what: string };
+  readonly entry?: { readonly check: Check; readonly what: string };
 };
 
 const isPlainObject = (value: unknown): value is object =>
@@ -26,20 +26,20 @@ export const anyString: Check = (value) => (typeof value === 'string' ? undefine
 export const flag: Check = (value) => (typeof value === 'boolean' ? undefined : 'true or false');
 export const callable: Check = (value) => (typeof value === 'function' ? undefined : 'a function');
 
-export function listOf(one: Check, what: string): Check {
-  return (value) => (Array.isArray(value) && value.every((item) => one(item) === undefined) ? undefined : what);
+export function listOf(check: Check, what: string): Check {
+  return (value) => (Array.isArray(value) && value.every((item) => check(item) === undefined) ? undefined : what);
 }
 export function either(first: Check, second: Check, what: string): Check {
   return (value) => (first(value) !== undefined && second(value) !== undefined ? what : undefined);
 }
 
 /** Accepts a record with arbitrary keys whose values all pass a check. */
-export function recordOf(one: Check, what: string): Check {
+export function recordOf(check: Check, what: string): Check {
   const all = (value: unknown): string | undefined =>
-    isPlainObject(value) && Object.values(value).every((item) => one(item) === undefined)
+    isPlainObject(value) && Object.values(value).every((item) => check(item) === undefined)
       ? undefined
       : `an object, with ${what} under each name`;
-  return Object.assign(all, { entry: { one, what } });
+  return Object.assign(all, { entry: { check, what } });
 }
 
 /**
@@ -65,7 +65,7 @@ export function checkFields(
     if (expected === undefined) continue;
     const { entry } = fields[name];
     const [key, item] =
-      (entry && isPlainObject(content) && Object.entries(content).find(([, one]) => entry.one(one))) || [];
+      (entry && isPlainObject(content) && Object.entries(content).find(([, field]) => entry.check(field))) || [];
     if (!entry || key === undefined)
       throw new DefinitionError({ where: `${where}, ${name}`, expected, received: formatValue(content) });
     throw new DefinitionError({

@@ -53,7 +53,12 @@ export function dataScenarios(certified: CertifiedModel): DataScenarios {
     scenario(definition(instance.objective.scenario, problem)),
     noise({ ...definition(instance.noise.scenario, sampling), needs: 'finite-sum' }),
   ];
-  return { problem, sampling, instance, scenarios: Object.fromEntries(all.map((one) => [one.title, one as Scenario])) };
+  return {
+    problem,
+    sampling,
+    instance,
+    scenarios: Object.fromEntries(all.map((scenario) => [scenario.title, scenario as Scenario])),
+  };
 }
 
 function buildProblem({ model, constants, minimizer }: CertifiedModel): Problem {

@@ -32,7 +32,7 @@ const isRow = (value: unknown): value is readonly number[] =>
 /** The largest number of dimensions of an array. */
 const MAX_DEPTH = 4;
 const isList = (value: unknown, depth = 1): value is Table =>
-  isRow(value) || (depth < MAX_DEPTH && Array.isArray(value) && value.every((one) => isList(one, depth + 1)));
+  isRow(value) || (depth < MAX_DEPTH && Array.isArray(value) && value.every((entry) => isList(entry, depth + 1)));
 const areValues = (part: object): boolean =>
   Object.values(part).every((value) => typeof value === 'number' || typeof value === 'string' || isList(value));
 const hasScenario = (part: unknown): boolean =>

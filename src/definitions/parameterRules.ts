@@ -75,7 +75,7 @@ function isDecimal(formula: Expr, value: number): boolean {
     operands.length > 0 &&
     value !== 0 &&
     isShort(value) &&
-    operands.every((one) => isShort(numeralValue(one)) && isDecimal(one, numeralValue(one)))
+    operands.every((operand) => isShort(numeralValue(operand)) && isDecimal(operand, numeralValue(operand)))
   );
 }
 

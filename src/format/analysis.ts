@@ -70,12 +70,12 @@ function methodLines({ methods, quantity, target }: AnalysisResult): string[] {
     observed !== null ? count(observed) : iterationsRun > 0 ? `> ${count(iterationsRun)}` : 'not run';
   const table = columns(
     ['method', 'step size', 'guaranteed', 'observed', 'theorem'],
-    methods.map((one) => [
-      one.method,
-      formatBound(one.stepSize, 'down'),
-      count(one.guaranteed),
-      observed(one),
-      one.theorem,
+    methods.map((analyzed) => [
+      analyzed.method,
+      formatBound(analyzed.stepSize, 'down'),
+      count(analyzed.guaranteed),
+      observed(analyzed),
+      analyzed.theorem,
     ]),
     ['left', 'right', 'right', 'right', 'left'],
   );

@@ -34,7 +34,7 @@ export function explainAnswer(answer: AskResult, { name, highlight }: Explanatio
     ['Relaxation', ...(answer.relaxationReason ? [`the values are upper bounds: ${answer.relaxationReason}`] : [])],
     ['Sampled at', ...(values.length > 0 ? [rangeText(inUserSymbols(sampledRanges, notation))] : [])],
     answer.schedules
-      ? ['Best found', ...answer.schedules.map((one) => scheduleText(one, notation))]
+      ? ['Best found', ...answer.schedules.map((schedule) => scheduleText(schedule, notation))]
       : ['Values', ...valueLines(answer)],
     ...certificateRows(answer),
     ['Proof', ...proofLines(answer)],

@@ -19,7 +19,8 @@ export const isClaimProved = ({ proofs }: Verdict, { index }: ClaimVerdict): boo
   proofs.some(({ claim, region }) => claim === index && region !== undefined);
 
 export const countKilled = (variants: readonly (MutantResult | { readonly verdict: Outcome })[]): number =>
-  variants.filter((one) => ('status' in one ? one.status === 'killed' : one.verdict === 'violated')).length;
+  variants.filter((variant) => ('status' in variant ? variant.status === 'killed' : variant.verdict === 'violated'))
+    .length;
 
 /** Names the claim that a sentence is about, if the theorem has several. */
 export const claimPrefix = ({ claims }: Verdict, index: number): string =>

@@ -114,12 +114,12 @@ function source(value: unknown, indent = '  '): string {
   if (typeof value !== 'object' || value === null) return typeof value === 'string' ? quoted(value) : String(value);
   const [open, close] = Array.isArray(value) ? ['[', ']'] : ['{ ', ' }'];
   const entries = (inner: string): string[] =>
-    Object.entries(value).map(([name, one]) => {
+    Object.entries(value).map(([name, field]) => {
       const key = /^[A-Za-z]\w*$/.test(name) ? name : quoted(name);
-      return `${Array.isArray(value) ? '' : `${key}: `}${source(one, inner)}`;
+      return `${Array.isArray(value) ? '' : `${key}: `}${source(field, inner)}`;
     });
   const line = `${open}${entries('').join(', ')}${close}`;
   if (indent.length + 'proof: ,'.length + line.length <= WIDTH && !line.includes('\n')) return line;
   const inner = `${indent}  `;
-  return [open.trim(), ...entries(inner).map((one) => `${inner}${one},`), `${indent}${close.trim()}`].join('\n');
+  return [open.trim(), ...entries(inner).map((entry) => `${inner}${entry},`), `${indent}${close.trim()}`].join('\n');
 }

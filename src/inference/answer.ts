@@ -158,7 +158,7 @@ export const printed = (formula: Expr, { underTest }: Pick<Question, 'underTest'
   formulaText(
     // The theorem may use the name D or Delta for something else.
     mapLeaves(formula, (use) =>
-      STARTS.some((one) => one === valueKey(use)) ? variableFor(underTest.theorem, valueKey(use)) : undefined,
+      STARTS.some((start) => start === valueKey(use)) ? variableFor(underTest.theorem, valueKey(use)) : undefined,
     ),
     underTest.theorem.notation,
   );

@@ -70,11 +70,11 @@ function newtonRefined(
 ) {
   const hessian = x
     .map((step, i) =>
-      objective(x.with(i, step + DIFFERENCE_STEP)).gradient.map((one, j) => (one - gradient[j]) / DIFFERENCE_STEP),
+      objective(x.with(i, step + DIFFERENCE_STEP)).gradient.map((slope, j) => (slope - gradient[j]) / DIFFERENCE_STEP),
     )
     // A coordinate without effect gets a unit row, so that it stays where it is.
     .map((row, i) =>
-      row.every((one) => isFlat(one * DIFFERENCE_STEP, value)) ? row.map((_, j) => Number(i === j)) : row,
+      row.every((entry) => isFlat(entry * DIFFERENCE_STEP, value)) ? row.map((_, j) => Number(i === j)) : row,
     );
   const isComplete = hessian.flat().length === x.length ** 2;
   const correction = isComplete ? solve(hessian, gradient) : [];

@@ -20,7 +20,7 @@ function joined(
       const first = (firsts ?? all)[length - 1 - last.length];
       return [...first, between(sumOf(first), sumOf(last)), ...last];
     });
-    all.push(joins.reduce((best, one) => (sumOf(one) > sumOf(best) ? one : best)));
+    all.push(joins.reduce((best, join) => (sumOf(join) > sumOf(best) ? join : best)));
   }
   return all;
 }

@@ -95,9 +95,9 @@ const withoutProof = (found: Answer, unsupported: string): Answer => ({
 export function stated({ underTest, claim }: Question, right: Expr, where: Answer['where'] = {}): TheoremUnderTest {
   const { id, theorem, library } = underTest;
   const [first = 0] = where.k ?? [];
-  const claims = theorem.claims.map((one, i): Claim => {
-    const when = conjunction([first > 1 ? fromIteration(first) : undefined, one.when]);
-    return i === claim ? { ...one, right, when, proof: undefined } : one;
+  const claims = theorem.claims.map((stated, i): Claim => {
+    const when = conjunction([first > 1 ? fromIteration(first) : undefined, stated.when]);
+    return i === claim ? { ...stated, right, when, proof: undefined } : stated;
   });
   const fixedValue = ({ variable: { symbol } }: Reference): Expr | undefined => {
     const [low, high] = theorem.parameters[symbol]?.kind === 'range' ? (where[symbol] ?? []) : [];

@@ -61,7 +61,7 @@ export function descend(
 }
 
 const distance = (x: readonly number[], y: readonly number[]): number =>
-  Math.max(...x.map((one, i) => Math.abs(one - y[i])));
+  Math.max(...x.map((coordinate, i) => Math.abs(coordinate - y[i])));
 
 /**
  * Minimizes the model by a linear program. Its variables are the step relative to the radius, the model value, and the
@@ -76,8 +76,8 @@ function modelMinimum(
   const unit = center.value;
   const linear = (free: LinearForm['free'], constant = 0): LinearForm => ({ constant, gram: [], free });
   const cuts = tangents.map(({ x, value, gradient }): Constraint => {
-    const atCenter = gradient.reduce((sum, one, i) => sum + one * (center.x[i] - x[i]), value);
-    const coefficients = gradient.map((one, i) => [i, (one * radius) / unit] as const);
+    const atCenter = gradient.reduce((sum, slope, i) => sum + slope * (center.x[i] - x[i]), value);
+    const coefficients = gradient.map((slope, i) => [i, (slope * radius) / unit] as const);
     // A linearization that lies above the function at the center is shifted down.
     return { form: linear([...coefficients, [n, -1]], Math.min(0, atCenter / unit - 1)), is: '<=' };
   });
@@ -100,5 +100,5 @@ function modelMinimum(
     objective: linear([[n, -1], ...lengths.map((length) => [length, -FLAT * radius] as const)]),
     constraints: [...cuts, ...trustRegion],
   });
-  return { x: center.x.map((one, i) => one + radius * free[i]), predicted: -free[n] * unit };
+  return { x: center.x.map((coordinate, i) => coordinate + radius * free[i]), predicted: -free[n] * unit };
 }

@@ -146,7 +146,7 @@ export function* featureSets(question: Question, space: SampleSpace): Generator<
   const noisy = feature(['v', 'V'], 'the expected increase of that value under noise of variance 1', (at, k) =>
     end({ ...quadratic(at.L), start: 0, variance: 1 }, at, k, measured),
   );
-  yield [quiet, noisy].map((one) => ({ ...one, isOpaque: true }));
+  yield [quiet, noisy].map((feature) => ({ ...feature, isOpaque: true }));
 }
 
 /** The smallest curvature or slope that is tried, relative to the largest. */
@@ -173,7 +173,7 @@ export const sumOf = (name: string, term: Expr, space: SampleSpace): Feature => 
   at(given, k) {
     const symbols = space.symbolsAt(given, k);
     const points = upTo(k - 1).map((j) => [j, ...Object.values(symbols)]);
-    return valuesAt(term, ['k', ...Object.keys(symbols)], points).reduce((sum, one) => sum + one, 0);
+    return valuesAt(term, ['k', ...Object.keys(symbols)], points).reduce((sum, value) => sum + value, 0);
   },
 });
 
@@ -211,10 +211,10 @@ export function theoremFeatures(question: Question, space: SampleSpace): Feature
   const sequences = theorem.measures
     .filter(({ symbol, expression }) => used.includes(symbol) && !expression)
     .map(
-      (one): Feature => ({
-        name: one.symbol,
-        unit: dimension(one.dimension),
-        at: (given, k) => runOnLine(question, LINEAR, one, given, k)[0],
+      (measure): Feature => ({
+        name: measure.symbol,
+        unit: dimension(measure.dimension),
+        at: (given, k) => runOnLine(question, LINEAR, measure, given, k)[0],
       }),
     );
   return [...parameters, ...definitions, ...sequences].slice(0, MAX_THEOREM_FEATURES);
@@ -239,7 +239,9 @@ const MAX_THEOREM_FEATURES = 2;
 /** Tests whether all features have finite values at all observations. */
 export function areFinite(all: readonly Feature[], observations: readonly Observation[]): boolean {
   try {
-    return all.every(({ at }) => observations.every((one) => Number.isFinite(at(one.at, one.k))));
+    return all.every(({ at }) =>
+      observations.every((observation) => Number.isFinite(at(observation.at, observation.k))),
+    );
   } catch (error) {
     if (error instanceof UnsupportedError || error instanceof BoundlabError) return false;
     throw error;

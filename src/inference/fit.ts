@@ -105,11 +105,11 @@ export function fitWithFeatures(
 function withFeatureFormula(fit: Fit, variables: readonly string[], { training, tests }: Survey): Fit {
   const searched = fit.features.find(({ isSearched }) => isSearched);
   const own = (all: readonly Observation[]): Observation[] =>
-    all.map((one) => ({ ...one, value: searched!.at(one.at, one.k) }));
+    all.map((observation) => ({ ...observation, value: searched!.at(observation.at, observation.k) }));
   const inner = searched && fitted(variables, { training: own(training), tests: own(tests) });
   if (!inner) return fit;
   const tree = withValue(fit.found.tree, searched.name, inner.found.tree);
-  return { ...fit, found: { ...fit.found, tree }, features: fit.features.filter((one) => one !== searched) };
+  return { ...fit, found: { ...fit.found, tree }, features: fit.features.filter((feature) => feature !== searched) };
 }
 
 interface FitOptions {

@@ -132,7 +132,7 @@ export class SampleSpace {
       [...ofProblem.slice(0, 1), ...starts, ...upper.map(({ name }) => name), ...lengths].filter(isFree).map(measured),
     );
     const isVaried = (name: string): boolean => isFree(name) && !this.units.names.includes(name);
-    const sizes = [...new Map(constants.map((one) => [one.name, one])).values()]
+    const sizes = [...new Map(constants.map((constant) => [constant.name, constant])).values()]
       .filter(({ name, is }) => isVaried(name) && (is !== 'exact' || (isWide && !this.hasUnit(name))))
       .map(({ name, is }): SampledVariable => {
         const range = is === 'exact' ? COUNTS : is === 'lower' ? LOWER : this.hasUnit(name) ? SIZE : FRACTION;
@@ -153,7 +153,7 @@ export class SampleSpace {
     this.variables = frozen ? [...varied.filter((name) => !this.parameters.includes(name)), ...frozen] : varied;
     this.sizes = sizes.flatMap(({ name, range }) => (range === SIZE && varied.includes(name) ? [name] : []));
     this.usual = Object.fromEntries(varied.map((name) => [name, symbols[name]]));
-    this.ranges = Object.fromEntries(this.varied.map((one) => [one.name, this.ends(one, given)]));
+    this.ranges = Object.fromEntries(this.varied.map((constant) => [constant.name, this.ends(constant, given)]));
     const computed = (name: string): boolean => underTest.theorem.parameters[name]?.kind === 'formula';
     this.fixed = Object.fromEntries(
       Object.entries(symbols).filter(
@@ -199,8 +199,8 @@ export class SampleSpace {
     const point: Record<string, number> = { ...this.fixed };
     for (const name of this.units.names) point[name] = 1;
     try {
-      this.varied.forEach((one, j) => {
-        point[one.name] = this.valueOf(one, fractions[j], point);
+      this.varied.forEach((constant, j) => {
+        point[constant.name] = this.valueOf(constant, fractions[j], point);
       });
       this.symbolsAt(point, 1);
       for (const name of this.options.frozen ?? [])

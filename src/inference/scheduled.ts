@@ -76,12 +76,12 @@ export function* answerSchedule(
   }
   const answer = {
     ...commonFields(question, space, all.map(worstOf)),
-    schedules: usual.map((one) => scheduleOf(chosen, one)),
+    schedules: usual.map((observation) => scheduleOf(chosen, observation)),
   };
-  const found = chosen.map((one, i) =>
-    hasNoVariables || samplesOtherPoints ? formulaOf(one, i, all, space) : undefined,
+  const found = chosen.map((parameter, i) =>
+    hasNoVariables || samplesOtherPoints ? formulaOf(parameter, i, all, space) : undefined,
   );
-  if (!found.every((one) => one !== undefined)) {
+  if (!found.every((fit) => fit !== undefined)) {
     const numbers = usual.map(worstOf);
     const why = `no simple formula for ${chosen.map(({ name }) => name).join(' and ')}`;
     return {
@@ -96,11 +96,11 @@ export function* answerSchedule(
     name,
     printed(withUnits(found[i].found.tree, { ...question, parameter: name }, space, []), question),
   ]);
-  const hasLength = found.some((one) => freeSymbols(one.found.tree).includes('T'));
+  const hasLength = found.some((fit) => freeSymbols(fit.found.tree).includes('T'));
   return {
     ...answer,
     status: 'fits',
-    result: formulas.map((one) => one.join(' = ')).join(', '),
+    result: formulas.map((sides) => sides.join(' = ')).join(', '),
     formula: formulas[0][1],
     formulas: Object.fromEntries(formulas),
     where: validWhere({ found: found[0].found, features: [] }, [], space),
@@ -120,7 +120,8 @@ const scheduleOf = (chosen: readonly OpenParameter[], { T, values, value }: Choi
 
 /** Tests whether the constants are the same for all horizons from 2 on. */
 const isIndependentOfHorizon = ([, first, ...others]: readonly ChoiceAtPoint[]): boolean =>
-  others.length > 0 && others.every(({ values }) => values.every(([one], i) => agree(one, first.values[i][0], 1e-4)));
+  others.length > 0 &&
+  others.every(({ values }) => values.every(([value], i) => agree(value, first.values[i][0], 1e-4)));
 
 /** Fits parameter number i as a formula of the horizon T and, for a schedule, of k. */
 function formulaOf(

@@ -71,15 +71,19 @@ export class FormulaSearch {
   }
 
   /** Returns a fit if it matches its survey, and also the worst cases at the corners for a long horizon. */
-  private *tested(one: RegionalFit): SearchStep<RegionalFit> {
-    const { found, features, space, survey } = one;
+  private *tested(regional: RegionalFit): SearchStep<RegionalFit> {
+    const { found, features, space, survey } = regional;
     const misses = (observations: readonly Observation[]): boolean =>
       found.size > 0 && fails(found, space.variables, observations, features);
     if (misses([...survey.training, ...survey.tests])) return undefined;
     // The best value of a parameter takes fifty PEPs, which is too slow for long horizons.
     const late = this.question.parameter === undefined ? yield* lateValues(this.values, space) : [];
     if (misses(late)) return undefined;
-    return { ...one, tests: one.tests + late.length, survey: { ...survey, tests: [...survey.tests, ...late] } };
+    return {
+      ...regional,
+      tests: regional.tests + late.length,
+      survey: { ...survey, tests: [...survey.tests, ...late] },
+    };
   }
 
   /**
@@ -180,26 +184,26 @@ export class FormulaSearch {
    * the formula with a magnitude divided by such counts (as a batch divides the variance), and a short new formula in
    * the features that the theorem defines.
    */
-  private *widened(one: RegionalFit): SearchStep<RegionalFit> {
+  private *widened(regional: RegionalFit): SearchStep<RegionalFit> {
     const { question, values } = this;
-    const space = one.space.with({ isWide: true });
-    const more = space.variables.filter((name) => !one.space.variables.includes(name));
-    if (more.length === 0 || one.isSomeSteps || question.parameter !== undefined) return undefined;
+    const space = regional.space.with({ isWide: true });
+    const more = space.variables.filter((name) => !regional.space.variables.includes(name));
+    if (more.length === 0 || regional.isSomeSteps || question.parameter !== undefined) return undefined;
     const { unbounded } = values;
     const survey = yield* surveyed(values, space);
     const observations = survey ? [...survey.training, ...survey.tests] : [];
     // Each new variable must have at least two values among the solved points.
     const isVaried = (name: string): boolean => new Set(observations.map(({ at }) => at[name])).size > 1;
     if (!survey || !more.every(isVaried)) return undefined;
-    const same = variantsOf(one.found, one.space.sizes, more).find(
-      (found) => !fails(found, space.variables, observations, one.features),
+    const same = variantsOf(regional.found, regional.space.sizes, more).find(
+      (found) => !fails(found, space.variables, observations, regional.features),
     );
     const found = same
-      ? { ...one, found: same, tests: one.tests + observations.length }
+      ? { ...regional, found: same, tests: regional.tests + observations.length }
       : fitWithFeatures([theoremFeatures(question, space)], space, survey, { most: MIDDLE });
     const both = {
-      training: [...one.survey.training, ...survey.training],
-      tests: [...one.survey.tests, ...survey.tests],
+      training: [...regional.survey.training, ...survey.training],
+      tests: [...regional.survey.tests, ...survey.tests],
     };
     const tested = found && (yield* this.tested({ ...found, space, survey: both }));
     return values.unbounded === unbounded ? tested : undefined;

@@ -52,7 +52,8 @@ export class StepsOfChoice {
       eachStep ? Array.from({ length: horizon }, (_, k) => `${name}${k}`) : [name];
     this.names = chosen.flatMap(namesOf);
     const { id, theorem, library } = chosen.reduce(
-      (underTest, one) => (one.eachStep ? withSteps(underTest, one.name, piecewise(namesOf(one))) : underTest),
+      (underTest, parameter) =>
+        parameter.eachStep ? withSteps(underTest, parameter.name, piecewise(namesOf(parameter))) : underTest,
       original,
     );
     const parameters = Object.fromEntries(this.names.map((name) => [name, UNRESTRICTED]));
@@ -93,7 +94,7 @@ export class StepsOfChoice {
 
 /** Returns `eta0 if k = 0 else eta1 if k = 1 else ...`. */
 const piecewise = (names: readonly string[]): Expr =>
-  names.map<Expr>(symbolic).reduceRight((rest, one, k) => conditional(operation('=', NOW, k), one, rest));
+  names.map<Expr>(symbolic).reduceRight((rest, step, k) => conditional(operation('=', NOW, k), step, rest));
 
 /** Returns the theorem with a formula in k in place of one of its parameters. */
 export function withSteps(

@@ -61,7 +61,7 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
     for (const k of new Set([...ks, ...FALLBACKS, ...EPOCH_FALLBACKS])) {
       if (missing === 0) return;
       // If only k varies, all points are the same, so a repeated horizon would add nothing.
-      if (variesOnlyK && [...training, ...tests].some((one) => one.k === k)) continue;
+      if (variesOnlyK && [...training, ...tests].some((observation) => observation.k === k)) continue;
       if (EPOCH_FALLBACKS.includes(k) && !ks.includes(k) && !values.failure?.includes('the claim does not apply'))
         return;
       const found = k > (values.mostSteps ?? k) ? undefined : yield* values.at(point!, k);
@@ -157,7 +157,11 @@ export const samplesOf = (
   { accuracy, features = [] }: { readonly accuracy?: number; readonly features?: readonly Feature[] } = {},
 ): Samples => ({
   variables: ['k', ...variables, ...features.map(({ name }) => name)],
-  points: all.map(({ k, at }) => [k, ...variables.map((name) => at[name]), ...features.map((one) => one.at(at, k))]),
+  points: all.map(({ k, at }) => [
+    k,
+    ...variables.map((name) => at[name]),
+    ...features.map((feature) => feature.at(at, k)),
+  ]),
   values: all.map(({ value }) => value),
   accuracy,
 });

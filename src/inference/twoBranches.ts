@@ -59,13 +59,14 @@ export function* fitBranches(
 
 /** Returns the maximum of a formula and a second one that matches the values that the first misses. */
 export function* withSecondBranch(
-  one: Candidate,
+  candidate: Candidate,
   values: ValueSource,
   space: SampleSpace,
   observations: readonly Observation[],
 ): Generator<Observation, RegionalFit | undefined> {
   const { variables } = space;
-  const missed = (all: readonly Observation[]): Observation[] => all.filter((value) => fails(one, variables, [value]));
+  const missed = (all: readonly Observation[]): Observation[] =>
+    all.filter((value) => fails(candidate, variables, [value]));
   const first = missed(observations);
   const all = [...observations];
   let left = first;
@@ -84,9 +85,9 @@ export function* withSecondBranch(
   if (left.length < MIN_TRAINING) return undefined;
   const other = fitted(variables, { training: left.slice(0, -HELD_OUT), tests: left.slice(-HELD_OUT) });
   if (!other) return undefined;
-  const larger = operation('max', one.tree, other.found.tree);
+  const larger = operation('max', candidate.tree, other.found.tree);
   const found = [asOneRate(larger) ?? larger, larger]
-    .map((tree) => ({ tree, size: one.size + other.found.size }))
+    .map((tree) => ({ tree, size: candidate.size + other.found.size }))
     .find((formula) => !fails(formula, variables, all));
   if (!found) return undefined;
   return { ...other, found, space, survey: { training: all.slice(0, -HELD_OUT), tests: all.slice(-HELD_OUT) } };

@@ -23,10 +23,11 @@ export class Units {
   /** @param candidates - The symbols in order of preference. */
   constructor(candidates: readonly Measured[]) {
     const chosen: Measured[] = [];
-    for (const one of candidates) {
-      if (chosen.length === 2 || isPure(one.unit)) continue;
+    for (const candidate of candidates) {
+      if (chosen.length === 2 || isPure(candidate.unit)) continue;
       const [first] = chosen;
-      if (!first || Math.abs(first.unit.F * one.unit.X - first.unit.X * one.unit.F) > 1e-9) chosen.push(one);
+      if (!first || Math.abs(first.unit.F * candidate.unit.X - first.unit.X * candidate.unit.F) > 1e-9)
+        chosen.push(candidate);
     }
     this.chosen = chosen;
     this.names = chosen.map(({ name }) => name);
@@ -73,7 +74,7 @@ function productOf(factors: readonly (readonly [Expr, number])[]): Expr {
     factors
       .filter(([, exponent]) => Math.sign(exponent) === sign)
       .map(([of, exponent]) => (Math.abs(exponent) === 1 ? of : operation('power', of, Math.abs(exponent))))
-      .reduce<Expr | undefined>((all, one) => (all ? operation('multiply', all, one) : one), undefined);
+      .reduce<Expr | undefined>((all, factor) => (all ? operation('multiply', all, factor) : factor), undefined);
   const [above, below] = [part(1) ?? literal(1), part(-1)];
   return below ? operation('divide', above, below) : above;
 }

@@ -64,10 +64,10 @@ function decaysGeometrically(
   observations: readonly Observation[],
   { variables }: SampleSpace,
 ): boolean {
-  return observations.some((one) => {
+  return observations.some((observation) => {
     const far = samplesOf(
       variables,
-      FAR_HORIZONS.map((k) => ({ ...one, k })),
+      FAR_HORIZONS.map((k) => ({ ...observation, k })),
       { features },
     );
     const [before, after] = valuesAt(found.tree, far.variables, far.points);
@@ -96,7 +96,7 @@ export function isExceededLater(
   const measured = measures.find(({ symbol }) => symbol === soleSymbol(parsed.left));
   const isConvex = needs.some(({ fact }) => fact === 'strongly-convex');
   if (!measured || !isConvex || parameter !== undefined || parsed.is === '>=') return false;
-  const far = LONG_HORIZONS.flatMap((k) => observations.map((one) => ({ ...one, k })));
+  const far = LONG_HORIZONS.flatMap((k) => observations.map((observation) => ({ ...observation, k })));
   try {
     const { variables, points } = samplesOf(space.variables, far, { features });
     const formula = valuesAt(found.tree, variables, points);

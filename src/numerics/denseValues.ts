@@ -13,13 +13,13 @@ export function listOf<T>(count: number, item: (i: number) => T): T[] {
 }
 
 export function mapEntries(value: DenseValue, operation: (entry: Scalar) => Scalar): DenseValue {
-  return Array.isArray(value) ? value.map((one) => mapEntries(one, operation)) : operation(value as Scalar);
+  return Array.isArray(value) ? value.map((entry) => mapEntries(entry, operation)) : operation(value as Scalar);
 }
 
 /** Combines two values entry by entry. A number is combined with every entry of the other value. */
 export function zipEntries(a: DenseValue, b: DenseValue, operation: (x: Scalar, y: Scalar) => Scalar): DenseValue {
-  if (Array.isArray(a)) return a.map((one, i) => zipEntries(one, Array.isArray(b) ? b[i] : b, operation));
-  return Array.isArray(b) ? b.map((one) => zipEntries(a, one, operation)) : operation(a as Scalar, b as Scalar);
+  if (Array.isArray(a)) return a.map((entry, i) => zipEntries(entry, Array.isArray(b) ? b[i] : b, operation));
+  return Array.isArray(b) ? b.map((entry) => zipEntries(a, entry, operation)) : operation(a as Scalar, b as Scalar);
 }
 
 /** The same for any number of values. */
@@ -28,7 +28,7 @@ export function zipAll(values: readonly DenseValue[], operation: (...entries: Sc
   if (!list) return operation(...(values as Scalar[]));
   return list.map((_, i) =>
     zipAll(
-      values.map((one) => (Array.isArray(one) ? one[i] : one)),
+      values.map((value) => (Array.isArray(value) ? value[i] : value)),
       operation,
     ),
   );

@@ -366,7 +366,7 @@ function isLoose({ relaxationReason, least, lower, upper, bound }: WorstCase): b
 
 function take<T>(from: Iterable<T>, count: number): T[] {
   const items: T[] = [];
-  for (const one of from) if (items.push(one) === count) break;
+  for (const entry of from) if (items.push(entry) === count) break;
   return items;
 }
 

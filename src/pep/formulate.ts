@@ -116,8 +116,8 @@ export function pose(
   const ofSum = sumConditions(functions, space, attained);
   const pairs = unknownFunctions.reduce((total, { points }) => total + points.length ** 2, ofSum.pairs);
   expectFew(id, horizon, pairs, most);
-  const floored = (one: UnknownFunction): boolean =>
-    one === functions.f && !functions.h && (!attained || one.chosen.conditions.nonConvex === true);
+  const floored = (func: UnknownFunction): boolean =>
+    func === functions.f && !functions.h && (!attained || func.chosen.conditions.nonConvex === true);
   const all = {
     objective,
     conditions: [
@@ -125,7 +125,7 @@ export function pose(
       ...withinMemory(id, horizon, pairs, conditionsOn(unknownFunctions, ofSum.conditions, floored)),
     ],
   };
-  const named = unknownFunctions.filter((one) => one.symbol in functions.namedSums);
+  const named = unknownFunctions.filter((func) => func.symbol in functions.namedSums);
   const forms = [objective, ...(unit ? [unit] : []), ...all.conditions.map(({ form }) => form)];
   all.conditions.push(...pinnedValues(named, forms));
   const difference = measuredRight === 'difference' ? compared(all, units) : undefined;
@@ -175,9 +175,9 @@ function classesOf(unknownFunctions: readonly UnknownFunction[], hasNames: boole
 function* conditionsOn(
   unknownFunctions: readonly UnknownFunction[],
   others: Iterable<Condition>,
-  floored: (one: UnknownFunction) => boolean,
+  floored: (func: UnknownFunction) => boolean,
 ): Generator<Condition> {
-  for (const one of unknownFunctions) yield* one.conditions(floored(one));
+  for (const func of unknownFunctions) yield* func.conditions(floored(func));
   yield* others;
 }
 

@@ -169,7 +169,7 @@ export function worstTerm(
   return (
     all.find(({ solution }) => solution.status === 'unbounded') ??
     all.find(({ solution }) => solution.status !== 'solved') ??
-    all.reduce((worst, one) => (excess(one) > excess(worst) ? one : worst))
+    all.reduce((worst, result) => (excess(result) > excess(worst) ? result : worst))
   );
 }
 

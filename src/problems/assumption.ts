@@ -112,7 +112,7 @@ export function assumption(definition: Assumption | ConditionAssumption): Assump
 }
 
 const hasConditionText = (definition: Assumption | ConditionAssumption): definition is ConditionAssumption =>
-  [definition.holds].flat().some((one) => typeof one === 'string');
+  [definition.holds].flat().some((condition) => typeof condition === 'string');
 
 /**
  * Parses and checks conditions.
@@ -154,7 +154,7 @@ function parseConditions(
   const conditions = holds.map(withoutMap);
   const names = directions
     ? Object.keys(directions)
-    : conditions.flatMap((one) => one.constants.map(({ name }) => name));
+    : conditions.flatMap((condition) => condition.constants.map(({ name }) => name));
   const constants = [...new Set(names)].map((symbol) => {
     const unit = impliedUnit(symbol, conditions);
     if (!unit)

@@ -57,16 +57,16 @@ function isVector(kind: string): boolean {
 export function transformPart<T>(part: T, kinds: unknown, by: Similarity): T {
   if (kinds === 'fixed') return part;
   if (typeof part !== 'function') {
-    const each = Object.entries(part as object).map(([name, one]) => [
+    const each = Object.entries(part as object).map(([name, member]) => [
       name,
-      one && transformPart(one, (kinds as Record<string, unknown>)[name], by),
+      member && transformPart(member, (kinds as Record<string, unknown>)[name], by),
     ]);
     return Object.fromEntries(each) as T;
   }
   const all = kinds as readonly string[];
   const result = all.length - 1;
   return ((A: Field, ...args: Argument[]) => {
-    const old = args.map((one, i) => (i < result ? toOriginal(A, all[i], one, by) : one));
+    const old = args.map((arg, i) => (i < result ? toOriginal(A, all[i], arg, by) : arg));
     const found = part(A, ...old);
     return toTransformed(A, all[result], args.length > result ? args[result] : found, by);
   }) as T;

@@ -22,7 +22,7 @@ export function statedAssumption(
   if (!holds) return { definition, latex };
   const renamed = (part: Expr): Expr | undefined => {
     if (part.op !== 'variable' || part.variable.role !== 'parameter') return undefined;
-    const symbol = symbols[constants.findIndex((one) => one.symbol === part.variable.name)];
+    const symbol = symbols[constants.findIndex((constant) => constant.symbol === part.variable.name)];
     return symbol === undefined ? undefined : symbolic(symbol);
   };
   const conditions = holds.map((condition) => withTarget(mapCondition(condition, renamed), target));

@@ -67,7 +67,7 @@ class ProofPrinter {
   }
 
   condition({ holds, when }: Condition): string {
-    return [holds, ...(when ? [when] : [])].map((one) => latexOf(one)).join(' \\text{ if } ');
+    return [holds, ...(when ? [when] : [])].map((formula) => latexOf(formula)).join(' \\text{ if } ');
   }
 
   /** Returns the conditions of assumptions that some multipliers use, by name. */
@@ -79,7 +79,7 @@ class ProofPrinter {
   private argument(node: Node): string {
     if (node.kind !== 'call' || node.callee.name !== 'query')
       return `$${this.latex(this.statement.check(node, [COMPONENT]))}$`;
-    const [time, ordinal] = node.args.map((one) => this.argument(one));
+    const [time, ordinal] = node.args.map((arg) => this.argument(arg));
     return `the point of oracle call ${ordinal} of iteration ${time}`;
   }
 
@@ -89,7 +89,7 @@ class ProofPrinter {
     if (!condition && !BUILT_IN[name])
       return `${name.startsWith('invariant') ? 'the invariant' : `the lemma \\emph{${name.replace('+', '')}}`}${name.endsWith('+') ? ' after the step' : ''}`;
     const preposition = condition && !contains(condition.holds, isDraw) ? 'at' : 'for';
-    const operands = args.length > 0 ? ` ${preposition} ${args.map((one) => this.argument(one)).join(', ')}` : '';
+    const operands = args.length > 0 ? ` ${preposition} ${args.map((arg) => this.argument(arg)).join(', ')}` : '';
     const restriction = event === undefined ? '' : `, on the event $${this.formula(event)}$`;
     return `${condition ? titleOf(name) : BUILT_IN[name]}${operands}${restriction}`;
   }

@@ -34,7 +34,7 @@ export function printerOf({ rule, symbols }: ProofStatement): (expr: Expr) => st
   const printer = new TextPrinter(rule.notation);
   const { counter, horizon } = rule.notation;
   const usedNames = [counter, horizon, ...symbols, ...rule.variables.map(({ name }) => name)];
-  const name = ['j', 's', 'r', 'l'].find((one) => !usedNames.includes(one)) ?? counter;
+  const name = ['j', 's', 'r', 'l'].find((letter) => !usedNames.includes(letter)) ?? counter;
   const renamed = (expr: Expr): Expr =>
     IR.rewrite(expr, (part) => {
       if (part.op !== 'reduce' || part.index.name !== counter) return undefined;
@@ -72,7 +72,7 @@ export function fractionText({ numerator, integer, factors }: Fraction, nameOf: 
     0n,
   );
   const common = P.term(lowest, P.content(numerator) * ([...numerator.values()].every((c) => c < 0n) ? -1n : 1n));
-  const [front, rest] = [common, findQuotient(numerator, common)!].map((one) => polynomialText(one, nameOf));
+  const [front, rest] = [common, findQuotient(numerator, common)!].map((factor) => polynomialText(factor, nameOf));
   const below = [
     ...(integer === 1n ? [] : [String(integer)]),
     ...[...factors].map(
@@ -171,7 +171,7 @@ export class CoordinateNames {
     const { statement } = this;
     const sequence = statement.sequences.find(({ term }) => name === `term ${canonicalKey(term)}`);
     const sum = statement.expressions
-      .flatMap((one) => IR.subexpressions(one))
+      .flatMap((expr) => IR.subexpressions(expr))
       .find((part) => part.op === 'reduce' && name === `sum ${keyOfTerms(part)}`);
     if (sequence) return IR.substitute(sequence.term, COUNTER, IR.plus(parseIn(statement, time), 0));
     if (sum?.op !== 'reduce') return undefined;
@@ -189,7 +189,7 @@ export class CoordinateNames {
       if (name === 'the iteration')
         return this.field.subtract(this.named(this.notation.counter), fraction(this.notation.first));
       if (name === HORIZON.symbol) return this.named(this.notation.horizon);
-      const [a, b] = operands.map((one) => this.text(one));
+      const [a, b] = operands.map((operand) => this.text(operand));
       if (name === 'power' || name === 'real power') return this.named(`(${grouped(a)}^${grouped(b)})`);
       if (name === 'max' || name === 'min') return this.named(`${name}(${a}, ${b})`);
       if (['sin', 'cos', 'log'].includes(name)) return this.named(`${name}(${a})`);

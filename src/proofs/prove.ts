@@ -99,10 +99,10 @@ const invariantsOf = (proof: Proof): string[] =>
 
 /** Replaces both of `a <= b` and `a >= b` by `a = b`. */
 const withEqualities = (conditions: readonly Expr[]): Expr[] =>
-  conditions.map((one) => {
+  conditions.map((condition) => {
     const has = (relation: '<=' | '>='): boolean =>
-      conditions.some((other) => isSame(other, apply(relation, one.args)));
-    return isApply(one, '<=', '>=') && has('<=') && has('>=') ? apply('=', one.args) : one;
+      conditions.some((other) => isSame(other, apply(relation, condition.args)));
+    return isApply(condition, '<=', '>=') && has('<=') && has('>=') ? apply('=', condition.args) : condition;
   });
 
 /** Lists the hypotheses under which a claim is proved: 'every k >= 1', 'L > 0', '0 < h <= 1'. */
@@ -114,43 +114,46 @@ function regionOf(
   const { assumptions, hypotheses, choices, rule, usesHorizon } = statement;
   const last = `${rule.notation.horizon}${rule.notation.first ? ' + 1' : ''}`;
   const print = printerOf(statement);
-  const firstOf = (one: Expr): number | undefined =>
-    isApply(one, '>=') && isVariable(one.args[0], COUNTER) ? constantIndex(one.args[1]) : undefined;
-  const first = Math.max(0, ...hypotheses.map((one) => firstOf(one) ?? 0)) + rule.notation.first;
-  const timed = hypotheses.filter((one) => mentions(one, COUNTER) && firstOf(one) === undefined);
-  const isFixed = timed.some((one) => isApply(one, '='));
-  const isNamed = (one: Expr): boolean => references(one).every(({ variable }) => !variable.name.includes(' '));
-  const isChoice = (one: Expr): boolean =>
-    one.args.some((side) => side.op === 'variable' && choices.has(side.variable.symbol)) &&
-    one.args.some((side) => side.op === 'literal');
+  const firstOf = (hypothesis: Expr): number | undefined =>
+    isApply(hypothesis, '>=') && isVariable(hypothesis.args[0], COUNTER)
+      ? constantIndex(hypothesis.args[1])
+      : undefined;
+  const first = Math.max(0, ...hypotheses.map((hypothesis) => firstOf(hypothesis) ?? 0)) + rule.notation.first;
+  const timed = hypotheses.filter((hypothesis) => mentions(hypothesis, COUNTER) && firstOf(hypothesis) === undefined);
+  const isFixed = timed.some((hypothesis) => isApply(hypothesis, '='));
+  const isNamed = (hypothesis: Expr): boolean =>
+    references(hypothesis).every(({ variable }) => !variable.name.includes(' '));
+  const isChoice = (hypothesis: Expr): boolean =>
+    hypothesis.args.some((side) => side.op === 'variable' && choices.has(side.variable.symbol)) &&
+    hypothesis.args.some((side) => side.op === 'literal');
   const covered = uncovered.flatMap((conditions) =>
     conditions.length === 1 && conditions[0].op === 'apply' ? negated(conditions[0]) : [],
   );
   const all = [
     ...assumptions.domain.filter(isNamed),
     ...assuming,
-    ...hypotheses.filter((one) => !mentions(one, COUNTER)),
+    ...hypotheses.filter((hypothesis) => !mentions(hypothesis, COUNTER)),
     ...covered,
     // A lemma has no iterations. Its horizon only belongs to the placeholder method.
-  ].filter((one) => !(isLemma && mentions(one, HORIZON)));
+  ].filter((condition) => !(isLemma && mentions(condition, HORIZON)));
   const distinct = withEqualities(all).filter(
-    (one, i, list) => list.findIndex((other) => canonicalKey(other) === canonicalKey(one)) === i,
+    (condition, i, list) => list.findIndex((other) => canonicalKey(other) === canonicalKey(condition)) === i,
   );
   // A lower and an upper bound of one symbol that follow each other are joined.
-  const texts = distinct.flatMap((one, i) => {
+  const texts = distinct.flatMap((condition, i) => {
     const isChained = (a?: Expr, b?: Expr): boolean =>
       !!a &&
       !!b &&
       [a, b].every((part) => isApply(part, '<', '<=')) &&
       a.args[1].op === 'variable' &&
       canonicalKey(a.args[1]) === canonicalKey(b.args[0]);
-    if (isChained(distinct[i - 1], one)) return [];
-    if (!isChained(one, distinct[i + 1])) return [print(one)];
-    const symbol = print(one.args[1]);
+    if (isChained(distinct[i - 1], condition)) return [];
+    if (!isChained(condition, distinct[i + 1])) return [print(condition)];
+    const symbol = print(condition.args[1]);
     return [
-      isChoice(one) && choices.has(symbol)
+      isChoice(condition) && choices.has(symbol)
         ? `${symbol} in {${choices.get(symbol)!.join(', ')}}`
-        : print(one) + print(distinct[i + 1]).slice(symbol.length),
+        : print(condition) + print(distinct[i + 1]).slice(symbol.length),
     ];
   });
   const exceptions = uncovered

@@ -26,7 +26,7 @@ function divide(field: Field, a: Fraction, b: Fraction): Fraction | undefined {
   const inverse = field.inverse(b);
   if (inverse) return field.multiply(a, inverse);
   const common = greatestCommonDivisor(a.numerator, b.numerator);
-  const [top, bottom] = [a, b].map((one) => ({ ...one, numerator: findQuotient(one.numerator, common)! }));
+  const [top, bottom] = [a, b].map((value) => ({ ...value, numerator: findQuotient(value.numerator, common)! }));
   const reduced = field.inverse(bottom);
   return reduced && field.multiply(top, reduced);
 }

@@ -34,7 +34,7 @@ class SquarePrinter {
     const shifts = 'k' in stage ? [0, -1, -2].filter((shift) => stage.k + shift >= 0) : [0, -1, 1, -2];
     const uses = [iterate, ...variables]
       .filter(({ type, axes }) => type.kind === 'vector' && axes.length === 1)
-      .flatMap((one) => shifts.map((shift) => reference(one, [plus(now, shift)])));
+      .flatMap((variable) => shifts.map((shift) => reference(variable, [plus(now, shift)])));
     if (obligation.problem.hasSolution) this.name(obligation.parse(`${notation.iterate}*`));
     for (const use of [...uses, reference(iterate, [literal(0)])]) this.name(use);
   }
@@ -54,7 +54,7 @@ class SquarePrinter {
     const differences = this.named.flatMap((a) =>
       this.named.map((b) => ({ latex: `${a.latex} - ${b.latex}`, vector: space.subtract(a.vector, b.vector) })),
     );
-    return [...this.named, ...differences].find((one) => space.equals(one.vector, vector))?.latex;
+    return [...this.named, ...differences].find((candidate) => space.equals(candidate.vector, vector))?.latex;
   }
 
   private basis(basis: Basis): string {
@@ -107,8 +107,8 @@ function remainderLines(setting: Setting, goal: Goal): string[] | undefined {
 export function remaindersOf(statement: ProofStatement, proof: Proof): Remainders {
   const { cases } = casesOf(statement, proof);
   return (part, label) => {
-    const [only, other] = cases.filter((one) => one.part === part);
-    const goal = only && !other ? goalsOf(statement, part).find((one) => one.label === label) : undefined;
+    const [only, other] = cases.filter((proofCase) => proofCase.part === part);
+    const goal = only && !other ? goalsOf(statement, part).find((goal) => goal.label === label) : undefined;
     return goal && attempt(() => remainderLines(only.setting, goal));
   };
 }

@@ -45,13 +45,13 @@ export function assemble(
   const { spec, run, runs, data, system, ownFunction, numbers } = context;
   const notation = run?.notation ?? system?.spec.notation;
   const withoutConstants = asymptoticClaims
-    .flatMap((one) => [one, ...one.mutants.map(({ claim }) => claim)])
+    .flatMap((stated) => [stated, ...stated.mutants.map(({ claim }) => claim)])
     .map(({ claim }) => claim);
   const proposals = numbers.proposals(context);
   const conditions = data?.parameterConditions ?? numbers.filterFormulas(proposals);
   const used = [...claims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap(variablesOf);
   const tuned = run && boundMethod(run, context.subject);
-  const longRun = used.some((one) => isOfLongRun(context, one)) ? tuned : undefined;
+  const longRun = used.some((variable) => isOfLongRun(context, variable)) ? tuned : undefined;
   const iterated = longRun ? undefined : tuned;
   const observed = longRun ? longRunExperiment(longRun, used) : (spec.experiment ?? data?.experiment);
   expectAveragedEstimates(claims, observed?.observe);
@@ -207,8 +207,8 @@ function unusedAssumptions(
     ...Object.keys(method.method.parameters).map((name) => parameterFormula(method, name)),
   ];
   const used = new Set([...inClaims.map(({ symbol }) => symbol), ...formulas.flatMap(freeSymbols)]);
-  return standardNames(setting.spec.assumes).filter((one) => {
-    const { symbols } = requirement(one);
+  return standardNames(setting.spec.assumes).filter((assumption) => {
+    const { symbols } = requirement(assumption);
     return symbols.length > 0 && !symbols.some((symbol) => used.has(symbol));
   });
 }

@@ -27,10 +27,11 @@ export const varianceOf = ({ expression }: Variable): Variable | undefined =>
  * use.
  */
 export function longRunSymbols(used: readonly Variable[]): Readonly<Record<string, SymbolInfo>> {
-  const entries = used.flatMap((one): [string, SymbolInfo][] => {
-    if (isConvergence(one)) return [[one.symbol, { description: 'whether runs tend to the minimizer', unit: '1' }]];
-    const description = `variance of ${varianceOf(one)?.name} in the long run, with noise of variance one in each gradient`;
-    return varianceOf(one) ? [[one.symbol, { description: description, unit: 'X^4/F^2' }]] : [];
+  const entries = used.flatMap((variable): [string, SymbolInfo][] => {
+    if (isConvergence(variable))
+      return [[variable.symbol, { description: 'whether runs tend to the minimizer', unit: '1' }]];
+    const description = `variance of ${varianceOf(variable)?.name} in the long run, with noise of variance one in each gradient`;
+    return varianceOf(variable) ? [[variable.symbol, { description: description, unit: 'X^4/F^2' }]] : [];
   });
   const rate = { description: 'asymptotic contraction factor of one iteration', latex: 'r', unit: '1' };
   return { [RATE]: rate, ...Object.fromEntries(entries) };
@@ -44,10 +45,10 @@ export const longRunExperiment = ({ method, with: formulas }: BoundMethod, used:
     run(_, { longRun: analyze, roundingErrors }) {
       const { rate, rounding, isSolved, variance } = analyze(method, formulas);
       const row: Record<string, number> = { [RATE]: rate };
-      for (const one of new Set(used)) {
-        if (one.symbol === RATE) roundingErrors[RATE] = rounding();
-        if (isConvergence(one)) row[one.symbol] = Number(isSolved());
-        if (varianceOf(one)) row[one.symbol] = variance(viewName(varianceOf(one)!));
+      for (const variable of new Set(used)) {
+        if (variable.symbol === RATE) roundingErrors[RATE] = rounding();
+        if (isConvergence(variable)) row[variable.symbol] = Number(isSolved());
+        if (varianceOf(variable)) row[variable.symbol] = variance(viewName(varianceOf(variable)!));
       }
       return row;
     },

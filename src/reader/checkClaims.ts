@@ -83,7 +83,8 @@ export function isOfLongRun(setting: Setting, of: Variable): boolean {
 
 /** A criterion for convergence is not tested at its threshold, where rounding decides. */
 function decidable(setting: Setting, { left, is, right }: ClaimParts): Expr | undefined {
-  const isCriterion = is === '<=>' && [left, right].flatMap(variablesIn).some((one) => isOfLongRun(setting, one));
+  const isCriterion =
+    is === '<=>' && [left, right].flatMap(variablesIn).some((variable) => isOfLongRun(setting, variable));
   return isCriterion
     ? operation('>', operation('abs', operation('subtract', symbolic(RATE), 1)), UNDECIDED)
     : undefined;
@@ -133,7 +134,7 @@ function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
   // The summary and the assumptions of a single claim are those of the theorem.
   const own =
     name === undefined ? { assumes: [] } : { name, summary: spec.summary, assumes: standardNames(spec.assumes) };
-  const assumed = [...context.assumptions, ...own.assumes].map((one) => requirement(one).property);
+  const assumed = [...context.assumptions, ...own.assumes].map((assumption) => requirement(assumption).property);
   return defined({
     ...withAccuracy(context, claim, spec, where),
     ...own,
@@ -146,9 +147,9 @@ function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
 }
 
 function falseClaims(context: CheckedTheorem): EngineClaim[] {
-  return Object.entries(context.spec.falseClaims ?? {}).map(([text, one]) => {
+  return Object.entries(context.spec.falseClaims ?? {}).map(([text, falseClaim]) => {
     const where = context.at(`falseClaims["${text}"]`);
-    const spec: FalseClaimSpec = typeof one === 'string' ? { source: one } : one;
+    const spec: FalseClaimSpec = typeof falseClaim === 'string' ? { source: falseClaim } : falseClaim;
     checkFields(spec, FALSE_CLAIM_FIELDS, where);
     if (spec.erratum) checkFields(spec.erratum, ERRATUM_FIELDS, `${where}.erratum`);
     if (!spec.source)

@@ -21,7 +21,7 @@ export function compositeFunctions(
   at: (field: string) => string,
 ): Readonly<Record<string, Expr>> {
   const names = new Set(
-    assumes.map((one) => requirement(one).target).filter((name) => !['', 'each', 'set'].includes(name)),
+    assumes.map((assumption) => requirement(assumption).target).filter((name) => !['', 'each', 'set'].includes(name)),
   );
   const found: Record<string, Expr> = {};
   if (names.size === 0) return found;

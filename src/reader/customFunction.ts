@@ -161,7 +161,8 @@ export class OwnFunction {
 
   /** Moves the values of a test case that belong to the function into an instance of its scenario. */
   withInstance({ scenarios, values, lists = {} }: CaseSpec, where: string): CaseSpec {
-    const length = this.checked.dimension ?? values.d ?? Math.max(1, ...Object.values(lists).map((one) => one.length));
+    const length =
+      this.checked.dimension ?? values.d ?? Math.max(1, ...Object.values(lists).map((list) => list.length));
     const instance = this.instanceNames.map((name) => {
       const value = lists[name] ?? values[name] ?? this.onlyValue(name);
       if (value === undefined)
@@ -201,7 +202,7 @@ export class OwnFunction {
   private isVector(name: string): boolean {
     return name === 'x0'
       ? this.checked.dimension !== 1
-      : this.checked.parameters.some((one) => one.name === name && !isScalar(reference(one)));
+      : this.checked.parameters.some((parameter) => parameter.name === name && !isScalar(reference(parameter)));
   }
 
   /** Returns the range of a parameter's entries. x0 may have one for each coordinate. */

@@ -53,7 +53,11 @@ export function rejectDefaults(defaults: readonly Default[], where: string): voi
     problem: `the statement is strict, but does not say ${defaults.map(({ text }) => text).join(', ')}`,
     candidates: [
       {
-        edits: defaults.map((one) => ({ kind: 'add', field: isOfMethod(one) ? 'method' : 'assumes', text: one.text })),
+        edits: defaults.map((added) => ({
+          kind: 'add',
+          field: isOfMethod(added) ? 'method' : 'assumes',
+          text: added.text,
+        })),
       },
     ],
     advice: `State this, or allow the defaults. ${[...rules].join(' ')}`,

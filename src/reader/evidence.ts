@@ -63,9 +63,9 @@ export function readEvidence(context: CheckedTheorem): Evidence {
   const shared = areNamed
     ? tightMutants(context, spec.attainedAt, ATTAINED, context.at('attainedAt'), { anyClaim: true })
     : [];
-  const mutants = [...evidence.flatMap((one) => one.mutants), ...shared];
+  const mutants = [...evidence.flatMap((ofClaim) => ofClaim.mutants), ...shared];
   const tight = [
-    ...evidence.flatMap((one) => one.tight),
+    ...evidence.flatMap((ofClaim) => ofClaim.tight),
     ...shared.map(({ on }) => on as DeclaredCase),
     ...declaredCases(context, spec.examples, context.at('examples')),
   ];
@@ -107,7 +107,7 @@ export function testCase(setting: Setting, input: CaseInput, where: string): Dec
 function declaredCases(setting: Setting, input: TestCases<Rules> | undefined, where: string): DeclaredCase[] {
   if (input === undefined) return [];
   if (typeof input !== 'function' || isCaseSpec(input) || 'scenario' in input)
-    return [input].flat().map((one) => testCase(setting, one as CaseInput, where));
+    return [input].flat().map((caseInput) => testCase(setting, caseInput as CaseInput, where));
   const ranges = Object.entries({
     ...setting.rules,
     T: checkRule(ruleOf(setting.spec.parameters?.T ?? testedHorizons(setting).join('..'), where)),
@@ -155,9 +155,10 @@ function evidenceOf(
     ...tightMutants(context, spec.attainedAt, ATTAINED, `${where}.attainedAt`, { claim: index }),
     ...nearlyTight,
   ];
-  const input = Object.entries(spec.mutants ?? {}).map(([text, one]): Mutant => {
-    if (typeof one !== 'string') checkFields(one, MUTANT_FIELDS, `${where}.mutants`);
-    const { reason, counterexample } = typeof one === 'string' ? { reason: one, counterexample: undefined } : one;
+  const input = Object.entries(spec.mutants ?? {}).map(([text, mutant]): Mutant => {
+    if (typeof mutant !== 'string') checkFields(mutant, MUTANT_FIELDS, `${where}.mutants`);
+    const { reason, counterexample } =
+      typeof mutant === 'string' ? { reason: mutant, counterexample: undefined } : mutant;
     const changes = defined(context.reader.variant({ text, where: `${where}.mutants` }, claim));
     return {
       ...changes,
@@ -257,7 +258,9 @@ function changesOf(
   };
   return {
     ...(tuned &&
-      (used.some((one) => isOfLongRun(context, one)) ? { observe: longRunExperiment(tuned, used).observe } : tuned)),
+      (used.some((variable) => isOfLongRun(context, variable))
+        ? { observe: longRunExperiment(tuned, used).observe }
+        : tuned)),
     ...(other && { observe: other.observe }),
     ...(parameters && {
       parameters: Object.fromEntries(

@@ -148,7 +148,7 @@ export class GivenData implements TheoremSubject {
     const { formula } = this;
     const condition = conjunction([
       when,
-      ...[...this.claimConditions].flatMap(([text, one]) => (text === without ? [] : one)),
+      ...[...this.claimConditions].flatMap(([text, conditions]) => (text === without ? [] : conditions)),
     ]);
     return { moved: (expr) => expr, formula, condition: () => condition && formula(condition) };
   }
@@ -177,7 +177,7 @@ export class GivenData implements TheoremSubject {
       ...Object.entries(this.spec.where).map(
         ([name, { kind, text }]) => `${name} ${kind === 'draw' ? '' : '= '}${text}`,
       ),
-      ...this.conditions.map((one) => `where ${one}`),
+      ...this.conditions.map((condition) => `where ${condition}`),
     ];
   }
 

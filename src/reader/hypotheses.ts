@@ -57,7 +57,7 @@ function runLimits(names: Names, numbers: NumericalHypotheses): RunLimits {
   const { ranges } = numbers;
   const own = standardNames(names.definition.assumes);
   const positive = new Set([
-    ...own.flatMap((one) => requirement(one).symbols).map(userName),
+    ...own.flatMap((assumption) => requirement(assumption).symbols).map(userName),
     ...Object.keys(ranges).filter((name) => name !== 'T' && isPositive(ranges[name], names.at(`parameters.${name}`))),
   ]);
   const [least, most] = parseHorizons(ranges.T ?? '1..inf', names.at('parameters.T'));

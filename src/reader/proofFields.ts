@@ -21,7 +21,7 @@ const block: Check = (value) => {
 
 const multipliers: Check = (value) => {
   const { squares = [], ...others } = (record(value) ? { value } : value) as Record<string, unknown>;
-  const isValid = !record(value) && !listOf(block, '')(squares) && Object.values(others).every((one) => !text(one));
+  const isValid = !record(value) && !listOf(block, '')(squares) && Object.values(others).every((field) => !text(field));
   return isValid ? undefined : "multipliers such as { 'interpolation(x, x*)': '2*eta' }";
 };
 
@@ -52,11 +52,11 @@ export const PROOF_FIELDS: Readonly<Record<keyof ProofCase, Check>> = {
 /** @throws {@link DefinitionError} if a field is unknown or has the wrong type. */
 export function readProof(spec: ProofCase | Proof, where: string): Proof {
   const cases = [spec].flat();
-  for (const one of cases) {
-    checkFields(one, PROOF_FIELDS, where);
-    for (const [name, lemma] of Object.entries(one.lemmas ?? {}))
+  for (const proofCase of cases) {
+    checkFields(proofCase, PROOF_FIELDS, where);
+    for (const [name, lemma] of Object.entries(proofCase.lemmas ?? {}))
       checkFields(lemma, INDUCTION_FIELDS, `${where}.lemmas.${name}`);
-    if (one.cases) readProof(one.cases, `${where}.cases`);
+    if (proofCase.cases) readProof(proofCase.cases, `${where}.cases`);
   }
   return cases;
 }

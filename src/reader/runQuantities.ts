@@ -188,10 +188,10 @@ export class RunQuantities {
     if (!ownFunction || isScalarOperation(expr) || contains(expr, ({ op }) => op === 'oracle' || op === 'statistic'))
       return undefined;
     const isAtStart = (use: Reference): boolean => use.variable !== iterate || constantIndex(timeOf(use)!) === 0;
-    const isKnown = (one: Variable): boolean =>
-      one === iterate ||
-      one.role === 'dimension' ||
-      (one.role === 'parameter' && ownFunction.instanceNames.includes(one.name));
+    const isKnown = (variable: Variable): boolean =>
+      variable === iterate ||
+      variable.role === 'dimension' ||
+      (variable.role === 'parameter' && ownFunction.instanceNames.includes(variable.name));
     if (![...freeVariables(expr)].every(isKnown) || !references(expr).every(isAtStart)) return undefined;
     const quantity = this.quantities.variableFor(expr, this.setting.notation);
     ownFunction.addStartQuantity(quantity.symbol, expr);

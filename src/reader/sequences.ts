@@ -30,8 +30,8 @@ export function recursions(system: Readonly<Record<string, Recursion>>, unit: (n
     const rows: Row[] = Array.from({ length: horizon + 1 }, () => ({}));
     const fill = (row: Row, isForward: boolean, part: 'boundary' | 'rule', neighbor: Row, k: number): void => {
       const values = { ...scope, ...neighbor, k: scalar.of(k) };
-      for (const [name, one] of sequences)
-        if (one.isForward === isForward) row[name] = scalar.lift((A) => compile(one[part], A)(values))();
+      for (const [name, sequence] of sequences)
+        if (sequence.isForward === isForward) row[name] = scalar.lift((A) => compile(sequence[part], A)(values))();
     };
     fill(rows[horizon], false, 'boundary', {}, horizon);
     for (let k = horizon - 1; k >= 0; k--) fill(rows[k], false, 'rule', rows[k + 1], k);

@@ -60,7 +60,7 @@ export function definitionFinder(
 ): (part: Expr) => Expr | undefined {
   const values = variables
     .filter(({ type, axes }) => type.kind === 'scalar' && axes.every(({ isTime }) => isTime))
-    .map((one) => reference(one, hasTime(one) ? [NOW] : []))
+    .map((variable) => reference(variable, hasTime(variable) ? [NOW] : []))
     .map((use) => [prepare(use), use] as const);
   const isAbbreviation = (value: Expr): boolean =>
     value.op !== 'literal' &&
@@ -87,9 +87,11 @@ export const familyNames = (definitions: readonly ParsedDefinition[]): string[] 
 /** Returns the equations of each definition, for the report. */
 export function definingLines({ names, variables, functions }: Definitions): Theorem['definitions'] {
   const byName = new Map<string, readonly DefiningLine[]>([
-    ...variables.map((one) => [one.name, one.equations!.map((equation) => definingLine(one, equation))] as const),
+    ...variables.map(
+      (variable) => [variable.name, variable.equations!.map((equation) => definingLine(variable, equation))] as const,
+    ),
     ...[...functions.values()].map((callee) => {
-      const args = [...callee.indices, ...callee.parameters].map((one) => reference(one));
+      const args = [...callee.indices, ...callee.parameters].map((variable) => reference(variable));
       const target: Expr = { op: 'call', callee, args, type: callee.body.type, span: callee.body.span };
       return [callee.name, [{ target, value: callee.body }]] as const;
     }),
@@ -98,10 +100,12 @@ export function definingLines({ names, variables, functions }: Definitions): The
 }
 
 function definingLine(defined: Variable, { pattern, value }: Equation): DefiningLine {
-  const indices = pattern.map((one, axis) => {
-    if (typeof one === 'number') return literal(one);
+  const indices = pattern.map((subscript, axis) => {
+    if (typeof subscript === 'number') return literal(subscript);
     const { size, isDeclared } = defined.axes[axis];
-    return size && isDeclared ? apply('<=', [reference(one.index), size]) : plus(reference(one.index), one.offset);
+    return size && isDeclared
+      ? apply('<=', [reference(subscript.index), size])
+      : plus(reference(subscript.index), subscript.offset);
   });
   return { target: reference(defined, indices), value };
 }

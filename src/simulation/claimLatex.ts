@@ -105,7 +105,7 @@ export class Typesetter {
   private spelling({ symbol, name, role }: Variable): string | undefined {
     const { symbolInfo: letters, measures, checked } = this.theorem;
     const measure =
-      role === 'measure' || role === 'parameter' ? measures.find((one) => one.symbol === symbol) : undefined;
+      role === 'measure' || role === 'parameter' ? measures.find((measure) => measure.symbol === symbol) : undefined;
     const described = ownValue(letters, symbol);
     // Data can have any name, so only the author's description gives it a standard meaning.
     const isPlainData = checked?.isAboutData && described?.description === name;

@@ -236,9 +236,9 @@ function compareMeans(
     if (!applies) return;
     let right = test.right(all);
     const rights = dependsOnRun(claim.right, measurements) ? paths.map((_, i) => test.right(onPath(i))) : [];
-    if (rights.some((one) => Math.abs(A.compare(one, right)) > 0)) {
+    if (rights.some((value) => Math.abs(A.compare(value, right)) > 0)) {
       if (averagedIn(claim).length === 1) throw randomPartError('a right side', claim.right, 'Write E[...] around it.');
-      right = rights.reduce((sum, one, i) => A.add(sum, A.mul(weights[i], one)), A.of(0));
+      right = rights.reduce((sum, value, i) => A.add(sum, A.mul(weights[i], value)), A.of(0));
     }
     let mean = A.of(0);
     let floor = 0;

@@ -81,14 +81,16 @@ export function variableFor(theorem: Theorem, key: string): Reference {
     if (constant.op === 'variable') return constant;
   }
   const sides = [...claims, ...mutants, ...ablations].flatMap(({ left, right, when }) => [left, right, when]);
-  const uses = [...sides, ...claims.map(({ scale }) => scale), ...where].flatMap((one) => (one ? leavesOf(one) : []));
+  const uses = [...sides, ...claims.map(({ scale }) => scale), ...where].flatMap((expr) =>
+    expr ? leavesOf(expr) : [],
+  );
   return uses.find((use) => valueKey(use) === key) ?? symbolic(key);
 }
 
 const declares = ({ parameters, assumptions, claims }: Theorem, symbol: string): boolean =>
   Object.hasOwn(parameters, symbol) ||
-  [...assumptions, ...claims.flatMap(({ assumes }) => assumes)].some((one) =>
-    requirement(one).symbols.includes(symbol),
+  [...assumptions, ...claims.flatMap(({ assumes }) => assumes)].some((assumption) =>
+    requirement(assumption).symbols.includes(symbol),
   );
 
 /** Renames the keys of the values that a user gives, as in `--set N=10`, to the engines' symbols. */

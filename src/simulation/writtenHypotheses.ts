@@ -167,7 +167,7 @@ function solve(
     const symbols = [greater[j], lesser]
       .flatMap(({ coefficient }) => freeSymbols(coefficient))
       .filter((symbol) => directions.has(symbol) && directions.get(symbol) !== 'exact');
-    const symbol = symbols.find((one) => !solved.has(one)) ?? symbols[0];
+    const symbol = symbols.find((symbol) => !solved.has(symbol)) ?? symbols[0];
     const isFree = factors[j] === 0 || solved.has(symbol);
     if (symbol === undefined || (isFree && suffices(j, values))) continue;
     values[symbol] = tightest(directions.get(symbol)!, EXACT_SEARCH, (value) =>

@@ -80,7 +80,7 @@ export function checkAsymptoticClaims(
 
 export function worstOrder(claims: readonly ClaimVerdict[]): ClaimVerdict['order'] {
   const [order] = Object.keys(OUTCOMES).flatMap((status) =>
-    claims.flatMap((one) => (one.order?.status === status ? one.order : [])),
+    claims.flatMap((claim) => (claim.order?.status === status ? claim.order : [])),
   );
   return order;
 }

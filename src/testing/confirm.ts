@@ -355,8 +355,8 @@ function barelyApplicable(
   mode: ComparisonMode,
 ): Set<string> {
   const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
-  const names = strict.flatMap((one) => {
-    const [left, right] = isApply(one, '>') ? one.args : one.args.toReversed();
+  const names = strict.flatMap((inequality) => {
+    const [left, right] = isApply(inequality, '>') ? inequality.args : inequality.args.toReversed();
     const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
     const records = comparisonRecords(runner, condition, entry, { run, mode });
     const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);

@@ -44,8 +44,8 @@ export function findInsensitiveConstants(
     }
   };
   return numbersIn(claim.right)
-    .filter((one) => ![0.5, 2].some((factor) => isRefutable(withNumber(claim.right, one, factor))))
-    .map((one) => formulaText(one));
+    .filter((number) => ![0.5, 2].some((factor) => isRefutable(withNumber(claim.right, number, factor))))
+    .map((number) => formulaText(number));
 }
 
 /** Tests whether the exact worst case exceeds a bound. */

@@ -82,14 +82,14 @@ function testMutant(
   runner: TestRunner,
   exact?: (runner: TestRunner) => WorstCaseStage,
 ): MutantResult {
-  const { verdict, ...result } = ofAnyClaim(underTest, mutant, (one) => {
-    if (one.on !== undefined) return testOn(underTest, one, pool, runner);
-    const tight = reruns(one) ? [] : pool.filter(({ origin }) => origin === 'tight');
-    const first = tight.length > 0 ? testOn(underTest, one, tight, runner) : undefined;
-    const tested = first?.verdict === 'violated' ? first : testOn(underTest, one, pool, runner, withSearch);
+  const { verdict, ...result } = ofAnyClaim(underTest, mutant, (change) => {
+    if (change.on !== undefined) return testOn(underTest, change, pool, runner);
+    const tight = reruns(change) ? [] : pool.filter(({ origin }) => origin === 'tight');
+    const first = tight.length > 0 ? testOn(underTest, change, tight, runner) : undefined;
+    const tested = first?.verdict === 'violated' ? first : testOn(underTest, change, pool, runner, withSearch);
     return tested.verdict === 'violated' || !exact
       ? tested
-      : { ...tested, ...onWorstCaseFunction(underTest, one, runner, exact) };
+      : { ...tested, ...onWorstCaseFunction(underTest, change, runner, exact) };
   });
   return { ...result, status: mutantStatus(verdict) };
 }
@@ -127,12 +127,12 @@ function onWorstCaseFunction(
 function ofAnyClaim<C extends Change, V extends { verdict: string }>(
   { theorem }: TheoremUnderTest,
   change: C,
-  test: (one: C) => V,
+  test: (change: C) => V,
 ): V {
   if (!change.anyClaim) return test(change);
   let verdict: V | undefined;
-  for (const one of perClaimChanges(theorem, change)) {
-    verdict = unlessUndefined(() => test(one)) ?? verdict;
+  for (const ofClaim of perClaimChanges(theorem, change)) {
+    verdict = unlessUndefined(() => test(ofClaim)) ?? verdict;
     if (verdict?.verdict === 'violated') break;
   }
   return verdict ?? test({ ...change, anyClaim: false });
@@ -192,7 +192,7 @@ function violationRatio({ violation, best }: ClaimResult): number | null {
 
 /** Tests an ablation: the claim must fail on its test cases, and these must violate only the named hypotheses. */
 function testAblation(underTest: TheoremUnderTest, ablation: Ablation, runner: TestRunner): AblationResult {
-  const verdict = ofAnyClaim(underTest, ablation, (one) => testOneAblation(underTest, one, runner));
+  const verdict = ofAnyClaim(underTest, ablation, (change) => testOneAblation(underTest, change, runner));
   const reason = verdict.verdict === 'violated' ? validateAblation(underTest, ablation) : undefined;
   return reason ? { ...verdict, verdict: 'inconclusive', detail: reason } : verdict;
 }

@@ -72,7 +72,7 @@ class Ranges {
       }
       case 'call': {
         const { indices, parameters, body } = expr.callee;
-        return this.given([...indices, ...parameters].map((one, i) => [one, this.of(args[i])])).of(body);
+        return this.given([...indices, ...parameters].map((variable, i) => [variable, this.of(args[i])])).of(body);
       }
       default:
         return undefined;

@@ -211,7 +211,7 @@ class Search {
     if (!isWide) return;
     const ordinary = chooseCombinations(underTest, scenarioCombinations(underTest), MAX_FAMILIES, seed);
     const extreme = supplementaryCombinations(underTest, seed).filter(
-      ({ name }) => !ordinary.some((one) => one.name === name),
+      ({ name }) => !ordinary.some((combination) => combination.name === name),
     );
     const all = [...ordinary, ...extreme];
     // If there are few combinations, both halves search all of them.
@@ -289,7 +289,7 @@ class Search {
           this.count(testCase);
           return this.objective
             .measure(testCase)
-            .find((one) => one.claim === claim && one.late === late && !one.isSampled)?.ratio;
+            .find((score) => score.claim === claim && score.late === late && !score.isSampled)?.ratio;
         },
         canAfford: (evaluations) =>
           !this.objective.refuted.has(claim) && !this.isOver(until - evaluations * this.objective.latestWork),
@@ -440,7 +440,9 @@ class Search {
     const reached = this.objective.measure(testCase, cachedRunner);
     if (!cachedRunner) niche.workPerIteration = this.objective.latestWork / (testCase.parameters.T + START_ITERATIONS);
     for (const { claim, late, ratio, isSampled } of reached) {
-      const climber = this.climbers.find((one) => one.niche === niche && one.claim === claim && one.late === late);
+      const climber = this.climbers.find(
+        (climber) => climber.niche === niche && climber.claim === claim && climber.late === late,
+      );
       if (!climber) this.climbers.push({ niche, claim, late, ratio, testCase, isSampled, radius: 0.3 });
       // Accept ties, so that the search can cross plateaus, such as those of linear functions.
       else if (ratio >= climber.ratio * (1 - TIE)) Object.assign(climber, { ratio, testCase, isSampled });

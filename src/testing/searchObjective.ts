@@ -147,7 +147,7 @@ export class SearchObjective {
     const mode = routeOf(runner, claim, testCase);
     if (mode === 'sampled') return { reached: this.options.samples ? this.sample(runner, target, entry) : [] };
     // All claims share one run, which may stop after the last iteration to which any of them applies.
-    const claims = this.targets.map((one) => one.claim);
+    const claims = this.targets.map((target) => target.claim);
     const within = mode === 'every-run' && !isCached ? applicableSteps(runner, claims, testCase) : undefined;
     const compare = (isRough: boolean): ComparisonRecord[] =>
       comparisonRecords(runner, claim, entry, { run: 0, mode, within, isRough }).filter(
@@ -182,9 +182,10 @@ export class SearchObjective {
     const highest = this.highest.get(index)?.comparison.ratio ?? -1;
     const sizeOf = ({ comparison }: ComparisonRecord): number =>
       Math.max(Math.abs(comparison.left), Math.abs(comparison.right));
-    const floor = FLOAT_MARGIN * records.reduce((most, one) => Math.max(most, sizeOf(one)), 0);
+    const floor = FLOAT_MARGIN * records.reduce((most, record) => Math.max(most, sizeOf(record)), 0);
     const isTrusted = records.every(
-      (one) => !isSuspect(one) && sizeOf(one) >= floor && (one.at.k === 0 || one.comparison.ratio <= highest),
+      (record) =>
+        !isSuspect(record) && sizeOf(record) >= floor && (record.at.k === 0 || record.comparison.ratio <= highest),
     );
     const { runs, repeated } = this.roughRuns.get(scenario) ?? { runs: 0, repeated: 0 };
     this.roughRuns.set(scenario, { runs: runs + 1, repeated: repeated + Number(!isTrusted) });
@@ -198,7 +199,7 @@ export class SearchObjective {
     const workPerRun = Math.max(this.latestWork, this.spent - before) / PILOT_SAMPLE;
     for (const { late, ratio } of reached)
       this.filters.get(index)!.keep({ testCase: entry.testCase, late, ratio, workPerRun });
-    return reached.map((one) => ({ ...one, isSampled: true }));
+    return reached.map((score) => ({ ...score, isSampled: true }));
   }
 
   /** Returns the largest ratios in the early and in the late iterations. */

@@ -47,6 +47,6 @@ export function validateAblation(underTest: TheoremUnderTest, ablation: Ablation
     typeof hypothesis === 'string'
       ? names.includes(hypothesis)
       : droppedConditions.some((condition) => isSame(condition, hypothesis));
-  const others = new Set(broken.filter((one) => !isNamed(one)).map(({ text }) => text));
+  const others = new Set(broken.filter((assumption) => !isNamed(assumption)).map(({ text }) => text));
   return others.size > 0 ? `it also drops ${[...others].join('; ')}` : undefined;
 }

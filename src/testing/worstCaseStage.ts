@@ -180,9 +180,9 @@ function nothingCertified(why: string): WorstCaseStage['certified'] {
 
 function certifiedStage(found: readonly Confirmed[]): WorstCaseStage['certified'] {
   const certificates = found.flatMap(({ certified }) => certified ?? []);
-  const attempts = certificates.reduce((sum, one) => sum + one.attempts, 0);
-  const records = certificates.flatMap((one) => one.records);
-  const reason = certificates.find((one) => one.reason)?.reason;
+  const attempts = certificates.reduce((sum, certificate) => sum + certificate.attempts, 0);
+  const records = certificates.flatMap((certificate) => certificate.records);
+  const reason = certificates.find((certificate) => certificate.reason)?.reason;
   if (attempts === 0) return nothingCertified(reason ?? 'no worst case was found to stay below its bound');
   const why = `verified in exact arithmetic at ${records.length} of ${attempts} points${reason ? `; elsewhere ${reason}` : ''}`;
   return { outcome: records.length > 0 ? 'holds' : 'inconclusive', why, records };

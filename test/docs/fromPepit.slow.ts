@@ -17,7 +17,7 @@ describe('docs/explanation/from-pepit.md', () => {
     // Only the digits that the page shows are compared.
     for (const line of printed.trimEnd().split('\n')) {
       const [, words, value] = /^(.*?)([\d.]+)$/.exec(line)!;
-      const found = stdout.split('\n').find((one) => one.startsWith(words));
+      const found = stdout.split('\n').find((line) => line.startsWith(words));
       expect(
         Math.abs(Number.parseFloat(found?.slice(words.length) ?? '') / Number(value) - 1),
         `${line}: ${found}`,

@@ -192,8 +192,8 @@ export const inputPoints: readonly InputPoint[] = [
   {
     name: 'a folder of results',
     valid: () => ({ record: { schema: 'boundlab/results@1', ...conditions }, verdict: stored }),
-    enter: ({ record: of, verdict: one }: { record: unknown; verdict: unknown }) =>
-      inFolder({ '.boundlab': of, [KEPT]: one }, (folder) => merge([folder], {})),
+    enter: ({ record: of, verdict: givenVerdict }: { record: unknown; verdict: unknown }) =>
+      inFolder({ '.boundlab': of, [KEPT]: givenVerdict }, (folder) => merge([folder], {})),
   },
   {
     name: 'a certificate',
@@ -236,7 +236,7 @@ export const inputPoints: readonly InputPoint[] = [
       };
       select(
         opened,
-        [given].flat(9).map((one) => (typeof one === 'string' ? one : toJsonText(one))),
+        [given].flat(9).map((arg) => (typeof arg === 'string' ? arg : toJsonText(arg))),
       );
     },
   },

@@ -72,7 +72,7 @@ describe.each(EVERYWHERE)('standard values: %s', (name) => {
   const { covers, evaluate, accuracy = 1e-12 }: Context = CONTEXTS[name];
   const exceptions = [...RIGHTLY_REFUSED, ...KNOWN_LIMITATIONS];
   for (const construct of CONSTRUCTS)
-    if (covers.includes(construct.about) && !exceptions.some((one) => refuses(one, construct.text, name)))
+    if (covers.includes(construct.about) && !exceptions.some((exception) => refuses(exception, construct.text, name)))
       it(construct.text, () => {
         const [value, iterates] = evaluate(construct);
         const standard = construct.standard(iterates);

@@ -219,12 +219,18 @@ export const CONTEXTS = {
   },
   claim: {
     covers: ALL,
-    evaluate: (one) => [rightSide({ ...ON_QUADRATIC, claim: claimOn(one) }, iterationOf(one)), descent],
+    evaluate: (construct) => [
+      rightSide({ ...ON_QUADRATIC, claim: claimOn(construct) }, iterationOf(construct)),
+      descent,
+    ],
   },
   where: {
     covers: ALL,
-    evaluate: (one) => [
-      rightSide({ ...ON_QUADRATIC, where: { V: one.text }, claim: claimOn(one, 'V') }, iterationOf(one)),
+    evaluate: (construct) => [
+      rightSide(
+        { ...ON_QUADRATIC, where: { V: construct.text }, claim: claimOn(construct, 'V') },
+        iterationOf(construct),
+      ),
       descent,
     ],
   },
@@ -238,12 +244,12 @@ export const CONTEXTS = {
   },
   'claim on own f': {
     covers: ALL,
-    evaluate(one) {
+    evaluate(construct) {
       const spec = { ...OWN, where: { 'f(x)': objective('x') }, examples: on({ x0: START, T }) };
-      return [rightSide({ ...spec, claim: claimOn(one) }, iterationOf(one)), descent];
+      return [rightSide({ ...spec, claim: claimOn(construct) }, iterationOf(construct)), descent];
     },
   },
-  data: { covers: ALL, evaluate: (one) => [inData(one), descent] },
+  data: { covers: ALL, evaluate: (construct) => [inData(construct), descent] },
   'worst case': {
     covers: ['numbers', 'vector', 'gradient', 'past', 'horizon'],
     evaluate: inWorstCase,

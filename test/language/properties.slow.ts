@@ -27,7 +27,9 @@ function irOf({ method, system, reading, checked, notation, claims: [claim] }: T
     role === 'counter' ? role : `${role} ${roles.get(name) ?? name}${isPosition ? ' position' : ''}`;
   const key = (expr: Expr): string => labelledKey(expr, label);
   return [
-    ...method!.checked!.statements.map((one) => [...targetsOf(one), ...expressionsOf(one)].map(key).join(' = ')),
+    ...method!.checked!.statements.map((statement) =>
+      [...targetsOf(statement), ...expressionsOf(statement)].map(key).join(' = '),
+    ),
     ...[claim.left, claim.right].map((side) => key(checked!.expressionOf(side)!)),
     `${claim.is} when ${claim.when && key(unfold(claim.when))}`,
     // A method may give the objective any name, and f stays a name for it.

@@ -83,11 +83,11 @@ export function comparedWith(underTest: TheoremUnderTest, pep: FormulatedPep, ra
 
   const { functions, sdp } = pep;
   const byName = new Map(sdp.constraints.map(({ name, form }) => [name, form]));
-  const asked = [functions.f, functions.h, ...functions.components].filter((one) => one !== undefined);
+  const asked = [functions.f, functions.h, ...functions.components].filter((func) => func !== undefined);
   const seen = new Map(
-    asked.map((one) => [
-      one,
-      one.points.map(({ name, x, g, f }): Sample => {
+    asked.map((func) => [
+      func,
+      func.points.map(({ name, x, g, f }): Sample => {
         const inner = f.entries().map(([i, j, v]) => v * dot(vectors.get(i) ?? nowhere, vectors.get(j) ?? nowhere));
         const value = [...f.free].reduce((sum, [m, v]) => sum + v * values[m], f.constant + sum(inner));
         return { name, x: placed(x), g: placed(g), f: value };
@@ -96,7 +96,10 @@ export function comparedWith(underTest: TheoremUnderTest, pep: FormulatedPep, ra
   );
   const groups = [...seen].map(([{ chosen }, points]) => ({ chosen, points }));
   if (functions.sum)
-    groups.push({ chosen: functions.sum, points: meansOf(functions.components.map((one) => seen.get(one)!)) });
+    groups.push({
+      chosen: functions.sum,
+      points: meansOf(functions.components.map((component) => seen.get(component)!)),
+    });
   const conditions: Expected[] = [];
   for (const { chosen, points } of groups) {
     const { curvature, below } = chosen.conditions;

@@ -35,7 +35,7 @@ describe('a region', () => {
               const factors = ['a', 'b'].map((name, i) => region.power(region.symbol(name), P.exponentOf(powers, i)));
               return region.add(
                 sum,
-                factors.reduce((all, one) => region.multiply(all, one), polynomial(P.constant(c))),
+                factors.reduce((all, factor) => region.multiply(all, factor), polynomial(P.constant(c))),
               );
             }, fraction(0));
           const has = (value: number, sign: string): boolean =>

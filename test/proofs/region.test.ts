@@ -17,7 +17,7 @@ describe('polynomials', () => {
         const root = findSquareRoot(P.multiply(a, a))!;
         expect(P.add(P.multiply(root, root), P.multiply(a, a), -1n).size).toBe(0);
         const common = greatestCommonDivisor(P.multiply(a, b), P.multiply(a, c));
-        expect([b, c].every((one) => findQuotient(P.multiply(a, one), common))).toBe(true);
+        expect([b, c].every((factor) => findQuotient(P.multiply(a, factor), common))).toBe(true);
       }),
       { seed: 1 },
     );

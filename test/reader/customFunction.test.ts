@@ -50,7 +50,7 @@ describe('a theorem about a user-defined function', () => {
       instance: { objective: { scenario: 'f(x) = h*x^2/2', instance: { h: 2, x0: 1 } } },
       set: { eta: 0.25, T: 2 },
     });
-    expect(rows.map(({ claims: [one] }) => one)).toMatchObject([{ left: 1 }, { left: 0.5 }, { left: 0.25 }]);
+    expect(rows.map(({ claims: [claim] }) => claim)).toMatchObject([{ left: 1 }, { left: 0.5 }, { left: 0.25 }]);
   });
 
   it('treats an indexed symbol as a vector', () => {
@@ -63,7 +63,7 @@ describe('a theorem about a user-defined function', () => {
       mutants: { '|x - (x0 - eta*a)| = 0': 'one step for all' },
     });
     const { verdict, mutants } = check(plane, { quick: true });
-    expect([verdict, ...mutants.map((one) => one.status)]).toEqual(['holds', 'killed']);
+    expect([verdict, ...mutants.map((mutant) => mutant.status)]).toEqual(['holds', 'killed']);
   });
 
   it.each(['|a - <a, x>/|x|^2*x| <= |a|', '|(f(x) - f*)*a| <= Delta*|a|', 'sum_{j<k} (f(x_j) - f*) <= 2*Delta'])(
@@ -106,7 +106,7 @@ describe('a theorem about a user-defined function', () => {
       instance: { objective: { scenario: 'f(x) = (x_1*x_2)^2/2', instance: { x0: [2, 1] } } },
       set: { T: 2 },
     });
-    const lefts = rows.map(({ claims }) => claims.map((one) => one?.left));
+    const lefts = rows.map(({ claims }) => claims.map((claim) => claim?.left));
     // With steps of 1/5, (2, 1) leads to (1.6, 0.2).
     expectClose(lefts[1][0]!, 0.32, { scale: 1 });
     expectClose(lefts[1][2]!, 2.6, { scale: 1 });

@@ -22,7 +22,7 @@ describe('falseClaims', () => {
   });
 
   it('reject an unknown field and a missing source', () => {
-    const wrong = (one: object) => () => theorem({ ...text, falseClaims: { 'gap <= 0': one as never } });
+    const wrong = (falseClaim: object) => () => theorem({ ...text, falseClaims: { 'gap <= 0': falseClaim as never } });
     expect(wrong({ source: 'folklore', scal: '1' })).toThrow(/Did you mean "scale"/);
     expect(wrong({ source: 'folklore', erratum: { settin: '1' } })).toThrow(/Did you mean "setting"/);
     expect(wrong({ source: 'folklore', erratum: { kind: 'typo' } })).toThrow(/'error' or 'misprint'/);

@@ -50,7 +50,7 @@ describe('a long run', () => {
     ['unbounded delays', { method: 'r_k ~ 0..k; x_{k+1} = x_k - ∇f(x_{r_k}; ξ_k)/(900*L)' }],
   ])('with %s has the same values if it forgets old members', (_, text) => {
     const forgetting = { assumes: NOISY, claim: 'E[min_{j=0}^{k} f(x_j) + f(x_k)] <= 1', title: 'test', ...text };
-    const [forgotten, kept] = [forgetting, keepingAll(forgetting)].map((one) => leftSides(stated(one), 900).values);
+    const [forgotten, kept] = [forgetting, keepingAll(forgetting)].map((spec) => leftSides(stated(spec), 900).values);
     expect(new Set(forgotten).size).toBeGreaterThan(800);
     expect(forgotten).toEqual(kept);
   });

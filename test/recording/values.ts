@@ -70,7 +70,7 @@ function chooseCases(id: string): RecordedCase[] {
     const claimScores = values.claims.map((claim, i) => richness(claim) * (isCovered(i) ? 1 : 10));
     const isNewScenario = chosen.every((other) => other.scenario !== scenario);
     const isSmall = JSON.stringify(values.instance).length <= LARGE_CASE;
-    return claimScores.reduce((sum, one) => sum + one, 0) * (isNewScenario ? 2 : 1) * (isSmall ? 4 : 1);
+    return claimScores.reduce((sum, score) => sum + score, 0) * (isNewScenario ? 2 : 1) * (isSmall ? 4 : 1);
   };
   while (chosen.length < CASES_PER_THEOREM && candidates.length > 0) {
     const scores = candidates.map(score);

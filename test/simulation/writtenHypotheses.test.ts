@@ -20,7 +20,11 @@ const SCENARIOS_PER_BOUND = byRun({ regular: 6, nightly: Infinity });
 /** Returns instances of scenarios with some facts, evenly spread over the library. */
 function setupsWith(facts: readonly string[], axis: string): ProblemSetup[] {
   const all = Object.values(library.scenarios).filter(
-    (one) => one.axis === axis && !one.demoOnly && one.needs.length === 0 && satisfiesAll(library, one, facts),
+    (scenario) =>
+      scenario.axis === axis &&
+      !scenario.demoOnly &&
+      scenario.needs.length === 0 &&
+      satisfiesAll(library, scenario, facts),
   );
   const host = library.scenarios['products/huber-single-free'];
   const stride = Math.max(1, Math.floor(all.length / SCENARIOS_PER_BOUND));

@@ -63,7 +63,7 @@ describe('the counted work', () => {
 
   it('has a total that --quick and --level scale', () => {
     const options = [{ quick: true }, {}, { level: 'full' }, { level: 'deep' }] as const;
-    expect(options.map((one) => effortOf(one).work / WORK_PER_SECOND)).toEqual([20, 100, 500, 5000]);
+    expect(options.map((option) => effortOf(option).work / WORK_PER_SECOND)).toEqual([20, 100, 500, 5000]);
   });
 });
 

@@ -32,7 +32,7 @@ describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
       const { mutation: _, ...others } = stages;
       const outcomes = [...claims.map(({ verdict }) => verdict), ...Object.values(others)];
       expect(
-        outcomes.filter((one) => DOUBTS.includes(one)),
+        outcomes.filter((outcome) => DOUBTS.includes(outcome)),
         `seed ${seed}`,
       ).not.toEqual([]);
     }

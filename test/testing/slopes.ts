@@ -2,7 +2,7 @@ import type { Scalar, Scalars } from '../../src/numerics/spaces/space.js';
 import { measure } from '../../src/simulation/defineMeasure.js';
 
 /** Defines a non-Euclidean norm of the gradient, by combining the absolute partial derivatives. */
-export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, one: Scalar) => Scalar) =>
+export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, slope: Scalar) => Scalar) =>
   measure({
     title: 'size of the partial derivatives',
     symbol: 'slopes',
@@ -14,7 +14,7 @@ export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, one
       return (x) => {
         oracle.gradient(x, grad);
         const sizes = coordinates.read(grad).map((g) => scalar.neg(scalar.min(g, scalar.neg(g))));
-        return sizes.reduce((all, one) => joined(scalar, all, one), scalar.of(0));
+        return sizes.reduce((all, size) => joined(scalar, all, size), scalar.of(0));
       };
     },
   });

@@ -77,7 +77,8 @@ describe('noise that grows with the gap and the gradient', () => {
     const enumerated = { ...claim, left: underTest.theorem.parse('abs(gap + L*distSquared)') };
     for (const entry of exact) {
       const [byMoments, byPaths] = [claim, enumerated].map(
-        (one) => comparisonRecords(runner, one, entry, { run: 0, mode: 'expectation', step: 4 })[0].comparison.left,
+        (variant) =>
+          comparisonRecords(runner, variant, entry, { run: 0, mode: 'expectation', step: 4 })[0].comparison.left,
       );
       expect(Math.abs(byMoments - byPaths), entry.scenario).toBeLessThanOrEqual(1e-9 * byPaths + floatField.epsilon);
     }

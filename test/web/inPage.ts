@@ -72,7 +72,7 @@ export interface FirstScreen {
 }
 
 export const wordsIn = (within: string): string =>
-  `[...document.querySelectorAll('${within} mi')].map((one) => one.textContent).filter((name) => /[a-z]{3}/i.test(name))`;
+  `[...document.querySelectorAll('${within} mi')].map((element) => element.textContent).filter((name) => /[a-z]{3}/i.test(name))`;
 
 /** Visits theorems, and waits for the figure of each. */
 export const firstScreens = (ids: readonly string[]): string => `(async () => {
@@ -82,7 +82,7 @@ export const firstScreens = (ids: readonly string[]): string => `(async () => {
     location.hash = '#/theorem/' + id;
     while (text('footer .mono') !== id || !document.querySelector('.stage svg')) await new Promise(requestAnimationFrame);
     const figure = document.querySelector('.stage svg');
-    const ends = [...document.querySelectorAll('.sentence, .claim .formula, .credit')].map((one) => one.getBoundingClientRect().bottom);
+    const ends = [...document.querySelectorAll('.sentence, .claim .formula, .credit')].map((element) => element.getBoundingClientRect().bottom);
     all.push({
       id,
       sentence: text('.sentence'),
@@ -100,7 +100,7 @@ export const firstScreens = (ids: readonly string[]): string => `(async () => {
 /** Finds the values of a slider at which an element other than its figure moves. */
 export const movedBy = (slider: string, others: string, values: readonly number[]): string => `(async () => {
   const slider = document.querySelector('${slider}');
-  const places = () => [...document.querySelectorAll('${others}')].map((one) => one.getBoundingClientRect().top).join();
+  const places = () => [...document.querySelectorAll('${others}')].map((element) => element.getBoundingClientRect().top).join();
   const before = places();
   const moved = [];
   for (const value of ${JSON.stringify(values)}) {

@@ -280,7 +280,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     expect(await hero.locator('.verdict b').textContent()).toBe('Violated');
     expect(await hero.locator('svg').first().textContent()).toContain('above the bound');
     const [ball, ceiling] = await Promise.all(
-      ['circle.ball', 'path.bound'].map((one) => hero.locator(`svg ${one}`).first().boundingBox()),
+      ['circle.ball', 'path.bound'].map((selector) => hero.locator(`svg ${selector}`).first().boundingBox()),
     );
     expect(ball!.y + ball!.height / 2).toBeLessThan(ceiling!.y);
   });
@@ -308,7 +308,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     await page.getByRole('radio', { name: 'strongly convex or PL' }).check();
     await soon(names).not.toContain(HEADLINE);
     const found = await names();
-    for (const one of ['gd/strongly-convex-distance', 'gd/pl-linear']) expect(found).toContain(theorems[one].title);
+    for (const id of ['gd/strongly-convex-distance', 'gd/pl-linear']) expect(found).toContain(theorems[id].title);
     await soon(() => page.url()).toMatch(/q=descent.*f=strong/);
     await again();
     await soon(names).toEqual(found);
@@ -348,8 +348,8 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     expect(await page.locator('details:not([open])').count()).toBe(0);
     // That Lean checked it is a piece of a sentence, on paper too.
     for (const part of ['button:not(.lean)', 'input', 'nav'])
-      for (const one of await page.locator(`main ${part}:visible, .mast ${part}:visible`).all())
-        expect(await one.evaluate((node) => (node as unknown as { outerHTML: string }).outerHTML)).toBe('');
+      for (const element of await page.locator(`main ${part}:visible, .mast ${part}:visible`).all())
+        expect(await element.evaluate((node) => (node as unknown as { outerHTML: string }).outerHTML)).toBe('');
     await picture('print');
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
   });
@@ -493,7 +493,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
     const piece = page.getByRole('button', { name: /the PL inequality/ });
     const colours = (): Promise<string[]> =>
       page.evaluate(
-        `[...document.querySelectorAll('.claim .term:first-child math, .argument .line math')].map((one) => getComputedStyle(one).color)`,
+        `[...document.querySelectorAll('.claim .term:first-child math, .argument .line math')].map((element) => getComputedStyle(element).color)`,
       );
     const before = await colours();
     expect(before).toEqual(Array(5).fill(before[0]));

@@ -221,7 +221,7 @@ describe('conditions', () => {
     ['a or b and c', ['a or b and c']],
     ['brand > 1', ['brand > 1']],
   ])('takes %s apart', (formula, parts) =>
-    expect(conjuncts(parseFormula(formula)).map((one) => formulaText(one))).toEqual(parts),
+    expect(conjuncts(parseFormula(formula)).map((conjunct) => formulaText(conjunct))).toEqual(parts),
   );
 });
 

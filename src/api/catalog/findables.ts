@@ -39,7 +39,7 @@ export function findables(library: Library): (id: string) => Findable {
         ...titles,
         ...surveys,
         ...claims.flatMap((claim) => claim.summary ?? []),
-        ...measures.map((one) => one.title),
+        ...measures.map((measure) => measure.title),
       ].join('. '),
       bits: Math.round(10 * bits(id)) / 10,
     };

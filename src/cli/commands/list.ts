@@ -61,7 +61,7 @@ function countsTable(entries: readonly ListEntry[]): string {
 const INDENT = '    ';
 
 function entryText({ id, title, tier, summary, claims, assumptions, expected }: ListEntry): string {
-  const claim = claims.find((one) => one.expected === expected);
+  const claim = claims.find((claim) => claim.expected === expected);
   return [
     `${bold(id)}  ${title}${tier === 'supplement' ? dim('  (supplement)') : ''}`,
     ...(claim ? [wrapped(`${expected === 'violated' ? 'false: ' : ''}${claim.statement}`, COLUMNS, INDENT)] : []),

@@ -65,7 +65,7 @@ const SKELETON = `  % boundlab: assume convex, smooth(L)
 export async function checkPapers(paths: readonly string[], options: PaperOptions): Promise<number> {
   if (options.junit) expectWritable(options.junit);
   const statements = paths.flatMap(statementsOf);
-  const annotated = statements.filter((one) => one.status === 'read');
+  const annotated = statements.filter((statement) => statement.status === 'read');
   const ids = distinctNames(annotated.map(({ label }) => label));
   if (options.write)
     writeTheoremFiles(
@@ -193,7 +193,7 @@ const PROOF_PROBLEMS = {
 type Result = StatementResult | LinkResult;
 
 const countOf = (results: readonly Result[], verdict: Result['verdict']): number =>
-  results.filter((one) => one.verdict === verdict).length;
+  results.filter((result) => result.verdict === verdict).length;
 
 const linksIn = (results: readonly StatementResult[]): LinkResult[] => results.flatMap(({ links = [] }) => links);
 

@@ -68,7 +68,7 @@ export class Branches {
       }
       const size = table.size[i];
       if (!isBelow || countOf(matched) < (size < 4 ? 1 : 2)) continue;
-      if (!this.below.some((one) => one.matched === matched && one.size <= size))
+      if (!this.below.some((branch) => branch.matched === matched && branch.size <= size))
         this.below.push({ matched, size, tree: table.tree(i) });
     }
   }

@@ -139,10 +139,10 @@ function geometricPlusConstant(
   if (!limit) return undefined;
   const decay = operation('power', symbolic(RATE), k);
   // A sequence that starts at 0 is written b*(1 - r^k), or b*(r^k - 1) if it grows.
-  const startsAtZero = limits.every((one, i) => agree(one, -factors[i], COARSE));
+  const startsAtZero = limits.every((limit, i) => agree(limit, -factors[i], COARSE));
   const formula = !startsAtZero
     ? operation('add', operation('multiply', factor.tree, decay), limit.tree)
-    : rates.every((one) => one > 1)
+    : rates.every((rate) => rate > 1)
       ? operation('multiply', factor.tree, operation('subtract', decay, literal(1)))
       : operation('multiply', limit.tree, operation('subtract', literal(1), decay));
   const tree = withValue(formula, RATE, rate.tree);

@@ -80,8 +80,8 @@ function shortest(
   const powers = monomials(variables.length, limits);
   // Each row is divided by its value, because the accuracy is relative.
   const columns = [
-    ...powers.map((one) => points.map((point, m) => monomial(one, point) / values[m])),
-    ...powers.map((one) => points.map((point) => -monomial(one, point))),
+    ...powers.map((exponents) => points.map((point, m) => monomial(exponents, point) / values[m])),
+    ...powers.map((exponents) => points.map((point) => -monomial(exponents, point))),
   ].map((column) => Float64Array.from(column));
   let best: readonly QuotientTerm[] | undefined;
   let visited = 0;
@@ -96,7 +96,7 @@ function shortest(
     if (points.every((point, m) => agree(quotientAt(terms, point), values[m], accuracy))) best = terms;
     return true;
   };
-  const sizes = powers.map((one) => Math.max(1, degree(one)));
+  const sizes = powers.map((exponents) => Math.max(1, degree(exponents)));
   const largest = Math.min(limits.terms, columns.length, points.length - 2);
   for (let count = 2; count <= largest && !best && visited <= MAX_SETS; count++)
     dependent(columns, count, { sizes, most }, accuracy ?? ACCURACY, found);
@@ -219,9 +219,9 @@ function integerWeights(columns: readonly Float64Array[]): number[] | undefined 
     for (let j = i + 1; j < last; j++) weights[i] -= basis[j].along[i] * weights[j];
   }
   const fractions = weights.map(fraction);
-  if (fractions.some((one) => !one)) return undefined;
-  const common = fractions.reduce((all, one) => (all * one![1]) / divisor(all, one![1]), 1);
-  const integers = fractions.map((one) => (one![0] * common) / one![1]);
+  if (fractions.some((fraction) => !fraction)) return undefined;
+  const common = fractions.reduce((all, fraction) => (all * fraction![1]) / divisor(all, fraction![1]), 1);
+  const integers = fractions.map((fraction) => (fraction![0] * common) / fraction![1]);
   const shared = integers.reduce(divisor);
   return integers.map((weight) => weight / shared);
 }
@@ -240,8 +240,8 @@ function fraction(x: number): readonly [number, number] | undefined {
 function monomials(variables: number, { each, all }: DegreeLimits): (readonly number[])[] {
   let found: (readonly number[])[] = [[]];
   for (let i = 0; i < variables; i++)
-    found = found.flatMap((one) => Array.from({ length: each + 1 }, (_, power) => [...one, power]));
-  return found.filter((one) => degree(one) <= all).sort((a, b) => degree(a) - degree(b));
+    found = found.flatMap((exponents) => Array.from({ length: each + 1 }, (_, power) => [...exponents, power]));
+  return found.filter((exponents) => degree(exponents) <= all).sort((a, b) => degree(a) - degree(b));
 }
 
 const degree = (powers: readonly number[]): number => powers.reduce((sum, power) => sum + power, 0);

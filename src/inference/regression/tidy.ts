@@ -42,7 +42,7 @@ export function tidied(tree: Expr): Expr {
   const plain = merged({ ...tree, args: tree.args.map(tidied) });
   if (!isArithmetic(plain)) return plain;
   const others = [true, false].flatMap((keepsSums) => new Algebra(keepsSums).simplified(plain) ?? []);
-  return others.reduce((best, one) => (lengthOf(one) <= lengthOf(best) ? one : best), plain);
+  return others.reduce((best, candidate) => (lengthOf(candidate) <= lengthOf(best) ? candidate : best), plain);
 }
 
 /** Removes a symbol that cancels. `tidied` misses this if the expanded formula is longer, as for D/(D*(a + b)^2). */

@@ -181,7 +181,8 @@ const expectationsIn = (expr: Expr): Expr[] => (isExpectation(expr) ? [expr] : e
 const isConditional = (expr: Expr): boolean => expr.op === 'statistic' && expr.isConditional === true;
 
 /** Returns the largest c such that one of the expressions needs k + c iterations. */
-const lastIterationOf = (parts: readonly Expr[]): number => Math.max(...parts.map((one) => availableAfter(one).offset));
+const lastIterationOf = (parts: readonly Expr[]): number =>
+  Math.max(...parts.map((part) => availableAfter(part).offset));
 
 /** Requires the terms outside the expectations to be known before iteration k + `last` is complete. */
 function expectKnownBefore(expr: Expr, last: number): void {
@@ -460,7 +461,7 @@ function impliedCondition(left: Expr, right: Expr): Given | undefined {
   const last = lastIterationOf(expectations);
   if (hasExpectation(right) || availableAfter(right).earliest >= last) return undefined;
   expectKnownBefore(right, last);
-  return expectations.every((one) => availableAfter(one).offset === last)
+  return expectations.every((expectation) => availableAfter(expectation).offset === last)
     ? { offset: last - 1, isOnRight: false }
     : 'other';
 }

@@ -55,7 +55,7 @@ export const partsOfCondition = ({ holds, when }: Omit<CheckedCondition, 'consta
 /** Returns the variables that a condition is quantified over, in the order of their kinds. */
 export function quantifiedIn(condition: CheckedCondition): Quantified[] {
   const free = new Set(partsOfCondition(condition).flatMap((expr) => [...freeVariables(expr)]));
-  return QUANTIFIED.filter((one) => free.has(one.variable));
+  return QUANTIFIED.filter((quantified) => free.has(quantified.variable));
 }
 
 /** Transforms both parts of a condition. */
@@ -87,7 +87,7 @@ function conditionScope(constants: readonly string[] | undefined, functions: rea
   scope.declare('x0', { value: reference(START) });
   for (const { kind, variable } of QUANTIFIED)
     if (kind !== 'round' && (constants || kind !== 'number')) scope.declare(variable.name, { variables: [variable] });
-  for (const one of found.values()) scope.declare(one.name, { variables: [one] });
+  for (const variable of found.values()) scope.declare(variable.name, { variables: [variable] });
   return scope;
 }
 

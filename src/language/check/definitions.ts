@@ -149,10 +149,12 @@ export class Definitions {
   }
 
   private checkEquation({ patterns, value }: Entry): Equation {
-    const pattern = patterns.map((one) =>
-      typeof one === 'number' ? one : { index: this.index(one.name), offset: one.offset },
+    const pattern = patterns.map((subscript) =>
+      typeof subscript === 'number' ? subscript : { index: this.index(subscript.name), offset: subscript.offset },
     );
-    const inner = this.scope.with(pattern.flatMap((one) => (typeof one === 'number' ? [] : one.index)));
+    const inner = this.scope.with(
+      pattern.flatMap((subscript) => (typeof subscript === 'number' ? [] : subscript.index)),
+    );
     return {
       pattern,
       value: 'distribution' in value ? checkDistribution(value.distribution, inner) : inner.check(value),
@@ -234,7 +236,7 @@ export class Definitions {
     const instantiate = (types: readonly Type[], span: Span): DefinedFunction => {
       const existing = this.instances
         .get(name)
-        ?.find((one) => one.parameters.every(({ type }, i) => isSameType(type, types[i])));
+        ?.find((instance) => instance.parameters.every(({ type }, i) => isSameType(type, types[i])));
       if (existing) return existing;
       if (this.calling.has(name)) fail(span, `the function ${name} is defined in terms of itself`);
       this.calling.add(name);

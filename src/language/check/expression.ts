@@ -77,7 +77,7 @@ function checkNode(node: Node, scope: Scope): Expr {
     case 'placeholder':
       if (
         node.subscripts.length > 1 ||
-        node.subscripts.some((one) => bareName(one) !== (scope.context.time?.counter ?? 'k'))
+        node.subscripts.some((subscript) => bareName(subscript) !== (scope.context.time?.counter ?? 'k'))
       )
         fail(span, 'only the counter can be the subscript of ?', 'Write ?_k for one unknown in each iteration.');
       return { op: 'placeholder', isSchedule: node.subscripts.length > 0, args: [], type: SCALAR, span };
@@ -148,7 +148,11 @@ function rejectMarkBeforeMinus(left: Node, right: Node, operator: string, scope:
   if (!negation || right.span.from !== left.span.to + 1) return;
   const last = allNodes(left).find((node) => node.kind === 'name' && node.span.to === left.span.to);
   const binding = last?.kind === 'name' && !last.mark ? resolveName(last, scope)?.binding : undefined;
-  if (!binding || 'value' in binding || !binding.variables.some((one) => hasTime(one) || one.role === 'definition'))
+  if (
+    !binding ||
+    'value' in binding ||
+    !binding.variables.some((variable) => hasTime(variable) || variable.role === 'definition')
+  )
     return;
   const name = spanText(last!.span);
   fail(
@@ -209,6 +213,6 @@ function checkConditional(node: NodeOf<'if'>, scope: Scope): Expr {
   const [yes, test, no] = [node.yes, node.test, node.no].map((part) => ifDetermined(() => scope.check(part)));
   if (yes && test && no) return select(test, yes, no, node.span);
   // While a type is unknown, a case that has one stands in for the whole.
-  const cases = [yes, no].filter((one) => one !== undefined).filter((one) => !isLiteral(one, 0));
-  return cases.find((one) => !isScalar(one)) ?? cases[0] ?? abandon();
+  const cases = [yes, no].filter((branch) => branch !== undefined).filter((branch) => !isLiteral(branch, 0));
+  return cases.find((branch) => !isScalar(branch)) ?? cases[0] ?? abandon();
 }

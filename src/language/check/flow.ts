@@ -8,15 +8,15 @@ import { fail, spanText } from '../syntax/source.js';
 
 /** Returns the right side of each line `x' = ...` by the name of its variable, or undefined if the lines are not a flow. */
 export function flowOf(statements: readonly StatementNode[]): Map<string, Node> | undefined {
-  const nameOf = (one: StatementNode): string | undefined =>
-    one.kind === 'assign' && one.target.kind === 'prime' ? bareName(one.target.operand) : undefined;
+  const nameOf = (statement: StatementNode): string | undefined =>
+    statement.kind === 'assign' && statement.target.kind === 'prime' ? bareName(statement.target.operand) : undefined;
   if (!statements.some(nameOf)) return undefined;
   const hint = "Write x' = -∇f(x).";
   const rates = statements.map(
-    (one) =>
+    (statement) =>
       [
-        nameOf(one) ?? fail(one.span, 'every line of a flow must give a derivative', hint),
-        (one as { value: Node }).value,
+        nameOf(statement) ?? fail(statement.span, 'every line of a flow must give a derivative', hint),
+        (statement as { value: Node }).value,
       ] as const,
   );
   if (!rates.some(([name]) => name === 'x')) fail(statements[0].span, 'no line gives the derivative of x', hint);

@@ -46,7 +46,8 @@ export function markIntegers(statements: readonly Statement[]): void {
     const { variable } = expr;
     if (variable.isInteger || variable.role === 'state') return;
     variable.isInteger = true;
-    for (const one of all) if (one.kind === 'assign' && one.target.variable === variable) mark(one.value);
+    for (const statement of all)
+      if (statement.kind === 'assign' && statement.target.variable === variable) mark(statement.value);
   };
   for (const statement of all) {
     if (statement.kind === 'range' || statement.kind === 'repeat') expressionsOf(statement).forEach(mark);

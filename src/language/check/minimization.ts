@@ -60,7 +60,7 @@ function withOwnName({ binder, body }: NodeOf<'reduce'>, scope: Scope): { name: 
   const binding = scope.value(name);
   if (!binding || !('variables' in binding) || binding.variables[0].role !== 'state') return { name, body };
   const usedNames = allNodes(body).map((node) => (node.kind === 'name' ? node.name : ''));
-  const fresh = ['u', 'v', 'z'].find((one) => !usedNames.includes(one) && !scope.value(one)) ?? `${name}var`;
+  const fresh = ['u', 'v', 'z'].find((name) => !usedNames.includes(name) && !scope.value(name)) ?? `${name}var`;
   const { counter } = scope.context.time!;
   const renamed = replaceNodes(body, (node) => {
     if (node.kind === 'power' && bareName(node.base) === name && offsetOf(node.exponent)?.symbol === counter)

@@ -91,7 +91,9 @@ class Roles {
     this.statements = flattened(syntax.method);
     this.counting = readTargets(this.statements, given.counter);
     const nodesOf = (roots: readonly Node[]): Node[] => roots.flatMap((node) => allNodes(node));
-    this.ofMethod = nodesOf(this.statements.flatMap((one) => [...targetNodes(one), ...operandNodes(one)]));
+    this.ofMethod = nodesOf(
+      this.statements.flatMap((statement) => [...targetNodes(statement), ...operandNodes(statement)]),
+    );
     this.ofFormulas = nodesOf([...syntax.claims, ...syntax.others]);
     this.variables = new Set([...syntax.variables, ...[...this.counting.targets.values()].map(({ name }) => name)]);
     this.namesCounter = this.statements.flatMap(symbolsOfStatement).includes(this.counting.counter);
@@ -120,11 +122,11 @@ class Roles {
     const evaluated = this.ofFormulas.flatMap((node) => {
       if (node.kind !== 'call' && node.kind !== 'derivative') return [];
       const { name, subscripts } = node.callee;
-      const isOfPoint = node.args.length === 1 && allNodes(node.args[0]).some((one) => this.isPoint(one));
+      const isOfPoint = node.args.length === 1 && allNodes(node.args[0]).some((part) => this.isPoint(part));
       const isNumber =
         declared.includes(name) ||
         this.syntax.bounded.includes(name) ||
-        this.ofMethod.some((one) => one.kind === 'name' && one.name === name);
+        this.ofMethod.some((part) => part.kind === 'name' && part.name === name);
       const isFunction =
         (node.kind === 'derivative' && node.args.length === 1) || (isOfPoint && !isNumber && !isScalarFunction(name));
       return isFunction && subscripts.length === 0 && isUnknown(name) && !MOMENTS.includes(name) ? name : [];
@@ -218,8 +220,8 @@ class Roles {
       // A sum to n is over components, unless its index selects iterates.
       return isOverTime || offsetOf(node.binder.upper.value)?.symbol !== 'n' ? [node.binder.upper.value] : [];
     };
-    const loopEnds = this.statements.flatMap((one) =>
-      one.kind === 'range' && bareName(one.target) === counter ? (one.last ?? []) : [],
+    const loopEnds = this.statements.flatMap((statement) =>
+      statement.kind === 'range' && bareName(statement.target) === counter ? (statement.last ?? []) : [],
     );
     const inClaims = this.syntax.claims.flatMap((node) => allNodes(node));
     const candidates = [
@@ -242,7 +244,7 @@ class Roles {
   firstIndex(): { first?: 1; isGuessed: boolean } {
     const { counter, targets } = this.counting;
     const all = [...targets.values()];
-    const hasLoop = this.statements.some((one) => loopOf(one, counter));
+    const hasLoop = this.statements.some((statement) => loopOf(statement, counter));
     // In `x_t = x_{t-1} - ...` the first iteration computes x_1.
     if (!all.some(({ offset = 0 }) => offset > 0) || !this.namesCounter || hasLoop || this.syntax.numbersCoordinates)
       return { isGuessed: false };
@@ -325,7 +327,7 @@ class Roles {
       return bareName(node.kind === 'power' ? node.base : node) === this.counting.counter;
     };
     const steps = this.syntax.others.filter(
-      (node) => !allNodes(node).some((one) => one.kind === 'name' && this.variables.has(one.name)),
+      (node) => !allNodes(node).some((part) => part.kind === 'name' && this.variables.has(part.name)),
     );
     const nodes = [...this.ofMethod, ...steps.flatMap((node) => allNodes(node))];
     // A definition by cases may avoid the division.

@@ -112,7 +112,8 @@ class ObjectiveChecker {
     );
     // Many authors call the dimension n. A parameter with this name wins.
     this.scope.declare('n', { variables: [DIMENSION] });
-    for (const one of [DIMENSION, ...parameters, this.x]) this.scope.declare(one.name, { variables: [one] });
+    for (const variable of [DIMENSION, ...parameters, this.x])
+      this.scope.declare(variable.name, { variables: [variable] });
     this.definitions = new Definitions(syntax.definitions, this.scope, new Set());
   }
 

@@ -50,18 +50,18 @@ const widensTo = (expr: Expr, type: Type): boolean =>
 
 /** Returns the type that the terms of a sum, or the cases of a definition, have in common. */
 export function commonType(values: readonly Expr[], span: Span): Type {
-  const widest = values.find((one) =>
-    values.every((other) => isSameType(other.type, one.type) || widensTo(other, one.type)),
+  const widest = values.find((value) =>
+    values.every((other) => isSameType(other.type, value.type) || widensTo(other, value.type)),
   );
   if (widest) return widest.type;
-  const first = values.find((one) => !isLiteral(one, 0))!;
-  const other = values.find((one) => !isLiteral(one, 0) && !isSameType(one.type, first.type))!;
+  const first = values.find((value) => !isLiteral(value, 0))!;
+  const other = values.find((value) => !isLiteral(value, 0) && !isSameType(value.type, first.type))!;
   const isShifted = values.some(isScalar) && values.some(({ type }) => isSquare(type));
   return mismatch(first, other, span, isShifted ? 'Write c*I for a multiple of the identity.' : undefined);
 }
 
 function mismatch(a: Expr, b: Expr, span: Span, hint?: string): never {
-  const [first, second] = [a, b].map((one) => `"${spanText(one.span)}" is ${describeType(one.type)}`);
+  const [first, second] = [a, b].map((operand) => `"${spanText(operand.span)}" is ${describeType(operand.type)}`);
   return fail(span, `the shapes do not match: ${first}, and ${second}`, hint);
 }
 
@@ -73,9 +73,9 @@ export const widen = (expr: Expr, type: Type): Expr =>
 
 export function addOrSubtract(primitive: 'add' | 'subtract', a: Expr, b: Expr, span: Span): Expr {
   const type = commonType([a, b], span);
-  const value = [a, b].find((one) => isScalar(one) && contains(one, (part) => isQuery(part, 'value')));
+  const value = [a, b].find((operand) => isScalar(operand) && contains(operand, (part) => isQuery(part, 'value')));
   if (value && type.kind === 'vector' && !isOneDimensional(type)) mismatch(a, b, span, 'The gradient is ∇f(x).');
-  const operands = [a, b].map((one) => (one.type.kind === 'identity' ? widen(one, type) : one));
+  const operands = [a, b].map((operand) => (operand.type.kind === 'identity' ? widen(operand, type) : operand));
   return apply(primitive, operands, type, span);
 }
 
@@ -153,7 +153,8 @@ export function inner(a: Expr, b: Expr, span: Span): Expr {
   const type = commonType([a, b], span);
   if (type.kind === 'identity') fail(span, 'the size of I is not known here', 'Write I_n.');
   if (type.kind === 'scalar') return apply('multiply', [a, b], type, span);
-  if ([a, b].some((one) => isScalar(one) && !isLiteral(one, 0))) mismatch(a, b, span, 'The vector of ones is 1_n.');
+  if ([a, b].some((operand) => isScalar(operand) && !isLiteral(operand, 0)))
+    mismatch(a, b, span, 'The vector of ones is 1_n.');
   return apply('inner', [widen(a, type), widen(b, type)], SCALAR, span);
 }
 

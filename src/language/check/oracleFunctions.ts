@@ -14,6 +14,8 @@ export const otherFunction = (name: string): OracleFunction => ({ name, symbol: 
 
 /** Returns the function that a name means in an assumption such as `convex@h`. */
 export const functionNamed = (name: string): OracleFunction =>
-  name === 'f' ? objectiveNamed(name) : (BUILT_IN_FUNCTIONS.find((one) => one.name === name) ?? otherFunction(name));
+  name === 'f'
+    ? objectiveNamed(name)
+    : (BUILT_IN_FUNCTIONS.find((builtIn) => builtIn.name === name) ?? otherFunction(name));
 
-export const isBuiltInFunction = (name: string): boolean => BUILT_IN_FUNCTIONS.some((one) => one.name === name);
+export const isBuiltInFunction = (name: string): boolean => BUILT_IN_FUNCTIONS.some((builtIn) => builtIn.name === name);

@@ -33,12 +33,13 @@ export function inferPositions(
   const all = allStatements(statements);
   const steps = all.filter((statement) => !isInitial(statement));
   const chosen = new Set(
-    all.flatMap((one) => (one.kind === 'choose' ? one.targets.map(({ variable }) => variable) : [])),
+    all.flatMap((statement) => (statement.kind === 'choose' ? statement.targets.map(({ variable }) => variable) : [])),
   );
   const open = variables.filter(
-    (one) => one.type.kind === 'vector' && !isFixed(one) && (one.role === 'state' || chosen.has(one)),
+    (variable) =>
+      variable.type.kind === 'vector' && !isFixed(variable) && (variable.role === 'state' || chosen.has(variable)),
   );
-  const fixed = variables.filter((one) => isFixed(one) && one.role === 'state');
+  const fixed = variables.filter((variable) => isFixed(variable) && variable.role === 'state');
   const initialized = new Set(
     all
       .filter(isInitial)
@@ -48,11 +49,11 @@ export function inferPositions(
   const candidates = open.length > MAX_STATES ? [new Set<Variable>(), new Set(open)] : likeliest(all, fixed, open);
   const iterate = known ?? soleIterate(candidates, open, span);
   const unclear = open.find(
-    (one) =>
-      one !== iterate &&
-      one.role === 'state' &&
-      !initialized.has(one) &&
-      candidates.some((set) => set.has(one) !== candidates[0].has(one)),
+    (variable) =>
+      variable !== iterate &&
+      variable.role === 'state' &&
+      !initialized.has(variable) &&
+      candidates.some((set) => set.has(variable) !== candidates[0].has(variable)),
   );
   if (unclear) {
     const initial = `${unclear.name}${unclear.axes.length > 1 ? '_i' : ''}0`;
@@ -66,7 +67,8 @@ export function inferPositions(
     );
   }
   const weights = new Weights([...fixed, ...candidates[0]], steps);
-  for (const one of variables) one.isPosition = one.type.kind === 'vector' && Math.abs(weights.of(one) - 1) < TOLERANCE;
+  for (const variable of variables)
+    variable.isPosition = variable.type.kind === 'vector' && Math.abs(weights.of(variable) - 1) < TOLERANCE;
   return iterate;
 }
 
@@ -78,7 +80,8 @@ export function isTranslationInvariant({ variables, statements }: UpdateRule): b
 
 function soleIterate(candidates: readonly ReadonlySet<Variable>[], open: readonly Variable[], span: Span): Variable {
   const singles = open.filter(({ role, axes }) => role === 'state' && axes.length === 1);
-  const possible = singles.length === 1 ? singles : singles.filter((one) => candidates.some((set) => set.has(one)));
+  const possible =
+    singles.length === 1 ? singles : singles.filter((variable) => candidates.some((set) => set.has(variable)));
   if (possible.length === 1) return possible[0];
   const names = (possible.length > 0 ? possible : singles).map(({ name }) => name);
   return fail(
@@ -113,7 +116,7 @@ class Weights {
   private readonly numbers = new GenericValues();
 
   constructor(positions: readonly Variable[], steps: readonly Statement[]) {
-    this.weights = new Map(positions.map((one) => [one, 1]));
+    this.weights = new Map(positions.map((position) => [position, 1]));
     for (const statement of steps) {
       const weight =
         expressionsOf(statement)

@@ -21,7 +21,7 @@ export function problemScope(
   const scope = rootScope({ objective: notation.objective, isSplit: notation.isSplit, ...context });
   const { regularizer, map, operator } = notation;
   const builtIn = BUILT_IN_FUNCTIONS.filter(({ role }) => role !== 'regularizer' || !regularizer);
-  for (const one of [...functions.map(otherFunction), ...builtIn]) scope.declareFunction(one.name, one);
+  for (const entry of [...functions.map(otherFunction), ...builtIn]) scope.declareFunction(entry.name, entry);
   // Assumptions and the library call the objective f, whatever the method calls it.
   for (const name of ['f', notation.objective]) scope.declareFunction(name, objectiveNamed(name));
   if (regularizer) scope.declareFunction(regularizer, { name: regularizer, symbol: 'h', role: 'regularizer' });

@@ -294,7 +294,7 @@ function withSuperscript({ base, exponent, span }: NodeOf<'power'>, scope: Scope
   if (variables[0]?.role === 'definition' && 'prepare' in resolved!.binding)
     resolved!.binding.prepare?.(variables[0], span);
   const [of] = variables.filter(
-    (one) => hasTime(one) && ['state', 'local', 'measure', 'definition'].includes(one.role),
+    (variable) => hasTime(variable) && ['state', 'local', 'measure', 'definition'].includes(variable.role),
   );
   if (!of && (resolved || !time.hasSuperscripts || !scope.context.implicitValue)) return undefined;
   if (exponent.kind === 'number' && Number(exponent.digits) > 1) {
@@ -375,7 +375,7 @@ function checkBracket(node: NodeOf<'bracket'>, scope: Scope): Expr[] {
     // Var[x_i] is the variance of any one x_i.
     const [free] =
       statistic === 'variance' && operand.kind === 'name'
-        ? operand.subscripts.flatMap((one) => bareName(one) ?? [])
+        ? operand.subscripts.flatMap((subscript) => bareName(subscript) ?? [])
         : [];
     const of = scope.with(free ? [variable(free, 'index', { isInteger: true, sort: 'component' })] : []).check(operand);
     return [{ op: 'statistic', statistic, args: [of], type: SCALAR, span }];

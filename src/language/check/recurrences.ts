@@ -20,11 +20,15 @@ export function withRecurrencesAligned(
 ): readonly StatementNode[] {
   const { targets } = readTargets(flattened(statements), counter);
   if (![...targets.values()].some(({ offset = 0 }) => offset > 0)) return statements;
-  const assignments = statements.filter((one) => one.kind === 'assign');
+  const assignments = statements.filter((statement) => statement.kind === 'assign');
   const targetOf = ({ target }: Assignment): Target => targets.get(target)!;
-  for (const rule of assignments.filter((one) => targetOf(one).offset === 0 && !targetOf(one).index)) {
+  for (const rule of assignments.filter(
+    (assignment) => targetOf(assignment).offset === 0 && !targetOf(assignment).index,
+  )) {
     const { name } = targetOf(rule);
-    const [initial, another] = assignments.filter((one) => one !== rule && targetOf(one).name === name);
+    const [initial, another] = assignments.filter(
+      (assignment) => assignment !== rule && targetOf(assignment).name === name,
+    );
     const start = initial && !another && !targetOf(initial).index ? targetOf(initial).start : undefined;
     const isUsedAhead = offsetsUsed(name, counter, flattened(statements).flatMap(operandNodes)).includes(1);
     const lines =
@@ -34,7 +38,9 @@ export function withRecurrencesAligned(
           ? oneAhead(rule, initial, { name, counter, first, start })
           : undefined;
     if (!lines) continue;
-    const others = statements.flatMap((one) => (one === initial ? [] : one === rule ? lines : one));
+    const others = statements.flatMap((statement) =>
+      statement === initial ? [] : statement === rule ? lines : statement,
+    );
     return withRecurrencesAligned(others, counter, first);
   }
   return statements;

@@ -152,7 +152,7 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
       `A star marks the minimizer or the minimum. Define any other starred symbol, as in ${node.name}* = f*. A product needs an operand after the *.`,
     );
   const [{ name }] = spellings(node);
-  const declaredNames = scope.valueNames().filter((one) => !one.endsWith('*'));
+  const declaredNames = scope.valueNames().filter((name) => !name.endsWith('*'));
   const hint =
     ownValue(scope.context.suggestions ?? {}, name) ??
     (of ? 'The value of a function needs an argument.' : UNDEFINED_SYMBOL_HINT);
@@ -257,7 +257,9 @@ function checkSlice(resolved: Resolved, slice: NodeOf<'slice'>, scope: Scope, sp
   if (scope.context.time) fail(slice.span, 'a range of iterations is not supported as a subscript', 'Write a sum.');
   if (!isLiteral(scope.check(slice.first), 1)) fail(slice.first.span, 'a range of entries must start at 1');
   const index = variable("j'", 'index', { isInteger: true, sort: 'component' });
-  const subscripts = resolved.subscripts.map((one) => (one === slice ? nameNode(index.name, slice.span) : one));
+  const subscripts = resolved.subscripts.map((subscript) =>
+    subscript === slice ? nameNode(index.name, slice.span) : subscript,
+  );
   const body = checkResolved({ ...resolved, subscripts }, scope.with([index]), span);
   const size = expectScalar(scope.check(slice.last));
   return { op: 'tabulate', index, args: [size, body], type: stacked(size, body.type, span), span };

@@ -101,7 +101,7 @@ export class Scope {
   /** Returns an inner scope with some more variables. */
   with(variables: readonly Variable[]): Scope {
     const inner = this.child();
-    for (const one of variables) inner.declare(one.name, { variables: [one] });
+    for (const variable of variables) inner.declare(variable.name, { variables: [variable] });
     return inner;
   }
 

@@ -52,7 +52,7 @@ export const GRADIENT_NAMES: readonly string[] = ['g', 'ghat', 'gtilde'];
 
 /** @throws {@link FormulaError} if an iteration uses samples that cannot be told apart. */
 export function explicitRule(original: readonly StatementNode[], setting: ShorthandSetting): ExplicitRule {
-  const [loop, second] = original.flatMap((one) => loopOf(one, setting.counter) ?? []);
+  const [loop, second] = original.flatMap((statement) => loopOf(statement, setting.counter) ?? []);
   if (second && second.first !== loop.first) fail(second.span, 'the lines of the method start at different iterations');
   if (loop?.last?.kind === 'number')
     fail(
@@ -60,7 +60,9 @@ export function explicitRule(original: readonly StatementNode[], setting: Shorth
       'the number of iterations cannot be fixed here',
       `Write ${setting.counter} >= ${loop.first}, and end the claim with when ${setting.counter} <= ${loop.last.digits}.`,
     );
-  const body = original.filter((one) => !loopOf(one, setting.counter) && !earlierValueOf(one) && !isInSet(one));
+  const body = original.filter(
+    (statement) => !loopOf(statement, setting.counter) && !earlierValueOf(statement) && !isInSet(statement),
+  );
   const samples = new Samples(withoutUnitVectors(withCallsDefined(withStartsChained(body, setting.iterate))), setting);
   const statements = withGradientDefined(samples.statements, setting);
   const { sampling, isOfComponents, drawnUpTo, noiseTerm } = samples;
@@ -117,16 +119,21 @@ function withStartsChained(statements: readonly StatementNode[], iterateName = '
     const index = offsetOf(scriptsOf(node)?.scripts[0] ?? nameNode('k', node.span));
     return index !== undefined && !index.symbol && index.offset <= 1;
   };
-  return statements.flatMap((one): StatementNode[] => {
-    const isChain = one.kind === 'suppose' && one.condition.kind === 'binary' && one.condition.operator === 'and';
-    const sides = isChain ? [...new Set(sidesOf(one.condition))] : one.kind === 'assign' ? [one.target, one.value] : [];
-    if (sides.length === 0 || !sides.slice(0, -1).every(isStart)) return [one];
+  return statements.flatMap((statement): StatementNode[] => {
+    const isChain =
+      statement.kind === 'suppose' && statement.condition.kind === 'binary' && statement.condition.operator === 'and';
+    const sides = isChain
+      ? [...new Set(sidesOf(statement.condition))]
+      : statement.kind === 'assign'
+        ? [statement.target, statement.value]
+        : [];
+    if (sides.length === 0 || !sides.slice(0, -1).every(isStart)) return [statement];
     const iterate = sides.findLast((side) => scriptsOf(side)?.head.name === iterateName);
     const value = isStart(sides.at(-1)!) ? (iterate ?? sides.at(isChain ? 0 : -1)!) : sides.at(-1)!;
     const targets = sides.filter(
       (side) => side !== value && !(side !== iterate && scriptsOf(side)!.head.name === scriptsOf(value)?.head.name),
     );
-    return targets.map((target) => ({ kind: 'assign', target, value, span: one.span }));
+    return targets.map((target) => ({ kind: 'assign', target, value, span: statement.span }));
   });
 }
 
@@ -136,17 +143,19 @@ function withCallsDefined(statements: readonly StatementNode[]): readonly Statem
     const equation = line.kind === 'suppose' && line.condition.kind === 'binary' ? line.condition : undefined;
     if (equation?.operator !== '=' || equation.left.kind !== 'call') continue;
     const { callee, args: parameters } = equation.left;
-    const others = statements.filter((one) => one !== line);
+    const others = statements.filter((statement) => statement !== line);
     const isCall = (node: Node): node is NodeOf<'call'> =>
       node.kind === 'call' &&
       structureOf(node.callee) === structureOf(callee) &&
       node.args.length === parameters.length;
     const isFunction = equation.right.kind === 'derivative' || parameters.every(bareName);
-    const isChosen = others.some((one) => one.kind === 'choose');
+    const isChosen = others.some((statement) => statement.kind === 'choose');
     if (!isFunction || (isChosen && equation.right.kind !== 'derivative')) continue;
     const expanded = (node: Node): Node | undefined => {
       if (!isCall(node)) return undefined;
-      const values = new Map(parameters.map((one, i) => [structureOf(one), replaceNodes(node.args[i], expanded)]));
+      const values = new Map(
+        parameters.map((parameter, i) => [structureOf(parameter), replaceNodes(node.args[i], expanded)]),
+      );
       const body = replaceNodes(equation.right, (part) => {
         const value = values.get(structureOf(part));
         return value && grouped(value);
@@ -164,12 +173,12 @@ const grouped = (node: Node): Node => (node.kind === 'name' ? node : { kind: 'gr
 function withoutUnitVectors(statements: readonly StatementNode[]): readonly StatementNode[] {
   return replaceNodes(statements, (node) => {
     const operands = node.kind === 'product' ? node.factors.map(({ operand }) => ungrouped(operand)) : [];
-    const coordinate = operands.find((one) => one.kind === 'derivative')?.subscript;
-    const isUnit = (one: Node): boolean =>
-      one.kind === 'name' &&
-      one.name === 'e' &&
-      one.subscripts.length === 1 &&
-      spanText(one.subscripts[0].span) === spanText(coordinate!.span);
+    const coordinate = operands.find((operand) => operand.kind === 'derivative')?.subscript;
+    const isUnit = (factor: Node): boolean =>
+      factor.kind === 'name' &&
+      factor.name === 'e' &&
+      factor.subscripts.length === 1 &&
+      spanText(factor.subscripts[0].span) === spanText(coordinate!.span);
     const position = coordinate ? operands.findIndex(isUnit) : -1;
     return node.kind === 'product' && position > 0
       ? { ...node, factors: node.factors.toSpliced(position, 1) }
@@ -249,10 +258,10 @@ class Samples {
     const needsRewrite = this.operands.some((node) => this.isStochastic(node));
     const rewritten = needsRewrite ? replaceNodes(original, this.rewrite) : original;
     this.statements = rewritten.filter(
-      (one) => !((one.kind === 'draw' || one.kind === 'range') && this.isSample(one.target)),
+      (statement) => !((statement.kind === 'draw' || statement.kind === 'range') && this.isSample(statement.target)),
     );
-    const [range] = this.all.flatMap((one) =>
-      one.kind === 'draw' && this.isSample(one.target) ? one.distribution : [],
+    const [range] = this.all.flatMap((statement) =>
+      statement.kind === 'draw' && this.isSample(statement.target) ? statement.distribution : [],
     );
     if (range?.kind !== 'integers' || this.sampling !== 'component') return;
     if (offsetOf(range.first)?.offset !== 1)
@@ -327,14 +336,14 @@ class Samples {
         : undefined;
     const isSet = (target: Node): boolean =>
       [name, name.replace(/0$/, '')].includes(scriptsOf(target)?.head.name ?? '');
-    const setter = this.all.find((one) => targetNodes(one).some(isSet));
+    const setter = this.all.find((statement) => targetNodes(statement).some(isSet));
     if (args.length === 2) return !setter || setter.kind === 'draw' ? sample : undefined;
     const isTimed = use.scripts.some((script) => offsetOf(script)?.symbol === this.setting.counter);
-    const selects = this.operands.flatMap((one) =>
-      one.kind === 'derivative'
+    const selects = this.operands.flatMap((operand) =>
+      operand.kind === 'derivative'
         ? []
-        : one.kind === 'name' || one.kind === 'call'
-          ? (scriptsOf(one)?.scripts ?? [])
+        : operand.kind === 'name' || operand.kind === 'call'
+          ? (scriptsOf(operand)?.scripts ?? [])
           : [],
     );
     const selectsOnlyGradients = !selects.some((script) => scriptsOf(script)?.head.name === name);
@@ -345,7 +354,9 @@ class Samples {
 
   /** Tests whether a symbol runs over the components: in a sum, in a line `i = 1..n`, or on a left side. */
   private isRunningIndex(name: string): boolean {
-    const onLeftSides = this.all.flatMap((one) => (one.kind === 'range' ? one.target : targetNodes(one)));
+    const onLeftSides = this.all.flatMap((statement) =>
+      statement.kind === 'range' ? statement.target : targetNodes(statement),
+    );
     return (
       this.operands.some((node) => node.kind === 'reduce' && node.binder.variable.name === name) ||
       onLeftSides.flatMap((node) => allNodes(node)).some((node) => bareName(node) === name)
@@ -405,9 +416,9 @@ export function withGradientDefined(
   const { name } = scriptsOf(use)!.head;
   const operands = all.flatMap(operandNodes);
   // The iterate is the variable that a line moves from its own earlier value, without a factor.
-  const moved = all.flatMap((one) => {
-    const target = one.kind === 'assign' ? scriptsOf(one.target) : undefined;
-    const start = one.kind === 'assign' ? leadingTerm(one.value) : undefined;
+  const moved = all.flatMap((statement) => {
+    const target = statement.kind === 'assign' ? scriptsOf(statement.target) : undefined;
+    const start = statement.kind === 'assign' ? leadingTerm(statement.value) : undefined;
     return target && start && scriptsOf(start) ? [{ name: target.head.name, start }] : [];
   });
   const updated = new Set(moved.map(({ start }) => scriptsOf(start)!.head.name));
@@ -421,7 +432,9 @@ export function withGradientDefined(
       adding('method', `${name}_${counter} = ∇f(x_${counter}, ξ_${counter})`, 'if it is stochastic'),
     );
   const newest = Math.max(...offsetsUsed(name, counter, operands));
-  const isAhead = targets.some(({ scripts }) => scripts.some((one) => isCurrent(one) && offsetOf(one)!.offset > 0));
+  const isAhead = targets.some(({ scripts }) =>
+    scripts.some((script) => isCurrent(script) && offsetOf(script)!.offset > 0),
+  );
   const current = operands
     .flatMap((node) => allNodes(node))
     .filter((node) => scriptsOf(node)?.scripts.length === 1)
@@ -443,16 +456,16 @@ function leadingTerm(node: Node): Node | undefined {
 export function inDependencyOrder(statements: readonly StatementNode[], counter: string): readonly StatementNode[] {
   const assigned = statements.flatMap(targetNodes).map((node) => scriptsOf(node)?.head.name.replace(/0$/, ''));
   // A name without an index abbreviates a formula, unless it keeps a value between iterations.
-  const abbreviations = statements.flatMap((one) => {
-    const name = one.kind === 'assign' ? bareName(one.target) : undefined;
+  const abbreviations = statements.flatMap((statement) => {
+    const name = statement.kind === 'assign' ? bareName(statement.target) : undefined;
     const isKept =
       assigned.filter((other) => other === name).length !== 1 ||
-      operandNodes(one).some((node) => allNodes(node).some((part) => bareName(part) === name));
+      operandNodes(statement).some((node) => allNodes(node).some((part) => bareName(part) === name));
     return name && !isKept ? name : [];
   });
   const timeOf = (node: Node): string | undefined => {
     const use = scriptsOf(node);
-    const time = use?.scripts.map(offsetOf).find((one) => one?.symbol === counter);
+    const time = use?.scripts.map(offsetOf).find((script) => script?.symbol === counter);
     return time ? `${use!.head.name} ${time.offset}` : abbreviations.find((name) => name === bareName(node));
   };
   /** A sum over s up to t uses g_t if it has g_s. */
@@ -467,17 +480,21 @@ export function inDependencyOrder(statements: readonly StatementNode[], counter:
       return time ? `${use!.head.name} ${end.offset - Number(upper.isStrict) + time.offset}` : [];
     });
   };
-  const keys = statements.map((one) => (one.kind === 'assign' || one.kind === 'draw' ? timeOf(one.target) : undefined));
+  const keys = statements.map((statement) =>
+    statement.kind === 'assign' || statement.kind === 'draw' ? timeOf(statement.target) : undefined,
+  );
   const timed = keys.filter((key) => key !== undefined);
-  const isInitial = (one: StatementNode): boolean =>
-    one.kind === 'assign' && scriptsOf(one.target)!.scripts.some((script) => offsetOf(script)?.symbol === undefined);
-  if (new Set(timed).size < timed.length || statements.some((one, i) => !keys[i] && !isInitial(one))) return statements;
+  const isInitial = (statement: StatementNode): boolean =>
+    statement.kind === 'assign' &&
+    scriptsOf(statement.target)!.scripts.some((script) => offsetOf(script)?.symbol === undefined);
+  if (new Set(timed).size < timed.length || statements.some((statement, i) => !keys[i] && !isInitial(statement)))
+    return statements;
   const [ordered, started] = [[] as StatementNode[], new Set<number>()];
   const add = (i: number): void => {
     if (i < 0 || started.has(i)) return;
     started.add(i);
     for (const key of operandNodes(statements[i]).flatMap((node) =>
-      allNodes(node).flatMap((one) => timeOf(one.kind === 'call' ? one.callee : one) ?? lastTerms(one)),
+      allNodes(node).flatMap((part) => timeOf(part.kind === 'call' ? part.callee : part) ?? lastTerms(part)),
     ))
       add(keys.indexOf(key));
     ordered.push(statements[i]);

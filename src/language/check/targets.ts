@@ -32,7 +32,9 @@ export interface Counting {
 }
 
 export const flattened = (statements: readonly StatementNode[]): StatementNode[] =>
-  statements.flatMap((one) => (one.kind === 'repeat' ? [one, ...flattened(one.body)] : [one]));
+  statements.flatMap((statement) =>
+    statement.kind === 'repeat' ? [statement, ...flattened(statement.body)] : [statement],
+  );
 
 export const targetNodes = (statement: StatementNode): readonly Node[] =>
   statement.kind === 'choose'
@@ -87,7 +89,7 @@ export function offsetsUsed(name: string, symbol: string, nodes: readonly Node[]
       const use = scriptsOf(node);
       if (use?.head.name !== name) return [];
       if (use.head.mark === '-') return [-1];
-      return use.scripts.map(offsetOf).flatMap((one) => (one?.symbol === symbol ? one.offset : []));
+      return use.scripts.map(offsetOf).flatMap((script) => (script?.symbol === symbol ? script.offset : []));
     });
 }
 
@@ -97,8 +99,8 @@ function inferCounter(statements: readonly StatementNode[]): string {
     targetNodes(statement).flatMap((node) => {
       const use = scriptsOf(node);
       const scripts = use && !use.head.mark ? use.scripts.map(offsetOf) : [];
-      return scripts.flatMap((one) =>
-        one?.symbol ? { symbol: one.symbol, offset: one.offset, name: use!.head.name, statement } : [],
+      return scripts.flatMap((script) =>
+        script?.symbol ? { symbol: script.symbol, offset: script.offset, name: use!.head.name, statement } : [],
       );
     }),
   );
@@ -106,13 +108,13 @@ function inferCounter(statements: readonly StatementNode[]): string {
   // The mark of x_i- does not make i a counter.
   const uses = statements
     .flatMap(operandNodes)
-    .flatMap((node) => allNodes(node).flatMap((one) => scriptsOf(one) ?? []));
+    .flatMap((node) => allNodes(node).flatMap((part) => scriptsOf(part) ?? []));
   const recursive = targets.filter(
     ({ name, symbol, statement }) =>
       offsetsUsed(name, symbol, operandNodes(statement)).some((offset) => offset < 0) ||
       uses.some(
         ({ head, scripts }) =>
-          head.name === name && scripts.map(offsetOf).some((one) => one?.symbol === symbol && one.offset < 0),
+          head.name === name && scripts.map(offsetOf).some((script) => script?.symbol === symbol && script.offset < 0),
       ),
   );
   const [first, ...others] = ahead.length > 0 ? ahead : recursive;
@@ -142,8 +144,8 @@ export function readTargets(statements: readonly StatementNode[], declared?: str
     ),
   );
   // `any z0` chooses an initial value, also if z keeps it forever.
-  for (const { head, scripts } of statements.flatMap((one) =>
-    one.kind === 'choose' ? one.targets.map((node) => scriptsOf(node)!) : [],
+  for (const { head, scripts } of statements.flatMap((statement) =>
+    statement.kind === 'choose' ? statement.targets.map((node) => scriptsOf(node)!) : [],
   ))
     if (head.name.endsWith('0') || scripts.some((script) => script.kind === 'number' && script.digits === '0'))
       changing.add(head.name.replace(/0$/, ''));
@@ -160,9 +162,9 @@ function readTarget(
   if (head.mark === '-' || head.mark === '*')
     fail(node.span, 'this value cannot be assigned', `Write ${head.name}+ = ... for the next value.`);
   const offsets = scripts.map(offsetOf);
-  let position = offsets.findIndex((one) => one?.symbol === counter);
+  let position = offsets.findIndex((script) => script?.symbol === counter);
   if (position < 0 && !head.mark && changing.has(head.name))
-    position = offsets.findLastIndex((one) => one && one.symbol === undefined);
+    position = offsets.findLastIndex((script) => script && script.symbol === undefined);
   if (node.kind === 'power' && position !== scripts.length - 1)
     fail(
       node.span,
@@ -185,7 +187,7 @@ function readTarget(
 /** Returns the names of the values and functions that a statement mentions. */
 export const symbolsOfStatement = (statement: StatementNode): string[] =>
   flattened([statement])
-    .flatMap((one) => [...targetNodes(one), ...operandNodes(one)])
+    .flatMap((line) => [...targetNodes(line), ...operandNodes(line)])
     .flatMap((node) => allNodes(node))
     .flatMap((node) => (node.kind === 'name' ? node : node.kind === 'call' ? node.callee : []))
     .flatMap((node) => spellings(node).map(({ name }) => name));

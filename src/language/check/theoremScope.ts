@@ -14,7 +14,7 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
 };
 
 const declare = (scope: Scope, variables: readonly Variable[], isSequence = false): Scope => {
-  for (const one of variables) scope.declare(one.name, { variables: [one], isSequence });
+  for (const variable of variables) scope.declare(variable.name, { variables: [variable], isSequence });
   return scope.child();
 };
 

@@ -140,7 +140,7 @@ class RuleChecker {
       (counter === 'k' ||
         targets.some(
           ({ offset, node }) =>
-            (offset !== undefined && node.kind !== 'name') || allNodes(node).some((one) => bareName(one) === counter),
+            (offset !== undefined && node.kind !== 'name') || allNodes(node).some((part) => bareName(part) === counter),
         ))
     )
       fail(span, `${counter} counts the iterations, and is also declared as a parameter`, 'Rename the parameter.');
@@ -160,7 +160,10 @@ class RuleChecker {
       fail(
         span,
         `no line updates the iterate${setting.notation?.iterate ? ` ${name}` : ''}`,
-        this.all.some((one) => one.kind === 'assign' && one.value.kind === 'reduce' && one.value.operator === 'argmin')
+        this.all.some(
+          (statement) =>
+            statement.kind === 'assign' && statement.value.kind === 'reduce' && statement.value.operator === 'argmin',
+        )
           ? `A minimizer of a sum of losses, as in ERM or follow the leader, is not supported. Write a step from ${name}_k to ${name}_{k+1}.`
           : `The iterate is one vector, with a line ${name}+ = ... or ${name}_{k+1} = ... Copies on workers have the iteration as a further index, as in ${name}_{i,k+1}.`,
       );
@@ -184,7 +187,7 @@ class RuleChecker {
       ...(this.setting.points ?? []),
       ...[...this.constants].map(({ name }) => name),
     ]);
-    for (const one of variables) one.symbol = this.symbolOf(one, iterate);
+    for (const variable of variables) variable.symbol = this.symbolOf(variable, iterate);
     markIntegers(statements);
     const { counter, hasSuperscripts } = this.counting;
     const notation = {
@@ -229,7 +232,7 @@ class RuleChecker {
 
   private singleStates(): Variable[] {
     return [...new Set(this.variables.values())].filter(
-      (one) => one.role === 'state' && one.axes.length === 1 && !this.constants.has(one),
+      (variable) => variable.role === 'state' && variable.axes.length === 1 && !this.constants.has(variable),
     );
   }
 
@@ -272,7 +275,7 @@ class RuleChecker {
         sort: 'component',
         ...(kind === 'shifted' && { isShifted: true }),
       });
-      const isUsed = this.all.some((one) => one !== group[0].statement && symbolsOfStatement(one).includes(name));
+      const isUsed = this.all.some((line) => line !== group[0].statement && symbolsOfStatement(line).includes(name));
       if (updates.length === 0 && group[0].statement.kind === 'choose' && !index && !isUsed)
         this.constants.add(declared);
       if (kind === 'in place') this.updatedInPlace.add(declared);

@@ -30,14 +30,14 @@ export function validateRule(rule: UpdateRule): void {
   const initial = all.filter(isInitial);
   const steps = all.filter((statement) => !isInitial(statement));
   validateInitialValues(initial, rule);
-  validateOrder(steps, new Set(all.flatMap((one) => (one.kind === 'repeat' ? one.body : []))));
+  validateOrder(steps, new Set(all.flatMap((statement) => (statement.kind === 'repeat' ? statement.body : []))));
   for (const statement of all) for (const expr of expressionsOf(statement)) rejectUnavailable(expr);
   for (const part of all.flatMap(expressionsOf).flatMap((expr) => subexpressions(expr))) rejectConcave(part);
   rejectMixedCounting(steps, rule);
   rejectZeroState(steps, initial);
   rejectMissingGradient(steps, initial, rule);
   rejectZeroDivisor(steps, rule);
-  const condition = all.find((one) => one.kind === 'suppose');
+  const condition = all.find((statement) => statement.kind === 'suppose');
   const isAboutFunction = (expr: Expr): boolean =>
     subexpressions(expr).some((part) => isQuery(part, 'value', 'gradient'));
   if (condition && !all.some(({ kind }) => kind === 'choose') && !isAboutFunction(condition.condition))
@@ -57,7 +57,7 @@ export function rejectRedeclared({ statements, iterate, notation }: UpdateRule, 
   for (const { variable, span } of allStatements(statements).flatMap(targetsOf)) {
     const { name, role } = variable;
     const names = variable === iterate ? [name] : [name, `${name}0`, `${name}${notation.first}`];
-    const other = role === 'state' && names.find((one) => declared.includes(one));
+    const other = role === 'state' && names.find((name) => declared.includes(name));
     if (other)
       fail(
         span,
@@ -184,7 +184,7 @@ function rejectMixedCounting(steps: readonly Statement[], { iterate, variables, 
 
 /** `z+ = z/2` without an initial value is most likely meant as a vector. */
 function rejectZeroState(steps: readonly Statement[], initial: readonly Statement[]): void {
-  const updates = steps.filter((one) => one.kind === 'assign');
+  const updates = steps.filter((step) => step.kind === 'assign');
   for (const { target, value } of updates) {
     const { variable } = target;
     const writes = [...initial, ...updates].flatMap(targetsOf).filter((other) => other.variable === variable);
@@ -210,13 +210,13 @@ function rejectMissingGradient(
   { iterate, notation: { first, objective } }: UpdateRule,
 ): void {
   const uses = steps.flatMap(expressionsOf).flatMap(references);
-  for (const { target, value } of steps.filter((one) => one.kind === 'assign')) {
+  for (const { target, value } of steps.filter((step) => step.kind === 'assign')) {
     const { variable } = target;
     if (!isQuery(value, 'gradient', 'sample') || variable.role !== 'state' || variable.axes.length > 1) continue;
     const [point] = value.args;
     const isAtNext = point.op === 'variable' && point.variable === iterate && offsetFrom(timeOf(point)!, COUNTER) === 1;
     const old = uses.find((use) => use.variable === variable && offsetFrom(timeOf(use)!, COUNTER) === 0);
-    const hasStart = initial.flatMap(targetsOf).some((one) => one.variable === variable);
+    const hasStart = initial.flatMap(targetsOf).some((target) => target.variable === variable);
     if (!old || hasStart || !(isAtNext || variable.isShifted)) continue;
     const start = `${variable.name}_{${first - shiftOf(variable)}}`;
     fail(
@@ -231,7 +231,7 @@ function rejectMissingGradient(
 
 /** Rejects a step size such as 1/k, which is infinite in the first iteration. */
 function rejectZeroDivisor(steps: readonly Statement[], { iterate, notation }: UpdateRule): void {
-  const assignments = steps.filter((one) => one.kind === 'assign');
+  const assignments = steps.filter((step) => step.kind === 'assign');
   const valuesOf = (expr: Expr): Expr[] => {
     const writes =
       expr.op === 'variable' && expr.variable.role === 'local' && isVariable(timeOf(expr)!, COUNTER)

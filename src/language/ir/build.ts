@@ -91,5 +91,8 @@ export const sampledComponent = (expr: Expr): Expr | undefined =>
   expr.op === 'oracle' && expr.query === 'sample' && expr.args.length - expr.indexCount > 1 ? expr.args[1] : undefined;
 
 export function conjunction(conditions: readonly (Expr | undefined)[]): Expr | undefined {
-  return conditions.reduce((all, one) => (all && one ? apply('and', [all, one]) : (all ?? one)), undefined);
+  return conditions.reduce(
+    (all, condition) => (all && condition ? apply('and', [all, condition]) : (all ?? condition)),
+    undefined,
+  );
 }

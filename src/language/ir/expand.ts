@@ -21,7 +21,7 @@ export function expand(expr: Expr, isKept: (defined: Variable) => boolean = () =
   return rewrite(expr, (part) => {
     if (part.op === 'call') {
       const { indices, parameters, body } = part.callee;
-      const values = new Map([...indices, ...parameters].map((one, i) => [one, part.args[i]]));
+      const values = new Map([...indices, ...parameters].map((variable, i) => [variable, part.args[i]]));
       return { ...substituteAll(expand(body, isKept), values), span: part.span };
     }
     if (part.op !== 'variable' || !part.variable.equations || isKept(part.variable)) return undefined;

@@ -97,7 +97,7 @@ export const unfold = (formula: Expr): Expr =>
     return time ? substitute(part.variable.expression, COUNTER, time) : part.variable.expression;
   });
 
-const variablesBySymbol = new Map<string, Variable>([COUNTER, HORIZON].map((one) => [one.symbol, one]));
+const variablesBySymbol = new Map<string, Variable>([COUNTER, HORIZON].map((variable) => [variable.symbol, variable]));
 
 /** Returns a formula that is the value with a given key, for building formulas in code. */
 export function symbolic(symbol: string): Reference {

@@ -161,7 +161,7 @@ export function polyakStepOf(numerator: Expr, divisor: Expr): { x: Expr; g: Expr
   const isGap =
     isQuery(value, 'value') &&
     isQuery(minimum, 'minimum') &&
-    [value, minimum].every((one) => one.of!.role === 'objective' && one.indexCount === 0);
+    [value, minimum].every((query) => query.of!.role === 'objective' && query.indexCount === 0);
   return isGap ? { x: value.args[0], g, factor } : undefined;
 }
 
@@ -290,7 +290,7 @@ export const withBestIterates = (expr: Expr): Expr =>
       isScalar(part) && part.op !== 'variable' ? subexpressions(part).slice(1).find(isBestIteration) : undefined;
     if (!best) return undefined;
     const [first, last, term] = best.args;
-    const atIndex = rewrite(part, (one) => (isSame(one, best) ? reference(best.index) : undefined));
+    const atIndex = rewrite(part, (part) => (isSame(part, best) ? reference(best.index) : undefined));
     if (!isSame(atIndex, term)) return undefined;
     const shift = constantIndex(first) ?? 0;
     const args = [
@@ -309,12 +309,12 @@ export const withRandomIterates = (expr: Expr): Expr =>
   rewrite(expr, (part) => {
     const isMean = part.op === 'statistic' && part.statistic === 'expectation';
     const [draw, ...others] = isMean
-      ? subexpressions(part).filter((one) => one.op === 'draw' && one.args.length === 2)
+      ? subexpressions(part).filter((inner) => inner.op === 'draw' && inner.args.length === 2)
       : [];
     if (!draw || others.some((other) => other.args[1].span.source !== draw.args[1].span.source)) return undefined;
     const index = variable('j', 'index', { isInteger: true, sort: 'iteration' });
     const shift = constantIndex(draw.args[0]) ?? 0;
-    const term = rewrite(part.args[0], (one) => (isSame(one, draw) ? plus(reference(index), shift) : undefined));
+    const term = rewrite(part.args[0], (inner) => (isSame(inner, draw) ? plus(reference(index), shift) : undefined));
     const limits = draw.args.map((limit) => plus(limit, -shift));
     return {
       ...part,

@@ -53,7 +53,8 @@ function initialTermCount({ by, index, args: [first, last, body] }: ExprOf<'redu
   const isOverRun = references(body).some((use) => isOfRun(use) && freeVariables(use).has(index));
   // A parameter without a subscript has the counter, because it may change between iterations.
   const hasOtherIndex = [...freeVariables(body)].some(
-    (one) => one === COUNTER || (one !== index && (one.role === 'index' || one.role === 'argument')),
+    (variable) =>
+      variable === COUNTER || (variable !== index && (variable.role === 'index' || variable.role === 'argument')),
   );
   const count = to - from + 1;
   return isOverRun && !hasOtherIndex && (count === 1 || (count === 0 && by === 'sum')) ? count : undefined;

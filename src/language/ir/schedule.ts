@@ -136,7 +136,7 @@ export const fromIteration = (first: number): Expr => apply('>=', [NOW, literal(
 export const firstAllowedBy = (condition: Expr): number =>
   Math.max(
     0,
-    ...conjuncts(condition).map((one) =>
-      isApply(one, '>=') && isVariable(one.args[0], COUNTER) ? (constantIndex(one.args[1]) ?? 0) : 0,
+    ...conjuncts(condition).map((conjunct) =>
+      isApply(conjunct, '>=') && isVariable(conjunct.args[0], COUNTER) ? (constantIndex(conjunct.args[1]) ?? 0) : 0,
     ),
   );

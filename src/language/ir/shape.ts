@@ -35,7 +35,8 @@ function shapeIn(expr: Expr, bound: readonly Variable[]): string {
   if (isApply(expr, 'abs') && isScalar(expr)) return `norm euclidean(${of(a)})`;
   if ((expr.op === 'entry' && hasOneEntry(a)) || (expr.op === 'list' && hasOneEntry(expr))) return of(a);
   if (expr.op === 'reduce' && coversAll(expr)) return `${expr.by}(${of(c)})`;
-  const label = (one: Variable): string => (bound.includes(one) ? `$${bound.lastIndexOf(one)}` : one.symbol);
+  const label = (variable: Variable): string =>
+    bound.includes(variable) ? `$${bound.lastIndexOf(variable)}` : variable.symbol;
   const head = labelledKey({ ...expr, args: [] }, label);
   const isConstant = expr.args.length === 0 || (expr.op === 'variable' && expr.variable.role === 'schedule');
   return isConstant && (expr.args.length === 0 || a.op === 'variable') ? head : `${head}(${expr.args.map(of)})`;

@@ -20,15 +20,15 @@ export interface KnownSigns {
  */
 export function isNonNegative(expr: Expr, signs?: KnownSigns, assumed: ReadonlySet<Variable> = new Set()): boolean {
   const areAll = (all: readonly Expr[], known = assumed): boolean =>
-    all.every((one) => isNonNegative(one, signs, known));
+    all.every((operand) => isNonNegative(operand, signs, known));
   if (expr.op === 'norm' || expr.op === 'literal' || expr.op === 'constant' || isApply(expr, 'abs', 'square', 'exp'))
     return true;
   if (expr.op === 'variable') {
     if (!signs) return true;
     const { variable } = expr;
     if (variable.role !== 'state' && variable.role !== 'local') return signs.positive.has(variable.name);
-    const values = allStatements(signs.statements).flatMap((one) =>
-      one.kind === 'assign' && one.target.variable === variable ? one.value : [],
+    const values = allStatements(signs.statements).flatMap((statement) =>
+      statement.kind === 'assign' && statement.target.variable === variable ? statement.value : [],
     );
     return assumed.has(variable) || (values.length > 0 && areAll(values, new Set([...assumed, variable])));
   }

@@ -90,7 +90,7 @@ export class LatexPrinter {
       case 'suppose':
         return text(statement.condition);
       case 'repeat':
-        return `${text(statement.count)} \\text{ times: } ${statement.body.map((one) => this.statement(one, loopSign, loopSign)).join(',\\; ')}`;
+        return `${text(statement.count)} \\text{ times: } ${statement.body.map((line) => this.statement(line, loopSign, loopSign)).join(',\\; ')}`;
     }
   }
 

@@ -194,7 +194,7 @@ export class TextPrinter {
       case 'suppose':
         return this.expression(statement.condition);
       case 'repeat':
-        return `${this.expression(statement.count)} times: ${statement.body.map((one) => this.statement(one)).join(', ')}`;
+        return `${this.expression(statement.count)} times: ${statement.body.map((line) => this.statement(line)).join(', ')}`;
     }
   }
 

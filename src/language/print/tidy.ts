@@ -45,8 +45,8 @@ function asOneFraction(numerator: Expr, denominator: Expr): Expr | undefined {
 
 /** Multiplies some factors, with the integers combined at the front. */
 function productOf(factors: readonly Expr[]): Expr {
-  const coefficient = factors.filter(isInteger).reduce((value, one) => value * constantIndex(one)!, 1);
-  const others = factors.filter((one) => !isInteger(one));
+  const coefficient = factors.filter(isInteger).reduce((value, factor) => value * constantIndex(factor)!, 1);
+  const others = factors.filter((factor) => !isInteger(factor));
   const all = coefficient === 1 && others.length > 0 ? others : [literal(coefficient), ...others];
   return all.reduce((a, b) => apply('multiply', [a, b]));
 }

@@ -27,7 +27,7 @@ export function bindersOf(conditions: readonly Node[], superscript?: Node): Bind
 
 /** Reads `sum_{j=1}^{n}`, `sum_{i,j=1}^{n}` and `sum_{j=1, j != i}^{n}`. */
 function rangesUpTo(conditions: readonly Node[], last: Node): Binder[] {
-  const position = conditions.findIndex((one) => one.kind === 'binary' && one.operator === '=');
+  const position = conditions.findIndex((condition) => condition.kind === 'binary' && condition.operator === '=');
   const start = conditions[position];
   if (start?.kind !== 'binary')
     return fail(conditions[0].span, 'an upper limit needs an index with its first value', HINT);

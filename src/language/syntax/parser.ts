@@ -172,7 +172,7 @@ export class ExpressionParser {
     let left = this.product();
     let terms = [left];
     for (;;) {
-      const operator = (['+', '-'] as const).find((one) => tokens.take(one));
+      const operator = (['+', '-'] as const).find((sign) => tokens.take(sign));
       if (!operator) return left;
       if (operator === '+' && terms.length > 0 && tokens.take('..', '+'))
         [left, terms] = [reductionOf('sum', terms, this.product(), tokens.spanFrom(from)), []];
@@ -268,7 +268,7 @@ export class ExpressionParser {
     const from = this.tokens.start;
     let left = operand();
     for (;;) {
-      const operator = operators.find((one) => this.tokens.take(one));
+      const operator = operators.find((symbol) => this.tokens.take(symbol));
       if (!operator) return left;
       const isSymbol = LATTICE.has(spanText(this.tokens.spanOf(this.tokens.peek(-1)!)));
       const right = operand();
@@ -377,7 +377,9 @@ export class ExpressionParser {
   private productOperator(): Factor['operator'] | undefined {
     const { tokens } = this;
     if (!tokens.is('*'))
-      return (['/', '⊙', 'mod'] as const).find((one) => tokens.take(one)) ?? (this.isJuxtaposed() ? '' : undefined);
+      return (
+        (['/', '⊙', 'mod'] as const).find((symbol) => tokens.take(symbol)) ?? (this.isJuxtaposed() ? '' : undefined)
+      );
     const { from, to } = tokens.next();
     return DOTS.has(tokens.source.text.slice(from, to)) ? '·' : '*';
   }

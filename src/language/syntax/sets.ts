@@ -91,7 +91,7 @@ function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode 
 function functionClass(parser: ExpressionParser, name: string): SetNode {
   const { tokens } = parser;
   const scripts = { _: [] as Node[], '^': [] as Node[] };
-  for (let sign: '_' | '^' | undefined; (sign = (['_', '^'] as const).find((one) => tokens.take(one))); )
+  for (let sign: '_' | '^' | undefined; (sign = (['_', '^'] as const).find((mark) => tokens.take(mark))); )
     if (!tokens.take('{')) scripts[sign].push(parser.single('a symbol'));
     else
       tokens.enclosed('}', () => {

@@ -194,7 +194,7 @@ export class TexDocument {
           ? {
               ...block,
               environment: 'equation',
-              content: content.filter(isFormula).flatMap((one) => [...splitDisplay(one).math, ROW_BREAK]),
+              content: content.filter(isFormula).flatMap((formula) => [...splitDisplay(formula).math, ROW_BREAK]),
             }
           : block,
       );

@@ -59,7 +59,7 @@ export class Macros {
       return set(name, signature, body);
     }
     if (!isMacro(node, 'def', 'gdef')) return false;
-    const end = nodes.findIndex((one, i) => i > position && one.type === 'group');
+    const end = nodes.findIndex((node, i) => i > position && node.type === 'group');
     const [name, ...pattern] = nodes.splice(position + 1, Math.max(0, end - position));
     const parameters = sourceOf(pattern.slice(0, -1)).replaceAll(' ', '');
     // A macro with delimited arguments stays undefined, so that a formula with it is reported.

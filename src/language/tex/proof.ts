@@ -224,7 +224,7 @@ class ProofReader {
     const name = left?.kind === 'name' ? left.name : undefined;
     const defined = [
       ...[...method.split('\n'), ...where].flatMap(assignedNames),
-      ...this.definitions.map((one) => one.name),
+      ...this.definitions.map((definition) => definition.name),
     ];
     if (name !== undefined && !defined.includes(name))
       reject(
@@ -271,7 +271,9 @@ export const withCondition = (claim: string, condition: string, count: number): 
 /** Returns `a <= c` for `a = b <= c`, unless the chain changes its direction. */
 function relationFromStart({ start, steps }: Chain, position: number): string | undefined {
   const relations = steps.slice(0, position + 1).flatMap(({ relation }) => (relation === '=' ? [] : relation));
-  const direction = Object.keys(DIRECTIONS).find((sign) => relations.every((one) => DIRECTIONS[sign].includes(one)));
+  const direction = Object.keys(DIRECTIONS).find((sign) =>
+    relations.every((relation) => DIRECTIONS[sign].includes(relation)),
+  );
   return direction && relationText(start, relations.length === 0 ? '=' : direction, steps[position].side);
 }
 

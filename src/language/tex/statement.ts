@@ -153,7 +153,7 @@ class StatementReader {
       for (const item of splitHypotheses(text, (formula) => this.formula(formula))) this.assume(item);
     else if (keyword === 'where') this.where.push(...formulas());
     else if (keyword === 'ignore')
-      this.ignored.push(...(text.startsWith('"') ? [] : formulas()).map((one) => one.replaceAll(' ', '')));
+      this.ignored.push(...(text.startsWith('"') ? [] : formulas()).map((formula) => formula.replaceAll(' ', '')));
     else if (keyword === 'claim') for (const formula of formulas()) this.addClaim(formula);
     else this.setMethod(text, blocks, formulas);
   }
@@ -189,7 +189,7 @@ class StatementReader {
       this.assumes.push(formula ? this.formula(item) : expanded);
       return;
     }
-    for (const block of this.blocksOf(item).filter((one) => !this.visited.has(one))) {
+    for (const block of this.blocksOf(item).filter((block) => !this.visited.has(block))) {
       this.visited.add(block);
       if (block.environment !== 'equation' && block.annotations.length === 0)
         this.reject(
@@ -225,11 +225,13 @@ class StatementReader {
   private piecesOf(text: string): { text: string; isBound: boolean }[] {
     const statements = parseStatements({ text, where: this.at });
     // `a, b > 0` stays in one piece.
-    if (!statements.some((one) => isBound(one, this.quantities))) return [{ text, isBound: false }];
-    const named = statements.filter((one) => !(one.kind === 'suppose' && one.condition.kind === 'name'));
-    return named.map((one) => ({
-      text: text.startsWith('$') ? `$${spanText(one.span)}$` : spanText(one.span),
-      isBound: isBound(one, this.quantities),
+    if (!statements.some((statement) => isBound(statement, this.quantities))) return [{ text, isBound: false }];
+    const named = statements.filter(
+      (statement) => !(statement.kind === 'suppose' && statement.condition.kind === 'name'),
+    );
+    return named.map((statement) => ({
+      text: text.startsWith('$') ? `$${spanText(statement.span)}$` : spanText(statement.span),
+      isBound: isBound(statement, this.quantities),
     }));
   }
 }

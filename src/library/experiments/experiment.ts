@@ -232,7 +232,9 @@ class Context<V> implements ExperimentContext<V> {
         );
         const coupled = isDecoupled ? firstCoordinates : M.map((_, i) => i);
         const noiseColumns = noise().map((all) => coupled.map((i) => A.toNumber(all[i])));
-        const added = coupled.map((_, i) => coupled.map((_, j) => sum(noiseColumns.map((one) => one[i] * one[j]))));
+        const added = coupled.map((_, i) =>
+          coupled.map((_, j) => sum(noiseColumns.map((column) => column[i] * column[j]))),
+        );
         const at = coupled.indexOf(positionOf(name));
         return stationaryCovariance(
           coupled.map((i) => coupled.map((j) => M[i][j])),

@@ -70,11 +70,11 @@ const endOf = (text: string, name: string): number =>
   endValue(text.trim().replace(/^\+/, '').replace('∞', 'inf'), (formula) => numberOf(formula, `instance.${name}`));
 
 function itemOf(text: string, name: string): InstanceGenerator<never> | InstanceGenerator<number> {
-  const number = (one: string): number => numberOf(one, `instance.${name}`);
+  const number = (text: string): number => numberOf(text, `instance.${name}`);
   const [, options] = /^\{(.*)\}$/.exec(text) ?? [];
   if (options) {
-    const all = splitList(options).map((one) => one.trim());
-    const isOfNumbers = all.every((one) => one.split('/').every((part) => !Number.isNaN(Number(part))));
+    const all = splitList(options).map((option) => option.trim());
+    const isOfNumbers = all.every((option) => option.split('/').every((part) => !Number.isNaN(Number(part))));
     return choice(...((isOfNumbers ? all.map(number) : all) as never[]));
   }
   const [, first, last] = /^(-?\d+)\.\.(-?\d+|inf|∞)$/.exec(text) ?? [];

@@ -44,7 +44,9 @@ export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polyn
   let point = 2n * smaller + 29n;
   for (let attempts = 0; attempts < 4; attempts++, point = (point * 73794n) / 27011n) {
     if (point.toString(2).length * Math.max(P.degree(p, variable), P.degree(q, variable)) > MAX_BITS) break;
-    const [u, v] = [p, q].map((one) => P.coefficientsIn(one, variable).reduceRight((sum, c) => P.add(c, sum, point)));
+    const [u, v] = [p, q].map((polynomial) =>
+      P.coefficientsIn(polynomial, variable).reduceRight((sum, c) => P.add(c, sum, point)),
+    );
     if (u.size === 0 || v.size === 0) continue;
     const candidate = P.primitive(digitsOf(greatestCommonDivisor(u, v), variable, point));
     if (findQuotient(p, candidate) && findQuotient(q, candidate)) return P.multiply(integer, candidate);

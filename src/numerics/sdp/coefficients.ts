@@ -56,7 +56,7 @@ export class Coefficients extends Map<number, number> {
 
   /** The key of the coefficient with the largest magnitude. */
   get largest(): number {
-    return [...this].reduce((most, one) => (Math.abs(one[1]) > Math.abs(most[1]) ? one : most))[0];
+    return [...this].reduce((most, entry) => (Math.abs(entry[1]) > Math.abs(most[1]) ? entry : most))[0];
   }
 
   override delete(key: number): boolean {

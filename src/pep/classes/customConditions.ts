@@ -68,10 +68,10 @@ export function customConditions(
   if (conditions.length === 0 || !conditions.every(isBetweenPoints)) return undefined;
   const space = gramSpace(blocks);
   const given = Object.fromEntries(symbols.map((name, i) => [name, () => values[i] as unknown as Scalar]));
-  const forms = conditions.map((one) => formsOf(one, given, space));
+  const forms = conditions.map((condition) => formsOf(condition, given, space));
   return {
     source: interpolation?.source,
-    at: (...points) => forms.flatMap((form) => form(points).map((one) => ({ ...one, label: name }))),
+    at: (...points) => forms.flatMap((form) => form(points).map((condition) => ({ ...condition, label: name }))),
   };
 }
 

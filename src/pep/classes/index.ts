@@ -45,12 +45,12 @@ export function classOf(
   const found = fitting.find(({ needs }) => declared.every((fact) => covers(needs, fact)));
   if (found) return chosen(found, facts);
   const own = new Map(declared.map((fact) => [fact, custom(fact)]));
-  const others = [...fitting, ANY].flatMap((one) => {
-    const rest = declared.filter((fact) => !covers(one.needs, fact));
-    return rest.every((fact) => own.get(fact)) ? [{ one, rest }] : [];
+  const others = [...fitting, ANY].flatMap((functionClass) => {
+    const rest = declared.filter((fact) => !covers(functionClass.needs, fact));
+    return rest.every((fact) => own.get(fact)) ? [{ functionClass, rest }] : [];
   });
   const [closest] = others.sort((a, b) => a.rest.length - b.rest.length);
-  if (closest && declared.length > 0) return withCustomConditions(closest.one, facts, closest.rest, own);
+  if (closest && declared.length > 0) return withCustomConditions(closest.functionClass, facts, closest.rest, own);
   const target = declared.length > 1 ? `${declared.join(', ')} together have` : `${declared[0] ?? 'any function'} has`;
   const available = among.map(({ needs }) => needs.join(' + ')).join(', ');
   throw new UnsupportedError(

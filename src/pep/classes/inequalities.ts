@@ -44,12 +44,12 @@ function compileVector(expr: Expr, constants: Values<number>): CompiledVector {
   const [factor, vector] = isApply(second, 'multiply')
     ? [evaluate(second.args[0], constants), second.args[1]]
     : [1, second];
-  const [u, v] = [first, vector].map((one) => compileVector(one, constants));
+  const [u, v] = [first, vector].map((operand) => compileVector(operand, constants));
   return (points) => minus(u(points), v(points), factor);
 }
 
 function innerProduct(u: Expr, v: Expr, constants: Values<number>): Term {
-  const [left, right] = [u, v].map((one) => compileVector(one, constants));
+  const [left, right] = [u, v].map((operand) => compileVector(operand, constants));
   const hasGradient = contains(u, (part) => isQuery(part, 'gradient', 'operator'));
   const rank = u !== v ? PRODUCT : hasGradient ? SQUARE_OF_GRADIENTS : SQUARE_OF_POINTS;
   return { weight: 1, rank, add: (form, weight, points) => form.plusInner(weight, left(points), right(points)) };
@@ -108,7 +108,8 @@ export const definition = (assumption: string, constants: Values<number> = {}): 
   compileInequality(assumptions[assumption].holds![0].holds, constants);
 
 const derivedCondition = memoizeByText(
-  (name) => checkCondition({ text: DERIVED_CONDITIONS.find((one) => one.name === name)!.holds, where: name }).holds,
+  (name) =>
+    checkCondition({ text: DERIVED_CONDITIONS.find((condition) => condition.name === name)!.holds, where: name }).holds,
 );
 
 /** Compiles the first, most general condition with a name in `library/interpolation.ts`. */

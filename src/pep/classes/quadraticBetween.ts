@@ -43,15 +43,15 @@ export function quadraticBetween(mu: number, L: number): InterpolationConditions
             is: '=',
             name: `symmetric in ${a.name} and ${other.a.name}`,
           });
-      for (const [i, one] of factors.entries())
+      for (const [i, factor] of factors.entries())
         for (const other of factors.slice(0, i + 1))
           conditions.push({
             form: new Affine()
-              .plusInner(-1, one.column, other.column)
-              .plusInner(1 / 2, one.low, other.high)
-              .plusInner(1 / 2, other.low, one.high),
+              .plusInner(-1, factor.column, other.column)
+              .plusInner(1 / 2, factor.low, other.high)
+              .plusInner(1 / 2, other.low, factor.high),
             is: '=',
-            name: `curvatures between ${one.a.name} and ${other.a.name}`,
+            name: `curvatures between ${factor.a.name} and ${other.a.name}`,
           });
       return conditions;
     },

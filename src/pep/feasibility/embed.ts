@@ -118,7 +118,7 @@ function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number
     objective,
     measured,
   } = Array.from({ length: first.pep.terms - 1 }, (_, i) => embedded(i + 1)).reduce(
-    (best, one) => (one.infeasibility.by < best.infeasibility.by ? one : best),
+    (best, embedding) => (embedding.infeasibility.by < best.infeasibility.by ? embedding : best),
     first,
   );
   const limit = A === floatField ? ROUNDING.float64 : ROUNDING.precise;
@@ -225,7 +225,7 @@ function measure(
   });
   const mean = (side: 'left' | 'right') =>
     A.div(
-      sides.reduce((sum, one) => A.add(sum, one[side]), A.of(0)),
+      sides.reduce((sum, pair) => A.add(sum, pair[side]), A.of(0)),
       A.of(sides.length),
     );
   const [left, right] = [mean('left'), mean('right')];

@@ -42,20 +42,20 @@ export function listener(unknowns: RecoveredUnknowns): Listener {
     (name: string, question: OracleQuestion): Ask =>
     (...given) => {
       // The arguments are converted first, because the result may overwrite one of them.
-      const concreteArgs = given.map((one, i) => {
-        if (i === question.at) return at(one as Vector);
+      const concreteArgs = given.map((arg, i) => {
+        if (i === question.at) return at(arg as Vector);
         if (i === question.along)
-          return Array.isArray(one) && name === 'subspaceSearch' ? one.map(at) : at(one as Vector);
-        return i === question.step ? A.of(inside(one as Scalar) as number) : one;
+          return Array.isArray(arg) && name === 'subspaceSearch' ? arg.map(at) : at(arg as Vector);
+        return i === question.step ? A.of(inside(arg as Scalar) as number) : arg;
       });
       // The instance uses the same component as the symbolic run.
       let component = 0;
       const stream = given[question.out + 1] as Stream | undefined;
       const noted =
         name === 'sample' && stream ? { ...stream, index: (n: number) => (component = stream.index(n)) } : stream;
-      gram[name](...given.map((one, i) => (i === question.out + 1 ? noted : one)));
-      const args = concreteArgs.map((one, i) =>
-        i === question.out + 1 && name === 'sample' ? { ...NO_DRAWS, index: () => component } : one,
+      gram[name](...given.map((arg, i) => (i === question.out + 1 ? noted : arg)));
+      const args = concreteArgs.map((arg, i) =>
+        i === question.out + 1 && name === 'sample' ? { ...NO_DRAWS, index: () => component } : arg,
       );
       const answer = concrete.ask((oracle, out, on) => {
         of(oracle)[name](...onPath(args, name, question, out, on));
@@ -103,9 +103,9 @@ function onPath(
   out: Vector,
   on: (x: Real) => Vector,
 ): unknown[] {
-  return args.map((one, i) => {
+  return args.map((arg, i) => {
     if (i === question.out) return out;
-    if (i === question.along && name === 'subspaceSearch') return (one as Real[]).map(on);
-    return i === question.at || i === question.along ? on(one as Real) : one;
+    if (i === question.along && name === 'subspaceSearch') return (arg as Real[]).map(on);
+    return i === question.at || i === question.along ? on(arg as Real) : arg;
   });
 }

@@ -60,7 +60,7 @@ export class RecoveredUnknowns {
     const { A, reference } = this.concrete;
     if (this.isKnown(coefficients.slice(1)))
       return plus(A, this.along(coefficients.slice(1)), A.of(coefficients[0] ?? 0), reference);
-    return this.equations.find((one) => sameCoefficients(one.coefficients, coefficients))?.is;
+    return this.equations.find((equation) => sameCoefficients(equation.coefficients, coefficients))?.is;
   }
 
   isKnown(coefficients: readonly number[]): boolean {

@@ -34,14 +34,14 @@ export function namedSumsOf(
         `${symbol}(x) = ${formulaText(body)} is not a linear combination of functions that have assumptions`,
       );
     };
-    const number = (one: Expr): number => (isOfX(one) ? reject() : valueIn(one, symbols));
+    const number = (factor: Expr): number => (isOfX(factor) ? reject() : valueIn(factor, symbols));
     const termsOfValue = (expr: Extract<Expr, { op: 'oracle' }>, by: number): readonly Summand[] => {
       const [a] = expr.args;
-      const map = maps.find((one) => one.symbol === imageIn(a)?.map.name);
+      const map = maps.find((linearMap) => linearMap.symbol === imageIn(a)?.map.name);
       if (!Object.hasOwn(sums, expr.of!.symbol) || !(map || a.op === 'variable')) return reject();
-      return sums[expr.of!.symbol].map((one) => {
-        if (map && one.map) reject();
-        return { ...one, weight: by * one.weight, ...(map && { map }) };
+      return sums[expr.of!.symbol].map((summand) => {
+        if (map && summand.map) reject();
+        return { ...summand, weight: by * summand.weight, ...(map && { map }) };
       });
     };
     const termsIn = (expr: Expr, by: number): readonly Summand[] => {

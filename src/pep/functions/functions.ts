@@ -80,12 +80,12 @@ export function summandsOf({
 export function allFunctions({ f, h, components, operators, losses, namedSums }: Functions): UnknownFunction[] {
   const named = Object.values(namedSums).flatMap((sum) => sum.map(({ part }) => part));
   const all = [f, h, ...components, ...Object.values(operators), ...(losses?.all ?? []), ...named];
-  return [...new Set(all)].filter((one) => one !== undefined);
+  return [...new Set(all)].filter((func) => func !== undefined);
 }
 
 /** Removes the interpolation points that neither the given forms nor any other point depends on. */
 export function dropUnusedPoints(all: readonly UnknownFunction[], forms: readonly Affine[]): void {
-  for (const one of all) {
+  for (const func of all) {
     const basis = new Set<number>();
     const values = new Set<number>();
     const addBasis = (gramVector: readonly number[]): void =>
@@ -96,11 +96,11 @@ export function dropUnusedPoints(all: readonly UnknownFunction[], forms: readonl
       reads(form);
     }
     for (const other of all)
-      for (const { x, g, f } of other === one ? [] : other.points) {
+      for (const { x, g, f } of other === func ? [] : other.points) {
         addBasis(x);
         addBasis(g);
         reads(f);
       }
-    one.dropUnused({ basis, values });
+    func.dropUnused({ basis, values });
   }
 }

@@ -38,7 +38,7 @@ export function sumConditions(
 function sumsOf([first, ...others]: readonly Summand[]): InterpolationPoint[] {
   return first.part.points.flatMap((point) => {
     const there = others.map(({ part }) => part.points.find(({ x }) => same(x, point.x)));
-    if (!there.every((one) => one !== undefined)) return [];
+    if (!there.every((point) => point !== undefined)) return [];
     const g: GramVector = [];
     const f = new Affine();
     [point, ...there].forEach((part, i) => {

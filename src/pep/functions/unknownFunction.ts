@@ -32,7 +32,7 @@ export class UnknownFunction {
    */
   at(x: GramVector): InterpolationPoint {
     const here = this.here(x);
-    const existing = here.find((one) => !this.chosen.conditions.setValued || this.chosenByOracle.has(one));
+    const existing = here.find((point) => !this.chosen.conditions.setValued || this.chosenByOracle.has(point));
     if (existing) return existing;
     const coefficients = point(x, this.symbol);
     const g = this.unknown(coefficients);

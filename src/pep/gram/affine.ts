@@ -182,7 +182,7 @@ function scaled(a: GramScalar, factor: number): GramScalar {
   if (isKnown(a)) return a * factor;
   if (a instanceof Affine) return simple(new Affine().plus(factor, a));
   if (a instanceof LineStep && Math.abs(factor) === 1) return new LineStep(a.from, a.direction, a.sign * factor);
-  if (a instanceof Extreme) return a.map((one) => scaled(one, factor), factor < 0);
+  if (a instanceof Extreme) return a.map((entry) => scaled(entry, factor), factor < 0);
   if (a instanceof LineStep) throw new UnsupportedError('a multiple of the step of an exact line search');
   if (factor < 0) throw new UnsupportedError('a negative multiple of a norm');
   return new Root(new Affine().plus(factor * factor, a.square));
@@ -191,8 +191,8 @@ function scaled(a: GramScalar, factor: number): GramScalar {
 function sum(a: GramScalar, b: GramScalar, sign: 1 | -1): GramScalar {
   if (isKnown(a) && isKnown(b)) return a + sign * b;
   if (b === 0) return a;
-  if (a instanceof Extreme && !(b instanceof Extreme)) return a.map((one) => sum(one, b, sign));
-  if (b instanceof Extreme && !(a instanceof Extreme)) return b.map((one) => sum(a, one, sign), sign < 0);
+  if (a instanceof Extreme && !(b instanceof Extreme)) return a.map((entry) => sum(entry, b, sign));
+  if (b instanceof Extreme && !(a instanceof Extreme)) return b.map((entry) => sum(a, entry, sign), sign < 0);
   return simple(new Affine().plus(1, affine(a, 'a sum with')).plus(sign, affine(b, 'a sum with')));
 }
 
@@ -200,8 +200,12 @@ function product(a: GramScalar, b: GramScalar): GramScalar {
   if (isKnown(a)) return scaled(b, a);
   if (isKnown(b)) return scaled(a, b);
   if (a === b && a instanceof Root) return a.square;
-  if (a === b && a instanceof Extreme && a.among.every((one) => (isKnown(one) ? one >= 0 : one instanceof Root)))
-    return a.map((one) => product(one, one));
+  if (
+    a === b &&
+    a instanceof Extreme &&
+    a.among.every((operand) => (isKnown(operand) ? operand >= 0 : operand instanceof Root))
+  )
+    return a.map((entry) => product(entry, entry));
   return reject('a product of two numbers that depend on');
 }
 

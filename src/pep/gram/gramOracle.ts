@@ -52,12 +52,12 @@ export function gramOracle(space: GramSpace, functions: Functions, isAttained = 
   const put = (out: Vector, x: readonly number[]): void => space.copy(out, x as unknown as Vector);
   const gradientAt = (x: GramVector, sum = summands): GramVector => {
     const total: GramVector = [];
-    for (const one of sum) accumulate(total, one.weight, termGradient(one, x));
+    for (const summand of sum) accumulate(total, summand.weight, termGradient(summand, x));
     return total;
   };
   const valueAt = (x: GramVector, sum = summands): Affine => {
     const total = new Affine();
-    for (const one of sum) total.plus(one.weight, termValue(one, x));
+    for (const summand of sum) total.plus(summand.weight, termValue(summand, x));
     return total;
   };
   const answeringSum = (sum: readonly Summand[]): Evaluated => ({

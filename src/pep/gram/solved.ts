@@ -11,9 +11,9 @@ const CACHE_SIZE = 8;
 /** Solves an SDP. Claims about the same quantity lead to the same SDPs, which are solved only once. */
 export function solved(sdp: Sdp, options: SolverOptions = {}): Solution {
   const { gap } = options;
-  const before = recent.find((one) => one.gap === gap && isSameProgram(one.sdp, sdp));
+  const before = recent.find((entry) => entry.gap === gap && isSameProgram(entry.sdp, sdp));
   const found = before ?? { sdp, gap, solution: solvedInUnits(sdp, options) };
-  recent = [found, ...recent.filter((one) => one !== found)].slice(0, CACHE_SIZE);
+  recent = [found, ...recent.filter((entry) => entry !== found)].slice(0, CACHE_SIZE);
   return found.solution;
 }
 

@@ -60,12 +60,12 @@ export function tiltable(
   h: UnknownFunction,
 ): boolean {
   const moved = tiltDirection(f, h);
-  const signOf = (one: UnknownFunction): number => (one === f ? 1 : one === h ? -1 : 0);
-  const signed = functions.flatMap((one) => one.points.map((point) => ({ ...point, sign: signOf(one) })));
+  const signOf = (func: UnknownFunction): number => (func === f ? 1 : func === h ? -1 : 0);
+  const signed = functions.flatMap((func) => func.points.map((point) => ({ ...point, sign: signOf(func) })));
   /** The change of each function value, as a linear form in c, after the change of the vectors is accounted for. */
   const shift = new Map<number, readonly number[]>();
   for (const { x, f: value, sign } of signed) {
-    const [m] = [...value.free.keys()].filter((one) => !shift.has(one));
+    const [m] = [...value.free.keys()].filter((unknown) => !shift.has(unknown));
     if (sign === 0 || m === undefined) continue;
     const rest = x.map((coefficient) => new Sum().add(sign * coefficient));
     value.eachEntry((i, j, entry) => {

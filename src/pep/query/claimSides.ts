@@ -45,7 +45,7 @@ export function sidesOf(
   const outsideBound = [claim.left, claim.when ?? []]
     .flat()
     .flatMap(freeSymbols)
-    .find((symbol) => STARTS.some((one) => one === symbol) && !(symbol in symbols));
+    .find((symbol) => STARTS.some((start) => start === symbol) && !(symbol in symbols));
   if (outsideBound)
     throw new UnsupportedError(
       `the claim uses ${outsideBound} outside its bound, but a PEP is normalized by the bound`,

@@ -102,7 +102,7 @@ type Objective = Pick<Goal, 'objective' | 'left' | 'least' | 'squared' | 'extra'
 /** Returns the objective that maximizes the left side, or minimizes it for a claim `>=`. */
 function aimed(is: Claim['is'], left: GramScalar, space: GramSpace, term: number): Objective {
   if (is !== '>=') return maximized(left, space, term);
-  if ((left instanceof Extreme ? left.among : [left]).some((one) => one instanceof Root))
+  if ((left instanceof Extreme ? left.among : [left]).some((operand) => operand instanceof Root))
     throw new UnsupportedError('minimizing a norm is not a convex problem');
   const negated = inside(gramField.neg(left as unknown as Scalar));
   return { ...maximized(negated, space, term), left: (optimum) => -optimum, least: true };
@@ -117,14 +117,14 @@ function maximized(left: GramScalar, space: GramSpace, term: number): Objective 
   if (left instanceof Root) return { ...plain, objective: left.square, left: root, squared: true };
   if (!(left instanceof Extreme)) throw new UnsupportedError('the claim is about a step of a line search');
   if (left.sign > 0) return { ...maximized(left.among[term], space, 0), terms: left.among.length };
-  const roots = left.among.filter((one) => one instanceof Root).length;
+  const roots = left.among.filter((operand) => operand instanceof Root).length;
   if (roots > 0 && roots < left.among.length)
     throw new UnsupportedError('the claim takes the minimum of norms and other quantities');
   const lowest = space.freshValue();
-  const extra = left.among.map((one, i): Condition => {
+  const extra = left.among.map((operand, i): Condition => {
     const form = new Affine().plus(1, lowest);
-    if (typeof one === 'number') form.constant -= one;
-    else form.plus(-1, one instanceof Root ? one.square : one);
+    if (typeof operand === 'number') form.constant -= operand;
+    else form.plus(-1, operand instanceof Root ? operand.square : operand);
     return { form, is: '<=', name: `minimum, ${i}` };
   });
   const squared = roots > 0;

@@ -24,8 +24,8 @@ export function applicableHorizons(
   const applies = (k: number): boolean => k >= low && k <= most && (!isKnown || valueIn(when, { k, T: k }) !== 0);
   const all = [...new Set([...CANDIDATES, ...requested, low, high])].filter(applies).sort((a, b) => a - b);
   const found = new Set<number>();
-  for (const one of requested) {
-    const next = all.find((k) => k >= one && !found.has(k)) ?? all.findLast((k) => !found.has(k));
+  for (const horizon of requested) {
+    const next = all.find((k) => k >= horizon && !found.has(k)) ?? all.findLast((k) => !found.has(k));
     if (next !== undefined) found.add(next);
   }
   return [...found].sort((a, b) => a - b);

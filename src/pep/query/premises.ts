@@ -94,11 +94,14 @@ export class Premises {
       const conditions = needs.map(({ property }) =>
         isCondition(property) ? mapConditionIn(conditionAssumption(property).holds![0]) : undefined,
       );
-      if (conditions.every((one) => !one)) continue;
+      if (conditions.every((condition) => !condition)) continue;
       const other = needs[conditions.indexOf(undefined)];
       if (other) throw new UnsupportedError(`it assumes ${other.fact}, and ${symbol} is a linear map`);
       maps[symbol] = Object.fromEntries(
-        conditions.map((one, i) => [one!.property, this.constants(needs[i])[0] ?? numeralValue(one!.factor)]),
+        conditions.map((condition, i) => [
+          condition!.property,
+          this.constants(needs[i])[0] ?? numeralValue(condition!.factor),
+        ]),
       );
     }
     return maps;
@@ -209,7 +212,7 @@ export class Premises {
     const facts = { ...besides, ...this.facts(needs) };
     const fromFormula = (fact: string): CustomConditions | undefined => {
       // A built-in class, such as that of quadratics, may have stronger conditions than the formula of its assumption.
-      if (FUNCTION_CLASSES.some((one) => one.needs.includes(fact))) return undefined;
+      if (FUNCTION_CLASSES.some((functionClass) => functionClass.needs.includes(fact))) return undefined;
       const need = needs.find(({ property }) => property === fact)!;
       return customConditions(fact, this.assumption(need), facts[fact], this.blocks);
     };

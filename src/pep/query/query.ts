@@ -69,7 +69,7 @@ export function readQuestion(underTest: TheoremUnderTest, question: WorstCaseQue
   if (!theorem.method) throw new UnsupportedError('the theorem has no `method`');
   if (theorem.problem) throw new UnsupportedError('the theorem is about one function, not a class');
   const { [TAKEN]: stepSize, ...others } = given;
-  const applies = (one: Claim): boolean => appliesAt(underTest, readClaim(underTest, one), horizon, others);
+  const applies = (claim: Claim): boolean => appliesAt(underTest, readClaim(underTest, claim), horizon, others);
   const index = question.claim ?? (theorem.claims.length > 1 ? Math.max(0, theorem.claims.findIndex(applies)) : 0);
   const parsed = readClaim(underTest, claimNumber(underTest, index));
   const { claim, usedSymbols, measures } = parsed;

@@ -13,7 +13,7 @@ import { STARTS, type Symbols } from './symbols.js';
 /** Returns the optimality gap at a point, including the term h. */
 function gapAt(functions: Functions, x: GramVector): Affine {
   const gap = new Affine();
-  for (const one of summandsOf(functions)) gap.plus(one.weight, termValue(one, x));
+  for (const summand of summandsOf(functions)) gap.plus(summand.weight, termValue(summand, x));
   return functions.h ? gap.plus(1, functions.h.valueAt(x)) : gap;
 }
 

@@ -247,8 +247,8 @@ export function unitsOf(parsed: ReadClaim, symbols: Symbols): GramUnits {
  */
 function* sized(parsed: ReadClaim, symbols: Symbols): Generator<readonly [dimension: string, value: number]> {
   const from = (is: string): (readonly [string, number])[] =>
-    parsed.constants.flatMap((one) =>
-      one.is === is && one.dimension ? [[one.dimension, symbols[one.symbol]] as const] : [],
+    parsed.constants.flatMap((constant) =>
+      constant.is === is && constant.dimension ? [[constant.dimension, symbols[constant.symbol]] as const] : [],
     );
   const starts = STARTS.map((symbol, i) => [['X', 'F'][i], symbols[symbol]] as const);
   yield* [...from('upper'), ...starts, ...from('lower')].filter(([, value]) => value !== undefined);

@@ -81,10 +81,10 @@ export function worstPoints(pep: FormulatedPep, solution: Solution): WorstPoints
   if (functions.noise instanceof NoisyGradient)
     throw new UnsupportedError('points cannot be constructed for noise that is modeled only by its moments');
   const { vectorOf, found } = coordinatesOf(pep, solution);
-  const all = allFunctions(functions).flatMap((one) => found(one).map((point) => ({ one, ...point })));
+  const all = allFunctions(functions).flatMap((func) => found(func).map((point) => ({ func, ...point })));
   // The auxiliary vectors of a matrix inequality are left out, so they add no dimension.
   const [start, ...vectors] = triangularized([vectorOf(pep.start.slice(1)), ...all.flatMap(({ x, g }) => [x, g])]);
-  const points = all.map(({ one: { symbol, chosen }, f }, i): OracleQuery => {
+  const points = all.map(({ func: { symbol, chosen }, f }, i): OracleQuery => {
     const [x, g] = vectors.slice(2 * i);
     // For a map T, the PEP's variable is x - T(x).
     const gradient = symbol === 'T' ? x.map((xj, j) => xj - g[j]) : g;

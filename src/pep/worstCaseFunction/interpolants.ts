@@ -123,8 +123,8 @@ function sumOf(components: readonly UnknownFunction[], found: PointsOfFunction, 
   if (!curvature || curvature[0] < 0)
     throw new UnsupportedError(`there is no scenario of sums of ${components[0].chosen.of.title}`);
   const [mu, L] = curvature;
-  const linearTerms = components.map((one) => subgradientAtMinimizer(one, found(one), start.length));
-  const parts = components.map((one, i) => hull(curvature, untilted(found(one), linearTerms[i])));
+  const linearTerms = components.map((component) => subgradientAtMinimizer(component, found(component), start.length));
+  const parts = components.map((component, i) => hull(curvature, untilted(found(component), linearTerms[i])));
   const tilted = { components: parts, linearTerms: linearTerms.slice(0, -1), start };
   const common = linearTerms.flat().every((t) => t === 0);
   const untiltedSum = { components: parts, start };

@@ -35,12 +35,14 @@ export function canonicalForm(condition: CheckedCondition): CanonicalForm {
       return { key: key.join(' when '), constants: constants.map(({ name }) => name) };
     }),
   );
-  return forms.reduce((least, one) => (one.key < least.key ? one : least));
+  return forms.reduce((least, form) => (form.key < least.key ? form : least));
 }
 
 function permutations<T>(items: readonly T[]): readonly (readonly T[])[] {
   if (items.length < 2) return [items];
-  return items.flatMap((first) => permutations(items.filter((one) => one !== first)).map((rest) => [first, ...rest]));
+  return items.flatMap((first) =>
+    permutations(items.filter((member) => member !== first)).map((rest) => [first, ...rest]),
+  );
 }
 
 /** A number times scalar factors, and times a vector if there is one. */

@@ -88,8 +88,8 @@ export const certificatesOf = memoizeByText((text): { bound?: SizeBound; certifi
 
 /** Tests whether a written-out hypothesis makes a function with a minimizer convex. */
 export function isConvexWithMinimizer(text: string): boolean {
-  const keys = [text, CONVEX_WITH_MINIMIZER].map((one) => {
-    const { bound } = certificatesOf(one);
+  const keys = [text, CONVEX_WITH_MINIMIZER].map((formula) => {
+    const { bound } = certificatesOf(formula);
     return bound && [bound.lesser, ...bound.greater].map(({ factors }) => productKey(factors)).join(' <= ');
   });
   return keys[0] === keys[1];

@@ -55,5 +55,5 @@ export function withoutMap(condition: CheckedCondition): CheckedCondition {
   const map = mapConditionIn(condition)?.map;
   if (!map) return condition;
   const plain = mapCondition(condition, (part) => (imageIn(part)?.map === map ? part.args[1] : undefined));
-  return { ...plain, constants: condition.constants.filter((one) => one !== map) };
+  return { ...plain, constants: condition.constants.filter((constant) => constant !== map) };
 }

@@ -80,8 +80,9 @@ export abstract class History extends Evaluator {
     const { region } = this;
     const [from, to, body] = expr.args;
     const first = IR.constantIndex(from) ?? this.unsupported(expr);
-    const isBound = (one: Variable): boolean => one === COUNTER || one.role === 'index' || one.role === 'argument';
-    if ([...IR.freeVariables(body)].some((one) => one !== expr.index && isBound(one)) || first < 0)
+    const isBound = (variable: Variable): boolean =>
+      variable === COUNTER || variable.role === 'index' || variable.role === 'argument';
+    if ([...IR.freeVariables(body)].some((variable) => variable !== expr.index && isBound(variable)) || first < 0)
       this.unsupported(expr);
     if (IR.contains(body, (part) => isDraw(part) || isLongNumeral(part))) this.unsupported(expr);
     const count = region.add(this.number(to, env), fraction(1 - first));
@@ -185,7 +186,7 @@ export abstract class History extends Evaluator {
     const terms = this.terms(expr, env);
     let larger = this.minimum(expr, { ...terms, extra: terms.extra - 1 });
     if (index) {
-      const [first, last, j] = [expr.args[0], expr.args[1], index].map((one) => this.number(one, env));
+      const [first, last, j] = [expr.args[0], expr.args[1], index].map((operand) => this.number(operand, env));
       const isTerm = region.sign(region.subtract(j, first)) && (integerOf(region.subtract(last, j)) ?? -1) >= 0;
       if (!isTerm) reject(`${this.text(expr)} may have no term ${this.text(index)}`);
       larger = this.form(expr.args[2], { numbers: bind(undefined, expr.index, j) });

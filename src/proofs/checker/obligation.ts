@@ -43,26 +43,27 @@ export const STEP_SIZE = variable('stepSize', 'argument');
 /** Lists the comparisons that hold wherever an obligation is needed. */
 function hypothesesOf({ statement, assuming, conditions, horizon, state }: Setting, stage: Stage) {
   const [T, { usesHorizon, hypotheses }] = [reference(HORIZON), statement];
-  const timed = hypotheses.filter((one) => IR.mentions(one, COUNTER));
+  const timed = hypotheses.filter((hypothesis) => IR.mentions(hypothesis, COUNTER));
   const implied: Expr[] = hasPositiveGap(statement) ? [isPositive('D')] : [];
   if (horizon && stage.kind !== 'early') {
     implied.push(apply('>=', [T, literal('k' in stage ? stage.k : stage.first + Number(stage.kind === 'step'))]));
     // The claim is needed only at one k at a time. If that k is T, its conditions hold for T in every iteration.
-    if (!usesHorizon || timed.some((one) => IR.isSame(one, apply('=', [NOW, T]))))
-      implied.push(...timed.map((one) => IR.substitute(one, COUNTER, T)));
+    if (!usesHorizon || timed.some((hypothesis) => IR.isSame(hypothesis, apply('=', [NOW, T]))))
+      implied.push(...timed.map((hypothesis) => IR.substitute(hypothesis, COUNTER, T)));
   }
   const iteration: Expr[] = 'k' in stage ? [] : [apply('>=', [NOW, literal(stage.first)])];
   if (horizon && 'first' in stage)
     iteration.push(apply(stage.kind === 'step' ? '<' : usesHorizon ? '<=' : '=', [NOW, T]));
   if (stage.kind === 'conclusion' || stage.kind === 'early') iteration.push(...timed);
-  const ofNumbers = state.filter((one) => !isVectorEquation(one));
+  const ofNumbers = state.filter((condition) => !isVectorEquation(condition));
   return {
     constants: [...statement.assumptions.domain, ...assuming],
-    parameters: hypotheses.filter((one) => !timed.includes(one)),
+    parameters: hypotheses.filter((hypothesis) => !timed.includes(hypothesis)),
     ofCase: conditions,
     implied,
     iteration,
-    state: 'k' in stage ? [] : ofNumbers.map((one) => IR.substitute(one, COUNTER, IR.plus(NOW, -stage.history))),
+    state:
+      'k' in stage ? [] : ofNumbers.map((condition) => IR.substitute(condition, COUNTER, IR.plus(NOW, -stage.history))),
   };
 }
 
@@ -211,7 +212,7 @@ export const hasPositiveGap = ({ assumptions, symbols, hypotheses }: ProofStatem
   assumptions.isAttained &&
   !symbols.has('D') &&
   !symbols.has('Delta') &&
-  hypotheses.some((one) => canonicalKey(one) === canonicalKey(isPositive('Delta')));
+  hypotheses.some((hypothesis) => canonicalKey(hypothesis) === canonicalKey(isPositive('Delta')));
 
 /** Returns f(x) - f*, or f(x) + h(x) - f* in a composite problem other than one with a feasible set. */
 export const gapAt = (statement: ProofStatement, point: Expr): Expr => {

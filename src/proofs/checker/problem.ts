@@ -75,7 +75,7 @@ export class Problem {
   private asTable(point: Vector, index?: Index): [over: Index | undefined, stored: Vector] {
     const free = freeIndices(point);
     const over = index ?? free[0];
-    if (free.some((one) => one !== over)) reject('an oracle is queried at a point that depends on another index');
+    if (free.some((index) => index !== over)) reject('an oracle is queried at a point that depends on another index');
     const stored = over ? this.space.reindex(point, over, STORED) : point;
     if (over?.level && levelOf(stored) >= over.level)
       reject('a component is queried at a point that depends on its draw');

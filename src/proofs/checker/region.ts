@@ -63,10 +63,10 @@ export class Region extends Field {
   /** Returns the number with a given name and operands. It is created on first use. */
   symbol(name: string, operands: readonly Fraction[] = [], create = () => this.newCoordinate(REAL)): Fraction {
     const existing = this.symbols.find(
-      (one) =>
-        one.name === name &&
-        one.operands.length === operands.length &&
-        one.operands.every((operand, i) => this.equals(operand, operands[i])),
+      (symbol) =>
+        symbol.name === name &&
+        symbol.operands.length === operands.length &&
+        symbol.operands.every((operand, i) => this.equals(operand, operands[i])),
     );
     return (existing ?? this.symbols[this.symbols.push({ name, operands, value: create() }) - 1]).value;
   }
@@ -142,11 +142,11 @@ export class Region extends Field {
     this.intervals[index] = interval;
     this.factors = this.factors.filter((factor) => P.degree(factor, index) === 0);
     try {
-      for (const one of this.hypotheses.splice(0)) this.remember(evaluate(one.value), one.sign);
-      this.symbols = this.symbols.map((one) => ({
-        name: one.name,
-        operands: one.operands.map(substitute),
-        value: substitute(one.value),
+      for (const hypothesis of this.hypotheses.splice(0)) this.remember(evaluate(hypothesis.value), hypothesis.sign);
+      this.symbols = this.symbols.map((symbol) => ({
+        name: symbol.name,
+        operands: symbol.operands.map(substitute),
+        value: substitute(symbol.value),
       }));
     } catch {
       // Callers may ignore a rejection, but this region is now inconsistent.
@@ -158,7 +158,7 @@ export class Region extends Field {
   exactRoot(a: Fraction): Fraction | undefined {
     const { radicand, factor } = this.splitRoot(a);
     const root = squareRoot(radicand);
-    const signed = root && [polynomial(root), negate(polynomial(root))].find((one) => this.sign(one));
+    const signed = root && [polynomial(root), negate(polynomial(root))].find((candidate) => this.sign(candidate));
     return signed && this.multiply(signed, factor);
   }
 
@@ -201,7 +201,7 @@ export class Region extends Field {
   /** Returns max(a, b) or min(a, b) if neither is known to be larger: a new symbol that is bounded by both. */
   extremum(which: 'max' | 'min', a: Fraction, b: Fraction): Fraction {
     return this.symbol(which, [a, b], () => {
-      const isProduct = which === 'min' && [a, b].every((one) => this.sign(one) === 'positive');
+      const isProduct = which === 'min' && [a, b].every((operand) => this.sign(operand) === 'positive');
       const v = this.newCoordinate(
         isProduct ? { kind: 'unit', has0: false, has1: true } : intervalOfSign('nonnegative'),
       );

@@ -60,7 +60,7 @@ const signOf = (isStrict: boolean): Sign => (isStrict ? 'strict' : 'weak');
 const power = (base: string, exponent: number): string[] =>
   exponent === 0 ? [] : [exponent === 1 ? base : `${base} ^ ${exponent}`];
 
-const product = (factors: readonly string[]): string => factors.filter((one) => one !== '1').join(' * ') || '1';
+const product = (factors: readonly string[]): string => factors.filter((factor) => factor !== '1').join(' * ') || '1';
 
 const sum = (terms: readonly string[]): string => (terms.length === 1 ? terms[0] : `(${terms.join(' + ') || '0'})`);
 
@@ -88,7 +88,9 @@ export class Coordinates {
   /** Gives a Lean name to the coordinate that the checker created for a value, unless it already has one. */
   adopt(value: Fraction, coordinate: Coordinate, mayBeZero = false): void {
     const { intervals } = this.region;
-    const index = coordinatesOf(value).find((one) => this.creator(one)?.value === value && !this.named.has(one));
+    const index = coordinatesOf(value).find(
+      (coordinate) => this.creator(coordinate)?.value === value && !this.named.has(coordinate),
+    );
     if (index === undefined) return;
     this.named.set(index, coordinate);
     if (mayBeZero) intervals[index] = { ...intervals[index], has0: true };
@@ -114,7 +116,7 @@ export class Coordinates {
   /** Returns the equation that defines a power, a maximum or a minimum. */
   equationOf(symbol: RegionSymbol): string {
     const index = this.region.symbols.indexOf(symbol);
-    for (const one of coordinatesOf(symbol.value)) this.coordinate(one);
+    for (const coordinate of coordinatesOf(symbol.value)) this.coordinate(coordinate);
     return this.equations.get(index) ?? decline(`the export lost track of a ${symbol.name}`);
   }
 
@@ -307,7 +309,7 @@ export class Coordinates {
     const parts = [rational, region.subtract(polynomial(p), rational)];
     for (const [a, b] of [parts, parts.toReversed()]) {
       const excess = region.subtract(square(a), square(b));
-      const [own, other] = [a, excess].map((one) => region.sign(one));
+      const [own, other] = [a, excess].map((value) => region.sign(value));
       if (!own || !other) continue;
       const sign = signOf(own === 'positive' && other === 'positive');
       const text = `${this.text(a)} * ${this.text(a)} - ${this.text(b)} * ${this.text(b)}`;
@@ -342,7 +344,7 @@ export class Coordinates {
     const [left, right] = [terms.find(({ j }) => j === 0), terms.find(({ l }) => l === 0)];
     if (isStrict || !isClosed(index) || !left?.isStrict || !right?.isStrict)
       return { text: sum(terms.map(print)), isStrict };
-    const inner = terms.filter((one) => one !== left && one !== right).map(print);
+    const inner = terms.filter((term) => term !== left && term !== right).map(print);
     return { text: sum([`(blend ${name} ${right.j} (${left.text}) (${right.text}))`, ...inner]), isStrict: true };
   }
 }

@@ -243,7 +243,7 @@ export abstract class Evaluator {
       return this.vector(equation.args[1], inner);
     }
     let entry = printer.value(variable, time, undefined, subscript ? [HOLE] : [], scope);
-    const isChosen = model.equations.some((one) => one.variable === variable && isChoice(one));
+    const isChosen = model.equations.some((equation) => equation.variable === variable && isChoice(equation));
     if (isChosen) terms.choices.add(entry);
     else if (found && printer.isRandom(variable)) {
       const isIterate = variable === model.statement.rule.iterate;
@@ -462,7 +462,7 @@ export abstract class Evaluator {
     const [k, i] = [
       { ...of, id: -2 },
       { ...of, id: -3 },
-    ].map((one) => ({ ...one, role: 'index' as const, axes: [] }));
+    ].map((variable) => ({ ...variable, role: 'index' as const, axes: [] }));
     const args = [...(this.printer.model.sizeOf(of) ? [reference(i)] : []), reference(k)];
     return this.vector(reference(of, args), withTerm({ counts: new Map([[k, time]]) }, i, HOLE));
   }

@@ -45,7 +45,7 @@ export class Evidence {
   /** Returns a proof of an assumption, which is a hypothesis or follows from one. */
   of(fact: string, component?: string): string {
     const { model, problem } = this.printer;
-    const [stated, has] = [(one: string) => this.stated(one), problem.has];
+    const [stated, has] = [(property: string) => this.stated(property), problem.has];
     const implied: Readonly<Record<string, () => string | false>> = {
       'strongly-convex': () => `StronglyConvex.of_each ${stated('mean_value')} ${this.of('strongly-convex@each')}`,
       'convex@each': () =>
@@ -77,8 +77,8 @@ export class Evidence {
    */
   between(name: string, component?: string, isConvex = false): string {
     const { problem } = this.printer;
-    const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((one) =>
-      problem.about(one, name),
+    const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((property) =>
+      problem.about(property, name),
     );
     const gradient = this.gradient(name, component);
     const proof = `(between_of_lipschitz ${this.sign(smooth)} ${gradient} ${this.of(smooth, component)})`;
@@ -145,7 +145,9 @@ export class Evidence {
     const [L, mu] = [this.constant('smooth'), this.constant('pl')];
     const width = numbers.coordinates.region.subtract(numbers.value(L, {}), numbers.value(mu, {}));
     const wide = numbers.coordinates.prove(width, 'strict', `${printer.text(L)} - ${printer.text(mu)}`);
-    const facts = ['quadratic', 'minimizer', 'pl', 'nearest-minimizer'].map((one) => this.stated(one)).join(' ');
+    const facts = ['quadratic', 'minimizer', 'pl', 'nearest-minimizer']
+      .map((property) => this.stated(property))
+      .join(' ');
     const signs = `${this.sign('pl', 'strict')} ${this.sign('smooth', 'strict')} ${wide}`;
     return `(least_squares ${this.stated('complete')} ${this.between('f', undefined, true)} ${signs} rfl ${facts})`;
   }

@@ -207,7 +207,10 @@ export class Facts {
       const inner = isTable ? withTerm(scope, expr.index, terms.slot(printer.natural(expr.args[1], scope))) : scope;
       const operands =
         expr.op === 'minimize'
-          ? [expr.args[0].args[0].args[0], ...expr.args[0].args[0].args[1].args.filter((one) => !IR.isScalar(one))]
+          ? [
+              expr.args[0].args[0].args[0],
+              ...expr.args[0].args[0].args[1].args.filter((factor) => !IR.isScalar(factor)),
+            ]
           : expr.args;
       for (const arg of operands) if (IR.isScalar(expr) || !IR.isScalar(arg)) visit(arg, inner);
       found.push({ expr, scope });
@@ -254,7 +257,9 @@ export class Facts {
           return [];
         const { scope, args } = run.printer.instance(equation, k, count(''), '');
         const all = applied(run.printer.equationName(equation), ...args);
-        return IR.conjuncts(line.condition).map((one) => this.comparison(one, scope, () => `by simp only [${all}]`));
+        return IR.conjuncts(line.condition).map((conjunct) =>
+          this.comparison(conjunct, scope, () => `by simp only [${all}]`),
+        );
       });
     return this.occurrences(k).flatMap(({ expr, scope }) => {
       const isStep =
@@ -287,7 +292,7 @@ export class Facts {
       const about: Bindings = sampledComponent(expr) ? { target: 'each', component: worker } : { target: '' };
       const inner = IR.subexpressions(holds)
         .filter(isDraw)
-        .reduce((all, one) => bind(all, one, answer), bind(about, variable, point));
+        .reduce((all, draw) => bind(all, draw, answer), bind(about, variable, point));
       const index = printer.problem.isOfWorker(query) ? [worker!] : [];
       const premises = condition.isOnSet ? [run.feasible(point)] : [];
       const [mean, bound] = holds.args;
@@ -386,7 +391,7 @@ export class Facts {
     const { printer, numbers, terms } = run;
     const { problem, model } = printer;
     const site =
-      IR.contains(holds, (part) => IR.isQuery(part, 'partial')) && model.sites.findLast((one) => one.variable);
+      IR.contains(holds, (part) => IR.isQuery(part, 'partial')) && model.sites.findLast((site) => site.variable);
     const index = site ? printer.draw(site, numbers.k, {}) : terms.slot(problem.size);
     if (site) terms.randomIndices.set(index, run.draw(site, numbers.k, {}));
     return index;
@@ -399,7 +404,7 @@ export class Facts {
     const { form, iff } = run.relation(expr, scope);
     const same = [...this.invariants.keys()]
       .map((key) => this.invariant(key))
-      .find((one) => run.space.equals(one.form, form));
+      .find((invariant) => run.space.equals(invariant.form, form));
     return run.script.have(
       run.printer.text(expr, scope),
       `${iff}.mpr (${same ? `Has.of_eq ${same.proof}` : 'Has.done'} (by algebra))`,

@@ -81,19 +81,22 @@ export function byOutcome(branches: readonly { run: Oracles; lines: readonly str
 function translate(vector: CheckerVector, runs: readonly Oracles[], obligation: Obligation): Vector {
   const [run] = runs;
   const { space, terms } = run;
-  const inner = (one: CheckerVector): Vector => translate(one, runs, obligation);
+  const inner = (operand: CheckerVector): Vector => translate(operand, runs, obligation);
   /** Returns the position of a basis vector among those that differ from it only in their random draw. */
   const rank = (basis: CheckerBasis, stem = (name: string) => name.replace(/\d+/g, '')): number =>
     obligation.space.basis
-      .filter((one) => stem(one.name) === stem(basis.name) && space.equals(one.operands[0], basis.operands[0]))
+      .filter(
+        (candidate) =>
+          stem(candidate.name) === stem(basis.name) && space.equals(candidate.operands[0], basis.operands[0]),
+      )
       .indexOf(basis);
   /** Finds the result of a line search, of a random oracle, or of another step that the run has recorded. */
   const answerTo = (basis: CheckerBasis, name: string, kind: string, ofMean: string): Vector => {
     const [operand] = basis.operands;
     const step = kind === 'line' ? name : kind === 'mean' ? ofMean : kind;
     const answers = runs
-      .flatMap((one) => one.answers)
-      .filter((one) => operand && one.kind === step && space.equals(one.operand, inner(operand)));
+      .flatMap((run) => run.answers)
+      .filter((answer) => operand && answer.kind === step && space.equals(answer.operand, inner(operand)));
     if (answers.length === 0) decline(`the export cannot name a vector of the kind "${kind}"; state its square(...)`);
     return (answers[rank(basis)] ?? answers[0]).value;
   };
@@ -213,7 +216,13 @@ function vanishing(terms: Terms, atom: Atom, rest: Form): readonly Weighted[] {
 function independence(printer: Printer): string {
   const rounds = printer.model.equations.filter(({ kind }) => kind === 'entry' || kind === 'round');
   if (rounds.length === 0) return 'independent adapted';
-  const lemmas = ['adapted', 'copy', 'redraw_same', 'redraw_other', ...rounds.map((one) => printer.equationName(one))];
+  const lemmas = [
+    'adapted',
+    'copy',
+    'redraw_same',
+    'redraw_other',
+    ...rounds.map((equation) => printer.equationName(equation)),
+  ];
   return `intros; simp (disch := omega) only [${lemmas.join(', ')}]`;
 }
 
@@ -233,8 +242,8 @@ function averaged(numbers: Numbers, coin: Coin, [heads, tails]: readonly Term[][
     return { weight: region.multiply(weight, probability), text: `(${text}) * ${factor}`, fact };
   };
   return [
-    ...heads.map((one) => (isIn(tails, one) ? one : weighted(one, true))),
-    ...tails.filter((one) => !isIn(heads, one)).map((one) => weighted(one, false)),
+    ...heads.map((head) => (isIn(tails, head) ? head : weighted(head, true))),
+    ...tails.filter((tail) => !isIn(heads, tail)).map((tail) => weighted(tail, false)),
   ];
 }
 
@@ -277,9 +286,9 @@ export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proof
   );
   const shared: Term[] = [];
   let rest = first;
-  const subtract = (list: Term[], one: Term): void => {
-    list.push(one);
-    rest = space.add(rest, one.fact.form, negate(one.weight));
+  const subtract = (list: Term[], term: Term): void => {
+    list.push(term);
+    rest = space.add(rest, term.fact.form, negate(term.weight));
   };
 
   /**
@@ -306,7 +315,7 @@ export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proof
       block
         ? `(${multiplier(block.weight)}) / ${block.divisor}`
         : (coordinates.signed(weight)?.text ?? decline('the weight of a square has no sign'));
-    for (const { weight, vector, text } of identity.squares.map((one) => ({ ...one, text: textOf(one) }))) {
+    for (const { weight, vector, text } of identity.squares.map((square) => ({ ...square, text: textOf(square) }))) {
       const stored = runs[0].withoutProof(() => translate(vector, runs, obligation));
       const size = [...stored.keys()].find(({ index }) => index === HOLE)?.table?.size;
       const own = size ? terms.reindex(stored, HOLE, terms.slot(size)) : stored;
@@ -360,7 +369,7 @@ export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proof
     branches.map(({ run, result }) => ({
       run,
       lines: [
-        ...[...result.used.filter(({ fact }) => !isMean(fact)), ...shared].map((one) => step('Has', one)),
+        ...[...result.used.filter(({ fact }) => !isMean(fact)), ...shared].map((term) => step('Has', term)),
         'exact Has.done (by algebra)',
       ],
     })),
@@ -397,15 +406,15 @@ function averagingTactics(
   const M = statement.inExpectation ? expectationOf(printer) : '(sure R)';
   const [I, J] = SLOTS.map((_, i) => (sizes[i] ? `(uniform R (${sizes[i]}))` : '(sure R)'));
   const average = (text: string): string => `Average ${M} ${I} ${J} fun ω ${SLOTS.join(' ')} => ${text}`;
-  const steps = means.map((one) => {
-    const { sign, text, over, proof } = one.fact as MeanFact;
+  const steps = means.map((mean) => {
+    const { sign, text, over, proof } = mean.fact as MeanFact;
     const wrapped =
       typeof over === 'string'
         ? `Average.over_${over[0]} fun ω ${SLOTS.find((slot) => slot !== over)} => ${proof}`
         : over
           ? `Average.over_draws fun ${SLOTS.join(' ')} => ${over.proof}.has (fun ω ξ => ${text.replaceAll(over.text, 'ξ')}) (by ${independence(printer)}) fun ω => ${proof}`
           : proof;
-    return step('Average', one, numbers.script.have(has(sign, average(text)), wrapped));
+    return step('Average', mean, numbers.script.have(has(sign, average(text)), wrapped));
   });
   const sides = (IR.isApply(goal.expr, '>=') ? goal.expr.args.toReversed() : goal.expr.args).map((side) =>
     IR.references(side).some((use) => isVarying(printer, use)),

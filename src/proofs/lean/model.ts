@@ -72,7 +72,7 @@ export class Model {
     if (loops.length > 1) decline('the method has several loops');
     [this.loop] = loops;
     for (const line of IR.allStatements(rule.statements)) this.read(line);
-    for (const one of rule.variables.filter(({ role }) => role === 'state')) this.complete(one);
+    for (const variable of rule.variables.filter(({ role }) => role === 'state')) this.complete(variable);
     if (!inExpectation) this.sites.length = 0;
     const sizes = expressions
       .flatMap((expr) => IR.subexpressions(expr))
@@ -84,8 +84,8 @@ export class Model {
       );
     const hasComponents = ['finite-sum', 'coordinates'].some(statement.assumptions.has);
     for (const size of [...sizes, ...loops.map(({ count }) => count), ...(hasComponents ? [reference(COUNT)] : [])])
-      for (const { variable: one } of IR.references(size))
-        if (!statement.definitions.has(one.symbol)) this.counts.add(one.symbol);
+      for (const { variable: sizeVariable } of IR.references(size))
+        if (!statement.definitions.has(sizeVariable.symbol)) this.counts.add(sizeVariable.symbol);
     for (const symbol of this.counts) this.naturals.add(symbol);
     for (const [symbol, values] of choices)
       if (values.every((value) => Number.isInteger(value) && value >= 0)) this.naturals.add(symbol);
@@ -104,7 +104,8 @@ export class Model {
 
   /** Returns the name of a variable of the method. A table is capitalized if a vector has the same name. */
   variableName(of: Variable): string {
-    const isShared = this.sizeOf(of) && this.statement.rule.variables.some((one) => one !== of && one.name === of.name);
+    const isShared =
+      this.sizeOf(of) && this.statement.rule.variables.some((variable) => variable !== of && variable.name === of.name);
     return this.name(of, isShared ? of.name.toUpperCase() : of.name);
   }
 
@@ -139,7 +140,7 @@ export class Model {
   }
 
   equation(of: Variable, kind: Equation['kind']): Equation | undefined {
-    return this.equations.find((one) => one.variable === of && one.kind === kind);
+    return this.equations.find((equation) => equation.variable === of && equation.kind === kind);
   }
 
   /** Returns the limits of a sequence of parameters, such as the step sizes eta_k. */
@@ -166,7 +167,7 @@ export class Model {
     const isInLoop = this.loop?.body.includes(line) ?? false;
     const kindOf = ({ variable: target }: Reference): Equation['kind'] => {
       if (isInLoop && target.role === 'state') decline(`the loop assigns the state ${target.name}`);
-      const isCarried = this.loop?.body.some((one) => IR.targetsOf(one).some((use) => use.variable === target));
+      const isCarried = this.loop?.body.some((line) => IR.targetsOf(line).some((use) => use.variable === target));
       return IR.isInitial(line) ? 'start' : isInLoop ? 'round' : isCarried ? 'entry' : 'step';
     };
     if (line.kind === 'choose')

@@ -333,7 +333,7 @@ export class Numbers {
     };
     let left: typeof candidates = [];
     for (const next of candidates)
-      if (!left.some((one) => dominates(one, next))) left = [...left.filter((one) => !dominates(next, one)), next];
+      if (!left.some((kept) => dominates(kept, next))) left = [...left.filter((kept) => !dominates(next, kept)), next];
     const names = operands.map((_, i) => `a${i + 1}'`).join(' ');
     const reduced = left.map(({ name }) => name).reduce((a, b) => `(${which} ${a} ${b})`);
     const lemma = this.script.have(

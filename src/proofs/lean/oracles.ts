@@ -161,7 +161,7 @@ export class Oracles extends Evaluator {
   }
 
   private providedAt(name: string, point: Vector): Provided | undefined {
-    return this.provided.find((one) => one.name === name && this.space.equals(one.point.vector, point));
+    return this.provided.find((entry) => entry.name === name && this.space.equals(entry.point.vector, point));
   }
 
   /** Returns some subgradient of a convex function, or a normal vector of the feasible set, with its proof. */

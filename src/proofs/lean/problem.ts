@@ -148,7 +148,7 @@ export class Problem {
         assumptions.isAttained &&
           this.assume('minimizer', `∀ ${y}, ${premise}${this.objective(star)} ≤ ${this.objective(y)}`),
         this.hasZero &&
-          this.assume('zero', `${operators.map((one) => `${this.gradient(one)} ${star}`).join(' + ')} = 0`),
+          this.assume('zero', `${operators.map((operator) => `${this.gradient(operator)} ${star}`).join(' + ')} = 0`),
         assumptions.hasFixedPoint && this.assume('fixed_point', `${this.gradient('T')} ${star} = ${star}`),
       ]
         .filter(Boolean)
@@ -166,7 +166,7 @@ export class Problem {
   }
 
   objective(x: string): string {
-    return (this.isSum ? ['f', 'h'] : ['f']).map((one) => applied(this.value(one), x)).join(' + ');
+    return (this.isSum ? ['f', 'h'] : ['f']).map((symbol) => applied(this.value(symbol), x)).join(' + ');
   }
 
   /** f*: the value at the minimizer, or else any lower bound. */
@@ -232,7 +232,7 @@ export class Problem {
     const isOperator = OPERATORS.includes(name);
     const f = isOperator ? this.gradient(name) : this.value(name);
     return model.declare(`prox ${name}`, `${isOperator ? 'resolvent' : 'prox'}_${f}`, (prox) => {
-      const [t, z, index] = ['t', 'z', 'i'].map((one) => model.name(`bound ${one}`, one));
+      const [t, z, index] = ['t', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
       const i = name === 'each' ? ` ${index}` : '';
       const x = `(${prox}${i} ${t} ${z})`;
       const meaning = isOperator ? `${x} + ${t} * ${f} ${x} = ${z}` : `Prox ${t} ${atom(f + i)} ${z} ${x}`;
@@ -273,7 +273,7 @@ export class Problem {
   }
 
   get mixingMatrix(): string {
-    const [u, i, j] = ['u', 'i', 'j'].map((one) => this.model.name(`bound ${one}`, one));
+    const [u, i, j] = ['u', 'i', 'j'].map((letter) => this.model.name(`bound ${letter}`, letter));
     const [rho] = this.model.statement.assumptions.constantsOf('mixing') ?? [];
     const spread = (entry: string): string => `(mean fun ${i} => sq (${entry} ${i} - vectorMean ${u}))`;
     return this.model.declare('mixing matrix', 'W', (W) => {
@@ -322,9 +322,9 @@ export class Problem {
         this.distribution(expr),
       );
     if (this.model.sites.length === 0) return { chance: '(sure R)', type: 'Unit' };
-    return this.model.sites.map(ofSite).reduceRight((rest, one) => ({
-      chance: `(${one.chance}.and ${rest.chance})`,
-      type: `${one.type} × ${rest.type}`,
+    return this.model.sites.map(ofSite).reduceRight((rest, site) => ({
+      chance: `(${site.chance}.and ${rest.chance})`,
+      type: `${site.type} × ${rest.type}`,
     }));
   }
 

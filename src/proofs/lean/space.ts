@@ -238,7 +238,7 @@ export class Terms {
   /** Prints a function of vectors. Equal arguments always give the same term. */
   apply(head: string, ...args: readonly Vector[]): string {
     const earlier = this.calls.find(
-      (one) => one.head === head && one.args.every((arg, i) => this.space.equals(arg, args[i])),
+      (call) => call.head === head && call.args.every((arg, i) => this.space.equals(arg, args[i])),
     );
     if (earlier) return earlier.text;
     const text = applied(head, ...args.map((arg) => this.print(arg)));

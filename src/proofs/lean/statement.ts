@@ -81,7 +81,7 @@ function conditionText(printer: Printer, condition: Condition): string {
     if (kind === 'number') premises.push(`0 ≤ ${name}`);
     else if (isOnSet && kind === 'point') premises.push(`${problem.set} ${name}`);
   }
-  premises.push(...(when ? IR.conjuncts(when) : []).map((one) => printer.text(one, scope)));
+  premises.push(...(when ? IR.conjuncts(when) : []).map((conjunct) => printer.text(conjunct, scope)));
   return forAll(names, [...premises, printer.text(holds, scope)].join(' → '));
 }
 
@@ -90,7 +90,7 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
   const { model, problem } = printer;
   const { assumptions, inExpectation } = model.statement;
   const [property, target = ''] = fact.split('@');
-  const [x, z, i] = ['y', 'z', 'i'].map((one) => model.name(`bound ${one}`, one));
+  const [x, z, i] = ['y', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
   const [name, index] = [functionOf(target), target === 'each' ? [i] : []];
   const f = (): string => atom(applied(problem.value(name), ...index));
   const g = (): string => atom(applied(problem.gradient(name), ...index));
@@ -149,7 +149,7 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
 export function equationText(printer: Printer, equation: Equation): string | undefined {
   const { model, problem } = printer;
   const { kind, variable, value, line } = equation;
-  const [r, i, s] = ['r', 'i', 's'].map((one) => model.name(`bound ${one}`, one));
+  const [r, i, s] = ['r', 'i', 's'].map((letter) => model.name(`bound ${letter}`, letter));
   const { target, args, scope } = printer.instance(equation, count(counterOf(printer)), count(r), i);
   if (value) return forAll(args, `${target} = ${printer.text(value, scope)}`);
   if (!printer.isRandom(variable) || isChoice(equation)) {
@@ -195,32 +195,32 @@ export function writeStatement(printer: Printer, assuming: readonly Expr[]): str
     const text = printer.text(condition, at(count(k)));
     if (!stated.has(text)) add(`range${stated.add(text).size}`, text);
   };
-  const isPlain = (one: Expr): boolean =>
-    IR.references(one).every(
+  const isPlain = (condition: Expr): boolean =>
+    IR.references(condition).every(
       ({ variable: { symbol } }) => model.statement.symbols.has(symbol) || symbol === HORIZON.symbol,
     );
   const conditions = [...assumptions.domain, ...assuming, ...hypotheses];
-  for (const one of conditions.filter(isPlain)) optional(() => suppose(one));
+  for (const condition of conditions.filter(isPlain)) optional(() => suppose(condition));
   for (const [symbol, values] of choices) {
     const isInterval = model.naturals.has(symbol) && Math.max(...values) - Math.min(...values) < values.length;
     const cases = values.map((value) => printer.text(apply('=', [symbolNamed(symbol), literal(value)])));
     if (!isInterval) add(`${symbol}_values`, cases.join(' ∨ '));
   }
   // The variables of the update rule are named first, so that a clash of names does not rename them.
-  for (const one of rule.variables) model.variableName(one);
+  for (const variable of rule.variables) model.variableName(variable);
   stateAssumptions(printer);
   const claim = claimText(printer, at(count(k)));
-  for (const one of conditions) if (!isPlain(one)) optional(() => printer.text(one, at(count(k))));
+  for (const condition of conditions) if (!isPlain(condition)) optional(() => printer.text(condition, at(count(k))));
   for (const equation of model.equations) {
     const text = equationText(printer, equation);
     if (text) model.binders.push(`(${printer.equationName(equation)} : ${text})`);
     if (isChoice(equation) && printer.isRandom(equation.variable))
       model.binders.push(`(${causalityName(printer, equation)} : ${causalityText(printer, equation)})`);
   }
-  for (const one of conditions) if (!IR.mentions(one, COUNTER)) optional(() => suppose(one));
+  for (const condition of conditions) if (!IR.mentions(condition, COUNTER)) optional(() => suppose(condition));
   model.binders.push(`(${k} : Nat)`);
-  for (const one of [...conditions, ...(usesHorizon ? [apply('<=', [NOW, reference(HORIZON)])] : [])])
-    optional(() => suppose(one));
+  for (const condition of [...conditions, ...(usesHorizon ? [apply('<=', [NOW, reference(HORIZON)])] : [])])
+    optional(() => suppose(condition));
   model.isClosed = true;
   return [...model.binders, `: ${claim}`];
 }

@@ -43,7 +43,7 @@ interface Invariant {
 const instancesOf =
   (invariants: readonly Invariant[]) =>
   (name: string, time: Count): string =>
-    `${applied(invariants.find((one) => one.name === name)!.fact, countText(time))} (by omega) (by omega)`;
+    `${applied(invariants.find((invariant) => invariant.name === name)!.fact, countText(time))} (by omega) (by omega)`;
 
 const NO_STATE: KnownState = { equations: [], feasible: new Map() };
 
@@ -64,12 +64,12 @@ class CaseProof {
     const { printer, setting } = this;
     const random = setting.statement.inExpectation ? ['ω'] : [];
     return [
-      ...setting.state.map((one) => {
-        const text = printer.text(one, withTerm(at(time), COMPONENT, "i'"));
-        const index = IR.freeVariables(one).has(COMPONENT) ? ["i'"] : [];
-        return isVectorEquation(one) ? forAll([...random, ...index], text) : text;
+      ...setting.state.map((condition) => {
+        const text = printer.text(condition, withTerm(at(time), COMPONENT, "i'"));
+        const index = IR.freeVariables(condition).has(COMPONENT) ? ["i'"] : [];
+        return isVectorEquation(condition) ? forAll([...random, ...index], text) : text;
       }),
-      ...setting.feasible.map((one) => forAll(random, feasibleText(printer, printer.value(one, time)))),
+      ...setting.feasible.map((variable) => forAll(random, feasibleText(printer, printer.value(variable, time)))),
     ];
   }
 
@@ -84,7 +84,7 @@ class CaseProof {
     const proofs = texts.map((text, i) => script.have(text, `${source}${'.2'.repeat(i)}.1`));
     const state = {
       equations: setting.state.flatMap((expr, i) => (isVectorEquation(expr) ? { expr, proof: proofs[i] } : [])),
-      feasible: new Map(setting.feasible.map((one, i) => [one, proofs[setting.state.length + i]])),
+      feasible: new Map(setting.feasible.map((variable, i) => [variable, proofs[setting.state.length + i]])),
     };
     const numbers = new Numbers(printer, script, setting, stage);
     const lines = numbers.obligation ? prove(numbers, numbers.k.base ? state : NO_STATE) : [];
@@ -121,18 +121,18 @@ class CaseProof {
         const scope = withTerm(at(time), COMPONENT, "i'");
         const cases = (close: Parameters<typeof forEachOutcome<string>>[2]): string[] =>
           byOutcome(forEachOutcome(numbers, state, close).map(({ run, result }) => ({ run, lines: [result] })));
-        const equation = (one: Expr): string[] => [
+        const equation = (condition: Expr): string[] => [
           ...random,
-          ...(IR.freeVariables(one).has(COMPONENT) ? ["intro i'"] : []),
-          ...cases((run) => one.args.map((side) => run.vector(side, scope)) && 'algebra'),
+          ...(IR.freeVariables(condition).has(COMPONENT) ? ["intro i'"] : []),
+          ...cases((run) => condition.args.map((side) => run.vector(side, scope)) && 'algebra'),
         ];
         const parts = [
-          ...setting.state.map((one) =>
-            isVectorEquation(one) ? equation(one) : [`exact ${numbers.decide(one, scope)[1]}`],
+          ...setting.state.map((condition) =>
+            isVectorEquation(condition) ? equation(condition) : [`exact ${numbers.decide(condition, scope)[1]}`],
           ),
-          ...setting.feasible.map((one) => [
+          ...setting.feasible.map((variable) => [
             ...random,
-            ...cases((run) => `exact ${run.feasible(run.value(reference(one, [NOW]), scope))}`),
+            ...cases((run) => `exact ${run.feasible(run.value(reference(variable, [NOW]), scope))}`),
           ]),
         ];
         return [
@@ -170,7 +170,7 @@ class CaseProof {
   private separateInductions(invariants: readonly Invariant[]): string[] {
     const { from, history } = this.setting;
     return invariants.map(({ name, fact, start, step }, i) => {
-      const later = invariants.slice(i + 1).map((one) => one.name);
+      const later = invariants.slice(i + 1).map((later) => later.name);
       const usable = new Map([...step.invariants].filter(([key]) => !later.includes(key)));
       const proofOf = instancesOf(invariants);
       const base = this.prove(start, proofOf);
@@ -184,7 +184,7 @@ class CaseProof {
   /** Proves the invariants by one induction on their conjunction. */
   private simultaneousInduction(invariants: readonly Invariant[]): string[] {
     const { from, history } = this.setting;
-    const position = (name: string): number => invariants.findIndex((one) => one.name === name);
+    const position = (name: string): number => invariants.findIndex((invariant) => invariant.name === name);
     const conjunct = (proof: string, i: number): string => `${proof}${'.2'.repeat(i)}.1`;
     const proveAll = (which: 'start' | 'step', time: Count): string[] => {
       const proofOf: InvariantProof = (name, _, isNext) =>
@@ -250,7 +250,7 @@ function split(printer: Printer, cases: readonly Case[], depth: number, script: 
   const [{ setting, part }] = cases;
   const first = setting.conditions[depth];
   if (!first) return new CaseProof(printer, setting, script).write(part);
-  const textOf = (one: Case): string => printer.text(one.setting.conditions[depth]);
+  const textOf = (proofCase: Case): string => printer.text(proofCase.setting.conditions[depth]);
   const texts = [...new Set(cases.map(textOf))];
   const values = IR.isApply(first, '=') && `${(first.args[0] as Reference).variable.symbol}_values`;
   const total =
@@ -261,7 +261,7 @@ function split(printer: Printer, cases: readonly Case[], depth: number, script: 
     bullet(
       split(
         printer,
-        cases.filter((one) => textOf(one) === text),
+        cases.filter((proofCase) => textOf(proofCase) === text),
         depth + 1,
         script,
       ),
@@ -277,7 +277,7 @@ function adaptedness(printer: Printer): string[] {
   const redrawn = (value: string): string => value.replace(' ω ', " (redraw ω l' ξ) ");
   const same = (kind: string, round?: Count): string =>
     random
-      .filter((one) => one.kind === kind)
+      .filter((equation) => equation.kind === kind)
       .map(({ variable }) => {
         const index = model.sizeOf(variable) ? ["i'"] : [];
         const value = printer.value(variable, count(ORIGIN), round, index);
@@ -291,8 +291,8 @@ function adaptedness(printer: Printer): string[] {
     const proof = `fun ω _ ξ _ _ => ${causalityName(printer, choice)} _ _ _ fun _ _ => redraw_other ω ξ (by omega)`;
     return `fact ${lemmaOf(choice)} : ${statement} := ${proof}`;
   };
-  const lemmaOf = (one: Equation): string =>
-    isChoice(one) ? `choice${choices.indexOf(one) + 1}'` : printer.equationName(one);
+  const lemmaOf = (equation: Equation): string =>
+    isChoice(equation) ? `choice${choices.indexOf(equation) + 1}'` : printer.equationName(equation);
   const lemmas = [...random.map(lemmaOf), 'redraw_other', 'and_self', 'implies_true'].join(', ');
   const simplify = (...more: string[]): string => `simp (disch := omega) only [${[lemmas, ...more].join(', ')}]`;
   const rounds = same('round', count("r'"));

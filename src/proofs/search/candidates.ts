@@ -84,7 +84,7 @@ export class Candidates {
 
   private add(text: string, vector: Vector | undefined, slopes: readonly string[] = [], hasValue = false): void {
     if (!vector) return;
-    const existing = this.points.find((one) => this.obligation.space.equals(one.vector, vector));
+    const existing = this.points.find((point) => this.obligation.space.equals(point.vector, vector));
     const point = existing ?? this.points[this.points.push({ text, vector, slopes: new Set(), hasValue }) - 1];
     for (const name of slopes) point.slopes.add(name);
     point.hasValue ||= hasValue;
@@ -132,10 +132,13 @@ export class Candidates {
   private addVariables(shifts: readonly number[]): void {
     const { rule } = this.obligation.setting.statement;
     for (const shift of shifts)
-      for (const one of rule.variables.filter(({ type }) => type.kind === 'vector'))
-        for (const steps of one.role === 'state' ? [0, 1, -1] : [0])
+      for (const variable of rule.variables.filter(({ type }) => type.kind === 'vector'))
+        for (const steps of variable.role === 'state' ? [0, 1, -1] : [0])
           this.addFormula(
-            reference(one, [...(one.axes.length > 1 ? [reference(COMPONENT)] : []), IR.plus(NOW, shift + steps)]),
+            reference(variable, [
+              ...(variable.axes.length > 1 ? [reference(COMPONENT)] : []),
+              IR.plus(NOW, shift + steps),
+            ]),
           );
   }
 
@@ -180,8 +183,8 @@ export class Candidates {
     for (const { time, record } of iterations)
       keys.push(
         ...record.facts.map(({ name }, i, all) =>
-          all.filter((one) => one.name === name).length > 1
-            ? `${name}(${time}, ${all.slice(0, i + 1).filter((one) => one.name === name).length})`
+          all.filter((candidate) => candidate.name === name).length > 1
+            ? `${name}(${time}, ${all.slice(0, i + 1).filter((candidate) => candidate.name === name).length})`
             : timed(name, time),
         ),
       );

@@ -69,10 +69,13 @@ export class CertificateWriter {
           ? [this.polynomialOf(step, program.multipliers.get(goal)!)]
           : [];
     const values = leading
-      .map((one) => step.part.names.inSymbols(one))
+      .map((value) => step.part.names.inSymbols(value))
       .flatMap(({ numerator, integer }) => (numerator.size > 0 ? [Q.ratio(P.content(numerator), integer)] : []));
     const common = Q.commonDenominator(values);
-    this.unit = Q.ratio(common, values.reduce((all, one) => commonDivisor(all, Q.wholeTimes(one, common)), 0n) || 1n);
+    this.unit = Q.ratio(
+      common,
+      values.reduce((all, value) => commonDivisor(all, Q.wholeTimes(value, common)), 0n) || 1n,
+    );
   }
 
   private valueOf({ unknown, weight }: Coefficient): Q.Rational {
@@ -94,16 +97,16 @@ export class CertificateWriter {
   }
 
   private summands(layout: Layout, coefficients: readonly Coefficient[]): Factor[] {
-    return coefficients.flatMap((one) =>
-      Q.isZero(this.valueOf(one))
+    return coefficients.flatMap((coefficient) =>
+      Q.isZero(this.valueOf(coefficient))
         ? []
-        : this.basisFactor(layout, one.exponents, one.degrees, asFraction(this.valueOf(one))),
+        : this.basisFactor(layout, coefficient.exponents, coefficient.degrees, asFraction(this.valueOf(coefficient))),
     );
   }
 
   private polynomialOf(layout: Layout, coefficients: readonly Coefficient[]): Fraction {
     return this.summands(layout, coefficients).reduce(
-      (sum, one) => layout.part.obligation.region.add(sum, layout.part.valueOf(one)),
+      (sum, summand) => layout.part.obligation.region.add(sum, layout.part.valueOf(summand)),
       ZERO,
     );
   }
@@ -112,7 +115,7 @@ export class CertificateWriter {
     const { region, k, setting } = step.part.obligation;
     const time = region.subtract(k, fraction(setting.from));
     const sum = this.program.lyapunov[term].reduceRight(
-      (all, one) => region.add(region.multiply(all, time), this.polynomialOf(step, one)),
+      (all, coefficients) => region.add(region.multiply(all, time), this.polynomialOf(step, coefficients)),
       ZERO,
     );
     const { number, powers } = this.program.forms.terms[term].factor;
@@ -127,12 +130,15 @@ export class CertificateWriter {
 
   private commonFactor(step: Layout): Factor['powers'] {
     const { region, k } = step.part.obligation;
-    const values = this.program.lyapunov.map((_, i) => this.lyapunovCoefficient(step, i)).filter((one) => !isZero(one));
+    const values = this.program.lyapunov
+      .map((_, i) => this.lyapunovCoefficient(step, i))
+      .filter((coefficient) => !isZero(coefficient));
     if (values.length === 0) return [];
     const divisor = values.map(({ numerator }) => numerator).reduce(greatestCommonDivisor);
     const primitive = polynomial(P.primitive(divisor));
     const positive = [primitive, negate(primitive)].find(
-      (one) => region.sign(one) === 'positive' && !coordinatesOf(one).some((i) => coordinatesOf(k).includes(i)),
+      (candidate) =>
+        region.sign(candidate) === 'positive' && !coordinatesOf(candidate).some((i) => coordinatesOf(k).includes(i)),
     );
     const denominators = [...values[0].factors.keys()].map(
       (p) => [p, -Math.min(...values.map(({ factors }) => factors.get(p) ?? 0))] as const,
@@ -165,9 +171,9 @@ export class CertificateWriter {
     sign?: 'positive' | 'nonnegative',
   ): string {
     const { obligation, names } = part;
-    const total = summands.reduce((sum, one) => obligation.region.add(sum, part.valueOf(one)), ZERO);
+    const total = summands.reduce((sum, summand) => obligation.region.add(sum, part.valueOf(summand)), ZERO);
     const short = names.text(obligation.region.multiply(total, part.valueOf(factor)));
-    const long = `(${summands.map((one) => part.factorText(one)).join(' + ')})*${part.factorText(factor)}`;
+    const long = `(${summands.map((summand) => part.factorText(summand)).join(' + ')})*${part.factorText(factor)}`;
     const seen = attempt(() => obligation.multiplier(short).sign);
     return (!sign || seen === sign || seen === 'positive') && short.length <= 2 * long.length ? short : long;
   }
@@ -258,7 +264,7 @@ export class CertificateWriter {
       return {
         ...forms.template.part,
         ...(forms.terms.length > 0 && { invariant: this.invariant() }),
-        ...Object.fromEntries(Object.entries(fields).filter(([, one]) => one && Object.keys(one).length > 0)),
+        ...Object.fromEntries(Object.entries(fields).filter(([, field]) => field && Object.keys(field).length > 0)),
         ...(of('early').length > 0 && { early }),
       };
     };
@@ -304,7 +310,7 @@ function signatureOf(basis: Basis): string {
       .toPrecision(8);
   if (!signatures.has(basis)) {
     const operands = basis.operands.map((vector) =>
-      [...vector].map(([one, weight]) => `${numberOf(weight)} ${signatureOf(one)}`).sort(),
+      [...vector].map(([basis, weight]) => `${numberOf(weight)} ${signatureOf(basis)}`).sort(),
     );
     signatures.set(basis, `${basis.name}(${operands.join(';')})`);
   }

@@ -67,7 +67,7 @@ export function namedObligation(setting: Setting, stage: Stage) {
       region: (region) => void (names = new CoordinateNames(region, setting.statement)),
       change: (change) => names.follow(change),
     };
-    const obligation = new Obligation(setting, stage, (one) => parametrize(one, observer));
+    const obligation = new Obligation(setting, stage, (created) => parametrize(created, observer));
     return { obligation, names };
   } catch (error) {
     if (error instanceof EmptyRegion) return undefined;
@@ -175,9 +175,9 @@ export class Part {
   /** Multiplies some forms by their common denominator, and moves the powers of linear coordinates into the keys. */
   clear(forms: readonly Form[]): { cleared: PolynomialForm[]; factor: Factor } {
     const values = forms.flatMap((form) => [...form.values()]);
-    const integer = values.reduce((all, one) => (all * one.integer) / commonDivisor(all, one.integer), 1n);
+    const integer = values.reduce((all, value) => (all * value.integer) / commonDivisor(all, value.integer), 1n);
     const factors = new Map<P.Polynomial, number>();
-    for (const [factor, exponent] of values.flatMap((one) => [...one.factors]))
+    for (const [factor, exponent] of values.flatMap((value) => [...value.factors]))
       factors.set(factor, Math.max(exponent, factors.get(factor) ?? 0));
     const cleared = forms.map((form) => {
       const result = new Map<number, Map<bigint, bigint>>();
@@ -209,7 +209,7 @@ export class Part {
           region.add(ONE, coordinate(i)),
         ])
       : [];
-    for (const { numerator } of simple.filter((one) => region.sign(one) === 'positive'))
+    for (const { numerator } of simple.filter((factor) => region.sign(factor) === 'positive'))
       for (let next = divided(numerator); next; next = divided(numerator))
         [form, powers] = [next, [...powers, [numerator, -1]]];
     const common = [...form.values()].reduce((all, p) => P.content(p, all), 0n) || 1n;
@@ -255,7 +255,7 @@ export class Part {
     const powers = factor.powers.filter(([p]) => P.variablesOf(p).some((i) => this.linear.includes(i)));
     const divisor = this.valueOf({ number: ONE, powers });
     const seen = new Set<string>();
-    for (const fact of facts.filter((one) => one.isEquation || !isEquation)) {
+    for (const fact of facts.filter((fact) => fact.isEquation || !isEquation)) {
       const { form, factor } = this.primitive(this.obligation.space.scale(fact.form, divisor));
       const text = [...form]
         .map(([key, p]) => `${key}:${[...p].sort().join()}`)

@@ -102,7 +102,7 @@ export class Layout {
       }),
     );
     this.inequalities = part.inequalities
-      .filter((one) => !degrees.omitted?.has(one))
+      .filter((inequality) => !degrees.omitted?.has(inequality))
       .map((of) => {
         const form = this.termsOf(of.form, P.constant(of.isGoal ? -1n : 1n));
         return { of, form, degrees: this.degreesOf(form) };
@@ -198,7 +198,7 @@ export class Layout {
       const { atom, monomial } = this.part.keys[key];
       if (!atom.pair || !this.part.isUsable(monomial)) continue;
       const joined = groups.filter(
-        (group) => group.monomial === monomial && atom.pair!.some((one) => group.vectors.includes(one)),
+        (group) => group.monomial === monomial && atom.pair!.some((basis) => group.vectors.includes(basis)),
       );
       groups = [
         ...groups.filter((group) => !joined.includes(group)),
@@ -221,7 +221,7 @@ export interface Coefficient {
 /** Returns a power of 2 that brings the largest coefficient near 1. */
 function normalizer(values: Iterable<Q.Rational>): Q.Rational {
   const size = [...values].reduce(
-    (most, one) => Math.max(most, Math.abs(Number(one.numerator) / Number(one.denominator))),
+    (most, value) => Math.max(most, Math.abs(Number(value.numerator) / Number(value.denominator))),
     0,
   );
   return Q.exactly(pow(2, -Math.round(Math.log2(size || 1))));
@@ -251,7 +251,7 @@ export class Program {
     this.layouts = forms.parts.map((part) => new Layout(part, all, degrees, omitted));
     const least = (layout: Layout): number[] =>
       largest(
-        [...layout.terms.flat(), ...layout.inequalities].map((one) => one.degrees),
+        [...layout.terms.flat(), ...layout.inequalities].map((entry) => entry.degrees),
         layout.variables.length,
       );
     const step = this.layouts.find(({ part }) => part.kind === 'step');
@@ -262,7 +262,7 @@ export class Program {
         minus(
           room,
           largest(
-            powers.map((one) => one.degrees),
+            powers.map((power) => power.degrees),
             room.length,
           ),
         ).slice(0, parameters.length),
@@ -270,7 +270,7 @@ export class Program {
     for (const layout of this.layouts) {
       const padded = (list: readonly number[], time = 0): number[] => layout.variables.map((_, i) => list[i] ?? time);
       const withTerms = layout.terms.flatMap((powers, i) =>
-        powers.map((one) => one.degrees.map((degree, j) => degree + (this.termDegrees[i][j] ?? 0))),
+        powers.map((power) => power.degrees.map((degree, j) => degree + (this.termDegrees[i][j] ?? 0))),
       );
       const goal = layout.inequalities.find(({ of }) => of.isGoal);
       const own = (goal && step ? goal.degrees : least(layout)).map(

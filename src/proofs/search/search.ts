@@ -235,7 +235,7 @@ class Search {
       this.unsupported = 'the search cannot split this maximum or minimum into cases';
       return undefined;
     }
-    return this.proveBoth(assuming, conditions, cutAt(open.operands.map((one) => names.text(one))));
+    return this.proveBoth(assuming, conditions, cutAt(open.operands.map((operand) => names.text(operand))));
   }
 
   private proveBoth(
@@ -251,13 +251,13 @@ class Search {
   /** Returns a comparison of parameters on which a formula branches, and that the region does not decide. */
   private openBranch(obligation: Obligation): Cut | undefined {
     const test = this.statement.expressions
-      .flatMap((one) => subexpressions(one))
+      .flatMap((expr) => subexpressions(expr))
       .flatMap((part) => (part.op === 'if' ? part.args[0] : []))
-      .filter((one) => isApply(one, '<', '<=', '>', '>='))
+      .filter((condition) => isApply(condition, '<', '<=', '>', '>='))
       .find(
-        (one) =>
-          references(one).every(({ variable }) => variable.role === 'parameter') &&
-          attempt(() => obligation.runs[0].holds(one, {})) === undefined,
+        (condition) =>
+          references(condition).every(({ variable }) => variable.role === 'parameter') &&
+          attempt(() => obligation.runs[0].holds(condition, {})) === undefined,
       );
     const print = printerOf(this.statement);
     return test && [print(test), print(negated(test))];
@@ -321,11 +321,11 @@ class Search {
       part.inequalities.filter(({ isGoal, name }) => name && !isGoal).reverse(),
     );
     try {
-      for (const one of [...forms.terms.toReversed(), ...inequalities]) {
-        const smaller = new Program(forms, { ...degrees, omitted: new Set(omitted).add(one) });
+      for (const candidate of [...forms.terms.toReversed(), ...inequalities]) {
+        const smaller = new Program(forms, { ...degrees, omitted: new Set(omitted).add(candidate) });
         if ((budget -= smaller.cost) < 0) break;
         if (smaller.build(this.tick).solve(false)) continue;
-        omitted.add(one);
+        omitted.add(candidate);
         best = smaller;
       }
       const shorter = best === program ? proof : this.solve(new Program(forms, best.degrees));
@@ -395,33 +395,35 @@ function degenerateCases(statement: ProofStatement): string[] {
   const { assumptions, definitions } = statement;
   const print = printerOf(statement);
   const steps = [
-    ...statement.expressions.slice(1).filter((one) => !statement.hypotheses.includes(one)),
+    ...statement.expressions.slice(1).filter((expr) => !statement.hypotheses.includes(expr)),
     ...definitions.values(),
   ];
   const isInStep = (symbol: string): boolean =>
-    steps.some((one) => references(one).some(({ variable }) => variable.symbol === symbol));
+    steps.some((step) => references(step).some(({ variable }) => variable.symbol === symbol));
   const divisors = statement.expressions
-    .flatMap((one) => subexpressions(one))
+    .flatMap((expr) => subexpressions(expr))
     .flatMap((part) => (isApply(part, 'divide') ? part.args[1] : []));
   const mayBeZero = (symbol: string): boolean =>
     symbol === 'D' ||
     symbol === 'Delta' ||
     statement.bounds.has(symbol) ||
-    assumptions.domain.some((one) => isApply(one, '>=') && isSymbol(one.args[0], symbol) && isLiteral(one.args[1], 0));
+    assumptions.domain.some(
+      (condition) => isApply(condition, '>=') && isSymbol(condition.args[0], symbol) && isLiteral(condition.args[1], 0),
+    );
   const isFactor = (symbol: string, of: Expr): boolean =>
     (isSymbol(of, symbol) && mayBeZero(symbol)) ||
     (isApply(of, 'power') && isFactor(symbol, of.args[0])) ||
     (isApply(of, 'multiply', 'divide', 'sqrt') && of.args.some((arg) => isFactor(symbol, arg)));
   const upperLimits = [
-    ...statement.hypotheses.flatMap((one) =>
-      isApply(one, '<', '<=') && one.args[0].op === 'variable' ? one.args[1] : [],
+    ...statement.hypotheses.flatMap((hypothesis) =>
+      isApply(hypothesis, '<', '<=') && hypothesis.args[0].op === 'variable' ? hypothesis.args[1] : [],
     ),
     ...statement.sequences.flatMap(({ upper }) => upper?.value ?? []),
   ];
   const conditions = assumptions.exclusions.map(({ condition }) => condition);
-  const chosen = conditions.filter((one) => {
-    if (!isApply(one, '>')) return !isApply(one, '<=');
-    const { symbol } = (one.args[0] as Reference).variable;
+  const chosen = conditions.filter((condition) => {
+    if (!isApply(condition, '>')) return !isApply(condition, '<=');
+    const { symbol } = (condition.args[0] as Reference).variable;
     const isError = ['relative-error', 'mixing'].some((fact) =>
       assumptions.constantsOf(fact)?.some((constant) => isSymbol(constant, symbol)),
     );

@@ -45,7 +45,7 @@ export const methodNodes = ({ rule }: ProofStatement): Expr[] =>
     .flatMap((expr) => IR.subexpressions(expr));
 
 const distinct = (exprs: readonly Expr[]): Expr[] =>
-  exprs.filter((one, i) => exprs.findIndex((other) => IR.isSame(one, other)) === i);
+  exprs.filter((expr, i) => exprs.findIndex((other) => IR.isSame(expr, other)) === i);
 
 const isOverIterations = (expr: Expr): expr is ExprOf<'reduce'> =>
   expr.op === 'reduce' && expr.index.sort === 'iteration';
@@ -142,7 +142,7 @@ function constantTerms(statement: ProofStatement, expr: Expr): Expr[][] {
 function termsOfClaim(statement: ProofStatement, isSquared: boolean): { terms: Expr[]; powers: Expr[] } {
   const square = (expr: Expr): Expr => (isSquared ? apply('power', [expr, literal(2)]) : expr);
   const products = claimTerms(statement, statement.claim).filter(
-    (factors) => !factors.some((one) => IR.isQuery(one, 'minimum')),
+    (factors) => !factors.some((factor) => IR.isQuery(factor, 'minimum')),
   );
   const plain = products.map((factors) => square(factors.reduce((a, b) => apply('multiply', [a, b]), literal(1))));
   // If the bound is divided by a sum of step sizes, the Lyapunov function has that sum times the measured quantity.
@@ -175,11 +175,11 @@ function stateOf(statement: ProofStatement, within: Template['within']): Pick<Pr
   const holds = (part: ProofCase): boolean =>
     !!attempt(() => casesOf(statement, [within(part)]).cases.every(({ setting }) => !checkState(setting, HINTS)!));
   const states = variables.filter(({ role, type }) => role === 'state' && type.kind === 'vector');
-  const state = states.flatMap((one) => {
-    if (one.axes.length === 1) return [];
-    const entry = (index: Variable): string => print(reference(one, [reference(index), NOW]));
+  const state = states.flatMap((state) => {
+    if (state.axes.length === 1) return [];
+    const entry = (index: Variable): string => print(reference(state, [reference(index), NOW]));
     const mean = `mean_j ${entry({ ...COMPONENT, name: 'j' })}`;
-    const guess = one.isPosition
+    const guess = state.isPosition
       ? `${print(reference(iterate, [NOW]))} = ${mean}`
       : `${entry(COMPONENT)} = ${entry(COMPONENT)} - ${mean}`;
     return holds({ state: [guess] }) ? guess : [];
@@ -189,7 +189,7 @@ function stateOf(statement: ProofStatement, within: Template['within']): Pick<Pr
   const points = hasSet
     ? states
         .filter(({ isPosition, axes }) => isPosition && axes.length === 1)
-        .map((one) => print(reference(one, [NOW])))
+        .map((state) => print(reference(state, [NOW])))
     : [];
   const feasible = [points, ...points.map((point) => [point])].find(
     (some) => some.length > 0 && holds({ feasible: some }),
@@ -212,15 +212,15 @@ class StateTerms {
     const { variables, iterate } = statement.rule;
     const nodes = methodNodes(statement);
     const current = [iterate, ...variables].filter(({ role, type }) => role === 'state' && type.kind === 'vector');
-    const at = (one: Variable, time: Expr): Expr =>
-      reference(one, one.axes.length > 1 ? [reference(COMPONENT), time] : [time]);
+    const at = (variable: Variable, time: Expr): Expr =>
+      reference(variable, variable.axes.length > 1 ? [reference(COMPONENT), time] : [time]);
     const earlier = nodes.flatMap((use) => {
       if (use.op !== 'variable' || !current.includes(use.variable)) return [];
       return (IR.offsetFrom(IR.timeOf(use)!, COUNTER) ?? -1) < 0 ? at(use.variable, IR.timeOf(use)!) : [];
     });
-    const all = distinct([...current.map((one) => at(one, NOW)), ...earlier]) as ExprOf<'variable'>[];
-    this.points = all.filter((one) => one.variable.isPosition && one.args.length === 1 && IR.mentions(one, COUNTER));
-    this.others = all.filter((one) => !this.points.includes(one));
+    const all = distinct([...current.map((variable) => at(variable, NOW)), ...earlier]) as ExprOf<'variable'>[];
+    this.points = all.filter((use) => use.variable.isPosition && use.args.length === 1 && IR.mentions(use, COUNTER));
+    this.others = all.filter((use) => !this.points.includes(use));
     const queries = nodes.filter((node) => IR.isQuery(node, 'gradient', 'operator', 'sample') && node.indexCount === 0);
     this.previous = distinct(queries.map(({ args }) => shifted(args[0], -1)));
     this.operators = [
@@ -256,12 +256,12 @@ class StateTerms {
     const { statement, print } = this;
     const { assumptions, rule } = statement;
     const [x, hasSolution] = [print(this.points[0]), usesSolution(statement)];
-    const offset = (one: Expr): string => {
-      const { isPosition, axes } = (one as ExprOf<'variable'>).variable;
-      if (isPosition) return `${print(one)} - ${x}`;
+    const offset = (point: Expr): string => {
+      const { isPosition, axes } = (point as ExprOf<'variable'>).variable;
+      if (isPosition) return `${print(point)} - ${x}`;
       return axes.length > 1 && assumptions.has('finite-sum')
-        ? `${print(one)} - ∇${rule.notation.objective}_i(${hasSolution ? this.solution : x})`
-        : print(one);
+        ? `${print(point)} - ∇${rule.notation.objective}_i(${hasSolution ? this.solution : x})`
+        : print(point);
     };
     // With two operators, the iterates of a splitting method converge to x* plus a multiple of A(x*).
     const isSplitting = assumptions.has('splittable') || this.operators.length > 1;
@@ -284,8 +284,8 @@ class StateTerms {
       list.flatMap((a, i) => list.slice(i).map((b) => (a === b ? `|${a}|^2` : `<${a}, ${b}>`)));
     return [
       ...(assumptions.hasMinimum ? tracked.map((point) => print(gapAt(statement, point))) : []),
-      ...products(vectors.map((one) => (isTable(one) ? `(mean_i (${one}))` : one))),
-      ...products(vectors.filter(isTable)).map((one) => `mean_i ${one}`),
+      ...products(vectors.map((vector) => (isTable(vector) ? `(mean_i (${vector}))` : vector))),
+      ...products(vectors.filter(isTable)).map((product) => `mean_i ${product}`),
     ];
   }
 }

@@ -44,10 +44,10 @@ function removeUnit({ parts, terms }: TemplateForms, index: number): void {
     const put = (column: number, value: number): unknown =>
       value === 0 || row.set(column, plus(row.get(column) ?? ZERO, ratio(BigInt(value), 1n)));
     put(0, exponent);
-    for (const one of atom.pair?.map((basis) => basis.stored ?? basis) ?? [
+    for (const vector of atom.pair?.map((basis) => basis.stored ?? basis) ?? [
       atom.operands.length + Number(atom.name !== '1') > 0 ? atom : constants[p],
     ])
-      put(columnOf(one), 1);
+      put(columnOf(vector), 1);
     for (const [i, symbol] of symbols[p]) put(columnOf(symbol), P.exponentOf(monomial, i));
     // All terms of the Lyapunov function have the common denominator of their obligation.
     if (!('name' in owner || 'isEquation' in owner)) put(0, -exponentIn(part.scale, index));
@@ -59,7 +59,7 @@ function removeUnit({ parts, terms }: TemplateForms, index: number): void {
   for (const [p, part] of parts.entries()) {
     const owned = [
       ...[part.now, part.next].flatMap((list) => list.map((form, i) => ({ form, owner: terms[i] }))),
-      ...part.inequalities.map((one) => ({ form: one.form, owner: one })),
+      ...part.inequalities.map((inequality) => ({ form: inequality.form, owner: inequality })),
     ];
     for (const { form, owner } of owned)
       for (const [key, coefficient] of form) {
@@ -87,8 +87,11 @@ function removeUnit({ parts, terms }: TemplateForms, index: number): void {
       part.next.map(atOne),
       divided(part.scale, exponentIn(part.scale, index)),
     ];
-    for (const one of part.inequalities)
-      [one.form, one.factor] = [atOne(one.form), divided(one.factor, exponentOf(one))];
+    for (const inequality of part.inequalities)
+      [inequality.form, inequality.factor] = [
+        atOne(inequality.form),
+        divided(inequality.factor, exponentOf(inequality)),
+      ];
     const ofMonomial = (monomial: bigint): number =>
       [...symbols[p]].reduce((sum, [i, symbol]) => sum + P.exponentOf(monomial, i) * exponentOf(symbol), 0);
     part.units.push({

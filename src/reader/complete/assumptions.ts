@@ -70,7 +70,7 @@ export function parseProperty(source: Source, parse = parseExpression, counter?:
 
 /** Rejects the σ_t of an assumption, whose subscript would otherwise be read as part of its name. */
 function expectConstant(node: Node, counter: string): void {
-  if (node.kind === 'name' && node.subscripts.some((one) => offsetOf(one)?.symbol === counter))
+  if (node.kind === 'name' && node.subscripts.some((subscript) => offsetOf(subscript)?.symbol === counter))
     fail(
       node.span,
       'the constant of an assumption cannot depend on the iteration',
@@ -81,10 +81,12 @@ function expectConstant(node: Node, counter: string): void {
 /** Removes `smooth` next to `smooth(L)`. */
 export const withoutRepeats = (all: readonly (Property | string)[]): (Property | string)[] =>
   all.filter(
-    (one) =>
-      typeof one === 'string' ||
-      one.constants.length > 0 ||
-      !all.some((other) => typeof other !== 'string' && other.constants.length > 0 && factOf(other) === factOf(one)),
+    (assumption) =>
+      typeof assumption === 'string' ||
+      assumption.constants.length > 0 ||
+      !all.some(
+        (other) => typeof other !== 'string' && other.constants.length > 0 && factOf(other) === factOf(assumption),
+      ),
   );
 
 const factOf = ({ name, target }: Property): string => (target ? `${name}@${target}` : name);
@@ -129,7 +131,9 @@ export class Constants {
     properties: readonly Property[],
     private readonly setting: ConstantSetting,
   ) {
-    this.names = new Set(properties.flatMap(({ constants }) => constants.flatMap((one) => plainName(one) ?? [])));
+    this.names = new Set(
+      properties.flatMap(({ constants }) => constants.flatMap((constant) => plainName(constant) ?? [])),
+    );
     for (const property of properties) this.spell(property);
   }
 
@@ -149,7 +153,7 @@ export class Constants {
     while (this.setting.isUsed(name) || this.names.has(name)) name += 'hat';
     this.byFormula.set(key, name);
     const symbols = new Set(references(formula).map((use) => use.variable.name));
-    if (this.setting.time.some((one) => symbols.has(one)))
+    if (this.setting.time.some((symbol) => symbols.has(symbol)))
       fail(formula.span, 'the constant of an assumption cannot depend on the iteration or on the horizon');
     if (is === 'lower' && (!isNonNegative(formula) || [...symbols].some(this.setting.isSigned)))
       fail(
@@ -158,7 +162,7 @@ export class Constants {
         'Give the constant a symbol of its own.',
       );
     const [unknown, second] = [...symbols].filter(
-      (one) => !this.names.has(one) && !this.setting.declared.includes(one),
+      (symbol) => !this.names.has(symbol) && !this.setting.declared.includes(symbol),
     );
     const solution = unknown && !second && solveFor(unknown, formula, reference(variable(name, 'parameter')));
     if (solution) this.definitions[unknown] = printed(solution.value);

@@ -104,7 +104,7 @@ export class ClosedFormula {
 
   private ofCall(node: Node): Node | undefined {
     const { call, oracle } = this.words;
-    const part = call && [call.point, call.noise, ...call.spellings].find((one) => isSameNode(node, one));
+    const part = call && [call.point, call.noise, ...call.spellings].find((spelling) => isSameNode(node, spelling));
     if (!part || oracle === 'of component') return undefined;
     this.isOfCall = true;
     for (const point of POINTS) this.bind([point], 'the call', node);

@@ -49,7 +49,7 @@ export function comparatorsOf(statement: Statement, declaredCounter?: string): C
   const variables = new Set([...targets.values()].map(({ name }) => name));
   const inMethod = new Set(statements.flatMap(symbolsOfStatement));
   const arbitrary = [
-    ...where.flatMap((one) => (isPointMembership(one) ? one.left : [])),
+    ...where.flatMap((relation) => (isPointMembership(relation) ? relation.left : [])),
     ...claims.flatMap((claim) => claim.arbitrary ?? []),
   ].map(bareName);
   const roots = claims.flatMap(({ statement }) => statement ?? []);
@@ -85,7 +85,7 @@ export function comparatorsOf(statement: Statement, declaredCounter?: string): C
       );
     if (!isComparator) continue;
     expectSupported(node, nodes, hasOwnProblem);
-    const fresh = FRESH_NAMES.find((one) => !usedNames.includes(one) && ![...names.values()].includes(one));
+    const fresh = FRESH_NAMES.find((fresh) => !usedNames.includes(fresh) && ![...names.values()].includes(fresh));
     names.set(name, isVariable ? (fresh ?? `${name}any`) : name);
   }
   const isAmbiguous = (name: string, formula: Node): boolean => {
@@ -121,14 +121,14 @@ function expectSupported(comparator: Node, claimNodes: readonly Node[], hasOwnPr
 
 /** Returns the right side of each definition, and the symbols in it that are arguments or comparators. */
 function definingFormulas(where: readonly Relation[], definitions: DefinitionNodes, comparators: Comparators) {
-  const listed = where.flatMap((one) => {
-    if (one.kind !== 'equation') return [];
-    return { right: one.right, resolved: [...allNodes(one.left).map(bareName), ...comparators.keys()] };
+  const listed = where.flatMap((relation) => {
+    if (relation.kind !== 'equation') return [];
+    return { right: relation.right, resolved: [...allNodes(relation.left).map(bareName), ...comparators.keys()] };
   });
-  const named = Object.entries(definitions).flatMap(([text, one]) => {
-    if (one.kind !== 'formula') return [];
-    const tokens = tokenize({ text, where: one.node.span.source.where }, true);
-    return { right: one.node, resolved: tokens.map((token) => token.text) };
+  const named = Object.entries(definitions).flatMap(([text, definition]) => {
+    if (definition.kind !== 'formula') return [];
+    const tokens = tokenize({ text, where: definition.node.span.source.where }, true);
+    return { right: definition.node, resolved: tokens.map((token) => token.text) };
   });
   return [...listed, ...named];
 }

@@ -24,7 +24,7 @@ export function withComponentConstants<T extends { readonly assumption: Property
   named: readonly T[],
   relations: readonly Relation[],
 ): { named: T[]; relations: Relation[] } {
-  const properties = named.map(({ assumption }) => assumption).filter((one) => typeof one !== 'string');
+  const properties = named.map(({ assumption }) => assumption).filter((assumption) => typeof assumption !== 'string');
   const count = properties.find(({ name }) => name === 'finite-sum')?.constants[0];
   const absorbed = new Set<Relation>();
   const replaced = named.map((entry) => {

@@ -166,9 +166,10 @@ export function stochasticGradientName(method: readonly Source[], hypotheses: re
     ...flattened(method.flatMap(parseStatements)).flatMap(targetNodes),
     ...relations.filter(isEquation).map(({ left }) => left),
   ].map(headOf);
-  const [name] = relations.flatMap((one) => {
-    if (one.kind !== 'equation' || one.right.kind !== 'derivative' || !isExpectation(one.left)) return [];
-    const [operand] = childNodes(one.left).slice(-1);
+  const [name] = relations.flatMap((relation) => {
+    if (relation.kind !== 'equation' || relation.right.kind !== 'derivative' || !isExpectation(relation.left))
+      return [];
+    const [operand] = childNodes(relation.left).slice(-1);
     return (operand && headOf(operand)) ?? [];
   });
   return defined.includes(name) || GRADIENT_NAMES.includes(name) ? undefined : name;

@@ -83,11 +83,11 @@ export class Equations {
     private readonly relations: readonly Relation[],
     private readonly setting: RelationSetting,
   ) {
-    const equations = relations.filter(isEquation).filter((one) => !this.isTrivial(one));
+    const equations = relations.filter(isEquation).filter((equation) => !this.isTrivial(equation));
     const lines = this.methodLines(equations);
     this.lines = lines.map(statementOf);
-    const others = equations.filter((one) => !lines.includes(one));
-    const definitions = others.filter((one) => this.isDefinition(one));
+    const others = equations.filter((equation) => !lines.includes(equation));
+    const definitions = others.filter((equation) => this.isDefinition(equation));
     this.defined = new Set(
       [...lines, ...definitions]
         .flatMap(({ left }) => [headOf(left)!, symbolOf(left) ?? []].flat())
@@ -115,7 +115,7 @@ export class Equations {
   /** The definition of Δ_0 or L_f does not define Δ or L. */
   private isLabelled(name: string, definitions: readonly Equation[]): boolean {
     const own = definitions.filter(({ left }) => headOf(left) === name);
-    return own.length > 0 && own.every((one) => this.keyOf(one, definitions).name !== name);
+    return own.length > 0 && own.every((equation) => this.keyOf(equation, definitions).name !== name);
   }
 
   isTime(script: Node): boolean {
@@ -199,23 +199,24 @@ export class Equations {
     const { notation, variables, usedByMethod } = this.setting;
     if (!notation) return [];
     const candidates = equations.filter(({ left }) => scriptsOf(left) && scriptsOf(left)!.head.mark !== '*');
-    const usesOf = (one: Equation) =>
-      one.kind === 'draw' ? [] : allNodes(one.right).flatMap((node) => scriptsOf(node) ?? []);
+    const usesOf = (equation: Equation) =>
+      equation.kind === 'draw' ? [] : allNodes(equation.right).flatMap((node) => scriptsOf(node) ?? []);
     const isImplicit = (name: string): boolean =>
       usedByMethod.has(name) && !this.setting.isKnown(name) && !equations.some(({ left }) => headOf(left) === name);
     const [ofRun, needed] = [new Set([...variables, ...GRADIENT_NAMES.filter(isImplicit)]), new Set(usedByMethod)];
     for (let size = -1; size !== ofRun.size + needed.size; ) {
       size = ofRun.size + needed.size;
-      for (const one of candidates) {
-        const name = headOf(one.left)!;
-        const timed = usesOf(one).filter(({ scripts }) => scripts.some((script) => offsetOf(script)?.symbol));
+      for (const candidate of candidates) {
+        const name = headOf(candidate.left)!;
+        const timed = usesOf(candidate).filter(({ scripts }) => scripts.some((script) => offsetOf(script)?.symbol));
         const isRecurrence =
           timed.some(({ head }) => head.name === name) &&
-          scriptsOf(one.left)!.scripts.some((script) => this.isTime(script));
+          scriptsOf(candidate.left)!.scripts.some((script) => this.isTime(script));
         if (isRecurrence) needed.add(name);
         if (!needed.has(name)) continue;
-        for (const { head } of usesOf(one)) needed.add(head.name);
-        if (isRecurrence || one.kind === 'draw' || timed.some(({ head }) => ofRun.has(head.name))) ofRun.add(name);
+        for (const { head } of usesOf(candidate)) needed.add(head.name);
+        if (isRecurrence || candidate.kind === 'draw' || timed.some(({ head }) => ofRun.has(head.name)))
+          ofRun.add(name);
       }
     }
     return candidates.filter(({ left }) => ofRun.has(headOf(left)!));
@@ -239,7 +240,7 @@ export class Equations {
     const selects = (script: Node): boolean =>
       allNodes(script).some(
         (node) =>
-          bareName(node) && inValue.flatMap((one) => allNodes(one)).some((one) => bareName(one) === bareName(node)),
+          bareName(node) && inValue.flatMap((term) => allNodes(term)).some((part) => bareName(part) === bareName(node)),
       );
     const hasRule = all.some(
       (other) =>
@@ -340,7 +341,9 @@ export class Equations {
       node.kind === 'derivative' || (node.kind === 'call' && isFunction(node.callee.name)) ? node.args : [],
     );
     const isSelected = (point: Node): boolean =>
-      point.kind === 'name' && variables.has(point.name) && point.subscripts.some((one) => bareName(one) === index);
+      point.kind === 'name' &&
+      variables.has(point.name) &&
+      point.subscripts.some((subscript) => bareName(subscript) === index);
     return index !== undefined && !usedByMethod.has(index) && points.some(isSelected);
   }
 
@@ -388,9 +391,12 @@ export class Equations {
 
   /** Returns the sizes of a vector or a matrix that a hypothesis such as `x ∈ ℝ^d` introduces. */
   sizesOf(name: string): readonly Node[] | undefined {
-    const sizes = this.relations.flatMap((one) =>
-      one.kind === 'member' && bareName(one.left) === name && one.set.kind === 'named' && one.set.sizes.length > 0
-        ? [one.set.sizes]
+    const sizes = this.relations.flatMap((relation) =>
+      relation.kind === 'member' &&
+      bareName(relation.left) === name &&
+      relation.set.kind === 'named' &&
+      relation.set.sizes.length > 0
+        ? [relation.set.sizes]
         : [],
     );
     return sizes[0];
@@ -438,7 +444,9 @@ function optimizedBy(original: Node, operator: 'min' | 'argmin', { variables }: 
       return name && term.args.length === 1 && isPoint(term.args[0]) ? [name] : [];
     }
     const parts =
-      term.kind === 'binary' && term.operator === '+' ? childNodes(term).map((one) => functionsAt(one, isPoint)) : [];
+      term.kind === 'binary' && term.operator === '+'
+        ? childNodes(term).map((child) => functionsAt(child, isPoint))
+        : [];
     return parts.some(({ length }) => length === 0) ? [] : parts.flat();
   };
   if (node.kind === 'reduce') {

@@ -42,8 +42,8 @@ export function objectiveStructure(
     const right = ungrouped(relation.right);
     const parts = right.kind === 'binary' && right.operator === '+' ? [right.left, right.right].map(functionOf) : [];
     const [objective, regularizer] = differentiated.includes(parts[0]!) ? parts : parts.toReversed();
-    const args = [relation.left, ...childNodes(right)].flatMap((one) =>
-      one.kind === 'call' ? one.args.map(bareName) : [],
+    const args = [relation.left, ...childNodes(right)].flatMap((part) =>
+      part.kind === 'call' ? part.args.map(bareName) : [],
     );
     if (
       objective &&
@@ -126,7 +126,7 @@ function propertiesOfClass(
     !names ||
     (orders[0]?.kind === 'number' && Number(orders[0].digits) === 0) ||
     (orders[1] && offsetOf(orders[1])?.offset !== 1) ||
-    functions.some((one) => one !== bareName(left))
+    functions.some((name) => name !== bareName(left))
   )
     return fail(
       span,

@@ -87,7 +87,9 @@ export function initialParametersOf(
     const terms = [0, 1].map((index) => ({ name, index }));
     const first = terms.find((term) => nodes.some((node) => isTerm(node, term)));
     const isOpen = !given.includes(name) && !points.includes(name);
-    return first && isOpen && relations.some((one) => limitsTerm(one, first)) ? initialParameter(first, nodes) : [];
+    return first && isOpen && relations.some((relation) => limitsTerm(relation, first))
+      ? initialParameter(first, nodes)
+      : [];
   });
 }
 

@@ -41,7 +41,8 @@ export function undefinedSymbols(sorted: SortedTheorem): UndefinedSymbols {
   const symbols = [...new Set([...openParameters(sorted), ...used])].filter((name) => name !== parsed.roles.objective);
   const steps = symbols.filter((name) => sorted.rule && stepSizesOf(sorted.rule, 'L').has(name));
   const hasScale = given.some(
-    (one) => typeof one === 'string' || (one.constants.length > 0 && !WITHOUT_SCALE.includes(one.name)),
+    (assumption) =>
+      typeof assumption === 'string' || (assumption.constants.length > 0 && !WITHOUT_SCALE.includes(assumption.name)),
   );
   const lacksScale = steps.length > 0 && !hasScale && !sorted.problem.isOnline;
   const ofProblem = symbolsOfProblemConditions(sorted);
@@ -94,7 +95,7 @@ export function isDefined(sorted: SortedTheorem, name: string): boolean {
   const { parsed, equations, constants } = sorted;
   const { counter, horizon } = parsed.roles;
   // The equation `η_t = η` gives η no value.
-  const declared = parsed.declared.filter((one) => !equations.constant.has(one) || one in parsed.parameters);
+  const declared = parsed.declared.filter((symbol) => !equations.constant.has(symbol) || symbol in parsed.parameters);
   if ([counter, horizon, 'k', 'D', 'Delta', ...declared].includes(name) || parsed.variables.has(name)) return true;
   if (sorted.given.flatMap(constantsOf).includes(name)) return true;
   if (sorted.conditions.symbols.has(name) || constants.names.has(name) || name in equations.definitions) return true;

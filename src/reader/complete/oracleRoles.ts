@@ -12,7 +12,7 @@ const MONOTONE = ['monotone', 'strongly-monotone', 'cocoercive', 'skew'];
 
 /** Returns the solution that the properties of an operator state or suggest, unless they suggest both kinds. */
 export function solutionKind(properties: readonly Property[]): 'zero' | 'fixed-point' | undefined {
-  const has = (name: string): boolean => properties.some((one) => one.name === name);
+  const has = (name: string): boolean => properties.some((property) => property.name === name);
   const isStated = has('zero') || has('fixed-point');
   const isZero = isStated ? has('zero') : MONOTONE.some(has);
   const isFixedPoint = has(isStated ? 'fixed-point' : 'nonexpansive');
@@ -52,16 +52,18 @@ const operatorsIn = (roots: readonly Node[]): string[] =>
 
 /** The engines call a map with a fixed point T, and a single operator with a zero A. */
 function operatorRole({ lines, claims, formulas, assumptions, relations, declared }: ParsedTheorem): Partial<Notation> {
-  const properties = assumptions.filter((one) => typeof one !== 'string');
+  const properties = assumptions.filter((assumption) => typeof assumption !== 'string');
   const [name] = operatorsIn(lines.nodes);
   if (!name) return {};
   const targets = properties.flatMap(({ target }) => target ?? []);
-  const isAlone = [...operatorsIn([...lines.nodes, ...claims, ...formulas]), ...targets].every((one) => one === name);
+  const isAlone = [...operatorsIn([...lines.nodes, ...claims, ...formulas]), ...targets].every(
+    (operator) => operator === name,
+  );
   // A hypothesis that is a formula is read with the engines' symbols.
   const hypotheses = relations.filter(({ kind, left }) => kind !== 'equation' || left.kind !== 'name');
   const hasFormula = properties.length < assumptions.length || operatorsIn(hypotheses.flatMap(sidesOf)).length > 0;
   const isNumber = name !== 'T' && declared.includes(name);
-  if (!isAlone || hasFormula || isNumber || properties.some((one) => one.name === 'splittable')) return {};
+  if (!isAlone || hasFormula || isNumber || properties.some((property) => property.name === 'splittable')) return {};
   const kind = solutionKind(properties);
   if (kind === 'fixed-point' && name !== 'T') return { map: name };
   return kind === 'zero' && name !== 'A' ? { operator: name } : {};

@@ -126,7 +126,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     ...assumptions.flatMap(constantsOf),
   ];
   const functions = assumptions
-    .flatMap((one) => (typeof one === 'string' ? requirement(one) : one).target ?? [])
+    .flatMap((assumption) => (typeof assumption === 'string' ? requirement(assumption) : assumption).target ?? [])
     .filter((name) => !['', 'each', 'set', 'f'].includes(name));
   const bounded = boundedSymbols(relations);
 
@@ -177,7 +177,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
     libraryMethod,
     points: points.length > 0 ? points : undefined,
     assumptions,
-    named: [...named, ...classes.map((one) => ({ ...one, qualifiers: { isOnSet: false } }))],
+    named: [...named, ...classes.map((property) => ({ ...property, qualifiers: { isOnSet: false } }))],
     relations,
     whereField: at('where'),
     parameters,
@@ -262,8 +262,8 @@ function quantifiedIn({ when, span }: ClaimNode, counter: string, { statements }
       ? !isScalarFunction(node.callee.name) && node.args.some((arg) => arg.kind === 'name')
       : node.kind === 'name' && (node.name === counter || variables.includes(node.name) || isMeasureName(node.name));
   return linksOf(when).filter(
-    (one) =>
-      one.kind === 'inequality' && sidesOf(one).every((side) => checkNumbers(side) && !allNodes(side).some(isOfRun)),
+    (link) =>
+      link.kind === 'inequality' && sidesOf(link).every((side) => checkNumbers(side) && !allNodes(side).some(isOfRun)),
   );
 }
 
@@ -294,12 +294,15 @@ function isStandardCondition(source: Source): boolean {
 }
 
 function hasValueAtZero(equations: readonly Equation[], { statements }: Lines, counter: string): boolean {
-  const ofMethod = statements.flatMap((one) =>
-    one.kind === 'assign' ? ({ kind: 'equation', left: one.target, right: one.value, span: one.span } as const) : [],
+  const ofMethod = statements.flatMap((statement) =>
+    statement.kind === 'assign'
+      ? ({ kind: 'equation', left: statement.target, right: statement.value, span: statement.span } as const)
+      : [],
   );
   const all = [...equations, ...ofMethod];
   return all.some(
-    (one) => isSpecialValue(one, all, { counter }) && offsetOf(scriptsOf(one.left)!.scripts[0])!.offset === 0,
+    (relation) =>
+      isSpecialValue(relation, all, { counter }) && offsetOf(scriptsOf(relation.left)!.scripts[0])!.offset === 0,
   );
 }
 
@@ -316,8 +319,8 @@ const isCoordinate = (node: Node): boolean => /^x[1-9]\d*$/.test(symbolOf(node) 
 /** Returns the numbers that conditions are about. A member of a space or of the feasible set is a point. */
 function boundedSymbols(relations: readonly Relation[]): string[] {
   return relations
-    .filter((one) => !isEquation(one) && !isPointMembership(one))
-    .flatMap((one) => [one.left, ...('right' in one ? [one.right] : [])])
+    .filter((relation) => !isEquation(relation) && !isPointMembership(relation))
+    .flatMap((relation) => [relation.left, ...('right' in relation ? [relation.right] : [])])
     .flatMap((side) => symbolOf(side) ?? []);
 }
 

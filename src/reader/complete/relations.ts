@@ -50,10 +50,10 @@ export function isSpecialValue(
     scriptsOf(node)?.scripts.length === 1 ? offsetOf(scriptsOf(node)!.scripts[0]) : undefined;
   const index = indexOf(left);
   if (!index || index.symbol || (left.kind === 'power' && index.offset > 1)) return false;
-  const ofSequence = all.filter((one) => headOf(one.left) === headOf(left));
-  const rules = ofSequence.filter((one) => indexOf(one.left)?.symbol === counter);
+  const ofSequence = all.filter((relation) => headOf(relation.left) === headOf(left));
+  const rules = ofSequence.filter((relation) => indexOf(relation.left)?.symbol === counter);
   const uses = (node: Node): boolean => structureOf(node) === structureOf(left);
-  return rules.length > 0 && !rules.some((one) => one.kind === 'equation' && allNodes(one.right).some(uses));
+  return rules.length > 0 && !rules.some((rule) => rule.kind === 'equation' && allNodes(rule.right).some(uses));
 }
 
 export const NUMBER_SETS: readonly string[] = ['Reals', 'NonNegativeReals', 'PositiveReals', 'Naturals'];
@@ -84,9 +84,9 @@ export function relationsIn(items: readonly Item[]): Relation[] {
     const own = relationsOf(statement).map((relation) => ({ ...relation, isQuantifier, quantified }));
     for (const name of sharing)
       relations.push(
-        ...own.map((one) => {
-          const side = one.left === subject || !('right' in one) ? 'left' : 'right';
-          return { ...one, [side]: name };
+        ...own.map((relation) => {
+          const side = relation.left === subject || !('right' in relation) ? 'left' : 'right';
+          return { ...relation, [side]: name };
         }),
       );
     relations.push(...own);
@@ -98,9 +98,9 @@ export function relationsIn(items: readonly Item[]): Relation[] {
 
 /** Rejects `p <= a, b <= q`. */
 function rejectSharedChain(before: StatementNode | undefined, statement: StatementNode): void {
-  const [a, b] = [before, statement].map((one) =>
-    one?.kind === 'suppose' && one.condition.kind === 'binary' && ['<', '>'].includes(one.condition.operator[0])
-      ? one.condition
+  const [a, b] = [before, statement].map((line) =>
+    line?.kind === 'suppose' && line.condition.kind === 'binary' && ['<', '>'].includes(line.condition.operator[0])
+      ? line.condition
       : undefined,
   );
   if (

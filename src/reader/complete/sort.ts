@@ -65,7 +65,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
     isFunction,
   );
   const given = withInferredCount(withoutRepeats([...parsed.assumptions, ...assumptions]), parsed);
-  const properties = given.filter((one) => typeof one !== 'string');
+  const properties = given.filter((assumption) => typeof assumption !== 'string');
   const named = Object.keys({ ...parsed.parameters, ...parsed.definitions });
   const isUsed = (name: string): boolean =>
     [...parsed.lines.nodes, ...parsed.claims, ...parsed.formulas].flatMap(symbolsIn).includes(name) ||
@@ -81,7 +81,7 @@ export function sortHypotheses(spec: TheoremSpec<Rules>, at: FieldName, isVaryin
   const known = [
     ...named,
     ...constants.names,
-    ...given.flatMap((one) => (typeof one === 'string' ? constantsOf(one) : [])),
+    ...given.flatMap((assumption) => (typeof assumption === 'string' ? constantsOf(assumption) : [])),
   ];
   const qualified = parsed.named.flatMap(({ assumption, qualifiers }) => (qualifiers ? assumption : []));
   const setting: RelationSetting = {

@@ -16,6 +16,8 @@ export function stepSizesOf(rule: UpdateRule, smoothness: string | undefined): M
   const divisor = !smoothness || /^\w+$/.test(smoothness) ? (smoothness ?? '') : `(${smoothness})`;
   const isStep = (unit?: { F: number; X: number }): boolean => unit?.F === -1 && unit.X === 2;
   return new Map(
-    rule.parameters.flatMap((one) => (isStep(units.dimensionOf(reference(one))) ? [[one.name, divisor]] : [])),
+    rule.parameters.flatMap((parameter) =>
+      isStep(units.dimensionOf(reference(parameter))) ? [[parameter.name, divisor]] : [],
+    ),
   );
 }

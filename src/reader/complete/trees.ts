@@ -166,7 +166,7 @@ function separateHypotheses(method: RuleNode, where: readonly Relation[][], clai
   const formulas = [...where.flat().flatMap(sidesOf), ...claims.flatMap(claimNodes)];
   const nodes = [
     ...flattened(method.statements).flatMap(nodesOfStatement),
-    ...formulas.flatMap((one) => allNodes(one)),
+    ...formulas.flatMap((formula) => allNodes(formula)),
   ];
   const initialParameters = initialParametersOf(method.statements, where.flat(), nodes);
   const isLimit = (line: StatementNode): boolean =>

@@ -308,15 +308,15 @@ function withSmoothness(
   found: readonly (Property | string)[],
   given: readonly (Property | string)[],
 ): (Property | string)[] {
-  const properties = [...found, ...given].filter((one) => typeof one !== 'string');
-  return found.map((one) => {
-    if (typeof one === 'string' || one.name !== UPPER_CURVATURE) return one;
-    const L = printed(one.constants[0]);
+  const properties = [...found, ...given].filter((assumption) => typeof assumption !== 'string');
+  return found.map((assumption) => {
+    if (typeof assumption === 'string' || assumption.name !== UPPER_CURVATURE) return assumption;
+    const L = printed(assumption.constants[0]);
     const isBoundedBelow =
       consequencesOf(properties).has('convex') ||
       properties.some(
         ({ name, target, constants }) => name === 'weakly-convex' && !target && constants.map(printed).join() === L,
       );
-    return isBoundedBelow ? { ...one, name: 'smooth' } : `f(y) <= f(x) + <∇f(x), y - x> + (${L})/2*|y - x|^2`;
+    return isBoundedBelow ? { ...assumption, name: 'smooth' } : `f(y) <= f(x) + <∇f(x), y - x> + (${L})/2*|y - x|^2`;
   });
 }

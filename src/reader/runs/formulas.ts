@@ -229,7 +229,7 @@ function expectKnownOptimum(run: Run, parts: readonly Expr[]): void {
     ['x*', 'minimizer', own.minimizer],
     ['f*', 'minimum', own.minimizer ?? own.minimum],
   ] as const) {
-    const part = !isKnown && parts.find((one) => uses(one, query));
+    const part = !isKnown && parts.find((part) => uses(part, query));
     if (part)
       fail(
         part.span,

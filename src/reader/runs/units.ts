@@ -19,8 +19,9 @@ export function unitsOfMethod(run: Run, withFamilies: (expr: Expr) => Expr): Uni
     (of) => standardUnitOf(of),
   );
   units.learn(run.flow ? eulerStep(run) : (checked?.statements ?? []));
-  for (const one of checked?.parameters ?? [])
-    if (Object.hasOwn(parameters, one.name)) units.equate(reference(one), withFamilies(run.methodParameter(one.name)));
+  for (const parameter of checked?.parameters ?? [])
+    if (Object.hasOwn(parameters, parameter.name))
+      units.equate(reference(parameter), withFamilies(run.methodParameter(parameter.name)));
   return units;
 }
 

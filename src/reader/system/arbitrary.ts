@@ -62,7 +62,7 @@ export function takeArbitrary(
         isMember &&
         !(isAboutNumbers && isInReals(entry)) &&
         node.subscripts.some((script) => fixedIndex(script) !== undefined) &&
-        !own.some((one) => shapeOf(one) === shapeOf(node))
+        !own.some((ownNode) => shapeOf(ownNode) === shapeOf(node))
       );
     if (GRADIENT_NAMES.includes(node.name) || entry.isQuantifier) return false;
     const isOfFamily = node.subscripts.length > 0 && families.some(({ name }) => name === node.name);

@@ -37,14 +37,14 @@ export function drawCoins(text: SystemText, counter: string): void {
   for (let rest: Node = first; rest.kind === 'if' && coinOf(rest); rest = rest.no) cases.push(rest);
   const last = cases.at(-1)!;
   const isComplete = last.no.kind === 'product' && last.no.span.from === last.span.from;
-  const probabilities = cases.map((one) => coinOf(one)!);
+  const probabilities = cases.map((branch) => coinOf(branch)!);
   const rest = probabilities.reduce<Node>(
     (left, right) => ({ kind: 'binary', operator: '-', left, right, span }),
     numeral(1, span),
   );
   const coin = nameNode(unusedName(['c', 'coin'], text.nodes), span, [nameNode(counter, span)]);
   const selected = (isComplete ? cases.slice(0, -1) : cases).reduceRight<Node>(
-    (no, one, i) => ({ ...one, test: comparison('=', coin, numeral(i + 1, span), span), no }),
+    (no, branch, i) => ({ ...branch, test: comparison('=', coin, numeral(i + 1, span), span), no }),
     isComplete ? last.yes : last.no,
   );
   const items = isComplete ? probabilities : [...probabilities, rest];

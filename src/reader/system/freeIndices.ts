@@ -28,7 +28,7 @@ export interface FreeIndexSetting {
  */
 export function rangeFreeIndices(text: SystemText, { counter, horizon, count, ranges }: FreeIndexSetting): string[] {
   const indices = new Set(
-    text.lines.flatMap((line) => targetOf(line)!.subscripts.flatMap((one) => indexSymbol(one) ?? [])),
+    text.lines.flatMap((line) => targetOf(line)!.subscripts.flatMap((subscript) => indexSymbol(subscript) ?? [])),
   );
   const components = componentIndices(nodesIn(text.lines));
   const roots = text.claims.flatMap(({ tree }) => claimNodes(tree));

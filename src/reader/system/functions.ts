@@ -190,7 +190,10 @@ export function findFunctions(
     (name) => called.includes(name) && !isValue(name) && name !== regularizer,
   );
   const whole = [
-    ...new Set([...gradients.filter((one) => !isIndexed(one)).map(({ callee }) => callee.name), ...evaluated]),
+    ...new Set([
+      ...gradients.filter((gradient) => !isIndexed(gradient)).map(({ callee }) => callee.name),
+      ...evaluated,
+    ]),
   ].filter((name) => !declared.includes(name) && !ofComponents.includes(name));
   // The mean of the components has a name of its own only if the theorem is about its value.
   const names = [...ofComponents, ...whole.filter((name) => !['f', 'F', ...evaluated].includes(name))];

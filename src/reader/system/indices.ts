@@ -79,7 +79,9 @@ export function joinLabels(text: SystemText): void {
     text.entries.flatMap((entry) => (entry.kind === 'inequality' ? [] : (targetOf(entry) ?? [])));
   const stepping = new Set(
     leftSides().flatMap(({ name, mark, subscripts }) =>
-      mark === '+' || subscripts.some((one) => offsetOf(one)?.offset && offsetOf(one)?.symbol) ? name : [],
+      mark === '+' || subscripts.some((subscript) => offsetOf(subscript)?.offset && offsetOf(subscript)?.symbol)
+        ? name
+        : [],
     ),
   );
   const withSuffix = (node: Node): Node | undefined => {
@@ -188,7 +190,8 @@ export function findCounter(text: SystemText, declared?: string): string {
   const outer = alone.length > 0 ? alone : stepped.filter((symbol) => !isRestarted(symbol, targets, stepped));
   const hasRange = (symbol: string): boolean =>
     text.entries.some((entry) => entry.kind === 'member' && bareName(entry.left) === symbol);
-  const [counter, another] = outer.length > 1 && !outer.every(hasRange) ? outer.filter((one) => !hasRange(one)) : outer;
+  const [counter, another] =
+    outer.length > 1 && !outer.every(hasRange) ? outer.filter((index) => !hasRange(index)) : outer;
   if (counter && !another) return counter;
   return fail(
     (lines[0] ?? text.entries[0]).span,
@@ -305,8 +308,8 @@ export function separateVariables(text: SystemText, families: readonly NameNode[
   const rule = (node: Node): Node | undefined => {
     const all = node.kind === 'name' && !node.mark ? (counts.get(node.name) ?? []) : [];
     if (node.kind !== 'name' || all.length < 2) return undefined;
-    const count = all.findLast((one) => one <= node.subscripts.length) ?? all[0];
-    const rank = all.filter((one) => one > 0).indexOf(count);
+    const count = all.findLast((count) => count <= node.subscripts.length) ?? all[0];
+    const rank = all.filter((count) => count > 0).indexOf(count);
     return { ...node, name: count === 0 ? baseOf(node.name) : localOf(node.name, rank) };
   };
   text.rewrite(rule);

@@ -17,7 +17,7 @@ export function systemTexts(
   const print = (expr: Expr): string => printer.expression(expr);
   const lines = definingLines(definitions);
   const textsOf = (name: string): string[] => {
-    const defined = definitions.variables.find((one) => one.name === name);
+    const defined = definitions.variables.find((variable) => variable.name === name);
     if (!defined) return (lines[name] ?? []).map(({ target, value }) => `${print(target)} = ${print(value)}`);
     const isImplied = ({ value }: Equation): boolean => name === startsAtPoint && mentions(value, start);
     return defined.equations!.flatMap((equation) =>

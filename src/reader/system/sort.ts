@@ -72,7 +72,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
   const given = withoutRepeats([...parsed.assumptions, ...extracted.assumptions]);
   const symbols = [...nodesIn([...lines, ...relations]), ...parsed.claims].flatMap(symbolsIn);
   const constants = new Constants(
-    given.filter((one) => typeof one !== 'string'),
+    given.filter((assumption) => typeof assumption !== 'string'),
     {
       declared: Object.keys(parsed.parameters),
       isUsed: (name) => symbols.includes(name) || parsed.declared.includes(name),
@@ -82,7 +82,7 @@ export function sortSystem(spec: TheoremSpec<Rules>, at: FieldName, feature: str
     },
   );
   // A compressor takes its dimension from the objective.
-  const hasObjective = form.objectives.length > 0 || given.some((one) => !isOfNetwork(one));
+  const hasObjective = form.objectives.length > 0 || given.some((assumption) => !isOfNetwork(assumption));
   const builtIn = [...(hasObjective ? ['d'] : []), ...(hasNetwork ? ['W', form.nodes ?? []].flat() : [])];
   const known = [
     ...parsed.declared,
@@ -298,10 +298,13 @@ const OF_INITIAL_POINT = ['sublevel-smooth', 'nearest-minimizer'];
 
 /** The constant of an assumption about the initial sublevel set is known only for the problem's own initial point. */
 function expectNoInitialPoint(given: readonly (Property | string)[], span: Span): void {
-  const conditionsOf = (one: Property | string) =>
-    (typeof one === 'string' ? conditionAssumption(one) : ownValue(library, one.name))?.holds ?? [];
+  const conditionsOf = (assumption: Property | string) =>
+    (typeof assumption === 'string' ? conditionAssumption(assumption) : ownValue(library, assumption.name))?.holds ??
+    [];
   const conditions = given.flatMap(conditionsOf).flatMap(({ holds, when }) => [holds, when ?? []].flat());
-  const isListed = given.some((one) => typeof one !== 'string' && OF_INITIAL_POINT.includes(one.name));
+  const isListed = given.some(
+    (assumption) => typeof assumption !== 'string' && OF_INITIAL_POINT.includes(assumption.name),
+  );
   if (isListed || conditions.some((condition) => mentions(condition, START)))
     fail(
       span,
@@ -335,7 +338,7 @@ function withUniformSampling(
   { samples, lines }: ParsedTheorem,
   all: readonly Line[],
 ): readonly (Property | string)[] {
-  const properties = given.filter((one) => typeof one !== 'string');
+  const properties = given.filter((assumption) => typeof assumption !== 'string');
   const isInexact = lines.nodes.some((node) => node.kind === 'call' && node.callee.name === RANDOM_ORACLES.d);
   if (
     samples!.sampling ||

@@ -91,7 +91,7 @@ export class CompiledCondition {
       if (current) this.quantify(current.kind, current.variable);
       if (remaining.length > 0) return this.stage(remaining.slice(1), remaining[0]);
       if (this.condition.when) this.applies = compileCondition(this.c, this.condition.when);
-      this.relations.push(...conjuncts(this.condition.holds).map((one) => this.relation(one)));
+      this.relations.push(...conjuncts(this.condition.holds).map((conjunct) => this.relation(conjunct)));
     });
   }
 

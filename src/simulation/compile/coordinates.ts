@@ -33,7 +33,7 @@ export function compileDense(c: Compiler, expr: Expr): Code<DenseValue> {
   const byKey = new Map<string, Variable>();
   const withInputs = (part: Expr, bound: ReadonlySet<Variable>): Expr => {
     if (part.op === 'variable' && (bound.has(part.variable) || part.variable === DIMENSION)) return part;
-    const isIndependent = ![...freeVariables(part)].some((one) => bound.has(one));
+    const isIndependent = ![...freeVariables(part)].some((variable) => bound.has(variable));
     if (part === expr || !isIndependent || !readsRun(part)) {
       if (part.op === 'variable' || part.op === 'oracle') unsupported(part);
       const inner = boundBy(part) ? new Set([...bound, boundBy(part)!]) : bound;

@@ -13,7 +13,11 @@ export function entrywiseCode(out: Code<Vector>, entry: VectorEntry): Code {
   const value = entryAt(entry, vectors, numbers);
   return (run) => {
     const { read, write, field } = run.space.coordinates;
-    const operands = { field, vectors: vectors.map((one) => read(one(run))), numbers: numbers.map((one) => one(run)) };
+    const operands = {
+      field,
+      vectors: vectors.map((vector) => read(vector(run))),
+      numbers: numbers.map((number) => number(run)),
+    };
     write(
       out(run),
       read(run.start).map((_, i) => value(operands, i)),
@@ -47,10 +51,10 @@ function entryAt(
   const apply = scalarOperation(entry.apply as Primitive)!;
   if (all.length === 1) return (operands, i) => apply(operands.field, a(operands, i));
   if (all.length === 2) return (operands, i) => apply(operands.field, a(operands, i), b(operands, i));
-  return (operands, i) => apply(operands.field, ...all.map((one) => one(operands, i)));
+  return (operands, i) => apply(operands.field, ...all.map((entry) => entry(operands, i)));
 }
 
-function indexIn<T>(all: T[], one: T): number {
-  const at = all.indexOf(one);
-  return at < 0 ? all.push(one) - 1 : at;
+function indexIn<T>(all: T[], member: T): number {
+  const at = all.indexOf(member);
+  return at < 0 ? all.push(member) - 1 : at;
 }

@@ -37,8 +37,8 @@ export class History {
     else if (kind === 'vector')
       values[position] = copyInto(run.space, values[position] as Vector | undefined, value as Vector);
     else
-      values[position] = (value as Vector[]).map((one, i) =>
-        copyInto(run.space, (values[position] as Vector[] | undefined)?.[i], one),
+      values[position] = (value as Vector[]).map((vector, i) =>
+        copyInto(run.space, (values[position] as Vector[] | undefined)?.[i], vector),
       );
   };
 

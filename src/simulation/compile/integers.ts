@@ -206,7 +206,7 @@ export function compileStream(c: Compiler, name: string, worker?: Expr): Code<St
   const { streams } = c.builder.layout;
   // A second stream with the same name would repeat the same numbers.
   const isOne = worker === undefined;
-  const existing = streams.findIndex((one) => one.name === name && one.isOne === isOne);
+  const existing = streams.findIndex((stream) => stream.name === name && stream.isOne === isOne);
   const slot = existing < 0 ? streams.push({ name, isOne }) - 1 : existing;
   if (!worker) return (run) => run.streams[slot][0];
   const position = compilePosition(c, worker);

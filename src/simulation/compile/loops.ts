@@ -126,13 +126,18 @@ export class Loops {
     }
     const block = inOrder(all);
     const sampling = this.samplings.get(code[1]);
-    if (sampling && sampling.draw === code[0] && code.length > 2 && code.slice(2).every((one) => this.byEntry.has(one)))
+    if (
+      sampling &&
+      sampling.draw === code[0] &&
+      code.length > 2 &&
+      code.slice(2).every((operand) => this.byEntry.has(operand))
+    )
       this.sampledLoops.set(block, { ...sampling, loop: this.loops.length - 1 });
     return block;
   }
 
   private loop(code: readonly Code[], [at, out]: GradientSlots = [-1, -1]): Code {
-    const loop = this.loops.push(code.flatMap((one) => this.byEntry.get(one)!)) - 1;
+    const loop = this.loops.push(code.flatMap((operand) => this.byEntry.get(operand)!)) - 1;
     const unfused = inOrder(code);
     const inputs: LoopInputs = { each: undefined, settings: undefined, onlyRead: undefined };
     this.inputs.push(inputs);
@@ -182,7 +187,7 @@ export class Loops {
       const each = [
         ...outputs.filter(moving).map(passOutput),
         ...read.filter(moving).map(passInput),
-        ...found.filter((one) => !isFirst(one)).map(passNumber),
+        ...found.filter((operand) => !isFirst(operand)).map(passNumber),
       ];
       this.inputs[i].each = allOf(each);
       if (each.length === 1) this.inputs[i].onlyRead = read.find(moving)?.of;

@@ -59,8 +59,11 @@ export function parametersOf(rule: UpdateRule): MethodParameters {
   const used = new Set(operands.flatMap(references).map(({ variable }) => variable));
   return Object.fromEntries([
     ...rule.parameters
-      .filter((one) => used.has(one))
-      .map((one) => [parameterKey(one), [one.isInteger ? 'integer' : 'schedule', one.symbol] as const]),
+      .filter((parameter) => used.has(parameter))
+      .map((parameter) => [
+        parameterKey(parameter),
+        [parameter.isInteger ? 'integer' : 'schedule', parameter.symbol] as const,
+      ]),
     // The counter is passed like a parameter, because in a symbolic run it is not a number.
     ...(operands.some(countsIterations) ? [['k', ['schedule', 'k'] as const]] : []),
   ]);

@@ -175,7 +175,7 @@ export function writeMinimizer(c: Compiler, expr: ExprOf<'minimize'>, out: Code<
     terms.filter((term) => term.kind === kind),
   );
   const sum = (all: readonly Expr[]): Expr | undefined =>
-    all.reduce<Expr | undefined>((total, one) => (total ? apply('add', [total, one]) : one), undefined);
+    all.reduce<Expr | undefined>((total, term) => (total ? apply('add', [total, term]) : term), undefined);
   const weighted = (some: readonly ObjectiveTerm[]): Expr | undefined =>
     sum(some.map(({ factor, of }) => apply('multiply', [factor, of])));
   const weight = sum(squares.map(({ factor }) => factor));

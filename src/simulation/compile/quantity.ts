@@ -94,7 +94,7 @@ function parameterValues(uses: readonly Reference[], { scope, parameters, space 
         fail(
           span,
           `the symbol "${name}" has no value in this run`,
-          `Known here: ${listed(Object.keys({ ...parameters, ...scope }).filter((one) => /^\w/.test(one)))}.`,
+          `Known here: ${listed(Object.keys({ ...parameters, ...scope }).filter((name) => /^\w/.test(name)))}.`,
         ));
     // The integer parameters of a method are JavaScript numbers in every arithmetic.
     given[name] =

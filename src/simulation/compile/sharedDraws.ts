@@ -73,7 +73,9 @@ class Draws {
     return (run, x, out) => {
       if (!site.isRepeated) return answer(run, x, out);
       const { answers, pass } = run.draws[slot];
-      const stored = storedAt(answers, `${site.key} ${positions.map((one) => one(run))}`, () => run.space.zeros());
+      const stored = storedAt(answers, `${site.key} ${positions.map((position) => position(run))}`, () =>
+        run.space.zeros(),
+      );
       if (stored.pass !== pass) answer(run, x, stored.value);
       stored.pass = pass;
       run.space.copy(out, stored.value);
@@ -87,11 +89,11 @@ class Draws {
     const blocks = builder.blocksAround(level);
     const loops = blocks.flatMap(({ index }) => index ?? []);
     const operands = [expr.args[0], sampledComponent(expr) ?? []].flat();
-    const indices = [...new Set(operands.flatMap((one) => [...freeVariables(one)]))].filter((one) =>
-      loops.includes(one),
+    const indices = [...new Set(operands.flatMap((operand) => [...freeVariables(operand)]))].filter((variable) =>
+      loops.includes(variable),
     );
     const label = (of: Variable): string => (indices.includes(of) ? `@${indices.indexOf(of)}` : `#${of.id}`);
-    const key = `${expr.query} ${operands.map((one) => `${labelledKey(one, label)} ${builder.versionsOf(one)}`)}`;
+    const key = `${expr.query} ${operands.map((operand) => `${labelledKey(operand, label)} ${builder.versionsOf(operand)}`)}`;
     const otherLoops = loops.filter((index) => !subscript || !isVariable(subscript, index));
     const isSample = expr.query === 'sample';
     const site: Site = {
@@ -107,13 +109,13 @@ class Draws {
       const isEqual = other.key === key;
       if (isEqual) other.isRepeated = site.isRepeated = true;
       // Equal keys may still use one sample at different points, as in g_i(x_i) and g_1(x_i).
-      const isSamePoint = isEqual && [site, other].every((one) => !one.sharesSample);
+      const isSamePoint = isEqual && [site, other].every((drawSite) => !drawSite.sharesSample);
       if (isSample && !isSamePoint) other.sharesSample = site.sharesSample = true;
     }
     this.sites.push(site);
     // A call that repeats another one must use the stored sample if that one does.
-    for (const one of this.sites)
-      one.sharesSample ||= this.sites.some((other) => other.sharesSample && mayShareDraw(one, other));
+    for (const site of this.sites)
+      site.sharesSample ||= this.sites.some((other) => other.sharesSample && mayShareDraw(site, other));
     this.isStored ||= site.isRepeated || site.sharesSample;
     return [site, indices];
   }

@@ -23,9 +23,9 @@ export function summed(out: Code<Vector>, terms: readonly Weighted[]): { value: 
   const first = terms[own >= 0 ? own : Math.max(plain, 0)];
   if (!first)
     return { value: { number: (run) => run.scalar.of(0) }, code: (run) => run.space.copy(out(run), run.zero!) };
-  const others = terms.filter((one) => one !== first);
+  const others = terms.filter((term) => term !== first);
   const value = others.reduce<VectorEntry>(
-    (sum, one) => ({ apply: one.isMinus ? 'subtract' : 'add', args: [sum, multiple(one)] }),
+    (sum, term) => ({ apply: term.isMinus ? 'subtract' : 'add', args: [sum, multiple(term)] }),
     first.isMinus ? { apply: 'negate', args: [multiple(first)] } : multiple(first),
   );
   const code: Code[] = own < 0 ? [(run) => run.space.copy(out(run), first.of(run))] : [];

@@ -101,11 +101,13 @@ export class CompiledRule {
   /** Returns the variables that measures can read after an iteration. */
   views(): Record<string, Code<Vector | readonly Vector[] | (() => Scalar)>> {
     const views: ReturnType<CompiledRule['views']> = {};
-    for (const one of this.rule.variables)
-      for (let age = 0; age <= (this.depths.get(one) ?? 0); age++) {
-        const name = viewName(one) + '-'.repeat(age + Number(one.role === 'local'));
-        const [storage, index] = [this.vectors.get(slotKey(one, -age)), this.c.indices.get(one)];
-        const scalar = index ? (run: RunFrame) => run.scalar.of(index(run) + 1) : this.scalars.get(slotKey(one, -age));
+    for (const variable of this.rule.variables)
+      for (let age = 0; age <= (this.depths.get(variable) ?? 0); age++) {
+        const name = viewName(variable) + '-'.repeat(age + Number(variable.role === 'local'));
+        const [storage, index] = [this.vectors.get(slotKey(variable, -age)), this.c.indices.get(variable)];
+        const scalar = index
+          ? (run: RunFrame) => run.scalar.of(index(run) + 1)
+          : this.scalars.get(slotKey(variable, -age));
         if (storage) views[name] = 'table' in storage ? (run) => run.tables[storage.table] : storage.vector;
         else if (scalar) views[name] = (run) => () => scalar(run);
       }
@@ -183,7 +185,7 @@ export class CompiledRule {
   private initialize(): void {
     const { builder, rule } = this;
     const states = rule.variables.filter(({ role }) => role === 'state');
-    for (const state of states.filter((one) => one !== rule.iterate)) this.allocateState(state);
+    for (const state of states.filter((state) => state !== rule.iterate)) this.allocateState(state);
     for (const statement of rule.statements.filter(isInitial)) this.setInitialValue(statement);
     this.hasBegun = true;
     const usedAtStart = new Set(
@@ -261,7 +263,7 @@ export class CompiledRule {
     const coversAll =
       isVariable(indicesOf(term)[0], sum.index) && isLiteral(first, 1) && isSame(last, term.variable.axes[0].size!);
     const changesAll = this.statements.some(
-      (one) => one.kind === 'assign' && one.target.variable === term.variable && one.each,
+      (statement) => statement.kind === 'assign' && statement.target.variable === term.variable && statement.each,
     );
     if (!coversAll || changesAll || isScalar(sum) || this.totals.has(keyOf(sum))) return;
     const vector = this.builder.newVector();

@@ -32,7 +32,7 @@ function eigenvalues(A: Field, M: SquareMatrix, span: Span): Coordinates {
 const singularValues = (A: Field, M: SquareMatrix): Coordinates =>
   singularDecomposition(A, M).values.slice(0, M.length);
 
-const total = (A: Field, all: Coordinates): Scalar => all.reduce((sum, one) => A.add(sum, one), A.of(0));
+const total = (A: Field, all: Coordinates): Scalar => all.reduce((sum, term) => A.add(sum, term), A.of(0));
 
 const MATRIX_FUNCTIONS: Readonly<Record<MatrixFunction, (A: Field, of: never, span: Span) => DenseValue>> = {
   tr: (A, M: SquareMatrix) =>
@@ -43,7 +43,7 @@ const MATRIX_FUNCTIONS: Readonly<Record<MatrixFunction, (A: Field, of: never, sp
   det: (A, M) => gaussJordan(A, M).determinant,
   rank: (A, M) => A.of(decomposeWithRank(A, M).rank),
   diag: (A, of: readonly DenseValue[]) =>
-    of.map((one, i) => (Array.isArray(one) ? one[i] : of.map((_, j) => (i === j ? one : A.of(0))))),
+    of.map((entry, i) => (Array.isArray(entry) ? entry[i] : of.map((_, j) => (i === j ? entry : A.of(0))))),
   pinv: pseudoInverseOf,
   polar: polarFactor,
   expm: exponentialOf,
@@ -108,7 +108,7 @@ export function normOperation(A: Field, { norm, span }: ExprOf<'norm'>): Operati
         root(
           total(
             A,
-            x.map((one) => A.pow(A.abs(one), p)),
+            x.map((entry) => A.pow(A.abs(entry), p)),
           ),
           (sum) => A.pow(sum, A.div(A.of(1), p)),
         );

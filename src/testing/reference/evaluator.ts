@@ -103,7 +103,7 @@ export class ReferenceEvaluator {
         const values = operands();
         return this.evaluate(
           body,
-          new Map([...bound, ...[...indices, ...parameters].map((one, i) => [one, values[i]] as const)]),
+          new Map([...bound, ...[...indices, ...parameters].map((variable, i) => [variable, values[i]] as const)]),
         );
       }
       case 'oracle':
@@ -126,11 +126,13 @@ export class ReferenceEvaluator {
     if (!equations) return this.environment.variable(use, indices);
     const key = `${id} ${indices}`;
     if (!this.members.has(key)) {
-      const { pattern, value } = equations.find((one) =>
-        one.pattern.every((fixed, axis) => typeof fixed !== 'number' || fixed === indices[axis]),
+      const { pattern, value } = equations.find((equation) =>
+        equation.pattern.every((fixed, axis) => typeof fixed !== 'number' || fixed === indices[axis]),
       )!;
-      const matched = pattern.flatMap((one, axis) =>
-        typeof one === 'number' ? [] : [[one.index, this.math.bignumber(indices[axis] - one.offset)] as const],
+      const matched = pattern.flatMap((subscript, axis) =>
+        typeof subscript === 'number'
+          ? []
+          : [[subscript.index, this.math.bignumber(indices[axis] - subscript.offset)] as const],
       );
       this.members.set(key, this.evaluate(value, new Map([...bound, ...matched])));
     }

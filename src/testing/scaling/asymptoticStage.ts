@@ -158,7 +158,7 @@ class AsymptoticTest {
     ];
     // A claim with an `accuracy` bounds a number of iterations, and is not tested in this way.
     for (const family of this.claim.accuracy ? [] : space.families)
-      for (const [scale, when] of cases.filter(([one]) => family.scales.has(one))) {
+      for (const [scale, when] of cases.filter(([name]) => family.scales.has(name))) {
         const point = this.search.unitPoint(family);
         const twoSteps = { ...point, logs: { ...point.logs, [HORIZON]: Math.LN2, 'condition number': Math.LN2 } };
         const testCase = space.testCase(twoSteps, { [scale]: 0 });
@@ -196,7 +196,7 @@ class AsymptoticTest {
     const extrapolated = ({ maxima }: Profile): number =>
       (maxima.at(-1)?.value ?? 0) ** 2 / ((maxima.at(-3)?.value ?? 0) + 1e-300);
     for (const profile of this.search.profiles
-      .filter((one) => !this.search.isRedundant(one))
+      .filter((profile) => !this.search.isRedundant(profile))
       .sort((a, b) => extrapolated(b) - extrapolated(a) || 0)) {
       const record = this.recordFor(profile);
       const options = { hidesLogarithms: this.claim.notation === 'Õ', isSampled: this.search.meter.isRandom, record };
@@ -242,7 +242,7 @@ class AsymptoticTest {
   }
 
   private profileWith(trend: Trend): Profile | undefined {
-    return [...this.trends].find(([, one]) => one === trend)?.[0];
+    return [...this.trends].find(([, candidate]) => candidate === trend)?.[0];
   }
 
   private excessOverMaxConstant(): Omit<AsymptoticFinding, 'order'> | undefined {
@@ -329,12 +329,12 @@ class AsymptoticTest {
       variable: direction.label(),
       ...(term !== undefined && { term }),
       trend: this.trends.get(profile) ?? 'flat',
-      points: maxima.map((one) => ({
-        size: Math.round(sizeAt(direction, one)),
-        constant: one.value,
-        low: one.low,
-        high: one.high,
-        isBeyondBox: one.point.level > BOX_LEVELS,
+      points: maxima.map((maximum) => ({
+        size: Math.round(sizeAt(direction, maximum)),
+        constant: maximum.value,
+        low: maximum.low,
+        high: maximum.high,
+        isBeyondBox: maximum.point.level > BOX_LEVELS,
       })),
     };
   }

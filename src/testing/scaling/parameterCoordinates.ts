@@ -34,11 +34,12 @@ export function parameterCoordinates({ theorem }: TheoremUnderTest, isHidden: (n
   const valueIn = (logs: Logs, { coordinate: { key } }: MappedParameter): number => Math.exp(logs[key]);
   return {
     names: free.map(({ name }) => name),
-    coordinates: free.map((one) => one.coordinate),
+    coordinates: free.map((parameter) => parameter.coordinate),
     choices: (logs: Logs): ParameterChoices =>
-      Object.fromEntries(free.map((one) => [one.name, one.choose(valueIn(logs, one))])),
+      Object.fromEntries(free.map((parameter) => [parameter.name, parameter.choose(valueIn(logs, parameter))])),
     /** An integer parameter may be a batch size or a number of workers, which multiplies the work. */
-    largestCount: (logs: Logs): number => Math.max(1, ...free.map((one) => (one.isCount ? valueIn(logs, one) : 1))),
+    largestCount: (logs: Logs): number =>
+      Math.max(1, ...free.map((parameter) => (parameter.isCount ? valueIn(logs, parameter) : 1))),
   };
 }
 

@@ -210,7 +210,9 @@ export class ProfileSearch {
       this.measure(old.point, old.term, purpose, { target: Math.round(target), most: work }) ?? old;
     const ranked = found.toSorted((a, b) => this.fitness(b) - this.fitness(a));
     const finalists = isGlobal
-      ? ranked.slice(0, 3).map((one) => again(one, 'final', clamp(remeasuring / 8 / one.size, 8, 48)))
+      ? ranked
+          .slice(0, 3)
+          .map((measurement) => again(measurement, 'final', clamp(remeasuring / 8 / measurement.size, 8, 48)))
       : [ranked[0]];
     const winner = finalists.reduce((a, b) => (b.value > a.value ? b : a));
     return again(winner, `level ${winner.point.level}`, clamp(remeasuring / winner.size, 16, 256));
@@ -228,7 +230,7 @@ export class ProfileSearch {
       if (key === direction.key) return direction.sign > 0 ? high : low;
       return isOptional ? 0 : clamp(choice(key, low, high), low, high);
     };
-    const logs = Object.fromEntries(from.family.coordinates.map((one) => [one.key, logOf(one)]));
+    const logs = Object.fromEntries(from.family.coordinates.map((coordinate) => [coordinate.key, logOf(coordinate)]));
     return { family: from.family, data: from.data, level, logs };
   }
 

@@ -133,7 +133,7 @@ export class RatioMeter {
     const weighted =
       term === undefined
         ? total
-        : Math.max(...this.terms.map((one, i) => meanOf(one) * (i === term ? 1 : OTHER_TERMS)));
+        : Math.max(...this.terms.map((summand, i) => meanOf(summand) * (i === term ? 1 : OTHER_TERMS)));
     const stepsFor = (eps: number): number =>
       floatField.toNumber(this.sides.right({ ...scopes[0], [accuracy!]: floatField.of(eps) }));
     const constant = (value: number, bound: number): number =>

@@ -120,10 +120,10 @@ export function growthFactors(
   const fits = directions.flatMap((direction) => {
     const size = (measurement: Measurement): number => sizeAt(direction, measurement);
     const [best] = [
-      { text: `log(${direction.label()})`, at: (one: Measurement) => 1 + Math.log(size(one)) },
+      { text: `log(${direction.label()})`, at: (measurement: Measurement) => 1 + Math.log(size(measurement)) },
       ...POWERS.map(([p, q]) => ({
         text: powerText(direction.label(), p, q),
-        at: (one: Measurement) => pow(size(one), p / q),
+        at: (measurement: Measurement) => pow(size(measurement), p / q),
       })),
     ]
       .map((factor) => ({ ...factor, error: Math.abs(growth - Math.log(factor.at(far) / factor.at(near))) }))
@@ -131,7 +131,8 @@ export function growthFactors(
     if (!(best.error < 0.25 * growth + 0.1)) return [];
     const largest = (isIncluded: (level: number) => boolean): number =>
       measurements.reduce(
-        (most, one) => (isIncluded(one.point.level) ? Math.max(most, one.low / best.at(one)) : most),
+        (most, measurement) =>
+          isIncluded(measurement.point.level) ? Math.max(most, measurement.low / best.at(measurement)) : most,
         0,
       );
     const remaining = Math.log(largest((level) => level >= 4) / largest((level) => level <= 2)) || 0;

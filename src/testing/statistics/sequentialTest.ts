@@ -78,7 +78,7 @@ function testCells(cells: readonly SampledClaim[], rho: number, alpha: number): 
     const { runsNeeded: _, ...assessment } = assessments[cell]!;
     return { verdict: 'holds', logE, cell, ...assessment };
   }
-  const cell = indexOfLargest(assessments.map((one) => (isOpen(one) ? one.runsNeeded : 0)));
+  const cell = indexOfLargest(assessments.map((assessment) => (isOpen(assessment) ? assessment.runsNeeded : 0)));
   const { runsNeeded, ...assessment } = assessments[cell]!;
   const estimate = Number.isFinite(runsNeeded) ? { runsNeeded } : {};
   return { verdict: 'inconclusive', logE, cell, ...assessment, ...estimate };

@@ -21,7 +21,7 @@ export function fitFormulas(): void {
   for (const math of document.querySelectorAll<MathMLElement>('math[style]')) math.removeAttribute('style');
   // All formulas are measured before any is changed, since each change forces a layout.
   let wide = tooWide([...document.querySelectorAll('math')].filter((math) => !math.closest('.small-chips')));
-  for (const math of wide.filter((one) => !one.closest('.cut'))) {
+  for (const math of wide.filter((element) => !element.closest('.cut'))) {
     const pieces = Object.assign(document.createElement('span'), { className: 'cut' });
     uncut.set(pieces, math.cloneNode(true));
     math.replaceWith(pieces);

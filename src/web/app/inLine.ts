@@ -49,7 +49,7 @@ export function inLine(part: Element): Element[] | undefined {
       return [
         ...rows.flatMap((row, i) => (i === 0 ? row : [mathElement('mo', ';'), ...row])),
         mathElement('mo', '}'),
-      ].flatMap((one) => (one.localName === 'mtd' ? [...one.children] : one));
+      ].flatMap((element) => (element.localName === 'mtd' ? [...element.children] : element));
     }
     default:
       return undefined;

@@ -11,7 +11,9 @@ const WIDE = '.line, .term, .symbols > div, .scroll, .formula, .proof p, .list s
 
 function makeReachable(): void {
   fitFormulas();
-  const all = [...document.querySelectorAll<HTMLElement>(WIDE)].filter((one) => !one.closest('details:not([open])'));
+  const all = [...document.querySelectorAll<HTMLElement>(WIDE)].filter(
+    (element) => !element.closest('details:not([open])'),
+  );
   const scrolls = all.map((element) => element.scrollWidth > element.clientWidth + 1);
   for (const [i, element] of all.entries())
     if (scrolls[i]) element.tabIndex = 0;

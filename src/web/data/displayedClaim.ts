@@ -69,7 +69,7 @@ export function displayedClaim(theorem: Theorem, claim: Claim): DisplayedClaim {
   return {
     latex: latexOf(comparison),
     terms: termsOf(comparison, inFull, typesetter.printer, describe),
-    when: conditions.filter((one) => !isOfRounding(one)).map(latexOf),
+    when: conditions.filter((condition) => !isOfRounding(condition)).map(latexOf),
     compared: conditions.filter(isOfRounding).map(latexOf),
     names: [...counts.keys()].filter((name) => !isInserted(name)),
     meaningOf: (name) => {

@@ -93,10 +93,10 @@ function ruleLines({ statements, iterate }: UpdateRule, claimed: Expr, printer: 
     const isMentioned = (expr: Expr): boolean => references(expr).some((use) => use.variable.name === variable.name);
     return variable.role === 'state' && variable !== iterate && !uses.some(isMentioned);
   };
-  const lines = statements.filter((one) => one.kind !== 'range' && !isUnused(one));
+  const lines = statements.filter((statement) => statement.kind !== 'range' && !isUnused(statement));
   return [
-    ...lines.map((one) => printer.statement(withPlainZero(one), '\\gets')),
-    ...statements.filter(({ kind }) => kind === 'range').map((one) => `\\text{for } ${printer.statement(one)}`),
+    ...lines.map((line) => printer.statement(withPlainZero(line), '\\gets')),
+    ...statements.filter(({ kind }) => kind === 'range').map((range) => `\\text{for } ${printer.statement(range)}`),
   ];
 }
 

@@ -63,7 +63,9 @@ function sketchLatex(text: string, theorem: Theorem): string {
 export function whyEntry(theorem: Theorem, claim: Claim): WhyEntry | undefined {
   const outline = outlineFor(theorem, claim);
   if (!outline) return undefined;
-  const dropped = theorem.ablations.map(({ drops }) => drops.split(', ').map((one) => one.replace(/[(@].*/, '')));
+  const dropped = theorem.ablations.map(({ drops }) =>
+    drops.split(', ').map((dropped) => dropped.replace(/[(@].*/, '')),
+  );
   return {
     lines: outline.lines.map(({ latex, by, needs }) => ({
       math: mathml(latex, { display: true }),

@@ -13,8 +13,8 @@ export function relatedTo(id: string, ids: readonly string[], { theorems }: Libr
     .slice(0, MAX_RELATED);
 }
 
-function sameMethodAndSetting(one: Theorem, other: Theorem): boolean {
-  if (!one.method || one.method.title !== other.method?.title) return false;
+function sameMethodAndSetting(theorem: Theorem, other: Theorem): boolean {
+  if (!theorem.method || theorem.method.title !== other.method?.title) return false;
   const lefts = new Set(other.claims.map(({ left }) => formulaText(left)));
-  return one.claims.some(({ left }) => lefts.has(formulaText(left)));
+  return theorem.claims.some(({ left }) => lefts.has(formulaText(left)));
 }

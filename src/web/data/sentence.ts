@@ -43,7 +43,7 @@ export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, set
     ...[...new Set(assumed.map(({ about }) => about))].flatMap((about) =>
       sentenceAbout(
         about,
-        assumed.filter((one) => one.about === about),
+        assumed.filter((assumption) => assumption.about === about),
       ),
     ),
     ...customFunctionParts(theorem, typesetter),
@@ -54,7 +54,10 @@ export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, set
     dropped
       // Without a method, a parameter belongs to the experiment, and the list of symbols explains it.
       .filter(
-        (drops) => !drops.split(', ').some((one) => mentioned.includes(one) || Object.hasOwn(theorem.parameters, one)),
+        (drops) =>
+          !drops
+            .split(', ')
+            .some((dropped) => mentioned.includes(dropped) || Object.hasOwn(theorem.parameters, dropped)),
       )
       .map((drops) => [{ text: plainText(drops), drops }]),
   );
@@ -165,10 +168,10 @@ function joined(all: readonly (readonly SentencePart[])[], last = ' and ', betwe
 /** States the theorem's custom function and the ranges of its parameters. */
 function customFunctionParts({ given, method }: Theorem, typesetter: Typesetter): SentencePart[] {
   if (!method || given.length === 0) return [];
-  const formulas = given.map((one) => {
-    const [, name, range] = /^(\w+) in (.*)$/.exec(one) ?? [];
+  const formulas = given.map((condition) => {
+    const [, name, range] = /^(\w+) in (.*)$/.exec(condition) ?? [];
     return name === undefined
-      ? latexOfSyntax(parseExpression({ text: one, where: 'where' }))
+      ? latexOfSyntax(parseExpression({ text: condition, where: 'where' }))
       : `${typesetter.symbol(name)} ${rangeLatex(range)}`;
   });
   return [{ text: 'Let ' }, ...joined(formulas.map((latex) => [{ text: `$${latex}$` }])), { text: '. ' }];
@@ -180,9 +183,9 @@ function rangeLatex(range: string): string {
   if (last === 'inf') return `\\in \\{${toLatex(first)}, ${Number(first) + 1}, \\dots\\}`;
   if (last) return `\\in \\{${toLatex(first)}, \\dots, ${toLatex(last)}\\}`;
   const sets = range.split(/, (?![^[({]*[\])}])/);
-  if (sets.every((one) => !/^[[({]/.test(one)))
-    return sets.length === 1 ? `= ${toLatex(range)}` : `= (${sets.map((one) => toLatex(one)).join(', ')})`;
-  const each = sets.map((one) => (/^[[({]/.test(one) ? one : `{${one}}`).replaceAll(/[{}]/g, '\\$&'));
+  if (sets.every((set) => !/^[[({]/.test(set)))
+    return sets.length === 1 ? `= ${toLatex(range)}` : `= (${sets.map((set) => toLatex(set)).join(', ')})`;
+  const each = sets.map((set) => (/^[[({]/.test(set) ? set : `{${set}}`).replaceAll(/[{}]/g, '\\$&'));
   return `\\in ${each.join(' \\times ').replaceAll(/\binf\b/g, '\\infty')}`;
 }
 

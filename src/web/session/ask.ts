@@ -98,10 +98,10 @@ const claimAsTyped = (found: string, { objective: f, iterate: x } = DEFAULT_NOTA
 function curveOf(question: Question, values: readonly Observation[]): Observation[] {
   // If a parameter is inferred, the values are those of the parameter, and not worst cases.
   if (values.length === 0 || question.parameter !== undefined) return [];
-  const groups = values.map(({ at }) => values.filter((one) => parametersText(one.at) === parametersText(at)));
+  const groups = values.map(({ at }) => values.filter((value) => parametersText(value.at) === parametersText(at)));
   const rank = (group: readonly Observation[]): number =>
-    group.length + (group.some((one) => one.exceedsBound) ? values.length : 0);
-  const group = new Map(groups.reduce((a, b) => (rank(b) > rank(a) ? b : a)).map((one) => [one.k, one]));
+    group.length + (group.some((value) => value.exceedsBound) ? values.length : 0);
+  const group = new Map(groups.reduce((a, b) => (rank(b) > rank(a) ? b : a)).map((value) => [value.k, value]));
   const [{ at }] = group.values();
   for (let k = 1; k <= FIGURE_STEPS; k++) {
     const more = group.get(k) ?? worstIfAny(question, at, k);

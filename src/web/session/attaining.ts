@@ -36,7 +36,7 @@ export function attainingCurve(underTest: TheoremUnderTest, k: number): Attainin
       else high -= third;
     }
     // With its threshold beyond the initial point, the Huber function is a quadratic.
-    const kink = [low, 2].find((one) => Math.abs(ratioAt(one) - 1) < TOLERANCE);
+    const kink = [low, 2].find((candidate) => Math.abs(ratioAt(candidate) - 1) < TOLERANCE);
     const picture = kink === undefined ? undefined : pictureOf(underTest, testCaseAt(kink), 1, false);
     return picture?.kind === 'curve' ? { k, picture } : undefined;
   } catch (error) {

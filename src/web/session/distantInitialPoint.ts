@@ -24,10 +24,10 @@ export function withDistantStart(
   const start = Array.isArray(data?.start) ? (data.start as readonly number[]) : [];
   const dependsOnStart = freeSymbols(theorem.claims[claim].right).some((name) => name === 'D' || name === 'Delta');
   if (!dependsOnStart || start.length === 0 || start.some((xi) => xi !== 0)) return testCase;
-  const simulate = (one: TestCase) =>
+  const simulate = (testCase: TestCase) =>
     seriesOf(id, theorem, library, {
-      instance: one.instance,
-      params: one.parameters,
+      instance: testCase.instance,
+      params: testCase.parameters,
       claim,
       seed,
       outside: true,

@@ -198,10 +198,10 @@ function whereItFails(
   testCases: readonly TestCase[],
   claim: number,
 ): OpenedTestCase {
-  const isOther = (one: Ablation): number => Number(one.claim !== claim);
+  const isOther = (ablation: Ablation): number => Number(ablation.claim !== claim);
   const each = perClaimChanges(underTest.theorem, example).toSorted((a, b) => isOther(a) - isOther(b));
-  const candidates = each.flatMap((one) => {
-    const other = changeTheorem(underTest, one);
+  const candidates = each.flatMap((change) => {
+    const other = changeTheorem(underTest, change);
     return testCases.map((testCase) => ({ underTest: other, testCase }));
   });
   const isViolated = (opened: OpenedTestCase): boolean =>

@@ -87,7 +87,7 @@ describe('boundlab builtins', () => {
   it('lists the schedules and the functions of formulas', async () => {
     const ended = await boundlab(['builtins', '--json']);
     const builtins = jsonLines<{ kind: string; name: string }>(ended);
-    const ofKind = (kind: string) => builtins.filter((one) => one.kind === kind).map(({ name }) => name);
+    const ofKind = (kind: string) => builtins.filter((builtin) => builtin.kind === kind).map(({ name }) => name);
     expect(ofKind('schedules').sort()).toEqual(Object.keys(schedules).sort());
     expect(ofKind('functions')).toEqual(expect.arrayContaining(['sqrt', 'log', 'max']));
   });

@@ -31,7 +31,9 @@ describe('a claim', () => {
     ['sum_{j=k-1}^{k} |x_{j-2}|', [undefined, undefined, undefined, 12]],
   ])('about %s starts when the window no longer reaches back before the start', (sum, values) => {
     const { rows } = simulateTestCase(aboutRun({ claim: `${sum} <= 1` }), { tight: true });
-    expect(rows.map(({ claims }) => claims[0]?.left)).toEqual(values.map((one) => one && expect.closeTo(one, 10)));
+    expect(rows.map(({ claims }) => claims[0]?.left)).toEqual(
+      values.map((value) => value && expect.closeTo(value, 10)),
+    );
   });
 
   it.each<[string, string, Fields?]>([

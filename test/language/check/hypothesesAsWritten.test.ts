@@ -39,7 +39,7 @@ describe('the iterates on f(x) = x^2/2 from 1', () => {
     const examples = on(quadratic({ spectrum: [1], start: [1] }), { T: 3 });
     const { rows } = simulateTestCase(define({ claim: '|x_k - x*| <= 9', examples, ...spec }), { tight: true });
     expect(rows.slice(0, 3).map(({ claims }) => claims[0]!.left)).toEqual(
-      expected.map((one) => expect.closeTo(one, 12)),
+      expected.map((value) => expect.closeTo(value, 12)),
     );
   });
 });

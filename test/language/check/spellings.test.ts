@@ -14,7 +14,10 @@ function readAs(text: TestText): string[] {
   const { claims, mutants } = stated({ ...descent, ...text }).theorem;
   const { when } = claims[0];
   const claim = claimText({ ...claims[0], notation: undefined });
-  return [`${claim}${when ? ` when ${formulaText(when)}` : ''}`, ...mutants.map((one) => formulaText(one.right!))];
+  return [
+    `${claim}${when ? ` when ${formulaText(when)}` : ''}`,
+    ...mutants.map((mutant) => formulaText(mutant.right!)),
+  ];
 }
 
 describe('a claim about the next iterate', () => {

@@ -127,7 +127,7 @@ describe('the bracket', () => {
     'holds the least value 1 at %j',
     (roots) => {
       let polynomial = [1];
-      for (const root of roots.flatMap((one) => [one, one]))
+      for (const root of roots.flatMap((root) => [root, root]))
         polynomial = [0, ...polynomial].map((value, i) => value - root * (polynomial[i] ?? 0));
       const order = roots.length + 1;
       const coefficients = polynomial.map((value, k) => {

@@ -16,7 +16,7 @@ it('has a current record for each claim with a proof', () => {
   ).toEqual(provedClaims(library.theorems));
   // A change of the export makes most records stale. A record that is missed here is not shown as accepted on the page.
   const stale = everyNth(5, records).filter(
-    (one) => !isCurrent(one, exportClaim(one.id, library.theorems[one.id], one.claim)),
+    (record) => !isCurrent(record, exportClaim(record.id, library.theorems[record.id], record.claim)),
   );
   expect(stale, ADVICE).toEqual([]);
 }, 180_000);

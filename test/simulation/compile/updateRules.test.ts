@@ -124,9 +124,9 @@ describe('a compiled update rule', () => {
       ['y_i = x', 'H times: y_i = y_i - eta*∇f_i(y_i)', 'x+ = mean_i y_i'],
       ['x_i = x', 'H times: x_i = x_i - eta*∇f_i(x_i)', 'x+ = 1/n*sum_i x_i'],
     ],
-  ])('reads %s in two ways', (_, one, other) => {
+  ])('reads %s in two ways', (_, rule, other) => {
     const given = { eta: 0.3, beta: 0.5, L: 3, H: 2 };
-    expectClose(run(one, given), run(other, given));
+    expectClose(run(rule, given), run(other, given));
   });
 
   it('reads pasted LaTeX', () => {

@@ -9,6 +9,8 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { h: '(0, 1]', eta: 'h/L' },
-  measures: [slopes('\\|\\nabla f(x_k)\\|_\\infty', ({ compare }, all, one) => (compare(all, one) > 0 ? all : one))],
+  measures: [
+    slopes('\\|\\nabla f(x_k)\\|_\\infty', ({ compare }, all, slope) => (compare(all, slope) > 0 ? all : slope)),
+  ],
   claim: 'slopes <= slopes_{k-1} when k >= 1',
 });

@@ -9,6 +9,6 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { h: '(0, 1]', eta: 'h/L' },
-  measures: [slopes('\\|\\nabla f(x_k)\\|_1', ({ add }, all, one) => add(all, one))],
+  measures: [slopes('\\|\\nabla f(x_k)\\|_1', ({ add }, all, slope) => add(all, slope))],
   claim: 'slopes <= slopes_{k-1} when k >= 1',
 });

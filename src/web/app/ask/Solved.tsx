@@ -138,7 +138,7 @@ function Best({ answer: { best, parameters } }: { readonly answer: AskFound }) {
 /** Plots the worst case and the queried bound against the iterations. */
 function Worst({ answer: { worst, summary, attaining } }: { readonly answer: AskFound }) {
   const highlighted = worst.findIndex(({ k }) => k === attaining?.k);
-  const bound = worst.map((one) => one.bound ?? one.value);
+  const bound = worst.map((worstCase) => worstCase.bound ?? worstCase.value);
   const sides: PlottedSides = {
     at: worst.map(({ k }) => k),
     measured: worst.map(({ value }) => value),

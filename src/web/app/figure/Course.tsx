@@ -36,7 +36,7 @@ export function Course({ box, sides, x, y, markerIndex, dimsLaterPoints, isOutsi
   // `quantiles` enclose most of the runs, whereas `band` is the confidence band of their mean.
   const { at, measured, bound, violated, runs, most: quantiles, band, regionLabel, is: relation } = sides;
   const toPixels = (values: readonly (number | null)[]): PixelPoint[] =>
-    at.map((one, i) => [x(one), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
+    at.map((k, i) => [x(k), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
   const [seen, limit] = [toPixels(measured), toPixels(bound)];
   const visible = limit.filter(([, py]) => finite(py));
   // The bound is not smoothed for an equality, or if the run touches it, since the run would seem to cross a curve.

@@ -201,12 +201,12 @@ function layout(
 }
 
 /** Merges a single comparison with those along a slider, to compute a common vertical axis. */
-function joined(one: PlottedSides, all: PlottedSides): PlottedSides {
+function joined(single: PlottedSides, all: PlottedSides): PlottedSides {
   return {
     ...all,
     at: [...all.at, Number.NaN],
-    measured: [...all.measured, ...one.measured, ...one.runs.flat()],
-    bound: [...all.bound, ...one.bound],
+    measured: [...all.measured, ...single.measured, ...single.runs.flat()],
+    bound: [...all.bound, ...single.bound],
   };
 }
 

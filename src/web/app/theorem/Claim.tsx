@@ -98,11 +98,13 @@ export function Claims({ claims, chosen, choose }: Pick<Props, 'claims' | 'chose
   return (
     <fieldset class="chips small-chips">
       <legend class="sr">Claims</legend>
-      {claims.map((one, i) => (
+      {claims.map((claim, i) => (
         <label key={i}>
           <input type="radio" name="claim" checked={i === chosen} onChange={() => choose(i)} />
           <span>
-            {one.published ? `false: ${one.published.quote ?? 'as published'}` : (one.summary ?? nameOf(one, i))}
+            {claim.published
+              ? `false: ${claim.published.quote ?? 'as published'}`
+              : (claim.summary ?? nameOf(claim, i))}
           </span>
         </label>
       ))}
