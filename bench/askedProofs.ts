@@ -7,7 +7,9 @@ import type { TheoremSpec } from '../src/reader/theoremSpec.js';
 const CONVEX = ['convex', 'smooth(L)'] as const;
 const STRONG = ['strongly-convex(mu)', 'smooth(L)'] as const;
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'] as const;
-const [GD, SGD, PROXIMAL] = ['x+ = x - eta*∇f(x)', 'x+ = x - eta*g(x)', 'x+ = prox(eta*h, x - eta*∇f(x))'];
+const GD = 'x+ = x - eta*∇f(x)';
+const SGD = 'x+ = x - eta*g(x)';
+const PROXIMAL = 'x+ = prox(eta*h, x - eta*∇f(x))';
 const SHORT = { c: '(0, 1]', eta: 'c/L' };
 
 const QUESTIONS: Readonly<Record<string, TheoremSpec<Record<string, string>>>> = {

@@ -24,7 +24,10 @@ interface Case {
   program(context: MethodContext, given: Schedules): Step;
 }
 
-const [eta, beta1, beta2, eps] = [0.1, 0.9, 0.99, 1e-8];
+const eta = 0.1;
+const beta1 = 0.9;
+const beta2 = 0.99;
+const eps = 1e-8;
 const beta = (k: number): number => k / (k + 3);
 /** Adam's bias corrections, computed once as the engine does. */
 const corrections = Array.from({ length: 2000 }, (_, k) => [1 - beta1 ** (k + 1), 1 - beta2 ** (k + 1)]);
@@ -46,7 +49,9 @@ const cases: Readonly<Record<string, Case>> = {
     parameters: { eta, beta },
     program({ space, oracle, start }, { eta, beta }) {
       const { scalar } = space;
-      const [grad, search, previous] = [space.zeros(), space.zeros(), space.zeros()];
+      const grad = space.zeros();
+      const search = space.zeros();
+      const previous = space.zeros();
       space.copy(search, start);
       return (x, k) => {
         space.copy(previous, x);
@@ -88,7 +93,9 @@ const cases: Readonly<Record<string, Case>> = {
     program({ space, oracle, streams }) {
       const n = oracle.components;
       const [one, share, length] = [1, 1 / n, eta].map(space.scalar.of);
-      const [grad, change, mean] = [space.zeros(), space.zeros(), space.zeros()];
+      const grad = space.zeros();
+      const change = space.zeros();
+      const mean = space.zeros();
       const table = Array.from({ length: n }, space.zeros);
       const stream = streams.of('index');
       return (x) => {
@@ -129,7 +136,8 @@ function compared(runs: readonly Run[], steps: number, windows: number, times: n
 /** The hand-written methods run in the engine of another checkout if the command line names its bundle. */
 const engines: (typeof runOf)[] = [runOf, process.argv[2] ? (await import(process.argv[2])).runOf : runOf];
 
-const [STEPS, SHORT] = [1000, 10];
+const STEPS = 1000;
+const SHORT = 10;
 const all = [5, 20, 100].flatMap((d) =>
   Object.entries(cases).map(([name, benchmark]) => ({
     name,

@@ -9,7 +9,8 @@ const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] as const;
 const NONCONVEX = ['smooth(L)', 'bounded-below'] as const;
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'] as const;
 const MONOTONE = ['monotone@A', 'lipschitz-operator(L)@A', 'zero'] as const;
-const [GD, SGD] = ['x+ = x - eta*∇f(x)', 'x+ = x - eta*g(x)'];
+const GD = 'x+ = x - eta*∇f(x)';
+const SGD = 'x+ = x - eta*g(x)';
 const SHORT = { h: '(0, 1]', eta: 'h/L' };
 
 export const TRUE_THEOREMS: Readonly<Record<string, Spec>> = {

@@ -9,7 +9,9 @@ const names = process.argv.slice(2);
 const times: number[] = [];
 for (const [name, spec] of Object.entries({ ...TRUE_THEOREMS, ...FALSE_VARIANTS })) {
   if (names.length > 0 && !names.includes(name)) continue;
-  const [defined, isTrue, before] = [theorem(spec), name in TRUE_THEOREMS, process.cpuUsage()];
+  const defined = theorem(spec);
+  const isTrue = name in TRUE_THEOREMS;
+  const before = process.cpuUsage();
   const { status, why = '' } = proveClaim(defined, defined.claims[0], {
     work: (isTrue ? 60 : 10) * WORK_PER_SECOND,
     partial: false,

@@ -14,7 +14,8 @@ export interface Measured {
 }
 
 function measured(name: string, work: () => { readonly status: string }): Measured {
-  const [before, from] = [process.cpuUsage(), performance.now()];
+  const before = process.cpuUsage();
+  const from = performance.now();
   const { status } = work();
   const { user, system } = process.cpuUsage(before);
   return { name, status, cpu: (user + system) / 1e6, wall: (performance.now() - from) / 1e3 };

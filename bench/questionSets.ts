@@ -91,7 +91,8 @@ export function randomQuestion(i: number): TheoremJson {
   const oneOf = <T>(all: readonly T[]): T => all[random.index(all.length)];
   const twentieths = (from: number, to: number): string => String((from + random.index(to - from + 1)) / 20);
   const isStrong = random.index(3) === 0;
-  const [step, isRange] = [twentieths(4, 38), random.index(2) === 0];
+  const step = twentieths(4, 38);
+  const isRange = random.index(2) === 0;
   return {
     assumes: isStrong ? STRONG : SMOOTH,
     method: oneOf(METHODS)(isRange ? 'h' : step, twentieths(1, 12)),

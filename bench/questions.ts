@@ -147,7 +147,8 @@ export const foundProofsBench = (): Promise<string> =>
  */
 export const askedBench = (): Promise<string> =>
   asking((ask) => {
-    const [own, random] = [ask('own', 'own'), ask('random', { random: Number(BOUNDLAB_ASKS) })];
+    const own = ask('own', 'own');
+    const random = ask('random', { random: Number(BOUNDLAB_ASKS) });
     const failed = [...own, ...random].filter(fails);
     if (failed.length > 0) process.exitCode = 1;
     const rows = [

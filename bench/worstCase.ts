@@ -150,7 +150,8 @@ export function worstCaseBench(filters: readonly string[]): Promise<string> {
       rough: ours(ROUGH),
       theirs: pepit(names),
     }));
-    const [fine, rough] = [least(turns.map((turn) => turn.fine)), least(turns.map((turn) => turn.rough))];
+    const fine = least(turns.map((turn) => turn.fine));
+    const rough = least(turns.map((turn) => turn.rough));
     const theirs = turns[0].theirs && least(turns.map((turn) => turn.theirs!));
     const all = names.map((name, i) => ({
       name,

@@ -31,9 +31,12 @@ describe('property', () => {
 
 /** The faulty version takes its momentum from the extrapolated point instead of the previous iterate. */
 function fista({ gradient, start, L }: GeneratedProblem, steps: number, isFaulty: boolean): readonly number[] {
-  let [x, y, t] = [start, start, 1];
+  let x = start;
+  let y = start;
+  let t = 1;
   for (let k = 0; k < steps; k++) {
-    const [previous, nextT] = [isFaulty ? y : x, (1 + Math.sqrt(1 + 4 * t * t)) / 2];
+    const previous = isFaulty ? y : x;
+    const nextT = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
     x = minus(y, gradient(y), 1 / L);
     y = minus(x, minus(previous, x), (t - 1) / nextT);
     t = nextT;

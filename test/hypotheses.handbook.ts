@@ -38,7 +38,8 @@ function endsOf(text: string): [number, number] {
  */
 function rangesBeyond(range: string, hypothesis: string): string[] {
   const { item, lengths } = tableOf(range);
-  const [[low, high], [least, most]] = [endsOf(item), endsOf(tableOf(hypothesis).item)];
+  const [low, high] = endsOf(item);
+  const [least, most] = endsOf(tableOf(hypothesis).item);
   if (hypothesis.includes('..'))
     return [
       ...(high < most ? [`${high + 1}..${Math.min(most, Math.ceil(1.5 * high) + 1)}`] : []),

@@ -49,7 +49,8 @@ const axes = (size: number): Float64Array[] => tabulate(size, (i) => new Float64
 
 describe('the network', () => {
   const weights = randomWeights([3, 4, 4, 2], random, { variance: () => 1 });
-  const [batch, errors] = [normalRows(5, 3), normalRows(5, 2)];
+  const batch = normalRows(5, 3);
+  const errors = normalRows(5, 2);
   const STEP = 1e-6;
 
   it('has the outputs of the library’s network', () => {
@@ -101,7 +102,8 @@ const withInstance = (own: object, values = {}): CaseInput => ({ scenarios: [], 
 
 describe('the code of an experiment has the theorem’s values on a small case:', () => {
   it('vanishing gradients', () => {
-    const [W, [x]] = [tabulate(3, () => normalRows(2, 2)), normalRows(1, 2)];
+    const W = tabulate(3, () => normalRows(2, 2));
+    const [x] = normalRows(1, 2);
     const network = new Network(W, { hidden: activations.sigmoid, output: activations.sigmoid }, kernels);
     const jacobian = toRows(network.inputGradients(network.forward(toMatrix([x, x])), axes(2)));
     const { left } = sidesOf('networks/sigmoid-vanishing-gradient', on({ x, W, b: tabulate(3, () => [0, 0]) }));
@@ -111,7 +113,8 @@ describe('the code of an experiment has the theorem’s values on a small case:'
   });
 
   it('initialization, in the mean over all signs', () => {
-    const [x, sigma] = [[0.6, -0.8], 1.7];
+    const x = [0.6, -0.8];
+    const sigma = 1.7;
     const squares = tabulate(2 ** 8, (bits) => {
       const sign = (bit: number): number => 1 - 2 * ((bits >> bit) & 1);
       const row = (first: number): number[] => [sign(first), sign(first + 1)].map((s) => (s * sigma) / Math.SQRT2);
@@ -132,7 +135,10 @@ describe('the code of an experiment has the theorem’s values on a small case:'
   });
 
   it('local minima', () => {
-    const [X, W, [y], [a]] = [normalRows(3, 2), normalRows(5, 2), normalRows(1, 3), normalRows(1, 5)];
+    const X = normalRows(3, 2);
+    const W = normalRows(5, 2);
+    const [y] = normalRows(1, 3);
+    const [a] = normalRows(1, 5);
     const features = toRows(
       new Network([W, [a]], { hidden: activations.tanh }, kernels).forward(toMatrix(X))[0].outputs,
     );
@@ -154,7 +160,9 @@ describe('the code of an experiment has the theorem’s values on a small case:'
   });
 
   it('pruning', () => {
-    const [W, U, [x]] = [tabulate(2, () => normalRows(3, 3)), tabulate(2, () => normalRows(3, 3)), normalRows(1, 3)];
+    const W = tabulate(2, () => normalRows(3, 3));
+    const U = tabulate(2, () => normalRows(3, 3));
+    const [x] = normalRows(1, 3);
     const changed = W.map((layer, l) => layer.map((row, j) => addScaled(row, 1, U[l][j])));
     const { change, quantities } = perturbation(
       new Network(W, RELU, kernels),
@@ -169,7 +177,8 @@ describe('the code of an experiment has the theorem’s values on a small case:'
   });
 
   it('lottery tickets, for the hardest target', () => {
-    const [given, eps] = [[0.31, -0.52, 0.11, -0.17, 0.43, 0.9], 0.07];
+    const given = [0.31, -0.52, 0.11, -0.17, 0.43, 0.9];
+    const eps = 0.07;
     const counts = tabulate(1001, (i) => {
       const numbers = given.values();
       return countForSubsetSum(i / 1000 - 0.5, eps, () => numbers.next().value!);
@@ -182,7 +191,9 @@ describe('the code of an experiment has the theorem’s values on a small case:'
   });
 
   it('quantization', () => {
-    const [A, w, c] = [normalRows(4, 4), [0.4, -1.45, 2.3, 0.55], [0.1, 2, 0.5, 3]];
+    const A = normalRows(4, 4);
+    const w = [0.4, -1.45, 2.3, 0.55];
+    const c = [0.1, 2, 0.5, 3];
     const factor = A.map((row, i) => row.map((entry, j) => (i < j ? entry : Number(i === j))));
     const H = toMatrix(factor.map((u) => factor.map((v) => sum(c.map((d, j) => u[j] * d * v[j])))));
     const { columns, diagonal } = factorize(H, kernels);

@@ -32,7 +32,8 @@ export const absoluteValues = scenario({
       objective: shifted(separable(absolute(), weights), center),
       proximalPoint: (A, x, step, out) =>
         weights.forEach((weight, i) => {
-          const [offset, threshold] = [A.sub(x[i], A.of(center[i])), A.mul(step, A.of(weight))];
+          const offset = A.sub(x[i], A.of(center[i]));
+          const threshold = A.mul(step, A.of(weight));
           if (A.compare(A.abs(offset), threshold) <= 0) out[i] = A.of(center[i]);
           else out[i] = A.compare(offset, A.of(0)) > 0 ? A.sub(x[i], threshold) : A.add(x[i], threshold);
         }),

@@ -14,7 +14,8 @@ export const ridge = scenario({
   instance: record({ weight: positive(1, 100), cosine: real(0.05, 0.45), start: positive(0.1, 10) }),
 
   build({ weight, cosine, start }) {
-    const [a, b] = [weight * cosine, weight * Math.sqrt(1 - cosine * cosine)];
+    const a = weight * cosine;
+    const b = weight * Math.sqrt(1 - cosine * cosine);
     const slopes = [
       [a, b],
       [a, -b],

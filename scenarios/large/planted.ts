@@ -49,7 +49,8 @@ function classification(n: number, d: number): Table {
 
 /** f_i(x) = link(<a_i, x> - b_i) + ridge/2 |x|^2 */
 function linearModel(link: Link, { rows, offsets }: Table, facts: Facts, ridge = 0) {
-  const [n, dim] = [rows.length, rows[0].length];
+  const n = rows.length;
+  const dim = rows[0].length;
   const penalty = diagonalQuadratic(new Array<number>(dim).fill(ridge));
   const penalized = (loss: Objective): Objective => (ridge > 0 ? sum([loss, penalty]) : loss);
   return {
@@ -100,7 +101,8 @@ function regularized(
     return solve(new Matrix(hessian), Matrix.columnVector(gradient)).to1DArray();
   };
   const f = model.objective.float64(plainKernels);
-  const [x, gradient] = [new Float64Array(dim), new Float64Array(dim)];
+  const x = new Float64Array(dim);
+  const gradient = new Float64Array(dim);
   for (let k = 0; k < NEWTON_STEPS; k++) {
     f.gradient(x, gradient);
     plainKernels.addScaled(x, -1, Float64Array.from(direction([...x], [...gradient])));

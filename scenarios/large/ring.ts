@@ -29,7 +29,8 @@ export const uniformRing = network({
   scaling: { n: 'components' },
   build({ n }) {
     const eigenvalue = (j: number): number => 1 - 4 * THIRD * Math.sin((Math.PI * j) / n) ** 2;
-    const [lambda2, lambdaMin] = [eigenvalue(1), eigenvalue(Math.floor(n / 2))];
+    const lambda2 = eigenvalue(1);
+    const lambdaMin = eigenvalue(Math.floor(n / 2));
     const rho = Math.max(Math.abs(lambda2), Math.abs(lambdaMin)) + 16 * Number.EPSILON;
     const weight = (offset: number): number =>
       offset === 0 ? 1 - 2 * THIRD : offset === 1 || offset === n - 1 ? THIRD : 0;

@@ -16,7 +16,8 @@ export const distanceToMatrix = scenario({
 
   build({ norm, target }) {
     const center = target.flat();
-    const [m, n] = [target.length, target[0].length];
+    const m = target.length;
+    const n = target[0].length;
     return {
       dim: m * n,
       start: center.map(() => 0),

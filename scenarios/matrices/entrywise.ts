@@ -17,7 +17,8 @@ import { WAVY_MU } from '../pl/wavy-square.js';
  */
 function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonly number[])[]): Problem {
   const center = target.flat();
-  const [m, n] = [target.length, target[0].length];
+  const m = target.length;
+  const n = target[0].length;
   const ones = center.map(() => 1);
   return {
     dim: m * n,

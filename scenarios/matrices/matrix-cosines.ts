@@ -25,7 +25,8 @@ export const matrixCosines = scenario({
 
   build({ norm, target, waves, weights }) {
     const center = target.flat();
-    const [m, n] = [target.length, target[0].length];
+    const m = target.length;
+    const n = target[0].length;
     const rows = waves.map((wave) => wave.flat());
     const offsets = rows.map(() => 0);
     return {

@@ -22,7 +22,8 @@ export const matrixRegression = scenario({
   ),
 
   build({ norm, inputs, solution }) {
-    const [m, d] = [solution.length, solution[0].length];
+    const m = solution.length;
+    const d = solution[0].length;
     const network = { inputs, targets: inputs.map(() => solution.map(() => 0)), shapes: [[m, d]] as const, ridge: 0 };
     const center = solution.flat();
     return {

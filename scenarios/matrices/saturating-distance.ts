@@ -17,7 +17,8 @@ export const saturatingDistance = scenario({
 
   build({ norm, target }) {
     const center = target.flat();
-    const [m, n] = [target.length, target[0].length];
+    const m = target.length;
+    const n = target[0].length;
     const weights = center.map(() => 1);
     const ratio = largestDual(norm, m, n);
     return {

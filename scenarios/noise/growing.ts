@@ -38,7 +38,9 @@ export const growingVariance = noise({
   needs: 'minimizer',
   instance: record(TERMS),
   build({ gap, gradient, constant, hasGap, hasGradient, hasConstant }) {
-    const [a, b, c] = [gap * hasGap, gradient * hasGradient, constant * hasConstant];
+    const a = gap * hasGap;
+    const b = gradient * hasGradient;
+    const c = constant * hasConstant;
     return {
       facts: { unbiased: [], 'variance-growth': [a, b, c], 'second-moment-growth': [a, roundedUp(1 + b), c] },
       ...signNoise(a, b, c),
@@ -57,7 +59,8 @@ export const weakGrowth = noise({
   instance: record({ factor: positive(1, 10), constant: TERMS.constant, hasConstant: TERMS.hasConstant }),
   build({ factor, constant, hasConstant }, problem) {
     const [L] = problem!.facts.smooth ?? problem!.facts['smooth@each'] ?? [Number.POSITIVE_INFINITY];
-    const [a, c] = [roundedUp(2 * L * factor), constant * hasConstant];
+    const a = roundedUp(2 * L * factor);
+    const c = constant * hasConstant;
     return { facts: { unbiased: [], 'second-moment-growth': [a, 0, c] }, ...signNoise(a, -1, c) };
   },
 });

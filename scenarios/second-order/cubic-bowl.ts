@@ -48,7 +48,8 @@ function radius(curvatures: readonly number[], M: number, start: readonly number
   const level = start.reduce((sum, x, i) => sum + (curvatures[i] / 2) * x ** 2 + (M / 6) * pow(Math.abs(x), 3), 0);
   const least = (r: number): number =>
     (Math.min(...curvatures) / 2) * r ** 2 + (M / (6 * Math.sqrt(start.length))) * pow(r, 3);
-  let [low, high] = [0, 1 + Math.sqrt((2 * level) / Math.min(...curvatures))];
+  let low = 0;
+  let high = 1 + Math.sqrt((2 * level) / Math.min(...curvatures));
   for (let n = 0; n < 60; n++) {
     const middle = (low + high) / 2;
     if (least(middle) < level) low = middle;

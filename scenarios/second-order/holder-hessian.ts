@@ -19,7 +19,9 @@ export const holderHessian = scenario({
       minimizer: [0],
       minimum: 0,
       objective: generic(1, (A) => {
-        const [one, two, exponent] = [A.of(1), A.of(2), A.of(p)];
+        const one = A.of(1);
+        const two = A.of(2);
+        const exponent = A.of(p);
         return {
           value([x]) {
             const power = A.pow(A.abs(x), A.add(two, exponent));

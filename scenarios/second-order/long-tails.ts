@@ -54,7 +54,8 @@ export const logarithmicWell = scenario({
 
   build: ({ m }) => ({
     ...withOracles((A, x) => {
-      const [one, two] = [A.of(1), A.of(2)];
+      const one = A.of(1);
+      const two = A.of(2);
       const [here, there] = [x, A.of(m)].map((u) => A.add(one, A.mul(u, u)));
       const u = A.div(here, there);
       return [

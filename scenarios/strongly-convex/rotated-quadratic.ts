@@ -31,7 +31,8 @@ export const rotatedQuadratic = scenario({
   build({ spectrum, first, second, center, start }) {
     const inEigenbasis =
       (factor: (A: Field, lambda: Scalar, y: Scalar) => Scalar) => (A: Field, v: readonly Scalar[], out: Scalar[]) => {
-        const [p, q] = [first.map(A.of), second.map(A.of)];
+        const p = first.map(A.of);
+        const q = second.map(A.of);
         const y = Array.from(v);
         reflect(A, q, y);
         reflect(A, p, y);

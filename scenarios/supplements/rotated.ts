@@ -42,7 +42,8 @@ function reflected(
   facts: Facts,
 ): Problem {
   const dim = weights.length;
-  const [L, growth] = [high * Math.max(...weights), low * Math.min(...weights)];
+  const L = high * Math.max(...weights);
+  const growth = low * Math.min(...weights);
   return {
     dim,
     start,

@@ -140,7 +140,9 @@ export default {
 
 /** Measures the mean gap of the worst node, relative to the first weight of the leaders, which is 0. */
 function relativeGaps(omegas: readonly number[], { random }: ObservationContext, heterogeneity: number): number[] {
-  const [nodeCount, d, iterations] = [8, 8, 2000];
+  const nodeCount = 8;
+  const d = 8;
+  const iterations = 2000;
   const draw = (): number => random.normal() / Math.sqrt(d);
   const { weights } = metropolis(nodeCount, TAILED_CLIQUE);
   const offsets = tabulate(nodeCount, () => tabulate(d, () => heterogeneity * draw()));

@@ -121,7 +121,8 @@ export default {
       ablation: 'the loss itself',
       claim: 'valleys',
       observe(curvatures, { bound, retuned }) {
-        const [gamma, inverseTemperature] = [1, 100];
+        const gamma = 1;
+        const inverseTemperature = 100;
         const loss = (L: number) => (x: number) => Math.log(Math.cosh(L * x)) / L;
         return {
           method: curvatures.map((L) => localEntropyCurvature(loss(L), gamma, inverseTemperature)),

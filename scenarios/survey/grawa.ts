@@ -119,7 +119,8 @@ export default {
 } satisfies MethodRow;
 
 function observeNoisyWorker(deviations: readonly number[], { random, bound, retuned }: ObservationContext) {
-  const [d, iterations] = [16, 2000];
+  const d = 16;
+  const iterations = 2000;
   const run = (deviation: number, weighting: 'inverse gradient' | 'equal', tuning?: Tuning) => {
     const gradients = grawaGradients(
       {

@@ -21,10 +21,8 @@ export const convexInterpolant = scenario({
 
   build({ slopes, offsets, start }) {
     const flat = start.map(() => 0);
-    const [rows, b] = [
-      [...slopes, flat],
-      [...offsets, 0],
-    ];
+    const rows = [...slopes, flat];
+    const b = [...offsets, 0];
     const { prox } = maxOfAffineProximal(rows, b);
     return {
       dim: start.length,

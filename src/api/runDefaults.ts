@@ -105,7 +105,8 @@ export function tightRun(underTest: TheoremUnderTest, given: UserTestCase): Chos
 /** The positions of the parameters in their ranges. None is given, so each parameter takes the middle of its range. */
 const MIDDLE = {};
 /** The number of objectives that are compared, and of attempts to satisfy the theorem's conditions on each. */
-const [OBJECTIVES, ATTEMPTS] = [8, 40];
+const OBJECTIVES = 8;
+const ATTEMPTS = 40;
 
 /**
  * A random problem with noise, and parameters from the middle of their ranges. The instance of a scenario that is given

@@ -155,7 +155,8 @@ function plotData(simulation: Simulation, claimIndex: number | undefined): Resul
 function plotTable({ underTest, testCase, runs }: Simulation, series: Series): ResultTable {
   const { id, title, index, at, bound, measured, scenario, params, seed, outside } = series;
   const claim = underTest.theorem.claims[series.claim];
-  const [text, measure] = [claimStatement(claim), leftSideTitle(underTest.theorem, claim)];
+  const text = claimStatement(claim);
+  const measure = leftSideTitle(underTest.theorem, claim);
   const failure = at[series.violated.indexOf(true)];
   const notes = [
     failure !== undefined && `the claim fails at ${index} = ${failure}`,

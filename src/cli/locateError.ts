@@ -14,7 +14,8 @@ interface Token {
 const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|(?:(['"`])((?:\\[\s\S]|(?!\1)[^\\])*)\1|([\w$]+))(?=\s*([:(])|)/g;
 
 function tokenize(source: string): Token[] {
-  let [line, offset] = [1, 0];
+  let line = 1;
+  let offset = 0;
   return [...source.matchAll(TOKEN)].flatMap(({ 2: contents, 3: name, 4: next, index }): Token[] => {
     line += source.slice(offset, index).split('\n').length - 1;
     offset = index;

@@ -10,7 +10,9 @@ import type { SearchHelper, SearchPlan, TaskResult } from '../testing/searchTask
 import type { UserInputs } from './loadTheoremFiles.js';
 
 /** The states of a task. A thread takes a task by changing its state atomically. */
-export const [FREE, TAKEN, FINISHED] = [0, 1, 2];
+export const FREE = 0;
+export const TAKEN = 1;
+export const FINISHED = 2;
 
 export interface ThreadData {
   readonly id: string;

@@ -47,7 +47,8 @@ function renew(): void {
 
 /** Computes a value whose work neither counts nor can be aborted. */
 export function withoutCounting<T>(compute: () => T): T {
-  const [done, outer] = [workDone(), abortAt];
+  const done = workDone();
+  const outer = abortAt;
   abortAt = Number.POSITIVE_INFINITY;
   setCounter(done);
   try {
@@ -60,7 +61,8 @@ export function withoutCounting<T>(compute: () => T): T {
 
 /** Returns undefined if a computation needs more than `limit`. It is then interrupted wherever it is. */
 export function abortingAfter<T>(limit: number, compute: () => T): { readonly value: T } | undefined {
-  const [end, outer] = [workDone() + Math.floor(limit), abortAt];
+  const end = workDone() + Math.floor(limit);
+  const outer = abortAt;
   abortAt = Math.min(outer, end);
   setCounter(workDone());
   try {

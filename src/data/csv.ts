@@ -108,7 +108,8 @@ function forEachRecord(text: string, name: string, visit: (cells: string[], line
   const count = (delimiter: string): number => firstLine.split(delimiter).length;
   const best = [',', ';', '\t'].reduce((a, b) => (count(b) > count(a) ? b : a));
   const delimiter = count(best) > 1 ? best : ' ';
-  let [line, position] = [1, 0];
+  let line = 1;
+  let position = 0;
   Papa.parse<string[]>(text, {
     delimiter,
     step({ data, errors: [error], meta }) {

@@ -133,7 +133,8 @@ export function datasetFromArrays(name: string, { features, labels, weights }: D
 }
 
 function denseMatrix(name: string, features: readonly ArrayLike<number>[], locate: Dataset['locate']): DataMatrix {
-  const [rows, columns] = [features.length, features[0]?.length ?? 0];
+  const rows = features.length;
+  const columns = features[0]?.length ?? 0;
   expectWithinLimit(name, 'stored entries', rows * columns);
   const values = new Float64Array(rows * columns);
   for (const [i, row] of features.entries()) {

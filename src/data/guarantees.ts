@@ -51,7 +51,8 @@ export function bestGuarantee(
       return value >= 0 ? value : Number.POSITIVE_INFINITY;
     };
   };
-  const [bound, preciseBound] = [evaluator(floatField), evaluator(preciseField)];
+  const bound = evaluator(floatField);
+  const preciseBound = evaluator(preciseField);
   const isAdmissible = (free: Parameters, T: number): boolean =>
     brokenConditions(underTest, { instance, parameters: { ...free, T } }, setup, rules).next().done === true;
   const constants = constantsOf(underTest, instance, setup, floatField) as unknown as Parameters;

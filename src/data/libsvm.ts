@@ -14,7 +14,8 @@ export const isLibsvm = (text: string): boolean =>
  * @throws {@link InstanceError} with the line number if a line is malformed.
  */
 export function parseLibsvm(text: string, name: string, report: (message: string) => void): Dataset {
-  const [values, indices] = [new NumberList(), new NumberList()];
+  const values = new NumberList();
+  const indices = new NumberList();
   const labels: number[] = [];
   const lines: number[] = [];
   const starts = [0];

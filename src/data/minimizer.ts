@@ -78,7 +78,9 @@ function evaluate(model: LinearModel, z: Float64Array, rowNorms: Float64Array) {
   const errors = residualErrors(model, z);
   const penalty = ridge * norm(z);
   const relative = gamma(rows + columns);
-  let [valueRounding, gradientRounding, moment] = [relative * value, relative * penalty, 0];
+  let valueRounding = relative * value;
+  let gradientRounding = relative * penalty;
+  let moment = 0;
   for (const [i, t] of residuals(model, z).entries()) {
     const slope = weights[i] * loss.slope(t);
     // The slope is monotone and Lipschitz.
@@ -105,7 +107,8 @@ function evaluate(model: LinearModel, z: Float64Array, rowNorms: Float64Array) {
 function localCurvature(model: LinearModel, z: Float64Array, gradientNorm: number, rowNorms: Float64Array): number {
   const { matrix, loss, weights, zeroColumns } = model;
   if (matrix.columns > MAX_GRAM_ORDER) return 0;
-  const [centers, errors] = [residuals(model, z), residualErrors(model, z)];
+  const centers = residuals(model, z);
+  const errors = residualErrors(model, z);
   const onBall = (radius: number): number => {
     const curvatures = centers.map((t, i) => {
       const reach = roundUp(radius * rowNorms[i] + 2 * errors[i]);

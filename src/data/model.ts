@@ -181,7 +181,8 @@ function standardized({ name, matrix }: Dataset, constants: ReadonlyMap<number, 
     `Centering would make ${name} dense. Scale its columns yourself, and omit --standardize.`,
   );
   const dense = { rows, columns, values: new Float64Array(rows * columns) };
-  const [means, squares] = [new Float64Array(columns), new Float64Array(columns)];
+  const means = new Float64Array(columns);
+  const squares = new Float64Array(columns);
   forEachEntry(matrix, (value, i, j) => {
     dense.values[i * columns + j] = value;
     means[j] += value / rows;
@@ -200,7 +201,9 @@ function designMatrix(features: DataMatrix, hasIntercept: boolean, signs?: Float
   const indices = new Int32Array(sparse ? values.length : 0).fill(columns);
   const start = (i: number): number => (sparse ? sparse.starts[i] : i * columns);
   for (let i = 0; i < rows; i++) {
-    const [from, to, sign] = [start(i), start(i + 1), signs?.[i] ?? 1];
+    const from = start(i);
+    const to = start(i + 1);
+    const sign = signs?.[i] ?? 1;
     for (let p = from; p < to; p++) values[p + extra * i] = sign * features.values[p];
     if (hasIntercept) values[to + i] = sign;
     if (sparse) indices.set(sparse.indices.subarray(from, to), from + extra * i);

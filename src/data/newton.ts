@@ -50,7 +50,10 @@ export function approximateMinimizer(
   let x = new Float64Array(matrix.columns);
   const gradient = new Float64Array(matrix.columns);
   const initial = f.value(x);
-  let [value, damping, work, previousNorm] = [initial, 1e-3, 0, Number.POSITIVE_INFINITY];
+  let value = initial;
+  let damping = 1e-3;
+  let work = 0;
+  let previousNorm = Number.POSITIVE_INFINITY;
   for (let step = 0; step < MAX_STEPS && work < MAX_WORK && !isDone(x); step++) {
     f.gradient(x, gradient);
     const hessian = hessianAt(model, x, damping);

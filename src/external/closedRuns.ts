@@ -66,7 +66,8 @@ export class ClosedRuns implements OutsideMethod {
   together(context: Omit<MethodContext, 'streams'>, parameters: Parameters, runs: readonly Streams[], steps: number) {
     if (this.isCoupled || runs.length < 2 || steps === 0) return undefined;
     const { read, write, gradients } = vectorAccess(context);
-    const [start, x] = [read(context.start), context.space.zeros()];
+    const start = read(context.start);
+    const x = context.space.zeros();
     const slice = (all: readonly number[], i: number) => all.slice(i * start.length, (i + 1) * start.length);
     const states = runs.map((streams) => ({ gradient: gradients(streams), iterates: [] as (readonly number[])[] }));
     const segments: RunSegment[] = [];

@@ -145,7 +145,8 @@ export function sidesText({ measured, bound }: Sides): Sides {
     return { ...sides, measured: `${statistic} ${sides.measured}` };
   }
   if (statistic) return { measured, bound: formatNumber(Number(bound)) };
-  const [left, right] = [new Decimal(measured), new Decimal(bound)];
+  const left = new Decimal(measured);
+  const right = new Decimal(bound);
   const differ = left.isFinite() && right.isFinite() && !left.eq(right);
   let digits = DIGITS;
   while (differ && formatDecimal(left, digits) === formatDecimal(right, digits)) digits++;

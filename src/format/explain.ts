@@ -183,7 +183,8 @@ function reasonsOf(verdict: Verdict): string[] {
     : explained.map(({ index, reason }) => `${claimPrefix(verdict, index)}${reason}`);
   if (isViolated(verdict)) return ofClaims;
   const ofStages = STAGES.flatMap((stage) => {
-    const [outcome, reason] = [stages[stage], stageReasons[stage]];
+    const outcome = stages[stage];
+    const reason = stageReasons[stage];
     if (!reason || STAGES_WITH_ROWS.includes(stage) || ofClaims.some((text) => text.includes(reason))) return [];
     const isRepeated = STAGES_OF_CLAIMS.includes(stage) && ofClaims.length > 0;
     return outcome === 'violated' || (outcome === 'inconclusive' && !isRepeated) ? reason : [];

@@ -16,7 +16,8 @@ const COARSE = 10 * ACCURACY;
  * An intercept or a slope counts as 0 below the fraction `NEGLIGIBLE` of the worst case. Between that and `FEW_DIGITS`
  * it is too inaccurate to use.
  */
-const [NEGLIGIBLE, FEW_DIGITS] = [1e-7, 1e-3];
+const NEGLIGIBLE = 1e-7;
+const FEW_DIGITS = 1e-3;
 /** The horizon at which the dependence on a variable is probed. */
 const PROBE_HORIZON = 3;
 

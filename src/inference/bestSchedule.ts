@@ -39,7 +39,9 @@ const INITIAL_VALUE = 0.5;
  * The `STARTS` best initial guesses get a short descent of `SCREENING_EVALUATIONS` evaluations each. The `FINALISTS`
  * best results are then run to convergence.
  */
-const [STARTS, SCREENING_EVALUATIONS, FINALISTS] = [5, 14, 2];
+const STARTS = 5;
+const SCREENING_EVALUATIONS = 14;
+const FINALISTS = 2;
 
 /** The relative improvement below which the search stops. */
 const MIN_IMPROVEMENT = 1e-8;
@@ -58,7 +60,8 @@ function restartedDescent(
 }
 
 /** The step of the finite differences for the Hessian, and the relative rounding error of a value. */
-const [DIFFERENCE_STEP, ROUNDING] = [1e-3, 1e-9];
+const DIFFERENCE_STEP = 1e-3;
+const ROUNDING = 1e-9;
 
 /** Tests whether a derivative is within rounding error of 0. */
 const isFlat = (derivative: number, value: number): boolean => Math.abs(derivative) < 1e-6 * value;

@@ -24,7 +24,8 @@ import type { Question } from './query.js';
 import { SampleSpace } from './samplePoints.js';
 
 /** The horizons at which a formula is certified. Short ones are fast, but k = 1 shows too little. */
-const [MIN_HORIZON, MAX_HORIZON] = [2, 5];
+const MIN_HORIZON = 2;
+const MAX_HORIZON = 5;
 
 /** The relative distance within which a bound counts as attained. */
 const TIGHTNESS_TOLERANCE = 5e-6;

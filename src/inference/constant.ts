@@ -39,7 +39,8 @@ export function leastConstant(formula: Expr, space: SampleSpace): { readonly tre
       ['k', ...variables],
       HORIZONS.map((k) => [k, ...point]),
     );
-    const [last, before] = [all.at(-1)!, all.at(-2)!];
+    const last = all.at(-1)!;
+    const before = all.at(-2)!;
     if (!(Math.abs(last - before) <= CONVERGED * Math.abs(last)) && last > before)
       return { why: 'no constant makes the bound hold for every k' };
     values.push(Math.max(...all.filter(Number.isFinite)));

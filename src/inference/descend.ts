@@ -26,7 +26,8 @@ const MIN_DECREASE = 1e-9;
 /** The relative cost of moving a coordinate. It keeps the iterate from drifting where the function is constant. */
 const FLAT = 1e-6;
 /** The ratios of actual to predicted decrease below which the radius shrinks, and above which it grows. */
-const [POOR, GOOD] = [0.1, 0.5];
+const POOR = 0.1;
+const GOOD = 0.5;
 
 /**
  * Returns a local minimizer. Each iteration minimizes the maximum of the nearest linearizations within a trust region.

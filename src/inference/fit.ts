@@ -27,7 +27,8 @@ const ROUNDS = 2;
 /**
  * Limits on the size of a formula. A search up to `SHORT` is fast with all variables, and up to `MIDDLE` with a few.
  */
-export const [SHORT, MIDDLE] = [5, 8];
+export const SHORT = 5;
+export const MIDDLE = 8;
 
 /** Values below this are rounding errors. */
 const NEGLIGIBLE = 1e-7;

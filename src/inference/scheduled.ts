@@ -22,9 +22,12 @@ import type { Observation } from './values.js';
  * The default largest horizon for schedules and for constants. A constant gives only one value for each horizon, so it
  * needs more horizons.
  */
-const [SCHEDULE_STEPS, CONSTANT_STEPS] = [5, 8];
+const SCHEDULE_STEPS = 5;
+const CONSTANT_STEPS = 8;
 /** The smallest and largest number of training values, and the number of held-out values for a constant. */
-const [MIN_TRAINING, MAX_TRAINING, HELD_OUT] = [5, 21, 2];
+const MIN_TRAINING = 5;
+const MAX_TRAINING = 21;
+const HELD_OUT = 2;
 /**
  * If the best constants do not depend on the horizon, they are also computed at further points, with these horizons.
  */

@@ -32,7 +32,8 @@ const UNRESTRICTED: ParameterRule = {
   isInteger: false,
 };
 /** The relative duality gap that the solver aims for, and the largest one that is accepted. */
-const [GAP, ACCEPTED_GAP] = [1e-12, 1e-7];
+const GAP = 1e-12;
+const ACCEPTED_GAP = 1e-7;
 /** The relative step of the finite differences. */
 const SHIFT = 1e-7;
 

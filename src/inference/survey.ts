@@ -29,7 +29,8 @@ const TRAINING_HORIZONS: readonly (readonly number[])[] = [
 /** The horizon at each held-out point. */
 const TEST_HORIZONS = [6, 3, 12];
 /** The horizons that are tested at the corners, and the number of such tests above which only half are made. */
-const [CORNER_HORIZONS, MAX_CORNERS] = [[1, 3], 8];
+const CORNER_HORIZONS = [1, 3];
+const MAX_CORNERS = 8;
 /** The training horizons if k is the only variable. `TESTS_IN_K` has the held-out ones. */
 const TRAINING_IN_K = [[4, 1, 2, 3, 5, 6, 7, 8]];
 /** The horizons that replace one whose PEP is too large, or to which the claim does not apply. */
@@ -54,7 +55,8 @@ export interface Survey {
 export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Observation, Survey | undefined> {
   const variesOnlyK = space.variables.length === 0;
   const [steps, last] = variesOnlyK ? [TRAINING_IN_K, TESTS_IN_K] : [TRAINING_HORIZONS, TEST_HORIZONS];
-  const [training, tests]: Observation[][] = [[], []];
+  const training: Observation[] = [];
+  const tests: Observation[] = [];
   const take = function* (i: number, ks: readonly number[], into: Observation[]): Generator<Observation, void> {
     const point = space.at(i);
     let missing = point ? ks.length : 0;
@@ -113,7 +115,8 @@ export function* lateValues(values: ValueSource, space: SampleSpace): Generator<
  * The number of interior points that `valuesAfter` uses, and the index of the first in the sequence of sample points.
  * Surveys use only earlier points.
  */
-const [INTERIOR_COUNT, FIRST_INTERIOR_INDEX] = [8, 30];
+const INTERIOR_COUNT = 8;
+const FIRST_INTERIOR_INDEX = 30;
 
 /** Returns the values for one horizon at all corners and at new interior points. */
 export function* valuesAfter(

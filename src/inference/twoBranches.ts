@@ -72,7 +72,8 @@ export function* withSecondBranch(
   let left = first;
   // More training values are needed. A point between two that the first formula misses is usually missed too.
   for (let i = 0; i < 2 * MIN_TRAINING && first.length > 1 && left.length < MIN_TRAINING + HELD_OUT; i++) {
-    const [a, b] = [first[i % first.length], first[(i * 3 + 1) % first.length]];
+    const a = first[i % first.length];
+    const b = first[(i * 3 + 1) % first.length];
     const fraction = 0.15 + 0.7 * ((i * 0.618) % 1);
     const point = Object.fromEntries(
       Object.entries(a.at).map(([name, x]) => [name, Number((x + fraction * (b.at[name] - x)).toPrecision(3))]),

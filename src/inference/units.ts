@@ -75,7 +75,8 @@ function productOf(factors: readonly (readonly [Expr, number])[]): Expr {
       .filter(([, exponent]) => Math.sign(exponent) === sign)
       .map(([of, exponent]) => (Math.abs(exponent) === 1 ? of : operation('power', of, Math.abs(exponent))))
       .reduce<Expr | undefined>((all, factor) => (all ? operation('multiply', all, factor) : factor), undefined);
-  const [above, below] = [part(1) ?? literal(1), part(-1)];
+  const above = part(1) ?? literal(1);
+  const below = part(-1);
   return below ? operation('divide', above, below) : above;
 }
 

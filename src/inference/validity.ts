@@ -22,7 +22,8 @@ import { samplesOf } from './survey.js';
 import type { Observation, ValueSource } from './values.js';
 
 /** A formula counts as decaying geometrically if it falls by more than this factor between these two horizons. */
-const [FAR_HORIZONS, POWER_LAW_RATIO] = [[200, 400], 2 ** -6];
+const FAR_HORIZONS = [200, 400];
+const POWER_LAW_RATIO = 2 ** -6;
 
 /**
  * Returns the restrictions of a formula: the symbols that were fixed or narrowed, and the horizons if it cannot be
@@ -79,7 +80,9 @@ function decaysGeometrically(
  * The horizons at which a formula is compared with a run, the factor by which the run must exceed it, and the rounding
  * error of a run.
  */
-const [LONG_HORIZONS, MIN_EXCESS, ROUNDING] = [[20, 60], 1.001, 1e-20];
+const LONG_HORIZONS = [20, 60];
+const MIN_EXCESS = 1.001;
+const ROUNDING = 1e-20;
 
 /**
  * Tests whether a long run on the quadratic with curvature mu exceeds a formula. That run starts low and decays slowly,
@@ -140,7 +143,8 @@ export function* unscalableUnits(
 }
 
 /** The relative tolerance for two equal worst cases, and the size below which they are 0. */
-const [SAME, NEGLIGIBLE] = [1e-5, 1e-6];
+const SAME = 1e-5;
+const NEGLIGIBLE = 1e-6;
 
 /** Formats restrictions, as in 'h = 1, k from 1 to 20'. */
 export const rangeText = (ranges: NonNullable<Answer['where']>): string =>

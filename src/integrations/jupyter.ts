@@ -29,7 +29,8 @@ export function display(where: string, data: Readonly<Record<string, unknown>>, 
 }
 
 /** The milliseconds before the bar appears, and between its updates. */
-const [DELAY, INTERVAL] = [1000, 200];
+const DELAY = 1000;
+const INTERVAL = 200;
 
 /** Shows a progress bar while a long computation runs in a notebook. BOUNDLAB_PROGRESS=0 turns it off. */
 export function withProgressBar<T>(compute: (control?: Control) => T): T {

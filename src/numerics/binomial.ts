@@ -27,7 +27,8 @@ export function binomial(n: number, p: number): Binomial {
     probability,
     atMost: (x) => (x < 0 ? 0 : cumulative[Math.min(n, Math.floor(x))]),
     quantile(u) {
-      let [low, high] = [0, n];
+      let low = 0;
+      let high = n;
       while (low < high) {
         const middle = (low + high) >> 1;
         if (cumulative[middle] < u) low = middle + 1;

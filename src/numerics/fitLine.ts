@@ -10,10 +10,13 @@ export interface FittedLine {
 
 export function fitLine(x: readonly number[], y: readonly number[]): FittedLine {
   const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [meanX, meanY] = [mean(x), mean(y)];
+  const meanX = mean(x);
+  const meanY = mean(y);
   const product = (a: readonly number[], meanA: number, b: readonly number[], meanB: number): number =>
     a.reduce((sum, value, i) => sum + (value - meanA) * (b[i] - meanB), 0);
-  const [xx, xy, yy] = [product(x, meanX, x, meanX), product(x, meanX, y, meanY), product(y, meanY, y, meanY)];
+  const xx = product(x, meanX, x, meanX);
+  const xy = product(x, meanX, y, meanY);
+  const yy = product(y, meanY, y, meanY);
   const slope = xy / xx;
   return { slope, intercept: meanY - slope * meanX, determination: xx > 0 && yy > 0 ? xy ** 2 / (xx * yy) : 1 };
 }

@@ -12,7 +12,8 @@ import { type Arithmetic, decimals } from './arithmetic.js';
 export function snappingDecimals(digits: number): Arithmetic<Decimal> {
   const A = decimals(digits);
   const trusted = Math.round((2 * digits) / 3);
-  const [zero, one] = [A.of(0), A.of(1)];
+  const zero = A.of(0);
+  const one = A.of(1);
   const residues = new WeakSet<Decimal>();
   const marked = (result: Decimal, isResidue: boolean): Decimal => {
     if (isResidue && result.isFinite()) residues.add(result);

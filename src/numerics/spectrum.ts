@@ -168,7 +168,8 @@ function balance(matrix: Rows): Rows {
   for (let isChanged = true; isChanged; ) {
     isChanged = false;
     for (const [i, current] of rows.entries()) {
-      let [row, column] = [0, 0];
+      let row = 0;
+      let column = 0;
       for (let j = 0; j < current.length; j++) {
         if (j === i) continue;
         row += Math.abs(current[j]);

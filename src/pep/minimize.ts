@@ -77,7 +77,8 @@ export function minimize(
     throw (
       failure ?? new UnsupportedError(`the worst case is finite at none of ${points.length} values of ${parameter}`)
     );
-  const [left, right] = [points[Math.max(0, first - 1)], points[Math.min(points.length - 1, first + 1)]];
+  const left = points[Math.max(0, first - 1)];
+  const right = points[Math.min(points.length - 1, first + 1)];
   const refined =
     rule.kind === 'choice'
       ? points[first]
@@ -135,7 +136,8 @@ function scanned(
   const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols));
   const logarithmic = rule.scale === 'log' && low > 0;
   const inset = OPEN * (high - low);
-  const [from, to] = [rule.open.low ? low + inset : low, rule.open.high ? high - inset : high];
+  const from = rule.open.low ? low + inset : low;
+  const to = rule.open.high ? high - inset : high;
   const spread = Array.from({ length: SCAN_INTERVALS + 1 }, (_, i) =>
     logarithmic ? from * pow(to / from, i / SCAN_INTERVALS) : from + (i / SCAN_INTERVALS) * (to - from),
   );
@@ -145,7 +147,8 @@ function scanned(
 
 /** Returns the best integer in [a, b], by scans of decreasing spacing. */
 function bestInteger(cost: (x: number) => number, a: number, b: number): number {
-  let [low, high] = [a, b];
+  let low = a;
+  let high = b;
   for (;;) {
     const step = Math.max(1, Math.round((high - low) / SCAN_INTERVALS));
     const points = Array.from({ length: Math.floor((high - low) / step) + 1 }, (_, i) => low + i * step);

@@ -149,7 +149,8 @@ function maximize(
 function doubleHorizon(draw: Draw, solve: Solve): BoxPoint[] {
   const ray: BoxPoint[] = [];
   for (let horizon = 2; ; horizon = 2 * ray.at(-1)!.worstCase.worst.horizon) {
-    const [last, next] = [ray.at(-1), solve(draw, horizon, MAX_CONDITIONS.long)];
+    const last = ray.at(-1);
+    const next = solve(draw, horizon, MAX_CONDITIONS.long);
     if (!next || (last && next.worstCase.worst.horizon <= last.worstCase.worst.horizon)) return ray;
     ray.push(next);
     if (last && next.ratio <= last.ratio * (1 + 1e-6)) return ray;

@@ -53,7 +53,8 @@ export function experimentFigure(experiment: ExperimentPlot, options: Experiment
   const { height = 320 } = options;
   const theme = typeof options.theme === 'object' ? options.theme : themeOf(options.theme);
   const { xScale = 'log', yScale = 'log', points } = experiment;
-  const [isLogX, isLogY] = [xScale === 'log', yScale === 'log'];
+  const isLogX = xScale === 'log';
+  const isLogY = yScale === 'log';
   const curves = curvesOf(experiment, theme);
   const ys = visibleValues(experiment, curves, isLogY);
   const xs = points.map(({ x }) => x);

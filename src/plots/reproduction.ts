@@ -7,7 +7,8 @@ import { element } from './svgText.js';
 
 export type { ReproductionPlot };
 
-const [WIDTH, MAX_COLUMNS] = [520, 3];
+const WIDTH = 520;
+const MAX_COLUMNS = 3;
 
 export function reproductionSvg(rates: readonly ReproductionPlot[], { theme }: ResultsFigureOptions = {}): string {
   const figures = rates.map((rate) => resultsFigure(rateTable(rate), { theme, width: WIDTH }));

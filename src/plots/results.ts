@@ -61,16 +61,15 @@ export function resultsFigure(table: ResultTable, options: ResultsFigureOptions 
   });
   const xs = data.flatMap(({ x }) => x as number[]);
   if (table.initial && xs.length > 0) {
-    const [x, y] = [
-      [minimum(xs), maximum(xs)],
-      [table.initial, table.initial],
-    ];
+    const x = [minimum(xs), maximum(xs)];
+    const y = [table.initial, table.initial];
     data.push({ type: 'scatter', mode: 'lines', name: 'initial value', x, y, line: { color: theme.muted, width: 1 } });
   }
   const ys = data
     .flatMap(({ y, hoverinfo }) => (hoverinfo ? [] : y))
     .filter((y): y is number => typeof y === 'number' && y >= view.floor && y <= view.ceiling);
-  const [xRange, yRange] = [paddedRange(xs, view.logX, 0.03), paddedRange(ys, view.logY, 0.06)];
+  const xRange = paddedRange(xs, view.logX, 0.03);
+  const yRange = paddedRange(ys, view.logY, 0.06);
 
   const title = wrapped([table.title], (width - 36) / 8.8);
   const hasHalfBand = methods.flat().some((row) => reachesZero(row, view));

@@ -17,7 +17,8 @@ export function paddedRange(values: readonly number[], log: boolean, margin: num
  * A log axis of at least WIDE decades has ticks at powers of ten only. One of at least NARROW decades also has them at
  * 2 and 5.
  */
-const [WIDE, NARROW] = [3, 0.7];
+const WIDE = 3;
+const NARROW = 0.7;
 const MAX_TICKS = 7;
 
 /** Computes the ticks of a log axis. The style 'count' writes out numbers up to 10^5, and 'power' only up to 10^2. */

@@ -35,7 +35,8 @@ interface Dot {
 }
 
 /** A ratio outside this range is drawn as an arrow at its end. */
-const [MIN_RATIO, MAX_RATIO] = [1e-3, 1e3];
+const MIN_RATIO = 1e-3;
+const MAX_RATIO = 1e3;
 const LABEL_WIDTH = 34;
 const ROW_HEIGHT = 34;
 

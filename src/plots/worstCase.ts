@@ -40,14 +40,12 @@ export function worstCaseFigure(points: readonly HorizonPoint[], options: WorstC
     hovertemplate: `%{y:.6~g}<extra>${name}</extra>`,
     ...overrides,
   });
-  const [xRange, yRange] = [
-    paddedRange(x, true, 0.04),
-    paddedRange(
-      visible.flatMap(({ value, bound }) => [value, bound]),
-      true,
-      0.08,
-    ),
-  ];
+  const xRange = paddedRange(x, true, 0.04);
+  const yRange = paddedRange(
+    visible.flatMap(({ value, bound }) => [value, bound]),
+    true,
+    0.08,
+  );
   return {
     data: [
       trace(

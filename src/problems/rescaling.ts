@@ -41,7 +41,8 @@ function toTransformed(A: Field, kind: string, value: Argument, by: Similarity):
   if (kind === 'fixed') return value;
   const factor = A.of(factorOf(kind, by));
   if (!isVector(kind)) return A.mul(factor, value as Scalar);
-  const [out, shift] = [value as Scalar[], kind === 'point' ? by.shift : undefined];
+  const out = value as Scalar[];
+  const shift = kind === 'point' ? by.shift : undefined;
   for (let i = 0; i < out.length; i++) {
     out[i] = A.mul(factor, out[i]);
     if (shift) out[i] = A.add(out[i], A.of(shift[i]));

@@ -135,7 +135,8 @@ export class CoordinateNames {
 
   private invert({ index, kind, operand }: NamedChange): Fraction {
     const { field } = this;
-    const [u, t] = [this.inverseOf(index), this.inSymbols(operand)];
+    const u = this.inverseOf(index);
+    const t = this.inSymbols(operand);
     switch (kind) {
       case 'above':
         return field.subtract(u, t);

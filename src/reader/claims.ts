@@ -128,7 +128,8 @@ export class ClaimReader {
   /** Reads min_j E[term_j]: returns the term, the first j, and how far the last j lags behind k. */
   private leastMean(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
     const least = minimumIn(side)!;
-    const [first, offset] = [constantIndex(least.args[0]), offsetFrom(least.args[1], COUNTER)];
+    const first = constantIndex(least.args[0]);
+    const offset = offsetFrom(least.args[1], COUNTER);
     const term = rewrite(side, (part) => (part === least ? substitute(least.args[2], least.index, NOW) : undefined));
     const isOfOneStep =
       availableAfter(term).offset <= 0 &&

@@ -38,7 +38,9 @@ const REGIONS: readonly Region[] = [
 ];
 
 /** The search draws SAMPLES random points, and improves the best REFINED of them by MOVES random steps each. */
-const [SAMPLES, REFINED, MOVES] = [150, 3, 120];
+const SAMPLES = 150;
+const REFINED = 3;
+const MOVES = 120;
 
 /** Differences of function values below this fraction of the values are rounding. */
 const ROUNDING = 1e-9;
@@ -138,7 +140,8 @@ class Inequality {
       .sort(byScore)
       .slice(0, REFINED)
       .map((start) => {
-        let [best, length] = [start, 0.3 * distance(start.points[0], center)];
+        let best = start;
+        let length = 0.3 * distance(start.points[0], center);
         for (let move = 0; move < MOVES; move++) {
           // The points move together in every second step, so that close ones can travel.
           const shift = around(
@@ -168,10 +171,8 @@ class Inequality {
   private compile(expr: Expr): (evaluation: Evaluation) => unknown {
     const withVariables = rewrite(expr, (part) => {
       if (part.op !== 'oracle') return undefined;
-      const [result, argument] = [
-        variable(part.query, 'argument', { type: part.type }),
-        part.args[0] && this.compile(part.args[0]),
-      ];
+      const result = variable(part.query, 'argument', { type: part.type });
+      const argument = part.args[0] && this.compile(part.args[0]);
       this.calls.set(result, (evaluation) => {
         if (part.query === 'minimizer') return this.f.minimizer!;
         if (part.query === 'gradient') return this.f.gradient(argument(evaluation) as Point);

@@ -72,7 +72,8 @@ interface Trial {
 function tryCandidate(spec: Spec, first: BoundlabError, index: number, read: (spec: Spec) => void): Trial | undefined {
   const { condition } = first.candidates[index];
   const edits: Edit[] = [];
-  let [current, error] = [spec, first];
+  let current = spec;
+  let error = first;
   for (let count = 0; count < MAX_OCCURRENCES; count++) {
     const candidate = error.candidates.at(index);
     const edited = candidate && applySuggestion(current, candidate);

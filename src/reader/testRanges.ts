@@ -80,7 +80,8 @@ function defaultRange(hypothesis: string, where: string): string {
   const rule = ruleOf(item, where);
   if (rule.kind !== 'range') return hypothesis;
   const { low, high, open, isInteger: whole } = rule;
-  const [from, to] = [open.low ? '(' : '[', open.high ? ')' : ']'];
+  const from = open.low ? '(' : '[';
+  const to = open.high ? ')' : ']';
   const table = lengths.length > 0 ? `^(${lengths.join(' x ')})` : '';
   if (whole) return `${low}..${Number(low) + 3}${table}`;
   if (low === '-inf') return (high === 'inf' ? '[-4, 4]' : `[${high} - 4, ${high}${to}`) + table;
@@ -99,9 +100,11 @@ function exceedsHorizons(range: Rules[string], hypothesis: Rules[string] | undef
 
 /** Whether a test range certainly exceeds a hypothesis. Ends that depend on other symbols are compared when a value is drawn. */
 function exceeds(range: string, hypothesis: string, where: string): boolean {
-  const [tested, claimed] = [tableOf(range), tableOf(hypothesis)];
+  const tested = tableOf(range);
+  const claimed = tableOf(hypothesis);
   if (tested.lengths.join() !== claimed.lengths.join()) return true;
-  const [inner, outer] = [ruleOf(tested.item, where), ruleOf(claimed.item, where)];
+  const inner = ruleOf(tested.item, where);
+  const outer = ruleOf(claimed.item, where);
   if (outer.kind === 'formula') return true;
   const constant = (text: string): number => {
     const formula = checkNumbers(parseExpression({ text, where }));
@@ -124,7 +127,8 @@ function excludes(
 ): boolean {
   if (rule.kind === 'choice') return !rule.values.includes(value);
   if (rule.isInteger && !Number.isInteger(value)) return true;
-  const [low, high] = [endValue(rule.low, constant), endValue(rule.high, constant)];
+  const low = endValue(rule.low, constant);
+  const high = endValue(rule.high, constant);
   const isOnOpenEnd = (rule.open.low && value === low) || (rule.open.high && value === high);
   return value < low || value > high || (isOnOpenEnd && !isOpen);
 }

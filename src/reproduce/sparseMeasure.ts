@@ -16,7 +16,8 @@ export function withSparseGradients(measure: Measure): Measure {
   const start: Measure['start'] = (view) => {
     const { oracle, space } = view;
     const lastGradient = space.zeros();
-    let [k, nextRefresh] = [0, 0];
+    let k = 0;
+    let nextRefresh = 0;
     let isBetweenReads = false;
     let iterate: Vector | undefined;
     const gradient: Oracle['gradient'] = (x, out) => {

@@ -33,7 +33,8 @@ export function chooseCombinations(
     const scenarios = setting.parts.map(([, , scenario]) => scenario);
     const isFirstOf = (those: ReadonlySet<Scenario>): boolean =>
       scenarios.some((scenario) => those.has(scenario) && !used.has(scenario));
-    const [isUserDefined, isGeneral] = [isFirstOf(userScenarios), isFirstOf(general)];
+    const isUserDefined = isFirstOf(userScenarios);
+    const isGeneral = isFirstOf(general);
     for (const scenario of scenarios) used.add(scenario);
     const kind = scenarios.map((scenario) => [...factNames(library, scenario)].sort().join()).join('+');
     const round = (sizes.get(kind) ?? 0) + 1;
@@ -52,7 +53,8 @@ function mostGeneralScenarios({ library }: TheoremUnderTest, settings: readonly 
   for (const [axis, , scenario] of settings.flatMap(({ parts }) => parts))
     axes.set(axis, (axes.get(axis) ?? new Set()).add(scenario));
   const fewer = (a: Scenario, b: Scenario): boolean => {
-    const [few, many] = [factNames(library, a), factNames(library, b)];
+    const few = factNames(library, a);
+    const many = factNames(library, b);
     return few.size < many.size && [...few].every((name) => many.has(name));
   };
   const general = [...axes.values()].flatMap((ofAxis) =>

@@ -116,7 +116,8 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
       return sum;
     },
     rounding(scope, roundingErrors) {
-      const [l, r] = [A.toNumber(left(scope)), A.toNumber(right(scope))];
+      const l = A.toNumber(left(scope));
+      const r = A.toNumber(right(scope));
       let total = Number.EPSILON * (Math.abs(l) + Math.abs(r));
       const moved = { ...scope };
       for (const symbol of new Set(compared)) {
@@ -129,7 +130,8 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
       return total;
     },
     compare(l, r, scope, floor, rounding = () => floor) {
-      const [ln, rn] = [A.toNumber(l), A.toNumber(r)];
+      const ln = A.toNumber(l);
+      const rn = A.toNumber(r);
       // The fast path: the left side is clearly below a bound that is clearly above the rounding error.
       if (
         float &&
@@ -189,7 +191,8 @@ const isFiniteIn = (A: Field, a: Scalar): boolean => A.toNumber(A.sub(a, a)) ===
 /** At least one side is NaN or infinite. This is never a violation. */
 function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
   const { claim, A, measured, outside } = context;
-  const [ln, rn] = [A.toNumber(l), A.toNumber(r)];
+  const ln = A.toNumber(l);
+  const rn = A.toNumber(r);
   const [small, big] = claim.is === '>=' ? [rn, ln] : [ln, rn];
   // A nonnegative measure is minus infinity only as a maximum over NaN values.
   const isSpurious = claim.nonNegative && ln === Number.NEGATIVE_INFINITY;
@@ -260,7 +263,9 @@ function compareInequality({ claim, A }: Context, sides: Sides): Result {
   const { l, r, floor } = sides;
   const [small, big] = claim.is === '>=' ? [r, l] : [l, r];
   if (isBelowRounding(A, big, floor) && isBelowRounding(A, small, floor)) return SKIPPED;
-  const [zero, size, excess] = [A.of(0), larger(A, l, r), A.sub(small, big)];
+  const zero = A.of(0);
+  const size = larger(A, l, r);
+  const excess = A.sub(small, big);
   const nonNegative = A.compare(small, zero) >= 0 && A.compare(big, zero) > 0;
   // 0 <= 0 says nothing of how tight a bound is.
   const trivial = A.compare(size, zero) === 0;
@@ -290,7 +295,8 @@ function neededBy({ left, right, when, assumes }: Claim): string[] {
 const isInfinite = (x: number): boolean => Math.abs(x) === Number.POSITIVE_INFINITY;
 
 function larger(A: Field, a: Scalar, b: Scalar): Scalar {
-  const [x, y] = [A.abs(a), A.abs(b)];
+  const x = A.abs(a);
+  const y = A.abs(b);
   return A.compare(x, y) > 0 ? x : y;
 }
 

@@ -119,7 +119,8 @@ export const parameterText = (symbol: string, rule: ParameterRule, notation?: No
 export function ruleText(name: string, rule: ParameterRule<string>): string {
   if (rule.kind === 'formula') return `${name} = ${rule.formula}`;
   if (rule.kind === 'choice') return `${name} in {${rule.values.join(', ')}}`;
-  const [open, close] = [rule.open.low ? '(' : '[', rule.open.high || rule.high === 'inf' ? ')' : ']'];
+  const open = rule.open.low ? '(' : '[';
+  const close = rule.open.high || rule.high === 'inf' ? ')' : ']';
   return `${name} in ${open}${rule.low}, ${rule.high}${close}${rule.isInteger ? ', integer' : ''}`;
 }
 

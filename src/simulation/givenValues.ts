@@ -93,7 +93,8 @@ function searchSolution(rules: Rules, name: string, target: number, fixed: Value
       ...near,
       ...Object.fromEntries(moved.map((symbol) => [symbol, factor * near[symbol]])),
     });
-    let [low, high] = [1 - BRACKET, 1 + BRACKET];
+    let low = 1 - BRACKET;
+    let high = 1 + BRACKET;
     const isRising = isAbove(scaled(high));
     if (isAbove(scaled(low)) === isRising) continue;
     while (high - low > 2 * Number.EPSILON) {

@@ -162,7 +162,8 @@ class ConditionSearch {
   private violation(): string | undefined {
     const { code, run } = this;
     for (const { is, lesser, greater, roundingError: off, samplingErrors: errorSlots } of code.relations) {
-      const [a, b] = [asNumber(lesser(run)), asNumber(greater(run))];
+      const a = asNumber(lesser(run));
+      const b = asNumber(greater(run));
       const over = is === 'equal to' ? Math.abs(a - b) : a - b;
       if (!Number.isFinite(over) || over < 0 || (over === 0 && is !== 'less than')) continue;
       const samplingError = this.isExact ? 0 : errorSlots.reduce((sum, at) => sum + asNumber(run.numbers[at]), 0);

@@ -64,7 +64,8 @@ export class TestPoints {
     if (apply || !resolvent) return undefined;
     const { space, oracle } = this.interpretation;
     const { of } = space.scalar;
-    const [value, t] = [space.zeros(), pow(10, 2 * this.stream.uniform() - 1)];
+    const value = space.zeros();
+    const t = pow(10, 2 * this.stream.uniform() - 1);
     space.copy(value, x);
     oracle.operator(operatorName).resolvent(x, of(t), x);
     space.mix(value, of(1 / t), x, of(-1 / t));

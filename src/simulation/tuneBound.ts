@@ -38,7 +38,8 @@ const MAX_PENALTY = 16;
 const FARTHEST = 40;
 /** The coordinates that are tried before the local search, which would stall on a plateau. */
 const SCAN = [Math.LN2, 2, 4, 8, 16, 28, FARTHEST].flatMap((size) => [-size, size]);
-const [START_ATTEMPTS, MAX_ROUNDS] = [200, 80];
+const START_ATTEMPTS = 200;
+const MAX_ROUNDS = 80;
 /** A smaller relative gain may be a rounding error. */
 const LEAST_GAIN = 1e-12;
 
@@ -136,7 +137,9 @@ function coordinateMap(rule: FreeRule, digits?: number): (scope: Values, u: numb
   const [lowIn, highIn] = [hypothesis.low, hypothesis.high].map((end) => compile(end, float64));
   const middleIn = testedMiddle(rule);
   return (scope, u) => {
-    const [low, high, tested] = [lowIn(scope), highIn(scope), middleIn(scope)];
+    const low = lowIn(scope);
+    const high = highIn(scope);
+    const tested = middleIn(scope);
     const middle = tested > low && tested < high ? tested : midpoint(low, high);
     const exact = moveWithin(low, middle, high, open.high, u);
     const value = isInteger ? Math.round(exact) : digits ? Number(exact.toPrecision(digits)) : exact;
@@ -170,7 +173,8 @@ function testedMiddle(rule: FreeRule): (scope: Values) => number {
 /** Bisects for the first k in 1..most that passes a monotone test: exactly up to 100,000, and to five digits beyond. */
 export function fewestIterations(passes: (k: number) => boolean, most: number): number | undefined {
   if (!passes(most)) return undefined;
-  let [low, high] = [0, most];
+  let low = 0;
+  let high = most;
   while (high - low > Math.max(1, 1e-5 * high)) {
     const middle = Math.max(low + 1, Math.floor(Math.sqrt(Math.max(low, 1) * high)));
     if (passes(middle)) high = middle;

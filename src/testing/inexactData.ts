@@ -39,7 +39,8 @@ export function hasExactSolution(underTest: TheoremUnderTest, { instance }: Test
   const f = objective?.over?.(A);
   if (!f || !minimizer || minimum === undefined) return true;
   const norm = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
-  const [x, x0] = [minimizer.map(A.of), start!.map(A.of)];
+  const x = minimizer.map(A.of);
+  const x0 = start!.map(A.of);
   const value = A.add(f.value(x), proximal?.value(A, x) ?? A.of(0));
   if (!(norm([A.sub(value, A.of(minimum))]) <= EXACT_RESIDUAL * norm([value, f.value(x0), A.of(1)]))) return false;
   if (!Number.isFinite(A.toNumber(value))) return false;

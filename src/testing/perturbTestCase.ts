@@ -163,7 +163,8 @@ type Range = Omit<Extract<ParameterRule, { kind: 'range' }>, 'low' | 'high'> & {
 /** Perturbs a value on the scale of its range, and sometimes jumps to an end. */
 function nearby(value: number, { low, high, open, scale, isInteger }: Range, random: Stream, radius: number): number {
   const isLog = scale === 'log' && low > 0;
-  const [first, last] = [open.low ? INSIDE : 0, open.high ? 1 - INSIDE : 1];
+  const first = open.low ? INSIDE : 0;
+  const last = open.high ? 1 - INSIDE : 1;
   const at = (u: number): number => (isLog ? low * pow(high / low, u) : low + u * (high - low));
   const position = isLog ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
   const u = random.index(10) === 0 ? (random.sign() > 0 ? last : first) : position + random.normal() * radius;

@@ -106,14 +106,16 @@ const PROGRESS_INTERVAL = 100;
  * The work of the final gradient ascent relative to that of the random search, and the number of climbers that it
  * refines.
  */
-const [REFINING, REFINED] = [0.2, 3];
+const REFINING = 0.2;
+const REFINED = 3;
 /** The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once. */
 const FIRST_REFINING = 0.04;
 /**
  * A run is lengthened to at most `LENGTHENING` times the longest horizon, as long as four times the steps raise the
  * ratio by the factor `RISE`.
  */
-const [LENGTHENING, RISE] = [16, 1.001];
+const LENGTHENING = 16;
+const RISE = 1.001;
 
 /**
  * The number of test cases from each supplementary scenario, and their largest fraction of the work. Their runs start
@@ -322,7 +324,8 @@ class Search {
   private lengthened(start: TestCase, { ratioOf, canAfford }: AscentObjective): TestCase {
     const { underTest } = this.runner;
     const longest = extendedHorizon(underTest.theorem, LENGTHENING);
-    let [best, ratio] = [start, ratioOf(start) ?? 0];
+    let best = start;
+    let ratio = ratioOf(start) ?? 0;
     while (best.parameters.T < longest) {
       const next = withHorizon(best, Math.min(longest, 4 * best.parameters.T));
       const reached = attempt(() =>
@@ -394,7 +397,8 @@ class Search {
     const { underTest } = this.runner;
     const longest = isSupplementary(combination) ? Math.max(this.fewest, EXTREMES.horizon) : Number.POSITIVE_INFINITY;
     const [low, high] = (horizon ?? underTest.theorem.horizon).map((steps) => Math.min(steps, longest));
-    const [key, index] = [`${combination.name} ${low} ${high}`, this.generatedCount++];
+    const key = `${combination.name} ${low} ${high}`;
+    const index = this.generatedCount++;
     const failures = this.failedDraws.get(key) ?? 0;
     if (failures >= MAX_FAILED_DRAWS) return undefined;
     const testCase = attempt(() => drawTestCase(underTest, combination, this.seed, index, [low, high]));

@@ -40,7 +40,9 @@ const statuses = ({ curves }: Results) => curves.map(({ status }) => status);
 const closeTo = (values: number[]) => values.map((value) => expect.closeTo(value, 11));
 
 describe('SVRG against SGD per pass', () => {
-  const [eta, m, runs] = [0.2, 120, 400];
+  const eta = 0.2;
+  const m = 120;
+  const runs = 400;
   const on = Problem.fromData(X, classes, { ...classification, noise: { batch: 1 } });
   const curves = {
     SVRG: theorem('variance-reduction/svrg').at({ eta, m }),
@@ -105,7 +107,8 @@ describe('FISTA against ISTA on a lasso', () => {
 
   it('has the gaps of plain code, and the bounds 2 L D^2/(k + 1)^2 and L D^2/(4 k)', () => {
     const fista = iterate({ x: zero, y: zero, t: 1 }, 12, ({ x, y, t }) => {
-      const [next, weight] = [ista(y), (1 + Math.sqrt(1 + 4 * t * t)) / 2];
+      const next = ista(y);
+      const weight = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
       return { x: next, y: add(next, (t - 1) / weight, add(next, -1, x)), t: weight };
     });
     expect(column(results, 'value', 'FISTA')).toEqual(closeTo(fista.map(({ x }) => gap(x))));
@@ -162,7 +165,8 @@ describe('FedAvg on data split by label', () => {
   });
 
   it('counts the rounds of a theorem whose iterations are local steps', () => {
-    const [eta, H] = [0.05, 5];
+    const eta = 0.05;
+    const H = 5;
     const results = run(theorem('distributed/local-gd-heterogeneous-convex').at({ eta, H }), { on, rounds: 8 });
     const averages: Vector[] = [];
     iterate(zero, 8, (w) => {

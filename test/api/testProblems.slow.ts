@@ -6,9 +6,13 @@ import { checkIterate, oracles, type TestProblem, testProblems } from '../../src
 function fista(problem: TestProblem, steps: number, isFaulty: boolean): readonly number[] {
   const { gradient, prox } = oracles(problem);
   const { L } = problem.constants;
-  let [x, y, t] = [problem.start, problem.start, 1];
+  let x = problem.start;
+  let y = problem.start;
+  let t = 1;
   for (let k = 0; k < steps; k++) {
-    const [slope, previous, nextT] = [gradient(y), isFaulty ? y : x, (1 + Math.sqrt(1 + 4 * t * t)) / 2];
+    const slope = gradient(y);
+    const previous = isFaulty ? y : x;
+    const nextT = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
     x = prox(
       y.map((entry, i) => entry - slope[i] / L),
       1 / L,

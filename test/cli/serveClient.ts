@@ -6,7 +6,8 @@ export const request = (method: string, params: unknown): string =>
 
 /** Feeds lines to the server, and returns the messages that it writes. The methods must be synchronous. */
 export function exchange(lines: readonly string[]) {
-  const [input, output] = [lines.values(), [] as string[]];
+  const input = lines.values();
+  const output: string[] = [];
   void serveRequests({ read: () => input.next().value, write: (line) => output.push(line) });
   return output.map((line) => JSON.parse(line));
 }

@@ -26,7 +26,9 @@ const context = {
 
 /** Returns a heavy-ball method that clips its gradients, and counts its calls. */
 function heavyBall(limit: number) {
-  let [x, v, lr]: [readonly number[], number[], number] = [[], [], 0];
+  let x: readonly number[] = [];
+  let v: number[] = [];
+  let lr: number = 0;
   const asked = { times: 0 };
   const runs = new ClosedRuns('heavy ball', () => (pieces: readonly RunSegment[]) => {
     asked.times++;
@@ -44,7 +46,8 @@ function heavyBall(limit: number) {
 
 /** Starts a run, and returns a function that does one step and returns the weights. */
 function begun(runs: ClosedRuns, run: number): (k: number) => number[] {
-  const [x, step] = [[...START], runs.alone({ ...context, streams: RUNS[run] }, PARAMETERS)];
+  const x = [...START];
+  const step = runs.alone({ ...context, streams: RUNS[run] }, PARAMETERS);
   return (k) => {
     step(x as unknown as Vector, k);
     return [...x];

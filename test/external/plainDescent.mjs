@@ -7,7 +7,8 @@ import { createInterface } from 'node:readline';
 
 const [, , also] = process.argv;
 const kept = also === 'single' ? Math.fround : Number;
-let [x, lr] = [[], 0];
+let x = [];
+let lr = 0;
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [word, ...rest] = line.split(' ');

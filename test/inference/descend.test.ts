@@ -3,7 +3,8 @@ import { descend } from '../../src/inference/descend.js';
 
 /** The maximum of two quadratics, whose minimizer is on the kink. */
 const kinked = ([x, y]: readonly number[]) => {
-  const [a, b] = [1 + x ** 2 + (y - 1) ** 2, 1 + (x - 1) ** 2 + 2 * y ** 2];
+  const a = 1 + x ** 2 + (y - 1) ** 2;
+  const b = 1 + (x - 1) ** 2 + 2 * y ** 2;
   return a > b ? { value: a, gradient: [2 * x, 2 * (y - 1)] } : { value: b, gradient: [2 * (x - 1), 4 * y] };
 };
 

@@ -22,8 +22,12 @@ export interface Construct {
   readonly standard: (x: Iterates) => number;
 }
 
-const [a, b, c, L] = [1.5, 3, 0.25, 2];
-const [k, T] = [3, 4];
+const a = 1.5;
+const b = 3;
+const c = 0.25;
+const L = 2;
+const k = 3;
+const T = 4;
 const SPECTRUM = [2, 1, 0.5];
 const START = [1, -2, 3];
 

@@ -154,10 +154,8 @@ export const templates: fc.Arbitrary<Template> = fc
   .map(([lines, now, past]) => ({ lines, quantity: `${now} + ${past} + $f($x_$k - $m_$k)/(L*D^2) + $s_$k` }));
 
 /** The test case is f(x) = x_1^2 + x_2^2/2 + x_3^2/4 from (1, -2, 2), so L = 2 and D = 3. */
-const [SPECTRUM, START] = [
-  [2, 1, 0.5],
-  [1, -2, 2],
-];
+const SPECTRUM = [2, 1, 0.5];
+const START = [1, -2, 2];
 export const ITERATIONS = 3;
 
 /** The lines of the method, and the claim. */

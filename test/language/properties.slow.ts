@@ -93,7 +93,8 @@ it('changes the IR or rejects the text if one token changes', () => {
   fc.assert(
     fc.property(templates, choices, (template, picks) => {
       const text = textOf(template, STANDARD);
-      const [original, changes] = [read(text), changesOf(text)];
+      const original = read(text);
+      const changes = changesOf(text);
       for (const changed of picks.map((pick) => changes[pick % changes.length]))
         try {
           expect(read(changed), changed.filter((line) => !text.includes(line))[0]).not.toEqual(original);
@@ -110,7 +111,8 @@ it('changes the IR or rejects the text if one token changes', () => {
 /** Returns the evaluators of the right side of a theorem's claim, in the last iteration of its example. */
 function evaluatorsOf(theorem: Theorem) {
   const underTest = theoremUnderTest('generated', theorem, library);
-  const [testCase, [claim]] = [resolveDeclaredCase(underTest, theorem.tight[0]), theorem.claims];
+  const testCase = resolveDeclaredCase(underTest, theorem.tight[0]);
+  const [claim] = theorem.claims;
   return {
     compiled(precision: Precision): string {
       const { A, scope, rows } = prepare(underTest, testCase, precision).run(seededStreams('generated'));

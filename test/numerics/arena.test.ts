@@ -38,7 +38,8 @@ function expectPlainResults(kernels: Kernels, allocate: (data: readonly number[]
         (k, u) => k.mix(u, a, u, b),
       ];
       for (const change of changes) {
-        const [changed, expected] = [allocate(x), Float64Array.from(x)];
+        const changed = allocate(x);
+        const expected = Float64Array.from(x);
         change(kernels, changed, allocate(y));
         change(plainKernels, expected, plain);
         expectBits(changed, expected);
@@ -47,12 +48,14 @@ function expectPlainResults(kernels: Kernels, allocate: (data: readonly number[]
   );
   fc.assert(
     fc.property(systems, ({ rows, x, c }) => {
-      const [out, expectedOut] = [allocate(c), Float64Array.from(c)];
+      const out = allocate(c);
+      const expectedOut = Float64Array.from(c);
       kernels.products(allocate(rows), allocate(x), out);
       plainKernels.products(Float64Array.from(rows), Float64Array.from(x), expectedOut);
       expectBits(out, expectedOut);
 
-      const [sum, expectedSum] = [allocate(x), Float64Array.from(x)];
+      const sum = allocate(x);
+      const expectedSum = Float64Array.from(x);
       kernels.addCombination(sum, allocate(rows), allocate(c));
       plainKernels.addCombination(expectedSum, Float64Array.from(rows), Float64Array.from(c));
       expectBits(sum, expectedSum);

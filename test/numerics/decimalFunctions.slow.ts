@@ -25,7 +25,8 @@ describe.each([
     const Finer = Decimal.clone({ precision: config.precision + 40 });
     const parts = [fc.integer({ min: -1e9, max: 1e9 }), fc.integer({ min: -3, max: name === 'acos' ? 0 : 3 })] as const;
     const property = fc.property(...parts, (a, exponent) => {
-      const [x, y] = [new D(`${a}e${exponent}`).div(1_000_000_007), new D(-22).div(7)];
+      const x = new D(`${a}e${exponent}`).div(1_000_000_007);
+      const y = new D(-22).div(7);
       const exact = new Finer(x)[name === 'log' ? 'ln' : name](y);
       expect(functions[name](x, y).toString()).toBe(new D(exact).toSignificantDigits().toString());
     });

@@ -27,7 +27,9 @@ const arity = (name: string): number => (/^(add|subtract|multiply|divideOrZero|m
  * The numbers of writable vectors, of all vectors, and of scalars. The last two vectors are read-only multiples of
  * stored data.
  */
-const [WRITTEN, ALL, NUMBERS] = [4, 6, 3];
+const WRITTEN = 4;
+const ALL = 6;
+const NUMBERS = 3;
 const value = fc.integer({ min: -3, max: 3 }).map((a) => a / 3);
 
 const formula = fc.letrec<{ any: Formula }>((tie) => ({
@@ -63,7 +65,8 @@ describe('loops', () => {
     fc.assert(
       fc.property(cases, ({ loop, vectors, numbers, factor, second }) =>
         arena.during(() => {
-          const [dim, places] = [vectors[0].length, vectors.map((_, i) => (i === 1 ? second : i))];
+          const dim = vectors[0].length;
+          const places = vectors.map((_, i) => (i === 1 ? second : i));
           const placed = vectors.map((vector) => arena.copyIn([...vector, 7]).subarray(0, dim));
           const program: Program<number, number> = {
             loops: [loop],

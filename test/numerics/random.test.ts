@@ -7,7 +7,8 @@ function* reference(path: readonly (string | number)[]): Generator<number> {
   const mask = (1n << 64n) - 1n;
   const rotate = (x: bigint, k: bigint): bigint => ((x << k) | (x >> (64n - k))) & mask;
   const word = (i: number): bigint => BigInt(hash(...path, i) >>> 0);
-  let [s0, s1] = [(word(0) << 32n) | word(1), (word(2) << 32n) | word(3)];
+  let s0 = (word(0) << 32n) | word(1);
+  let s1 = (word(2) << 32n) | word(3);
   for (;;) {
     yield Number((s0 + s1) & 0xffffffffn);
     const t = s0 ^ s1;
@@ -20,7 +21,8 @@ describe('streams', () => {
   it('are xoroshiro128+, scaled to integers', () => {
     fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 1 << 30 }), (name, n) => {
-        const [rng, words] = [stream('test', name), reference(['test', name])];
+        const rng = stream('test', name);
+        const words = reference(['test', name]);
         for (let i = 0; i < 20; i++)
           expect(rng.index(n)).toBe(Number((BigInt(words.next().value as number) * BigInt(n)) >> 32n));
       }),

@@ -10,7 +10,8 @@ const allSteps = handbook('gd/convex-exact-all-steps');
 
 /** The step at which both branches of the worst case are equal, 1/(2 N h + 1) = (1 - h)^(2 N), by bisection on (1, 2). */
 function balanced(N: number): number {
-  let [low, high] = [1, 2];
+  let low = 1;
+  let high = 2;
   for (let i = 0; i < 60; i++) {
     const h = (low + high) / 2;
     if (1 / (2 * N * h + 1) > (h - 1) ** (2 * N)) low = h;

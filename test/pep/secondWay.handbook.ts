@@ -50,7 +50,8 @@ describe('an independent formulation of the PEP', () => {
     // Each SDP is scaled, so a form may differ by a positive factor that does not depend on the unknowns.
     one.forEach(({ name, value, found: form }, i) => {
       const { value: other, found: otherForm } = two[i];
-      const [a, b] = [value * otherForm!.value, other * form!.value];
+      const a = value * otherForm!.value;
+      const b = other * form!.value;
       const size = Math.max(Math.abs(value), form!.size) * Math.max(Math.abs(other), otherForm!.size);
       expect(Math.abs(a - b), name).toBeLessThanOrEqual(ROUNDING * size);
       expect(value * form!.value, name).toBeGreaterThanOrEqual(-ROUNDING * size);

@@ -49,7 +49,8 @@ const square = (u: readonly number[]): number => dot(u, u);
 const PAIRS: Readonly<Record<string, (a: Sample, b: Sample, mu: number, L: number) => number>> = {
   // Taylor, Hendrickx & Glineur 2017, (4)
   curved(a, b, mu, L) {
-    const [x, g] = [less(a.x, b.x), less(a.g, b.g)];
+    const x = less(a.x, b.x);
+    const g = less(a.g, b.g);
     const inner = square(g) / L + mu * square(x) - (2 * mu * dot(g, x)) / L;
     return b.f - a.f + dot(b.g, x) + inner / (2 * (1 - mu / L));
   },

@@ -13,7 +13,9 @@ describe('a linear map', () => {
     method: 'x+ = x - ∇f(x)/L',
     claim,
   });
-  const [bounded, skew, symmetric] = ['|M*x| <= |x|', '<M*x, x> = 0', '<M*x, y> = <x, M*y>'];
+  const bounded = '|M*x| <= |x|';
+  const skew = '<M*x, x> = 0';
+  const symmetric = '<M*x, y> = <x, M*y>';
   const distance = '|x - x*|^2 <= |x0 - x*|^2';
 
   it('has the norm that is written, also as a number', () => {

@@ -27,7 +27,8 @@ const formulatePep = (text: TestText) =>
 
 describe('a Gram space of several blocks', () => {
   const space = gramSpace(2);
-  const [x, y] = [space.fresh(), space.fresh()];
+  const x = space.fresh();
+  const y = space.fresh();
 
   it('gives each new vector an independent part in every block', () => {
     expect(x).toEqual([0, 1, 1]);
@@ -55,7 +56,8 @@ describe('InexactGradient', () => {
     const space = gramSpace();
     const imposed: Condition[] = [];
     const oracle = InexactGradient.of({ 'relative-error': [0.5], 'absolute-error': [2] })!;
-    const [g, other] = [space.fresh().slice(1), space.fresh().slice(1)];
+    const g = space.fresh().slice(1);
+    const other = space.fresh().slice(1);
     const directions = [g, other].map((gradient) => oracle.answer(gradient, space, imposed));
     expect(imposed.map(({ name }) => name)).toEqual([
       'relative error',

@@ -131,7 +131,8 @@ describe('an arbitrary sequence of step sizes', () => {
     ['eta_j', /^proved/],
     ['(eta_j - 2*eta_j*(1 + (-1)^j)/3)', /may be|do not model/],
   ])("has Jensen's inequality only for nonnegative weights: %s", (weight, expected) => {
-    const [sum, total] = [`sum_{j<k} ${weight}*x_j`, `(sum_{j<k} ${weight})`];
+    const sum = `sum_{j<k} ${weight}*x_j`;
+    const total = `(sum_{j<k} ${weight})`;
     const spec: Spec = {
       ...descent('0 < eta_k <= 1/L'),
       assumes: ['convex', 'smooth(L)'],

@@ -102,7 +102,8 @@ it('gives the same iterates in both evaluators', () => {
     ([, { method, problem, isLemma, training }]) => method?.checked && !problem && !isLemma && !training,
   );
   const distinct = new Map(rules.toReversed().map(([id, theorem]) => [theorem.method!.title, { id, theorem }]));
-  const [compared, failed]: string[][] = [[], []];
+  const compared: string[] = [];
+  const failed: string[] = [];
   for (const { id, theorem } of distinct.values())
     try {
       const [ofRule, ofSystem] = compare(theorem) ?? [];

@@ -150,7 +150,8 @@ describe('all pairs of numerical hypotheses', () => {
     const misread = theoremsIn(context).flatMap((defined, i) => {
       if (!defined) return [];
       const atoms = PAIRS[i];
-      const [stated, assumed] = [ofStatement(defined), ofProver(defined)];
+      const stated = ofStatement(defined);
+      const assumed = ofProver(defined);
       const isWrong = (a: number, b: number): boolean => {
         const truth = atoms.every(([, holds]) => holds(a, b)) && (context.allows?.(atoms, a, b) ?? true);
         // Of a sequence the prover uses only plain limits. It may ignore the rest, but must not add anything.

@@ -59,7 +59,9 @@ describe('logistic regression', () => {
   });
 
   it('has minibatch gradients that are unbiased and within their bounds', () => {
-    const [sample, random, draws] = [noise.float64!(plainKernels), stream('batches'), 1000];
+    const sample = noise.float64!(plainKernels);
+    const random = stream('batches');
+    const draws = 1000;
     const [x, full, batch, sum] = [0, 1, 2, 3].map(() => new Float64Array(objective.dim));
     objective.objective!.float64(plainKernels).gradient(x, full);
     let variance = 0;

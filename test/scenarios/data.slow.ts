@@ -98,7 +98,8 @@ describe.each(sizes('regression', [2, 4, 6], [40, 150]))(
         [plain, 0],
         [ridged, 0.03],
       ] as const) {
-        const [L, mu] = [Math.max(...values) + ridge, Math.min(...values) + ridge];
+        const L = Math.max(...values) + ridge;
+        const mu = Math.min(...values) + ridge;
         expect(Math.abs(facts.smooth[0] - L)).toBeLessThan(1e-12 * L);
         expect(Math.abs(facts['strongly-convex'][0] - mu)).toBeLessThan(1e-12 * L);
       }
@@ -221,9 +222,11 @@ function expectConstants(problem: Problem): void {
   ] as const)
     for (const f of functions) {
       const { gradient } = f.float64(plainKernels);
-      const [g, h] = [new Float64Array(problem.dim), new Float64Array(problem.dim)];
+      const g = new Float64Array(problem.dim);
+      const h = new Float64Array(problem.dim);
       for (let n = 0; n < 10; n++) {
-        const [x, y] = [point(), point()];
+        const x = point();
+        const y = point();
         gradient(x, g);
         gradient(y, h);
         const step = x.map((xi, i) => xi - y[i]);

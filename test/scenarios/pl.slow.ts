@@ -20,7 +20,8 @@ describe('the PL constant of x^2 + 3 sin^2 x', () => {
 
   it('holds between, by a grid: F changes by less than 232 a unit of x', () => {
     // |F'| = |2 f' (f'' - mu)| with |f'| <= 2|x| + 3 <= 13 and -4 <= f'' <= 8 on [0, 5].
-    const [step, steepest] = [1e-5, 2 * 13 * 8.9];
+    const step = 1e-5;
+    const steepest = 2 * 13 * 8.9;
     let least = Number.POSITIVE_INFINITY;
     for (let x = 0.25; x <= 5; x += step) least = Math.min(least, excess(x));
     expect(least).toBeGreaterThan((steepest * step) / 2 + 1e-9);
@@ -48,8 +49,12 @@ describe('the spiral valley', () => {
   const { strength: a, turn: b } = SPIRAL;
   /** Of f = r^2 g(phi), phi the angle from the crest: ||grad f||^2 / (2 f), and the largest curvature in size. */
   const at = (phi: number): { pl: number; curvature: number } => {
-    const [g, g1, g2] = [1 + a * Math.cos(phi), -a * Math.sin(phi), -a * Math.cos(phi)];
-    const [radial, around, mixed] = [2 * g + 3 * b * g1 + b * b * g2, g2 + 2 * g + b * g1, g1 + b * g2];
+    const g = 1 + a * Math.cos(phi);
+    const g1 = -a * Math.sin(phi);
+    const g2 = -a * Math.cos(phi);
+    const radial = 2 * g + 3 * b * g1 + b * b * g2;
+    const around = g2 + 2 * g + b * g1;
+    const mixed = g1 + b * g2;
     const middle = (radial + around) / 2;
     return {
       pl: ((2 * g + b * g1) ** 2 + g1 * g1) / (2 * g),
@@ -59,7 +64,8 @@ describe('the spiral valley', () => {
 
   it('has the constants it claims, by a grid in the angle: both change by less than 100 a radian', () => {
     const step = 1e-6;
-    let [least, largest] = [Number.POSITIVE_INFINITY, 0];
+    let least = Number.POSITIVE_INFINITY;
+    let largest = 0;
     for (let phi = 0; phi < 2 * Math.PI; phi += step) {
       const { pl, curvature } = at(phi);
       least = Math.min(least, pl);

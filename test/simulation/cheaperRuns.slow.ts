@@ -56,7 +56,8 @@ it('finds the same ratios if the search estimates rounding errors only on demand
   expect(onDemand.highest.get(0)?.comparison.ratio).toBe(always.highest.get(0)?.comparison.ratio);
   const runner = runnerOf(underTest);
   runner.scope(testCases[0]);
-  const [rough, direct] = [counted(() => runner.rough(testCases[0])), counted(() => runner.direct(testCases[0], 0))];
+  const rough = counted(() => runner.rough(testCases[0]));
+  const direct = counted(() => runner.direct(testCases[0], 0));
   expect(rough.value.rows).toEqual(direct.value.rows);
   expect(rough.work).toBeLessThan(direct.work);
 });

@@ -50,7 +50,8 @@ function table(title: string, rows: readonly Row[]): void {
   });
 }
 
-const [INF, NAN] = [Number.POSITIVE_INFINITY, Number.NaN];
+const INF = Number.POSITIVE_INFINITY;
+const NAN = Number.NaN;
 const PRECISE = { digits: 60 } as const;
 /** 1 + 10^-n */
 const justAboveOne = (n: number): string => `1.${'0'.repeat(n - 1)}1`;

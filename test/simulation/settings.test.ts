@@ -46,7 +46,8 @@ describe('scenario combinations', () => {
   it('do not assume a property that only the first scenario has, such as convexity for a line search', () => {
     const method = ['t = argmin_s f(x - s*∇f(x))', 'x+ = x - t*∇f(x)'];
     const among = (assumes: string[]) => scenarioCombinations(stated({ assumes, method, claim: 'gap <= Delta' }));
-    const [convex, all] = [among(['convex', 'smooth(L)', 'minimizer']), among(['smooth(L)', 'minimizer'])];
+    const convex = among(['convex', 'smooth(L)', 'minimizer']);
+    const all = among(['smooth(L)', 'minimizer']);
     expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(convex.map(({ name }) => name)));
     expect(all.length).toBeLessThan(settingsOf(['smooth(L)', 'minimizer']).length);
   });

@@ -31,7 +31,8 @@ export function fromSdpa(text: string): Sdp {
   const right = numbers(first + 3, `${rows} right sides`).slice(0, rows);
   if (right.length !== rows) fail(first + 3, `${rows} right sides`);
 
-  let [order, free] = [0, 0];
+  let order = 0;
+  let free = 0;
   const starts = sizes.map((size) => {
     const start = size > 1 ? order : free;
     if (size > 1) order += size;
@@ -45,14 +46,16 @@ export function fromSdpa(text: string): Sdp {
   for (let line = first + 4; line < lines.length; line++) {
     if (lines[line] === '') continue;
     const [matrix, block, i, j, value] = numbers(line, 'an entry: matrix, block, row, column, value');
-    const [form, size] = [forms[matrix], sizes[block - 1]];
+    const form = forms[matrix];
+    const size = sizes[block - 1];
     const inside = [i, j].every(
       (position) => Number.isInteger(position) && position >= 1 && position <= Math.abs(size),
     );
     if (!form || !inside || value === undefined) fail(line, 'an entry of a matrix and block that are declared');
     const start = starts[block - 1];
     if (size > 1) {
-      const [row, column] = [start + Math.min(i, j) - 1, start + Math.max(i, j) - 1];
+      const row = start + Math.min(i, j) - 1;
+      const column = start + Math.max(i, j) - 1;
       form.gram.push([row, column, i === j ? value : 2 * value]);
     } else if (i === j) form.free.push([start + i - 1, value]);
     else if (value !== 0) fail(line, 'no entry beside the diagonal of a diagonal block');

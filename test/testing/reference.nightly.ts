@@ -9,7 +9,8 @@ import type { RecordedCase } from '../recording/values.js';
 import { library } from '../support/library.js';
 
 /** The recording is in float64. It loses digits in a run, and where terms of size 1 cancel. */
-const [RELATIVE, ABSOLUTE] = [1e-7, 1e-11];
+const RELATIVE = 1e-7;
+const ABSOLUTE = 1e-11;
 
 /** Returns the error of each claim within reach, in tolerances, in the third recorded row of the first test case. */
 function errorsOf(id: string, [{ instance, params, claims }]: readonly RecordedCase[]) {

@@ -93,7 +93,8 @@ const pageErrors: string[] = [];
 beforeAll(async () => {
   if (!browser) return;
   if (pictures) mkdirSync(pictures, { recursive: true });
-  const [results, more] = [join(folder, 'results'), join(folder, 'more')];
+  const results = join(folder, 'results');
+  const more = join(folder, 'more');
   const run = (...args: string[]) => boundlab([...args, '--quiet']);
   expect(await run('check', ...IDS, '--workers', '1', '--out', results)).toMatchObject({ status: 0, stderr: '' });
   expect(await run('report', results, '--site', site)).toMatchObject({ status: 0, stderr: '' });
@@ -338,7 +339,8 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
 
   it('9. prints with claim, symbols, answers and figure on page one', async () => {
     // A4 without its margins, at 96 dots an inch.
-    const [width, height] = [688, 1017];
+    const width = 688;
+    const height = 1017;
     await open(`#/theorem/${EXACT}`, { width, height });
     await page.locator('.stage svg').waitFor();
     await page.emulateMedia({ media: 'print', colorScheme: 'light' });
@@ -464,7 +466,8 @@ describe.skipIf(!browser)('the page of a theorem', () => {
       (await page.locator('main math').allTextContents()).join('').replaceAll(/[^\p{L}\d]/gu, '');
     await openWhole(`#/theorem/${ADAM}`, PHONE);
     expect(await page.evaluate(cutOff('main'))).toEqual([]);
-    const [pieces, narrow] = [await page.locator('main math').count(), await letters()];
+    const pieces = await page.locator('main math').count();
+    const narrow = await letters();
     await page.setViewportSize(DESKTOP);
     await soon(() => page.locator('main math').count()).toBeLessThan(pieces);
     expect(await letters()).toBe(narrow);

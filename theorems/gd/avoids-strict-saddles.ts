@@ -8,7 +8,8 @@ const twoRuns = experiment({
   instance: { others: '[0, 2]^3', shift: '[0.01, 3]' },
   variant: { along: 0 },
   run({ others, shift }, { setup, machine, number, variant: { along } }) {
-    const [{ slope }, eta] = [objectiveOf(machine), number('eta')];
+    const { slope } = objectiveOf(machine);
+    const eta = number('eta');
     const linear = (x: readonly number[]) => x.map((xi, i) => (1 + (i ? -others[i % 3] : eta * number('gamma'))) * xi);
     const step = (x: readonly number[]) => addScaled(linear(x), -eta, slope(x));
     let x = setup.objective!.start;

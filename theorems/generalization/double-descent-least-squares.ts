@@ -6,7 +6,8 @@ const minimumNormFit = experiment({
   instance: { truth: '{first, all}' },
   variant: { heavy: false },
   run({ truth }, { random, number, variant: { heavy } }) {
-    const [n, d] = [number('n'), number('d')];
+    const n = number('n');
+    const d = number('d');
     const X = tabulate(n, () => tabulate(d, () => random.normal() * (heavy ? random.normal() : 1)));
     const beta = tabulate(d, (j) => (truth === 'all' ? 1 / Math.sqrt(d) : Number(j === 0)));
     const clean = apply(X, beta);

@@ -33,7 +33,8 @@ const networks = experiment({
   only: { 'points that are not 0': ({ points }) => points.every((x) => norm(x) > 0.01) },
   variant: { bias: 0 },
   run({ points, M, width }, { random, variant: { bias } }) {
-    const [n, N] = [points.length, M.length];
+    const n = points.length;
+    const N = M.length;
     const norms = M.reduce((all, layerNorm) => all * layerNorm);
     const wide = tabulate(4, () => {
       const drawn = randomWeights([2, ...tabulate(N - 1, () => width), 1], random, { variance: () => 1 });

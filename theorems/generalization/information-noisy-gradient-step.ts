@@ -9,10 +9,12 @@ const noisySgd = experiment({
   instance: { n: '1..3', d: '1..3', points: '[-3, 3]^(2 x d)' },
   variant: { quiet: 1 },
   run({ n, points }, { random, number, variant: { quiet } }) {
-    const [eta, s] = [number('eta'), quiet * number('s')];
+    const eta = number('eta');
+    const s = quiet * number('s');
     const sets = outcomes([0, 1], n);
     const taken = sets[Math.floor(random.uniform() * sets.length)];
-    let [w, odds] = [points[0].map(() => 0), sets.map(() => 1 / sets.length)];
+    let w = points[0].map(() => 0);
+    let odds = sets.map(() => 1 / sets.length);
     for (let k = 0; k < number('K'); k++) {
       const ends = points.map((z) => addScaled(w, -eta / Math.max(1, norm(addScaled(w, -1, z))), addScaled(w, -1, z)));
       w = ends[taken[Math.floor(random.uniform() * n)]].map((wi) => wi + s * random.normal());

@@ -9,7 +9,8 @@ const classifiers = experiment({
   instance: { inputs: '20..400' },
   variant: { norm: 1, copies: false },
   run({ inputs }, { random, number, variant: { norm: B, copies } }) {
-    const [n, margin] = [number('n'), number('margin')];
+    const n = number('n');
+    const margin = number('margin');
     const counts: Record<number, number> = {};
     for (const draw of copies ? tabulate(n, () => 0) : tabulate(n, () => random.index(inputs)))
       counts[draw] = (counts[draw] ?? 0) + 1;

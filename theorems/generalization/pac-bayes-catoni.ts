@@ -6,7 +6,8 @@ const posteriors = experiment({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { range: 1, fitted: false },
   run({ hypotheses, p, seed }, { random, number, variant: { range, fitted } }) {
-    const [m, n] = [number('m'), number('n')];
+    const m = number('m');
+    const n = number('n');
     const all = hypotheses === 'coins' ? onCoins(m, p, n, random) : onHalfPlanes(seed, n, random);
     return all.map(({ r, R, KL }, i) => ({ i, r: range * r, R: range * R, KL: fitted ? 0 : KL }));
   },

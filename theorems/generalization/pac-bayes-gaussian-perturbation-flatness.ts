@@ -11,7 +11,8 @@ const POPULATION = 20;
 const linearClassifier = experiment({
   instance: { data: '{iris, penguins, wages, digits}' },
   run({ data }, { random, number }) {
-    const [n, rho] = [number('n'), number('rho')];
+    const n = number('n');
+    const rho = number('rho');
     const s = rho / (Math.sqrt(number('k')) + Math.sqrt(Math.log(n)));
     const { rows, targets } = loadDataset(data, 'classification', POPULATION, 2);
     const points = rows.map((x, i) => x.map((xi) => (targets[i] * xi) / norm(x)));

@@ -5,7 +5,8 @@ import { onCoins, onHalfPlanes } from './posteriors.js';
 const posteriors = experiment({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   run({ hypotheses, p, seed }, { random, number }) {
-    const [m, n] = [number('m'), number('n')];
+    const m = number('m');
+    const n = number('n');
     const all = hypotheses === 'coins' ? onCoins(m, p, n, random) : onHalfPlanes(seed, n, random);
     return all.map(({ r, R, KL }, i) => ({ i, r, R, KL }));
   },

@@ -13,7 +13,8 @@ const posteriors = experiment({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { fitted: false },
   run({ hypotheses, p, seed }, { random, number, variant: { fitted } }) {
-    const [m, n] = [number('m'), number('n')];
+    const m = number('m');
+    const n = number('n');
     const probability = Array.from(binomial(n, p).probability);
     const divergence = probability.map((_, errors) => kl(errors / n, p));
     const moment = sum(probability.map((chance, errors) => chance * Math.exp(n * divergence[errors])));

@@ -49,7 +49,8 @@ export function onHalfPlanes(seed: number, n: number, draws: Stream): Posterior[
   const counts = new Array<number>(POPULATION).fill(0);
   for (let i = 0; i < n; i++) counts[draws.index(POPULATION)]++;
   const sum = (coordinate: 0 | 1): number => points.reduce((total, x, i) => total + counts[i] * x[coordinate], 0);
-  const [u, v] = [sum(0), sum(1)];
+  const u = sum(0);
+  const v = sum(1);
   const length = Math.hypot(u, v) || 1;
   return [0, 1, 3, -3].map((reach) => {
     const errors = points.map(([x, y]) => normalCdf((-reach * (u * x + v * y)) / length));

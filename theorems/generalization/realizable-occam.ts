@@ -6,7 +6,8 @@ const consistentHypotheses = experiment({
   instance: { risk: '[0.01, 0.9]' },
   variant: { forgiven: 0, copies: false },
   run({ risk }, { random, number, variant: { forgiven, copies } }) {
-    const [m, n] = [number('m'), number('n')];
+    const m = number('m');
+    const n = number('n');
     const risks = tabulate(m, (h) => (risk * (h + 1)) / m);
     const fits = risks.filter((r) => random.uniform() < binomial(copies ? 1 : n, r).atMost(forgiven));
     return { worst: Math.max(0, ...fits) };

@@ -34,11 +34,13 @@ const saddle = experiment({
   },
   variant: { third: 1 },
   run({ values, learned, C, heard }, { variant: { third } }) {
-    const [d, r] = [values.length, C.length];
+    const d = values.length;
+    const r = C.length;
     const units = values.flatMap((_, i) => (learned[i] ? [i] : []));
     const U = tabulate(d, (i) => tabulate(r, (j) => (units[j] === i ? Math.sqrt(values[i]) : 0)));
     const V = tabulate(r, (j) => tabulate(d, (i) => (j < units.length ? U[i][j] : learned[i] * heard[j][i])));
-    const [B, A] = [product(U, C), product(inverse(C), V)];
+    const B = product(U, C);
+    const A = product(inverse(C), V);
     const error = plusRows(product(B, A), -1, diagonal(values)).flat();
     const axis = (m: number, n: number, index: number): Rows =>
       tabulate(m, (i) => tabulate(n, (j) => Number(i * n + j === index)));

@@ -9,7 +9,9 @@ const rounded = experiment({
   run(_, { setup, machine, number, variant: { nearest } }) {
     const { loss, slope } = objectiveOf(machine);
     const { start, minimizer } = setup.objective!;
-    const [least, q, eta] = [loss(minimizer!), number('q'), number('eta')];
+    const least = loss(minimizer!);
+    const q = number('q');
+    const eta = number('eta');
     const move = (g: number) => {
       const cells = (-eta * g) / q;
       const below = nearest ? Math.round(cells) : Math.floor(cells);

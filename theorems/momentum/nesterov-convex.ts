@@ -83,7 +83,9 @@ export default theorem({
  * along its linear part.
  */
 function worstHuber(T: number) {
-  let [t, before, travelled] = [1, 0, 1];
+  let t = 1;
+  let before = 0;
+  let travelled = 1;
   for (let k = 1; k < T; k++) {
     const next = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
     [before, travelled] = [travelled, travelled + ((t - 1) / next) * (travelled - before) + 1];

@@ -11,7 +11,8 @@ const acceleratedFlow = experiment({
     const slope = space.zeros();
     const velocity = (state: readonly number[], t: number): number[] => {
       oracle.gradient(place(state.slice(0, dim)), slope);
-      const [v, g] = [state.slice(dim), space.coordinates.read(slope).map(Number)];
+      const v = state.slice(dim);
+      const g = space.coordinates.read(slope).map(Number);
       // At t = 0 the friction is r times the acceleration.
       return [...v, ...v.map((vi, i) => (t > 0 ? (-r * vi) / t - g[i] : -g[i] / (r + 1)))];
     };

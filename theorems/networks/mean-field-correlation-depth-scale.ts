@@ -14,7 +14,8 @@ const correlationMap = experiment({
     for (const _ of tabulate(60, Number)) q = sw2 * gaussianMean((z) => unit(z) ** 2) + sb2;
     const chi = sw2 * gaussianMean((z) => (1 - unit(z) ** 2) ** 2);
     const kappa = sw2 * q * gaussianMean((z) => (2 * unit(z) * (1 - unit(z) ** 2)) ** 2);
-    let [c, S] = [1 - start, 0];
+    let c = 1 - start;
+    let S = 0;
     return tabulate(8, (k) => {
       c =
         (sw2 * gaussianMean((z) => unit(z) * gaussianMean((other) => unit(c * z + Math.sqrt(1 - c ** 2) * other))) +

@@ -20,7 +20,9 @@ const widths = experiment({
   instance: { d: '1..2', N: '{8, 32, 128}', half: '[-0.5, 0.5]^(d x d)' },
   variant: { pace: 1 },
   run({ N, half }, { random, variant: { pace } }) {
-    const [d, at, Y] = [half.length, [0, 0.1, 0.3, 1], plusRows(half, 1, transpose(half))];
+    const d = half.length;
+    const at = [0, 0.1, 0.3, 1];
+    const Y = plusRows(half, 1, transpose(half));
     const shaped = (w: readonly number[]): Rows => tabulate(d, (i) => w.slice(i * d, (i + 1) * d));
     const velocity = (V: Rows) => product(V, plusRows(Y, -1, product(transpose(V), V))).flat();
     const trained = (V: Rows, speed: number): Rows[] =>

@@ -25,7 +25,8 @@ const minimum = experiment({
         multiplyLayers(W.slice(0, l)).map((before) => outer(after, before).flat()),
       ),
     );
-    const [sharpness, s] = [(a * singularValues(J)[0]) ** 2, singularValues(multiplyLayers(W))[0]];
+    const sharpness = (a * singularValues(J)[0]) ** 2;
+    const s = singularValues(multiplyLayers(W))[0];
     return { sharpness, s, R: norm(entries.slice(0, N * d).flat()) };
   },
 });

@@ -9,7 +9,8 @@ const step = experiment({
   variant: { weight: 1 / 4 },
   run(loss, { variant: { weight } }) {
     const { gradient, curved, L, M } = wavyLoss(loss);
-    const [eta, start] = [loss.h / L, loss.t.map(() => 0)];
+    const eta = loss.h / L;
+    const start = loss.t.map(() => 0);
     const velocity = (x: readonly number[]): number[] => {
       const g = gradient(x);
       return addScaled(g, 2 * weight * eta, curved(x, g)).map((v) => -v);

@@ -22,7 +22,8 @@ export const smoothed = experiment({
       return known.get(z)!;
     };
     const [mass, first, second] = [0, 1, 2].map((power) => normalMean((z) => pow(z, power) * along(z), spacing));
-    const [d, wave] = [loss.b.length, loss.c * norm(loss.b) ** 2];
+    const d = loss.b.length;
+    const wave = loss.c * norm(loss.b) ** 2;
     let proximal = loss.b.map(() => 0);
     for (let k = 0; k < 50 && !isWide; k++) proximal = gradient(proximal).map((g) => -g / gamma);
     return {

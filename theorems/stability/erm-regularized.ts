@@ -17,7 +17,8 @@ const neighbours = experiment({
         number('d'),
         (2 * number('G')) / mu,
       );
-    const [original, replaced] = [best(sample), best(sample.with(0, by))];
+    const original = best(sample);
+    const replaced = best(sample.with(0, by));
     return {
       n: sample.length,
       moved: norm(addScaled(original, -1, replaced)),

@@ -5,7 +5,8 @@ import type { Vector } from '../../src/numerics/spaces/space.js';
 function inNumbers(machine: ObserveContext['machine']) {
   const { space, oracle } = machine();
   const { read, write, field } = space.coordinates;
-  const [point, gradient] = [space.zeros(), space.zeros()];
+  const point = space.zeros();
+  const gradient = space.zeros();
   const at = (w: readonly number[]): Vector => {
     write(point, w.map(field.of));
     return point;

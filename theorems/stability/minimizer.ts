@@ -3,8 +3,10 @@ import { addScaled, apply, applyTransposed, identityMatrix, norm, outer, plusRow
 /** Minimizes a convex function by the ellipsoid method, from its subgradients and a bound on the minimizer's norm. */
 export function minimizer(slope: (w: readonly number[]) => number[], d: number, radius: number): number[] {
   // The ellipsoid is w + B u with |u| <= 1.
-  let [w, B] = [tabulate(d, () => 0), identityMatrix(d).map((row) => row.map((entry) => radius * entry))];
-  const [along, across] = [d / (d + 1), d > 1 ? d / Math.sqrt(d * d - 1) : 1];
+  let w = tabulate(d, () => 0);
+  let B = identityMatrix(d).map((row) => row.map((entry) => radius * entry));
+  const along = d / (d + 1);
+  const across = d > 1 ? d / Math.sqrt(d * d - 1) : 1;
   for (let i = 0; i < 70 * d * d; i++) {
     const cut = applyTransposed(B, slope(w));
     if (!(norm(cut) > 0)) break;

@@ -5,7 +5,8 @@ import { rememberedQuadratics } from 'boundlab/scenarios';
 
 /** Two identical components with curvatures 1/10 and 1, and a table that was filled at x*. */
 const tableAtMinimizer = (start: [flat: number, steep: number]) => {
-  const [zeros, both] = [[0, 0], <V>(row: V) => [row, row]];
+  const zeros = [0, 0];
+  const both = <V>(row: V) => [row, row];
   return on(
     rememberedQuadratics({
       curvatures: both([0.1, 1]),
@@ -18,7 +19,8 @@ const tableAtMinimizer = (start: [flat: number, steep: number]) => {
   );
 };
 /** The iterate is at the minimizer, but the table of five gradients was filled elsewhere and moves it away. */
-const [ones, zero] = [tabulate(5, () => [1]), tabulate(5, () => [0])];
+const ones = tabulate(5, () => [1]);
+const zero = tabulate(5, () => [0]);
 const staleTable = on(
   rememberedQuadratics({ curvatures: ones, linearTerms: zero, minimizer: [0], start: [0], stored: ones }),
   {

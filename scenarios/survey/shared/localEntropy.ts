@@ -10,7 +10,9 @@ const REACH = 10;
  */
 export function localEntropyCurvature(f: (y: number) => number, gamma: number, B: number): number {
   const radius = REACH / Math.sqrt(B * gamma);
-  let [mass, firstMoment, secondMoment] = [0, 0, 0];
+  let mass = 0;
+  let firstMoment = 0;
+  let secondMoment = 0;
   for (let i = 0; i < GRID_POINTS; i++) {
     const y = radius * ((2 * i) / (GRID_POINTS - 1) - 1);
     const weight = Math.exp(-B * (f(y) + (gamma * y * y) / 2));

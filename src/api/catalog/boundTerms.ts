@@ -73,7 +73,8 @@ export function asymptoticExponent(symbol: string, bound: (at: SymbolValues) => 
 /** Returns the factor by which a bound shrinks in each iteration, if it converges linearly. */
 export function contractionFactor(bound: (at: SymbolValues) => number): number | undefined {
   const at = (k: number): number => bound({ ...POINT, k });
-  const [early, late] = [at(16) / at(8), at(24) / at(16)];
+  const early = at(16) / at(8);
+  const late = at(24) / at(16);
   return Math.abs(early / late - 1) < 1e-6 && early < 1 - 1e-6 ? early ** (1 / 8) : undefined;
 }
 

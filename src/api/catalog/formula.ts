@@ -124,7 +124,8 @@ function parseTokens(tokens: readonly string[]): Value | undefined {
   const sum = (): Value => {
     let value = accept('-') ? negative(quotient()) : quotient();
     for (let operator = accept('+', '-'); operator; operator = accept('+', '-')) {
-      const [a, b] = [value, operator === '-' ? negative(quotient()) : quotient()];
+      const a = value;
+      const b = operator === '-' ? negative(quotient()) : quotient();
       value = (at) => a(at) + b(at);
     }
     return value;
@@ -132,7 +133,9 @@ function parseTokens(tokens: readonly string[]): Value | undefined {
   const quotient = (): Value => {
     let value = product();
     for (let operator = accept('*', '/'); operator; operator = accept('*', '/')) {
-      const [a, b, exponent] = [value, product(), operator === '*' ? 1 : -1];
+      const a = value;
+      const b = product();
+      const exponent = operator === '*' ? 1 : -1;
       value = (at) => a(at) * b(at) ** exponent;
     }
     return value;

@@ -9,7 +9,9 @@ export const isName = (argument: string): boolean => /^(?:[a-z*][a-z0-9*?-]*\/|\
 
 /** Matches a pattern with * and ?. Unlike a regular expression, it needs at most pattern.length * text.length steps. */
 function matches(pattern: string, text: string): boolean {
-  let [i, star, from] = [0, -1, 0];
+  let i = 0;
+  let star = -1;
+  let from = 0;
   for (let at = 0; at < text.length; )
     if (pattern[i] === '*') [star, from] = [i++, at];
     else if (pattern[i] === '?' || pattern[i] === text[at]) {

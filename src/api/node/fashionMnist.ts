@@ -3,7 +3,8 @@
 import { BoundlabError } from '../../common/errors.js';
 import { type LabeledData, normalizeRows } from '../../reproduce/classifiers.js';
 
-const [IMAGES, PIXELS] = [10_000, 14 * 14];
+const IMAGES = 10_000;
+const PIXELS = 14 * 14;
 
 /**
  * The parts of Node that are used here. `reproduce` belongs to the main entry point, which must load and compile without

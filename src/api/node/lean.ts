@@ -54,7 +54,8 @@ export function findLean(): { readonly build: string } | { readonly why: string 
 export function compilePrelude(control?: Control): { readonly folder: string } | { readonly why: string } {
   const lean = findLean();
   if ('why' in lean) return lean;
-  const [prelude, cache] = [preludeText(), process.env.XDG_CACHE_HOME || join(homedir(), '.cache')];
+  const prelude = preludeText();
+  const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
   // Only the same build of Lean can read a compiled module.
   const folder = join(cache, 'boundlab', `lean-${leanDigest(lean.build + prelude)}`);
   const compiled = join(folder, 'Boundlab.olean');
@@ -95,7 +96,8 @@ export function checkWithLean(file: string, control?: Control): LeanAnswer {
   const started = performance.now();
   const { output, error } = runLean(['--stdin'], file, leanPath);
   if (error === UNFINISHED) return { status: 'not checked', why: error };
-  const [why, seconds] = [error ?? axiomError(output), (performance.now() - started) / 1000];
+  const why = error ?? axiomError(output);
+  const seconds = (performance.now() - started) / 1000;
   return why
     ? { status: 'refused', version: LEAN_VERSION, why }
     : { status: 'checked', version: LEAN_VERSION, seconds, leanPath };

@@ -123,8 +123,10 @@ export class Branches {
         if (variable === 'k') continue;
         const valuesOf = (inside: boolean): number[] =>
           this.all.filter((m) => Boolean(matched & (1 << m)) === inside).map((m) => points[m][i]);
-        const [inside, outside] = [valuesOf(true), valuesOf(false)];
-        const [low, high] = [Math.min(...inside), Math.max(...inside)];
+        const inside = valuesOf(true);
+        const outside = valuesOf(false);
+        const low = Math.min(...inside);
+        const high = Math.max(...inside);
         if (high < Math.min(...outside))
           return { tree, size, variable, side: '<=', end: high, until: Math.min(...outside) };
         if (low > Math.max(...outside))

@@ -122,7 +122,8 @@ export class FormulaTable {
 
   private join(a: number, b: number, size: number, isFirstOrder: boolean): void {
     const { scratch, points, values } = this;
-    const [p, q] = [a * points, b * points];
+    const p = a * points;
+    const q = b * points;
     if (isFirstOrder) {
       for (let m = 0; m < points; m++) scratch[m] = values[p + m] + values[q + m];
       this.add(Op.sum, a, b, size);
@@ -169,7 +170,9 @@ export class FormulaTable {
   }
 
   tree(formula: number): Expr {
-    const [a, b, op] = [this.left[formula], this.right[formula], this.op[formula] as Op];
+    const a = this.left[formula];
+    const b = this.right[formula];
+    const op = this.op[formula] as Op;
     if (op === Op.atom) return this.atoms[a];
     const first = this.tree(a);
     switch (op) {
@@ -188,7 +191,8 @@ export class FormulaTable {
 
   /** Returns the absolute value of a formula, which is the base of its powers. */
   private magnitudeOf(formula: number): Expr {
-    const [first, second] = [this.left[formula], this.right[formula]];
+    const first = this.left[formula];
+    const second = this.right[formula];
     const all = Array.from({ length: this.points }, (_, m) => this.valueOf(formula, m));
     if (all.every((value) => value >= 0)) return this.tree(formula);
     const isReversed = all.every((value) => value <= 0) && this.op[formula] === Op.difference;

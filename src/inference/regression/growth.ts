@@ -83,7 +83,8 @@ export function fitGrowth(variables: readonly string[], series: readonly Growing
     series.every(({ values }, i) => values.every(({ k, value }) => agree(at(k, i), value, COARSE)));
   const starts = series.map(({ values: [a] }, i) => a.value / pow(rates[i], a.k));
   if (rates.every((rate) => rate > 0) && matches((k, i) => starts[i] * pow(rates[i], k))) {
-    const [rate, start] = [coefficients.formula(rates), coefficients.formula(starts)];
+    const rate = coefficients.formula(rates);
+    const start = coefficients.formula(starts);
     if (rate && start)
       return {
         tree: operation('multiply', start.tree, operation('power', rate.tree, k)),
@@ -172,7 +173,8 @@ export function fitSum(
     const terms = rows.flatMap((row, i) =>
       row.flatMap((value, j) => (j === 0 || j === 1 + (i % 3) ? [] : [{ point: [j, ...series[i].at], value }])),
     );
-    const [points, values] = [terms.map(({ point }) => point), terms.map(({ value }) => value)];
+    const points = terms.map(({ point }) => point);
+    const values = terms.map(({ value }) => value);
     const found =
       geometricPlusConstant(new Coefficients(variables, series), rows, 0) ??
       new FormulaFinder({ variables: ['k', ...variables], points, values, accuracy: COARSE }).formula();

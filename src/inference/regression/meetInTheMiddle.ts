@@ -51,15 +51,18 @@ export function combineTwo(
   fits: Fits = () => true,
 ): Candidate | undefined {
   const { count, size, points } = table;
-  const [p, q] = [at[0], at[at.length - 1]];
+  const p = at[0];
+  const q = at[at.length - 1];
   const index = table.index(p, q);
   let best: { size: number; e: number; f: number; way: Combination } | undefined;
   let limit = most + 1;
   for (let e = 0; e < Math.min(count, MAX_LEFT_OPERANDS) && size[e] + 1 < limit; e++) {
-    const [x, y] = [table.valueOf(e, p), table.valueOf(e, q)];
+    const x = table.valueOf(e, p);
+    const y = table.valueOf(e, q);
     if (x === 0 || y === 0) continue;
     for (const combination of COMBINATIONS) {
-      const [a, b] = [combination.other(values[p], x), combination.other(values[q], y)];
+      const a = combination.other(values[p], x);
+      const b = combination.other(values[q], y);
       if (!Number.isFinite(a) || !Number.isFinite(b) || a === 0 || b === 0) continue;
       if (
         (combination === COMBINATIONS[0] || combination === COMBINATIONS[2]) &&
@@ -94,14 +97,17 @@ export function combineWithFactor(
   accuracy = ACCURACY,
 ): Candidate | undefined {
   const { count, size, points } = table;
-  const [p, q, over] = [0, points - 1, points >> 1];
+  const p = 0;
+  const q = points - 1;
+  const over = points >> 1;
   const index = table.index(p, q, over);
   let best: Candidate | undefined;
   let limit = most + 1 - FACTOR_SIZE;
   for (let e = 0; e < Math.min(count, MAX_LEFT_OPERANDS) && size[e] + 1 < limit; e++)
     for (const combination of PRODUCTS) {
       const other = (m: number): number => combination.other(values[m], table.valueOf(e, m));
-      const [a, b] = [other(p) / other(over), other(q) / other(over)];
+      const a = other(p) / other(over);
+      const b = other(q) / other(over);
       if (!Number.isFinite(a * b) || a * b === 0) continue;
       index.near(a, b, accuracy, (f) => {
         if (size[e] + size[f] >= limit) return true;

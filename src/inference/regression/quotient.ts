@@ -256,7 +256,8 @@ function sizeOf(terms: readonly QuotientTerm[]): number {
 }
 
 function quotientAt(terms: readonly QuotientTerm[], point: readonly number[]): number {
-  let [above, under] = [0, 0];
+  let above = 0;
+  let under = 0;
   for (const { powers, below, weight } of terms) {
     const value = weight * monomial(powers, point);
     if (below) under += value;

@@ -20,7 +20,8 @@ const POWERS: readonly (readonly [exponent: number, tree: (line: Expr) => Expr])
   [3, (line) => operation('power', line, 3)],
 ];
 /** Coefficients are rounded to two decimals, and rates to three. */
-const [COEFFICIENT, RATE] = [100, 1000];
+const COEFFICIENT = 100;
+const RATE = 1000;
 const up = (x: number, digits = COEFFICIENT): number => Math.ceil((x - ACCURACY) * digits) / digits;
 const down = (x: number, digits = COEFFICIENT): number => Math.floor((x + ACCURACY) * digits) / digits;
 

@@ -174,7 +174,8 @@ function asProduct(node: NodeOf<'call'>, args: (Expr | undefined)[], isValue: bo
       event && replacing(span, `P[${spanText(event.span)}]`, 'for a probability'),
     );
   }
-  const [factor, [operand]] = [checkName(callee, scope), checkedAgain(args, node, scope)];
+  const factor = checkName(callee, scope);
+  const [operand] = checkedAgain(args, node, scope);
   const changes = factor.op === 'variable' && hasTime(factor.variable) && factor.variable.role !== 'schedule';
   if (node.isTight && isIteration(operand) && (changes || node.args[0].kind === 'name'))
     fail(
@@ -199,7 +200,8 @@ function optimumCall({ callee: { name }, args, span }: NodeOf<'call'>, scope: Sc
   const of = args.length === 1 && (name === 'inf' || name === 'min') ? bareName(args[0]) : undefined;
   if (of && scope.function(of)) return scope.check({ ...nameNode(of, span), mark: '*' });
   if (name !== 'dist' || args.length !== 2) return undefined;
-  const [point, set] = [scope.check(args[0]), args[1]];
+  const point = scope.check(args[0]);
+  const set = args[1];
   const isOptimalSet = set.kind === 'name' ? set.mark === '*' : set.kind === 'call' && set.callee.name === 'argmin';
   if (!isOptimalSet || point.op !== 'variable' || constantIndex(timeOf(point) ?? point) !== 0)
     fail(span, 'only the distance of the initial point from the set of minimizers is supported', 'Write |x - x*|.');

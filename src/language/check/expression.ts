@@ -88,7 +88,8 @@ const SMALLEST_NORMAL = 2 ** -1022;
 
 /** Numerals are compared in floating point, where 1e-400 would equal 0, and 1e400 would equal 2e400. */
 function expectRepresentable({ digits, span }: NodeOf<'number'>): void {
-  const [value, [mantissa]] = [Number(digits), digits.toLowerCase().split('e')];
+  const value = Number(digits);
+  const [mantissa] = digits.toLowerCase().split('e');
   if (value === Infinity || (value < SMALLEST_NORMAL && /[1-9]/.test(mantissa)))
     fail(span, 'this numeral is outside the range of floating-point numbers', 'Use a parameter instead.');
 }
@@ -103,7 +104,8 @@ function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: S
     // While one term has an unknown type, a vector or matrix term stands in for the sum.
     return [a, b].find((term) => term && sizesOf(term.type).length > 0) ?? abandon();
   }
-  const [a, b] = [scope.check(left), scope.check(right)];
+  const a = scope.check(left);
+  const b = scope.check(right);
   if (operator === '->') return apply('tendsTo', [a, b], SCALAR, span);
   if (operator === '<=>') return apply('iff', [a, b].map(expectScalar), SCALAR, span);
   const operands = [a, b].some(({ type }) => type.kind === 'identity')

@@ -100,7 +100,8 @@ export function select(test: Expr, yes: Expr, no: Expr, span: Span): Expr {
 /** Types `a*b`: a multiple, a matrix product, an outer or inner product, or the entrywise product of two vectors. */
 export function multiply(a: Expr, b: Expr): Expr {
   const span = spanning(a.span, b.span);
-  const [s, t] = [a.type, b.type];
+  const s = a.type;
+  const t = b.type;
   if (s.kind === 'scalar' || s.kind === 'identity') return apply('multiply', [a, b], t.kind === 'scalar' ? s : t, span);
   if (t.kind === 'scalar' || t.kind === 'identity' || (s.kind === 'vector' && isSameType(s, t)))
     return apply('multiply', [a, b], s, span);

@@ -79,7 +79,8 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): Expr {
     const value = of && expectScalar(scope.check(of.value));
     return value && of.isStrict ? plus(value, inward) : value;
   };
-  const [lower, upper] = [limit(binder.lower, 1), limit(binder.upper, -1)];
+  const lower = limit(binder.lower, 1);
+  const upper = limit(binder.upper, -1);
   expectCounterRange(node, upper, scope);
   const index = variable(name, 'index', { isInteger: true, sort: time && sortOf(lower, upper) });
   const original = scope.with([index]).check(node.body);

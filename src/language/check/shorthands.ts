@@ -489,7 +489,8 @@ export function inDependencyOrder(statements: readonly StatementNode[], counter:
     scriptsOf(statement.target)!.scripts.some((script) => offsetOf(script)?.symbol === undefined);
   if (new Set(timed).size < timed.length || statements.some((statement, i) => !keys[i] && !isInitial(statement)))
     return statements;
-  const [ordered, started] = [[] as StatementNode[], new Set<number>()];
+  const ordered: StatementNode[] = [];
+  const started = new Set<number>();
   const add = (i: number): void => {
     if (i < 0 || started.has(i)) return;
     started.add(i);

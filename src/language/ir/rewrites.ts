@@ -87,10 +87,8 @@ export function objectiveTerms(expr: Expr, u: Variable, factor: Expr = literal(1
   if (!mentions(expr, u)) return [];
   const [a, b] = expr.args;
   if (isApply(expr, 'add', 'subtract')) {
-    const [left, right] = [
-      objectiveTerms(a, u, factor),
-      objectiveTerms(b, u, expr.primitive === 'add' ? factor : apply('negate', [factor])),
-    ];
+    const left = objectiveTerms(a, u, factor);
+    const right = objectiveTerms(b, u, expr.primitive === 'add' ? factor : apply('negate', [factor]));
     return left && right && [...left, ...right];
   }
   if (isApply(expr, 'negate')) return objectiveTerms(a, u, apply('negate', [factor]));

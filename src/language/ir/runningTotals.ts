@@ -48,7 +48,8 @@ export function withRunningTotals(original: readonly Statement[]): { statements:
 
 /** Returns the number of terms in the first iteration, if the reduction is over the run and gains one term in each. */
 function initialTermCount({ by, index, args: [first, last, body] }: ExprOf<'reduce'>): 0 | 1 | undefined {
-  const [from, to] = [constantIndex(first), offsetFrom(last, COUNTER)];
+  const from = constantIndex(first);
+  const to = offsetFrom(last, COUNTER);
   if (!(by in OPERATIONS) || from === undefined || to === undefined) return undefined;
   const isOverRun = references(body).some((use) => isOfRun(use) && freeVariables(use).has(index));
   // A parameter without a subscript has the counter, because it may change between iterations.

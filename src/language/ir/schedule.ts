@@ -86,7 +86,8 @@ function firstWithTerms(expr: Expr): number {
   const withValues = Math.max(inner, ...lags.filter((lag) => lag > 1));
   if (expr.index.sort !== 'iteration') return withValues;
   const [from, to] = expr.args;
-  const [start, end] = [constantIndex(from), offsetFrom(to, COUNTER)];
+  const start = constantIndex(from);
+  const end = offsetFrom(to, COUNTER);
   const needsTerm = expr.by !== 'sum' && expr.by !== 'prod' && expr.by !== 'all';
   const nonempty = needsTerm && start !== undefined && end !== undefined ? start - end : 0;
   return Math.max(withValues, nonempty, -(offsetFrom(from, COUNTER) ?? 0));

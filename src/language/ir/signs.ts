@@ -46,7 +46,8 @@ function divergenceIn({ args: [values, slope] }: Expr): string | undefined {
   if (!isApply(values, 'subtract') || !isApply(slope, 'inner')) return undefined;
   const [above, below] = values.args;
   if (!isQuery(above, 'value') || !isQuery(below, 'value') || above.indexCount > 0) return undefined;
-  const [[a], [b]] = [above.args, below.args];
+  const [a] = above.args;
+  const [b] = below.args;
   const isDivergence =
     isSame(below, { ...above, args: [b] }) &&
     isSame(slope.args[0], { ...below, query: 'gradient' }) &&

@@ -47,11 +47,9 @@ export function availableAfter(expr: Expr): Availability {
     if (part.op !== 'variable' || !isOfRun(part)) return;
     const time = timeOf(part)!;
     const latest = plus(sums.reduce(atLatest, time), Number(part.variable.role === 'local'));
-    const [offset, horizonOffset, fixed] = [
-      offsetFrom(latest, COUNTER),
-      offsetFrom(latest, HORIZON),
-      constantIndex(latest),
-    ];
+    const offset = offsetFrom(latest, COUNTER);
+    const horizonOffset = offsetFrom(latest, HORIZON);
+    const fixed = constantIndex(latest);
     if (offset !== undefined) found.offset = Math.max(found.offset, offset);
     else if (horizonOffset !== undefined) found.horizonOffset = Math.max(found.horizonOffset, horizonOffset);
     else if (fixed !== undefined) found.fixed = Math.max(found.fixed, fixed);

@@ -255,7 +255,8 @@ export class LatexPrinter {
       case 'iff':
         return layout.relation('<=>', a, b);
       case 'and': {
-        const [last, next] = [isApply(args[0], 'and') ? args[0].args[1] : args[0], args[1]];
+        const last = isApply(args[0], 'and') ? args[0].args[1] : args[0];
+        const next = args[1];
         const isChain = isComparison(last) && isComparison(next) && isSame(last.args[1], next.args[0]);
         return isChain && next.op === 'apply'
           ? layout.chain(a, next.primitive, this.print(next.args[1]))

@@ -151,7 +151,8 @@ class SyntaxPrinter {
   }
 
   private binary({ operator, left, right }: NodeOf<'binary'>): Fragment {
-    const [a, b] = [this.print(left), this.print(right)];
+    const a = this.print(left);
+    const b = this.print(right);
     if (operator === '+' || operator === '-') return layout.sum(a, operator, b, this.isSmall);
     if (operator === 'or') return layout.disjunction(a, b);
     if (operator !== 'and') return layout.relation(operator, a, b);

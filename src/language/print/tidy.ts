@@ -38,7 +38,8 @@ function factorsOf(expr: Expr): Factors {
 }
 
 function asOneFraction(numerator: Expr, denominator: Expr): Expr | undefined {
-  const [a, b] = [factorsOf(numerator), factorsOf(denominator)];
+  const a = factorsOf(numerator);
+  const b = factorsOf(denominator);
   if (a.below.length + b.below.length === 0) return undefined;
   return apply('divide', [productOf([...a.above, ...b.below]), productOf([...a.below, ...b.above])]);
 }

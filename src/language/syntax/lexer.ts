@@ -100,7 +100,9 @@ const MATH_SPACE = /[\s&$~]+/y;
 /** The full stop of a sentence that ends with a formula. */
 const FULL_STOP = /\.(?=(?:[\s$}&]|\\[\\,;! ]|\\(?:end|label|tag)\s*\{[^{}]*\}|\\no(?:number|tag)|\\qedhere)*$)/y;
 
-const [SCRIPT_MEANINGS, SUPERSCRIPTS, SUBSCRIPTS] = ['0123456789+-ktnij', '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻ᵏᵗⁿⁱʲ', '₀₁₂₃₄₅₆₇₈₉₊₋ₖₜₙᵢⱼ'];
+const SCRIPT_MEANINGS = '0123456789+-ktnij';
+const SUPERSCRIPTS = '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻ᵏᵗⁿⁱʲ';
+const SUBSCRIPTS = '₀₁₂₃₄₅₆₇₈₉₊₋ₖₜₙᵢⱼ';
 
 /** Words in `\mathrm` or `\text` that name a function, as those in `\operatorname` always do. */
 const UPRIGHT_FUNCTIONS = new Set(['prox', 'proj', 'Prox', 'Proj', 'sign', 'lmo']);
@@ -284,7 +286,8 @@ class Lexer {
   }
 
   private skipArgument(): string {
-    const [end, from] = [this.groupEnd(), this.at];
+    const end = this.groupEnd();
+    const from = this.at;
     this.at = (end ?? from) + 1;
     return this.text.slice(from + 1, end);
   }
@@ -305,7 +308,9 @@ class Lexer {
 
   /** Reads a font or an accent with its argument. The tokens cover the whole command, so that a span is valid LaTeX. */
   private decorated(command: string, from: number): void {
-    const [first, isGlued, outerWord] = [this.tokens.length, from === this.end, this.word];
+    const first = this.tokens.length;
+    const isGlued = from === this.end;
+    const outerWord = this.word;
     const font = FONTS[command];
     if (font === 'upright' || font === 'operator') this.word = WORD;
     this.readArgument(from);

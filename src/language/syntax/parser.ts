@@ -47,7 +47,8 @@ export function parseExpression(source: Source): Node {
 export function parseClaim(source: Source): ClaimNode {
   const parser = new ExpressionParser(new TokenStream(source));
   const { tokens } = parser;
-  const [conditions, arbitrary]: Node[][] = [[], []];
+  const conditions: Node[] = [];
+  const arbitrary: Node[] = [];
   const quantify = (): void => {
     const found = parseQuantified(parser);
     (found.isArbitrary ? arbitrary : conditions).push(found.node);
@@ -66,7 +67,8 @@ export function parseClaim(source: Source): ClaimNode {
   if (tokens.take('when')) conditions.push(parser.formula());
   const appended: Node[] = [];
   while (tokens.peek()) {
-    const [isSeparated, isQuantified] = [takeSeparators(), tokens.takeAll(QUANTIFIERS)];
+    const isSeparated = takeSeparators();
+    const isQuantified = tokens.takeAll(QUANTIFIERS);
     if (!isSeparated && !isQuantified) break;
     const count = conditions.length;
     quantify();

@@ -65,7 +65,8 @@ function withoutLayout(all: readonly Token[], text: string): Token[] {
   const result: Token[] = [];
   let isInCases = false;
   for (const [i, token] of tokens.entries()) {
-    const [last, next] = [result.at(-1), tokens[i + 1]];
+    const last = result.at(-1);
+    const next = tokens[i + 1];
     const isRowBreak = token.text === ';' && text[token.from] === '\\';
     const isInside = last && last.is === 'sign' && [...'+-*/=<>;([', '<=', '>='].includes(last.text);
     if (token.text === '\\begin') isInCases = true;
@@ -84,7 +85,8 @@ function withoutLayout(all: readonly Token[], text: string): Token[] {
 /** Appends a token. If it closes braces that group nothing, the braces are removed instead. */
 function appendToken(result: Token[], token: Token, text: string): void {
   const last = result.at(-1);
-  const [before, open] = [result.at(-3), result.at(-2)];
+  const before = result.at(-3);
+  const open = result.at(-2);
   const isArgument =
     before &&
     (['^', '_', '}', '\\frac', '\\binom', '\\norm', '√', ']'].includes(before.text) || before.upright === 'function');
@@ -255,7 +257,9 @@ export class TokenStream {
 
   /** Parses the next tokens without consuming them. Returns undefined if they are malformed. */
   lookAhead<T>(parse: () => T): T | undefined {
-    const [position, depth, brackets] = [this.position, this.depth, this.open.length];
+    const position = this.position;
+    const depth = this.depth;
+    const brackets = this.open.length;
     try {
       return parse();
     } catch (error) {
@@ -305,7 +309,8 @@ export class TokenStream {
 
   /** Explains the error in `x- y`, where the minus was read as the suffix for the previous iterate. */
   private markHint(): string | undefined {
-    const [name, sign] = [this.peek(-2), this.peek(-1)];
+    const name = this.peek(-2);
+    const sign = this.peek(-1);
     if (name?.is !== 'word' || !sign?.isGlued || !(sign.text === '+' || sign.text === '-') || !this.startsOperand())
       return undefined;
     const [iteration, operation] = sign.text === '+' ? ['next', 'add'] : ['previous', 'subtract'];

@@ -134,7 +134,8 @@ class ProofReader {
   private define(chain: Chain, position: number): boolean {
     const step = chain.steps[position];
     if (!step.isDefinition || chain.problem) return false;
-    const [left, right] = [sideBefore(chain, position), step.side];
+    const left = sideBefore(chain, position);
+    const right = step.side;
     for (const [target, value] of position === 0
       ? [
           [left, right],

@@ -146,7 +146,8 @@ export const linearlyMinimizable = assumption({
     const problem = setup.objective;
     if (!problem?.proximal || !problem.linearMinimizer) return 'the problem gives no minimizers of linear functions';
     for (let draw = 0; draw < 20; draw++) {
-      const [g, s] = [new Float64Array(problem.dim), new Float64Array(problem.dim)];
+      const g = new Float64Array(problem.dim);
+      const s = new Float64Array(problem.dim);
       for (let i = 0; i < g.length; i++) g[i] = stream.normal();
       problem.linearMinimizer(FLOAT, scalars(g), scalars(s));
       if (hValue(problem, s) !== 0) return `the point ${JSON.stringify([...s])} is not feasible`;

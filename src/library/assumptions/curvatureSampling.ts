@@ -24,7 +24,8 @@ export const knownCurvatures = assumption({
     for (const [i, component] of setup.objective!.components!.entries()) {
       const alone = { ...setup, objective: { ...setup.objective!, objective: component } };
       const found = auditPairs(alone, '', stream, (a, b) => {
-        const [gradientChange, displacement] = [difference(a.g, b.g), difference(a.x, b.x)];
+        const gradientChange = difference(a.g, b.g);
+        const displacement = difference(a.x, b.x);
         const curvature = Math.sqrt(dot(gradientChange, gradientChange) / dot(displacement, displacement));
         return curvature > weights[i] * L * (1 + 1e-9) ? `component ${i} curves by ${curvature}` : undefined;
       });

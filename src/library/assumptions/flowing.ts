@@ -25,7 +25,8 @@ export const flowing = assumption({
     };
     for (const { x, g } of sampledPoints(problem, problem.objective, stream, 20)) {
       const t = pow(10, 2 * stream.uniform() - 1);
-      const [once, twice] = [run(x, t), run(run(x, 0.3 * t), 0.7 * t)];
+      const once = run(x, t);
+      const twice = run(run(x, 0.3 * t), 0.7 * t);
       const discrepancy = difference(once, twice);
       if (Math.sqrt(dot(discrepancy, discrepancy)) > 1e-9 * (1 + Math.sqrt(dot(x, x))))
         return `two flows in a row end elsewhere than one`;

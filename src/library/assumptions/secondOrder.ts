@@ -52,7 +52,8 @@ export const nondegenerateMinimizer = assumption({
     const M = problem.facts['hessian-lipschitz']?.[0] ?? 0;
     for (let n = 0; n < 40; n++) {
       const u = randomDirection(problem.dim, 1e-4 * size, stream);
-      const [ahead, behind] = [gradient(shifted(at, 1, u)), gradient(shifted(at, -1, u))];
+      const ahead = gradient(shifted(at, 1, u));
+      const behind = gradient(shifted(at, -1, u));
       const curvature = (dot(ahead, u) - dot(behind, u)) / (2 * dot(u, u));
       const gradientChange = norm(ahead) + norm(behind);
       if (residual > 1e-6 * gradientChange) return `the gradient at x* has length ${residual}`;
@@ -81,11 +82,13 @@ export const twiceDifferentiable = assumption({
       problem.newton(FLOAT, lists[0], lists[1], d as unknown as Scalar[]);
       const off = (stepLength: number): number => {
         const step = (stepLength * (1 + norm(x))) / norm(d);
-        const [ahead, behind] = [gradient(shifted(x, step, d)), gradient(shifted(x, -step, d))];
+        const ahead = gradient(shifted(x, step, d));
+        const behind = gradient(shifted(x, -step, d));
         const rounding = (1e-13 * (norm(ahead) + norm(behind))) / step;
         return Math.max(0, norm(target.map((w, i) => (ahead[i] - behind[i]) / (2 * step) - w)) - rounding);
       };
-      const [far, near] = [off(1e-3), off(1e-6)];
+      const far = off(1e-3);
+      const near = off(1e-6);
       if (near > 1e-3 && near > 0.6 * far) return `H d differs from g by ${near} at ${JSON.stringify([...x])}`;
     }
     return undefined;

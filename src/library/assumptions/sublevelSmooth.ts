@@ -32,8 +32,10 @@ export const sublevelSmooth = assumption({
       if (Array.from({ length: CUTS }, (_, c) => value(on((c + 1) / CUTS))).some((f) => f > level)) continue;
       const end = new Float64Array(x.length);
       gradient(y, end);
-      const [step, gradientChange] = [difference(y, x), difference(end, g)];
-      const [length, change] = [Math.sqrt(dot(step, step)), Math.sqrt(dot(gradientChange, gradientChange))];
+      const step = difference(y, x);
+      const gradientChange = difference(end, g);
+      const length = Math.sqrt(dot(step, step));
+      const change = Math.sqrt(dot(gradientChange, gradientChange));
       const noise = 1e-12 * (Math.sqrt(dot(g, g)) + L * size);
       if (change > L * length * (1 + 1e-9) + noise) return `gradients differ by ${change / length} per unit length`;
     }

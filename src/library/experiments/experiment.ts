@@ -330,7 +330,8 @@ const CONVERGED = 1e-12;
  * cheaper than iterating.
  */
 function limitOf(M: Rows, b: readonly number[], from: readonly number[], rate: number): number[] {
-  let [power, added] = [M, b];
+  let power = M;
+  let added = b;
   let left = Math.max(M.length, Math.log(CONVERGED) / Math.log(rate));
   for (; left > 2 * M.length; left /= 2) {
     added = addScaled(apply(power, added), 1, added);

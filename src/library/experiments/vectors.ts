@@ -84,10 +84,12 @@ export const transpose = (A: Rows): number[][] => A[0].map((_, j) => A.map((row)
  * product([[1, 2]], [[3], [4]]); // [[11]]
  */
 export function product(A: Rows, B: Rows): number[][] {
-  const [columns, sums] = [B[0].length, new Float64Array(B[0].length)];
+  const columns = B[0].length;
+  const sums = new Float64Array(B[0].length);
   return A.map((row) => {
     for (let k = 0; k < row.length; k++) {
-      const [a, other] = [row[k], B[k]];
+      const a = row[k];
+      const other = B[k];
       for (let j = 0; j < columns; j++) sums[j] += a * other[j];
     }
     const out: number[] = [];

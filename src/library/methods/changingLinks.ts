@@ -24,7 +24,8 @@ function stepThenMix(
   const neighborhoods = listNeighborhoods({ space, oracle });
   const stepped = nodes.map(() => space.zeros());
   const ofNode = nodes.map((_, i) => streams.of('worker', i));
-  const [direction, term] = [space.zeros(), space.zeros()];
+  const direction = space.zeros();
+  const term = space.zeros();
   for (const node of nodes) space.copy(node, start);
   const step = (x: Vector, k: number): void => {
     const weight = chooseWeights(nodes);

@@ -33,7 +33,9 @@ export function directionalMethod(
 ): Step {
   const { scalar } = space;
   const stream = streams.of('sample');
-  const [grad, mean, direction] = [space.zeros(), space.zeros(), space.zeros()];
+  const grad = space.zeros();
+  const mean = space.zeros();
+  const direction = space.zeros();
   const one = scalar.of(1);
   const gradientWeight = scalar.sub(one, beta);
   return (x, k) => {

@@ -16,9 +16,11 @@ export const exactBfgs = method({
   init({ space, oracle }, { L }) {
     const { of, div, compare } = space.scalar;
     const pairs: CurvaturePair[] = [];
-    const [gradient, direction] = [space.zeros(), space.zeros()];
+    const gradient = space.zeros();
+    const direction = space.zeros();
     return (x) => {
-      const [s, y] = [space.zeros(), space.zeros()];
+      const s = space.zeros();
+      const y = space.zeros();
       oracle.gradient(x, gradient);
       space.copy(direction, gradient);
       applyInverseHessian(space, pairs, div(of(1), L), direction);

@@ -18,7 +18,8 @@ export const grawa = method({
   variables: { x_i: 'family' },
   init({ space, oracle, start, streams }, { eta: stepSize, alpha: pull, p: count }) {
     const { of, add, sub, div, min, sqrt, compare } = space.scalar;
-    const [gradient, center] = [space.zeros(), space.zeros()];
+    const gradient = space.zeros();
+    const center = space.zeros();
     const workers = Array.from({ length: count }, () => space.zeros());
     const ofWorker = workers.map((_, i) => streams.of('worker', i));
     for (const local of workers) space.copy(local, start);

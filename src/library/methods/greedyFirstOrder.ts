@@ -16,7 +16,8 @@ export const greedyFirstOrder = method({
     const one = space.scalar.of(1);
     const directions = Array.from({ length: 2 * steps }, () => space.zeros());
     return (x, k) => {
-      const [gradient, move] = [directions[2 * k], directions[2 * k + 1]];
+      const gradient = directions[2 * k];
+      const move = directions[2 * k + 1];
       oracle.gradient(x, gradient);
       space.copy(move, x);
       oracle.subspaceSearch(x, directions.slice(0, 2 * k + 1), x);

@@ -18,7 +18,8 @@ export const roundRobinEasgd = method({
   variables: { x_i: 'family' },
   init({ space, oracle, start }, { eta: stepSize, al: elasticity, p: count }) {
     const one = space.scalar.of(1);
-    const [grad, away] = [space.zeros(), space.zeros()];
+    const grad = space.zeros();
+    const away = space.zeros();
     const workers = Array.from({ length: count }, () => space.zeros());
     for (const local of workers) space.copy(local, start);
     const step = (x: typeof grad, k: number): void => {
@@ -54,10 +55,12 @@ export const roundRobinLinearizedAdmm = method({
     const one = scalar.of(1);
     const pull = scalar.mul(stepSize, penalty);
     const shrink = scalar.div(one, scalar.add(one, pull));
-    const [grad, mean] = [space.zeros(), space.zeros()];
+    const grad = space.zeros();
+    const mean = space.zeros();
     const workers = Array.from({ length: count }, () => space.zeros());
     const multipliers = workers.map(() => space.zeros());
-    const [average, averageMultiplier] = [averaging(space, workers), averaging(space, multipliers)];
+    const average = averaging(space, workers);
+    const averageMultiplier = averaging(space, multipliers);
     for (const local of workers) space.copy(local, start);
     const step = (x: typeof grad): void => {
       for (const [i, local] of workers.entries()) {

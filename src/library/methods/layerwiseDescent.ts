@@ -15,11 +15,13 @@ export const layerwiseDescent = method({
     const { scalar } = space;
     const stream = streams.of('sample');
     const { read, write } = space.coordinates;
-    const [grad, direction] = [space.zeros(), space.zeros()];
+    const grad = space.zeros();
+    const direction = space.zeros();
     return (x, k) => {
       oracle.sample(x, grad, stream);
       oracle.steepest(grad, direction);
-      const [weights, along] = [read(x), read(direction)];
+      const weights = read(x);
+      const along = read(direction);
       const eta = stepSize(k);
       let first = 0;
       for (const [rows, columns] of oracle.matrixShapes) {

@@ -18,11 +18,13 @@ export const lbfgs = method({
   init({ space, oracle }, { m: memory, c: decrease, eps: threshold, L }) {
     const { of, mul, div, compare } = space.scalar;
     const search = backtracking(space, (x) => oracle.value(x), of(1), of(0.5));
-    const [gradient, direction] = [space.zeros(), space.zeros()];
+    const gradient = space.zeros();
+    const direction = space.zeros();
     const pairs: CurvaturePair[] = [];
     let initial = div(of(1), L);
     return (x) => {
-      const [s, y] = [space.zeros(), space.zeros()];
+      const s = space.zeros();
+      const y = space.zeros();
       oracle.gradient(x, gradient);
       space.copy(direction, gradient);
       applyInverseHessian(space, pairs, initial, direction);
@@ -30,7 +32,8 @@ export const lbfgs = method({
       space.subtractScaled(s, t, direction);
       oracle.gradient(x, y);
       space.subtractScaled(y, of(1), gradient);
-      const [sy, yy] = [space.dot(s, y), space.dot(y, y)];
+      const sy = space.dot(s, y);
+      const yy = space.dot(y, y);
       // |y|^2 can underflow before <s, y> does.
       if (compare(sy, mul(threshold, space.dot(s, s))) <= 0 || compare(yy, of(0)) === 0) return;
       initial = div(sy, yy);

@@ -112,10 +112,13 @@ export const nesterovMuon = method({
     const { field } = space.coordinates;
     const { scale } = matrices(field);
     const stream = streams.of('sample');
-    const [gradient, momentum, direction] = [space.zeros(), space.zeros(), space.zeros()];
+    const gradient = space.zeros();
+    const momentum = space.zeros();
+    const direction = space.zeros();
     const one = field.of(1);
     const direct = orthogonalized(context, (m) => {
-      const [rows, columns] = [m.length, m[0].length];
+      const rows = m.length;
+      const columns = m[0].length;
       const aspect = field.div(field.of(Math.max(rows, columns)), field.of(columns));
       return scale(field.sqrt(aspect), newtonSchulz(field, m, coefficients));
     });

@@ -42,7 +42,8 @@ export const optimizedGradientForNorm = method({
       oracle.gradient(x, grad);
       space.copy(nextY, x);
       space.subtractScaled(nextY, stepSize, grad);
-      const [inertia, correction] = [inner(theta[k], theta[k + 1]), ratio(theta[k], theta[k + 1])];
+      const inertia = inner(theta[k], theta[k + 1]);
+      const correction = ratio(theta[k], theta[k + 1]);
       space.mix(x, neg(correction), nextY, add(add(of(1), inertia), correction));
       space.subtractScaled(x, inertia, previousY);
       space.copy(previousY, nextY);

@@ -26,7 +26,8 @@ export const soap = method({
   init({ space, oracle, streams }, { alpha: stepSize, beta1: firstDecay, beta2: secondDecay, eps: epsilon }) {
     const { field: A } = space.coordinates;
     const { add, multiply, scale, transpose } = matrices(A);
-    const [zero, one] = [A.of(0), A.of(1)];
+    const zero = A.of(0);
+    const one = A.of(1);
     const stream = streams.of('sample');
     const grad = space.zeros();
     const shapes = oracle.matrixShapes;
@@ -44,13 +45,15 @@ export const soap = method({
     return (x, k) => {
       oracle.sample(x, grad, stream);
       const correction = (decay: Scalar): Scalar => A.sub(one, A.pow(decay, A.of(k + 1)));
-      const [first, second] = [correction(firstDecay), correction(secondDecay)];
+      const first = correction(firstDecay);
+      const second = correction(secondDecay);
       const steps = matricesIn(space, shapes, grad).map((G, i) => {
         const of = state[i];
         of.left = average(of.left, secondDecay, multiply(G, transpose(G)));
         of.right = average(of.right, secondDecay, multiply(transpose(G), G));
         of.mean = average(of.mean, firstDecay, G);
-        const [left, right] = [basis(of.left), basis(of.right)];
+        const left = basis(of.left);
+        const right = basis(of.right);
         const inEigenbasis = (M: Matrix): Matrix => multiply(multiply(transpose(left), M), right);
         const squares = inEigenbasis(G).map((row) => row.map((entry) => A.mul(entry, entry)));
         of.square = average(of.square, secondDecay, squares);

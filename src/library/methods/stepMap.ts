@@ -60,7 +60,8 @@ export function stepMap(
 ): AffineMap {
   const { subtract, identity, solve } = matrices(A);
   const x = vectorFrom(start);
-  let [callCount, perturbedCall] = [0, -1];
+  let callCount = 0;
+  let perturbedCall = -1;
   const unitVector = vectorFrom(new Array<number>(dim).fill(0).with(0, 1));
   const perturbed =
     (gradient: Oracle['sample']): Oracle['sample'] =>

@@ -12,7 +12,8 @@ const MAX_BITS = 40000;
 
 /** Returns the quotient of the leading terms, if it is a term. */
 function leadingQuotient(a: P.Polynomial, b: P.Polynomial): [powers: bigint, coefficient: bigint] | undefined {
-  const [m, n] = [P.leading(a), P.leading(b)];
+  const m = P.leading(a);
+  const n = P.leading(b);
   // A negative exponent borrows from its neighbor, which sets its guard bit.
   const divides = m >= n && ((m - n) & P.GUARD) === 0n && a.get(m)! % b.get(n)! === 0n;
   return divides ? [m - n, a.get(m)! / b.get(n)!] : undefined;
@@ -20,7 +21,8 @@ function leadingQuotient(a: P.Polynomial, b: P.Polynomial): [powers: bigint, coe
 
 /** Returns a/b if it is a polynomial with integer coefficients. b is not zero. */
 export function findQuotient(a: P.Polynomial, b: P.Polynomial): P.Polynomial | undefined {
-  const [result, rest] = [new Map<bigint, bigint>(), new Map(a)];
+  const result = new Map<bigint, bigint>();
+  const rest = new Map(a);
   while (rest.size > 0) {
     const next = leadingQuotient(rest, b);
     if (!next || result.size > 8 * a.size + 64) return undefined;
@@ -37,7 +39,8 @@ export function findQuotient(a: P.Polynomial, b: P.Polynomial): P.Polynomial | u
  */
 export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polynomial {
   const integer = P.constant(commonDivisor(P.content(a), P.content(b)));
-  const [p, q] = [P.primitive(a), P.primitive(b)];
+  const p = P.primitive(a);
+  const q = P.primitive(b);
   if (P.leading(p) === 0n || P.leading(q) === 0n) return integer;
   const [variable] = P.variablesOf(p);
   const [smaller] = [p, q].map(height).sort((u, v) => Number(u - v));

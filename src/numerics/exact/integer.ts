@@ -4,7 +4,8 @@ export const magnitude = (a: bigint): bigint => (a < 0n ? -a : a);
 
 /** Returns the greatest common divisor, which is nonnegative. */
 export function commonDivisor(a: bigint, b: bigint): bigint {
-  let [x, y] = [magnitude(a), magnitude(b)];
+  let x = magnitude(a);
+  let y = magnitude(b);
   while (y > 0n) [x, y] = [y, x % y];
   return x;
 }
@@ -13,6 +14,7 @@ export function commonDivisor(a: bigint, b: bigint): bigint {
 export function decimalQuotient(digits: string): [bigint, bigint] {
   const [mantissa, exponent = '0'] = digits.toLowerCase().split('e');
   const [integerPart, decimals = ''] = mantissa.split('.');
-  const [top, shift] = [BigInt(integerPart + decimals), BigInt(Number(exponent) - decimals.length)];
+  const top = BigInt(integerPart + decimals);
+  const shift = BigInt(Number(exponent) - decimals.length);
   return shift >= 0n ? [top * 10n ** shift, 1n] : [top, 10n ** -shift];
 }

@@ -76,7 +76,8 @@ export function roundedUp(a: Rational, digits: number): Rational {
   if (isZero(a)) return a;
   const shift = digits - 1 - Math.floor(Math.log10(Math.abs(toNumber(a))));
   const [scale, unscale] = shift >= 0 ? [10n ** BigInt(shift), 1n] : [1n, 10n ** BigInt(-shift)];
-  const [numerator, denominator] = [a.numerator * scale, a.denominator * unscale];
+  const numerator = a.numerator * scale;
+  const denominator = a.denominator * unscale;
   const floor = numerator / denominator - (numerator < 0n && numerator % denominator !== 0n ? 1n : 0n);
   const ceiling = floor * denominator === numerator ? floor : floor + 1n;
   return ratio(ceiling * unscale, scale);
@@ -103,7 +104,8 @@ export function read(text: unknown): Rational | undefined {
 
 /** Returns the square root if it is rational. */
 export function root({ numerator, denominator }: Rational): Rational | undefined {
-  const [above, below] = [integerRoot(numerator), integerRoot(denominator)];
+  const above = integerRoot(numerator);
+  const below = integerRoot(denominator);
   return above === undefined || below === undefined ? undefined : { numerator: above, denominator: below };
 }
 

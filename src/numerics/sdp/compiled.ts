@@ -78,7 +78,8 @@ function copyProgramIn(compiled: CompiledIterations, program: SparseProgram): { 
 export function equilibrate(program: SparseProgram): { columns: Float64Array; rows: Float64Array } {
   const compiled = resetModule();
   const { address, numbers } = copyProgramIn(compiled, program);
-  const [columns, rows] = [compiled.floats(program.unknowns), compiled.floats(program.rows)];
+  const columns = compiled.floats(program.unknowns);
+  const rows = compiled.floats(program.rows);
   compiled.equilibrate(address, columns, rows);
   [program.value, program.b, program.c].forEach((data, i) => data.set(viewOf(compiled, numbers[i], data.length)));
   return {

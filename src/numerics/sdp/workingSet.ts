@@ -89,7 +89,8 @@ function initialRows({ order, free, rows, inequality, start, middle, index, b, c
   const few = isInObjective.filter(Boolean).length <= 2;
   const matters = (k: number): boolean => {
     if (inequality[k] === 0 || b[k] !== 0 || start[k + 1] - middle[k] !== 2) return true;
-    const [i, j] = [index[middle[k]] - gram, index[middle[k] + 1] - gram];
+    const i = index[middle[k]] - gram;
+    const j = index[middle[k] + 1] - gram;
     return before[j] === i || (few && (isInObjective[i] || isInObjective[j]));
   };
   return Array.from({ length: rows }, (_, k) => k).filter(matters);

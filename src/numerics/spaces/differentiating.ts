@@ -31,7 +31,9 @@ export function differentiating(A: Field): Differentiating {
   }
   const traced = (x: Scalar): Traced | undefined => ((x as unknown) instanceof Traced ? (x as never) : undefined);
   const untraced = (x: Scalar): Scalar => traced(x)?.value ?? x;
-  const [zero, one, two] = [A.of(0), A.of(1), A.of(2)];
+  const zero = A.of(0);
+  const one = A.of(1);
+  const two = A.of(2);
 
   const unary =
     (f: (x: Scalar) => Scalar, derivative: (x: Scalar, y: Scalar) => Scalar) =>
@@ -46,7 +48,8 @@ export function differentiating(A: Field): Differentiating {
       pullbacks: (x: Scalar, y: Scalar, z: Scalar) => readonly [Pullback, Pullback],
     ) =>
     (a: Scalar, b: Scalar): Scalar => {
-      const [x, y] = [untraced(a), untraced(b)];
+      const x = untraced(a);
+      const y = untraced(b);
       const z = f(x, y);
       if (!traced(a) && !traced(b)) return z;
       const [first, second] = pullbacks(x, y, z);

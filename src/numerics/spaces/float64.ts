@@ -136,12 +136,17 @@ const floatCoordinates: CoordinateOperations = {
   // These use plain operators, because calls through a Field become slow once the JIT compiler has also seen decimals
   // there.
   addSquares(x, a, y) {
-    const [to, factor, from] = [floatsOf(x), number(a), floatsOf(y)];
+    const to = floatsOf(x);
+    const factor = number(a);
+    const from = floatsOf(y);
     for (let i = 0; i < to.length; i++) to[i] += factor * (from[i] * from[i]);
   },
   subtractQuotient(x, a, y, s, eps) {
-    const [to, numerator, squares] = [floatsOf(x), floatsOf(y), floatsOf(s)];
-    const [factor, shift] = [number(a), number(eps)];
+    const to = floatsOf(x);
+    const numerator = floatsOf(y);
+    const squares = floatsOf(s);
+    const factor = number(a);
+    const shift = number(eps);
     for (let i = 0; i < to.length; i++)
       if (numerator[i] !== 0) to[i] -= (factor * numerator[i]) / (Math.sqrt(squares[i]) + shift);
   },
@@ -220,11 +225,14 @@ function buildSpace(
 export function fieldCoordinates(A: Field, items: (x: Vector) => Scalar[]): CoordinateOperations {
   return {
     addSquares(x, a, y) {
-      const [to, from] = [items(x), items(y)];
+      const to = items(x);
+      const from = items(y);
       for (let i = 0; i < to.length; i++) to[i] = A.add(to[i], A.mul(a, A.mul(from[i], from[i])));
     },
     subtractQuotient(x, a, y, s, eps) {
-      const [to, numerator, squares] = [items(x), items(y), items(s)];
+      const to = items(x);
+      const numerator = items(y);
+      const squares = items(s);
       const zero = A.of(0);
       for (let i = 0; i < to.length; i++) {
         if (A.compare(numerator[i], zero) === 0) continue;

@@ -81,7 +81,8 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
   };
   /** x = a x + b y, for x and y possibly the same. */
   const combine = (x: Vector, a: Scalar, y: Vector, b: Scalar): void => {
-    const [to, from] = [parts(x), parts(y)];
+    const to = parts(x);
+    const from = parts(y);
     to.fixed = combined(a, to.fixed, b, from.fixed)!;
     const count = Math.max(to.noises.length, from.noises.length);
     const noises: Row[] = [];
@@ -107,7 +108,8 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
     subtractScaled: (x, a, y) => combine(x, one, y, A.neg(constant(a, 'a step of'))),
     mix: (x, a, y, b) => combine(x, constant(a, 'mixing with'), y, constant(b, 'mixing with')),
     dot(x, y) {
-      const [p, q] = [parts(x), parts(y)];
+      const p = parts(x);
+      const q = parts(y);
       let sum = zero;
       for (let i = 0; i < dim; i++) sum = A.add(sum, A.mul(p.fixed[i], q.fixed[i]));
       p.noises.forEach((row, j) => {

@@ -24,7 +24,9 @@ const MAX_SWEEPS = 60;
  */
 export function singularDecomposition(A: Field, M: Matrix): Decomposition {
   const { dot, identity, transpose } = matrices(A);
-  const [zero, one, two] = [A.of(0), A.of(1), A.of(2)];
+  const zero = A.of(0);
+  const one = A.of(1);
+  const two = A.of(2);
   const columns = transpose(M).map((column) => [...column]);
   const right = identity(columns.length).map((row) => [...row]);
   const size = M.reduce((all, row) => row.reduce((sum, entry) => A.add(sum, A.mul(entry, entry)), all), zero);
@@ -33,15 +35,19 @@ export function singularDecomposition(A: Field, M: Matrix): Decomposition {
   const negligible = A.mul(size, A.mul(rounding, rounding));
   const rotate = (x: Scalar[], y: Scalar[], cosine: Scalar, sine: Scalar): void => {
     for (let i = 0; i < x.length; i++) {
-      const [xi, yi] = [x[i], y[i]];
+      const xi = x[i];
+      const yi = y[i];
       x[i] = A.sub(A.mul(cosine, xi), A.mul(sine, yi));
       y[i] = A.add(A.mul(sine, xi), A.mul(cosine, yi));
     }
   };
   /** Rotates two columns to make them orthogonal. Returns true if they already were. */
   const orthogonalize = (p: number, q: number): boolean => {
-    const [x, y] = [columns[p], columns[q]];
-    const [a, b, c] = [dot(x, x), dot(y, y), dot(x, y)];
+    const x = columns[p];
+    const y = columns[q];
+    const a = dot(x, x);
+    const b = dot(y, y);
+    const c = dot(x, y);
     if (A.compare(a, negligible) <= 0 || A.compare(b, negligible) <= 0) return true;
     if (A.compare(A.abs(c), A.mul(rounding, A.sqrt(A.mul(a, b)))) <= 0) return true;
     const cotangent = A.div(A.sub(b, a), A.mul(two, c));

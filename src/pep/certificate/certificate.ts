@@ -217,7 +217,8 @@ function readForm(item: unknown, sizes: { order: number; free: number }, where: 
     gram: list(gram, `${where}.gram`).map((entry, e) => {
       const path = `${where}.gram[${e}]`;
       const [row, column, value] = list(entry, path);
-      const [i, j] = [below(row, sizes.order, `${path}[0]`), below(column, sizes.order, `${path}[1]`)];
+      const i = below(row, sizes.order, `${path}[0]`);
+      const j = below(column, sizes.order, `${path}[1]`);
       if (i > j) malformed(`${path} is below the diagonal`);
       once(`${i},${j}`, path);
       return [i, j, rational(value, `${path}[2]`)] as const;

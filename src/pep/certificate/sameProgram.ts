@@ -22,7 +22,8 @@ export function difference(certified: ExactProgram, expected: ExactProgram, tole
  * for the constant.
  */
 function covers(form: ExactForm, expected: ExactForm, tolerance: Rational): boolean {
-  const [gram, other] = [gramOf(form), gramOf(expected)];
+  const gram = gramOf(form);
+  const other = gramOf(expected);
   const largest = [...gram.values()]
     .map(absolute)
     .reduce((most, value) => (compared(value, most) > 0 ? value : most), ZERO);
@@ -30,7 +31,8 @@ function covers(form: ExactForm, expected: ExactForm, tolerance: Rational): bool
     compared(absolute(minus(x, y)), times(tolerance, size)) <= 0;
   const touched = new Set<number>();
   for (const [i, j] of form.gram) touched.add(i).add(j);
-  const [free, otherFree] = [new Map(form.free), new Map(expected.free)];
+  const free = new Map(form.free);
+  const otherFree = new Map(expected.free);
   return (
     close(form.constant, expected.constant, absolute(form.constant)) &&
     expected.gram.every(([i, j]) => touched.has(i) && touched.has(j)) &&

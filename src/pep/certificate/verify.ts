@@ -94,7 +94,8 @@ export function upperOf(
 }
 
 function boundOf(weighted: readonly Weighted[], tolerance: Rational): Rational {
-  let [total, magnitude] = [ZERO, ZERO];
+  let total = ZERO;
+  let magnitude = ZERO;
   for (const { form, weight } of weighted) {
     if (isZero(form.constant)) continue;
     const term = times(weight, form.constant);

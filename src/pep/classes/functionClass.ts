@@ -118,7 +118,8 @@ export function* conditionsOf(
   const rest = points.map((a) => (minorant ? minorant.above(a) : a));
   yield* allPoints?.(rest, fresh) ?? [];
   function* onPair(i: number, j: number): Generator<Condition> {
-    const [a, b] = [points[i], points[j]];
+    const a = points[i];
+    const b = points[j];
     if (a === b) return;
     const form = pair?.(rest[i], rest[j]);
     if (form) yield { form, is: '<=', name: `${a.name}, ${b.name}` };

@@ -29,7 +29,10 @@ interface Term {
   add(form: Affine, weight: number, points: Points): void;
 }
 
-const [VALUE, PRODUCT, SQUARE_OF_GRADIENTS, SQUARE_OF_POINTS] = [0, 1, 2, 3];
+const VALUE = 0;
+const PRODUCT = 1;
+const SQUARE_OF_GRADIENTS = 2;
+const SQUARE_OF_POINTS = 3;
 
 const nameOf = (point: Expr): string => (point as Reference).variable.name;
 const isNumber = (expr: Expr): boolean => !contains(expr, (part) => part.op === 'oracle' || !isScalar(part));
@@ -97,7 +100,8 @@ function compileInequality(holds: Expr, constants: Values<number>): Inequality {
   const hasValues = contains(holds, (part) => isQuery(part, 'value'));
   const unit = hasValues ? Math.abs(terms[0].weight) : 1;
   return (x, y = x) => {
-    const [form, points] = [new Affine(), { x, y }];
+    const form = new Affine();
+    const points = { x, y };
     for (const { weight, add } of terms) add(form, weight / unit, points);
     return form;
   };

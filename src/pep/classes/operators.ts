@@ -15,7 +15,8 @@ export const onPairs =
 const lipschitzRemainder =
   (mu: number, L: number): Inequality =>
   (a, b = a) => {
-    const [dx, dg] = [minus(a.x, b.x), minus(a.g, b.g)];
+    const dx = minus(a.x, b.x);
+    const dg = minus(a.g, b.g);
     return new Affine()
       .plusInner(1, dg, dg)
       .plusInner(-(L - mu) * (L + mu), dx, dx)

@@ -228,7 +228,8 @@ function measure(
       sides.reduce((sum, pair) => A.add(sum, pair[side]), A.of(0)),
       A.of(sides.length),
     );
-  const [left, right] = [mean('left'), mean('right')];
+  const left = mean('left');
+  const right = mean('right');
   // The sides can share a large term, so they are subtracted before they are rounded to float64.
   const difference = A.toNumber(A.sub(left, right));
   const none = A.toNumber(left);

@@ -29,7 +29,8 @@ export class Evaluation {
     this.roots = columns.flatMap((i, column) => (basis.has(i) ? [] : [column]));
     this.gram = columns.map((i) =>
       columns.map((j) => {
-        const [u, v] = [basis.get(i), basis.get(j)];
+        const u = basis.get(i);
+        const v = basis.get(j);
         return u && v ? concrete.dot(u, v) : 0;
       }),
     );
@@ -37,7 +38,8 @@ export class Evaluation {
 
   /** Returns the value of a form at the scaled run, and the sum of the magnitudes of its terms. */
   read({ constant, gram, free }: LinearForm, scale = 1): { value: number; size: number } {
-    let [value, size] = [constant, Math.abs(constant)];
+    let value = constant;
+    let size = Math.abs(constant);
     const add = (term: number, rounding: number): void => {
       value += term * scale;
       size += Math.max(Math.abs(term), rounding) * scale;

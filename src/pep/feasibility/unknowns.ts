@@ -132,7 +132,8 @@ export class RecoveredUnknowns {
   read(form: Affine): number {
     let value = form.constant;
     for (const [i, j, weight] of form.entries()) {
-      const [u, v] = [this.basis.get(i), this.basis.get(j)];
+      const u = this.basis.get(i);
+      const v = this.basis.get(j);
       if (u && v) value += weight * this.concrete.dot(u, v);
     }
     for (const [m, weight] of form.free) value += weight * (this.values.get(m) ?? 0);

@@ -30,7 +30,8 @@ export function pinnedValues(functions: readonly UnknownFunction[], forms: reado
 
 /** Returns the change of a form, rounded to an integer if it is one up to rounding. */
 function along({ free }: Affine, shift: ReadonlyMap<number, number>): number {
-  let [sum, size] = [0, 0];
+  let sum = 0;
+  let size = 0;
   for (const [m, weight] of free) {
     const term = weight * (shift.get(m) ?? 0);
     sum += term;

@@ -55,7 +55,8 @@ export class PolyakStep {
       throw new UnsupportedError(
         `the Polyak step size depends on the function, but the PEP needs a fixed value; set it as ${TAKEN}`,
       );
-    const [shortest, longest] = [factor / (2 * L), mu > 0 ? factor / (2 * mu) : (4 * factor) / (2 * L)];
+    const shortest = factor / (2 * L);
+    const longest = mu > 0 ? factor / (2 * mu) : (4 * factor) / (2 * L);
     return shortest * pow(longest / shortest, this.within);
   }
 }

@@ -254,7 +254,8 @@ export const gramField: Field = {
 
 /** Returns the maximum (sign 1) or the minimum (sign -1) of two scalars, without a branch. */
 export function extreme(sign: 1 | -1, a: Scalar, b: Scalar): Scalar {
-  const [p, q] = [inside(a), inside(b)];
+  const p = inside(a);
+  const q = inside(b);
   if (isKnown(p) && isKnown(q)) return outside(sign > 0 ? Math.max(p, q) : Math.min(p, q));
   if (p === -sign * Number.POSITIVE_INFINITY) return b;
   if (q === -sign * Number.POSITIVE_INFINITY) return a;

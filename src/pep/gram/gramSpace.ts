@@ -95,7 +95,8 @@ export function gramSpace(blocks = 1, units: GramUnits = { value: 1, length: 1, 
    * momentum.
    */
   const combine = (x: GramVector, a: number, y: GramVector, b: number): void => {
-    const [p, q] = [a * (x[0] ?? 0), b * (y[0] ?? 0)];
+    const p = a * (x[0] ?? 0);
+    const q = b * (y[0] ?? 0);
     const error =
       Math.abs(a) * (errors.get(x) ?? 0) + Math.abs(b) * (errors.get(y) ?? 0) + ROUNDING * (Math.abs(p) + Math.abs(q));
     const lost = Math.min(Math.abs(p), Math.abs(q));

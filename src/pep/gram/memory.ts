@@ -53,7 +53,9 @@ export function* withinMemory(
   pairs: number,
   conditions: Iterable<Condition>,
 ): Generator<Condition> {
-  let [count, coefficients, first] = [0, 0, 0];
+  let count = 0;
+  let coefficients = 0;
+  let first = 0;
   const bytes = (factor: number): number => PER_COEFFICIENT * factor * coefficients + PER_ENTRY * (factor * first) ** 2;
   for (const condition of conditions) {
     const { gram, free } = condition.form;

@@ -38,7 +38,8 @@ export function toSdpa({ order, free, objective, constraints }: Sdp, title = '')
   const blocks = [...(order > 0 ? [order] : []), ...(diagonal > 0 ? [-diagonal] : [])];
   const entries = [goal, ...rows].flatMap((row, matrix) => [
     ...[...row.gram].map(([key, value]) => {
-      const [i, j] = [Math.floor(key / order), key % order];
+      const i = Math.floor(key / order);
+      const j = key % order;
       return `${matrix} 1 ${i + 1} ${j + 1} ${i === j ? value : value / 2}`;
     }),
     ...[...row.scalars].flatMap(([scalar, value]) =>

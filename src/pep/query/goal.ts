@@ -45,7 +45,8 @@ export type IsSize = (side: 'left' | 'right') => boolean;
  * @param term - Which term of a maximum is the objective.
  */
 export function goalOf(is: Claim['is'], sides: ClaimSides, isSize: IsSize, space: GramSpace, term = 0): Goal {
-  const [left, right] = [inside(sides.left), inside(sides.right)];
+  const left = inside(sides.left);
+  const right = inside(sides.right);
   if (!isFiniteForm(right)) throw new UnsupportedError('its bound is not finite at this step');
   // A bound of 0 on a signed quantity gives no scale for a relative accuracy.
   const isSign = right === 0 && left instanceof Affine && !isSize('left');

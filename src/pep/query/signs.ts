@@ -66,7 +66,8 @@ const ranges: Field = {
   sub: (a, b) => scalar({ low: range(a).low - range(b).high, high: range(a).high - range(b).low }),
   neg: (a) => scalar({ low: -range(a).high, high: -range(a).low }),
   mul: (a, b) => {
-    const [p, q] = [range(a), range(b)];
+    const p = range(a);
+    const q = range(b);
     return hull([times(p.low, q.low), times(p.low, q.high), times(p.high, q.low), times(p.high, q.high)]);
   },
   div: (a, b) => ranges.mul(a, ranges.of(1 / exactValue(b))),

@@ -62,7 +62,9 @@ export function regularizedStep(
   M: Scalar,
   out: Scalar[],
 ): void {
-  const [zero, one, two] = [A.of(0), A.of(1), A.of(2)];
+  const zero = A.of(0);
+  const one = A.of(1);
+  const two = A.of(2);
   const lowest = smallest(A, hessian);
   /**
    * The shift s is baseShift + extraShift, where baseShift makes H positive semidefinite. Adding it to the eigenvalues

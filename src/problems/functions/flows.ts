@@ -40,7 +40,8 @@ export const huberFlow =
 export const slide =
   (weight: number, center = 0): Flow =>
   (A, x, t) => {
-    const [away, way] = [A.sub(x, A.of(center)), A.mul(A.of(weight), t)];
+    const away = A.sub(x, A.of(center));
+    const way = A.mul(A.of(weight), t);
     return A.compare(A.abs(away), way) <= 0 ? A.of(center) : A.sub(x, withSignOf(A, away, way));
   };
 
@@ -49,7 +50,8 @@ export const powerFlow =
   (weight: number, power: number): Flow =>
   (A, x, t) => {
     if (A.compare(x, A.of(0)) === 0) return x;
-    const [two, p] = [A.of(2), A.of(power)];
+    const two = A.of(2);
+    const p = A.of(power);
     const pace = A.mul(A.mul(A.of(weight), p), A.mul(A.sub(p, two), t));
     return withSignOf(A, x, A.pow(A.add(A.pow(A.abs(x), A.sub(two, p)), pace), A.div(A.of(1), A.sub(two, p))));
   };
@@ -76,7 +78,8 @@ export const threeSlopesFlow =
       { curvature: steep, end: 2 * kink, stationary: kink * (1 - flat / steep) },
       { curvature: flat, end: kink, stationary: kink * (1 - steep / flat) },
     ];
-    let [at, left] = [x, t];
+    let at = x;
+    let left = t;
     for (const piece of pieces) {
       const [h, end, stationary] = [piece.curvature, piece.end, piece.stationary].map(A.of);
       if (A.compare(at, end) <= 0) continue;

@@ -52,8 +52,10 @@ export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork)
   const dim = shapes.reduce((sum, [rows, columns]) => sum + rows * columns, 0);
   return generic(dim, (A): FieldFunction => {
     const { add, dot, multiply, of, scale, subtract, transpose } = matrices(A);
-    const [X, Y] = [of(inputs), of(targets)];
-    const [n, lambda] = [A.of(inputs.length), A.of(ridge)];
+    const X = of(inputs);
+    const Y = of(targets);
+    const n = A.of(inputs.length);
+    const lambda = A.of(ridge);
     return {
       value(x) {
         const layers = layersOf(x, shapes);

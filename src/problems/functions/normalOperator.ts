@@ -20,7 +20,8 @@ export function normalOperator(planes: readonly InvariantPlane[], center: readon
       planes.forEach(({ real, imaginary }, j) => multiplied(A, x, out, center, j, [A.of(real), A.of(imaginary)])),
     resolvent(A, x, step, out) {
       planes.forEach(({ real, imaginary }, j) => {
-        const [a, b] = [A.add(A.of(1), A.mul(step, A.of(real))), A.mul(step, A.of(imaginary))];
+        const a = A.add(A.of(1), A.mul(step, A.of(real)));
+        const b = A.mul(step, A.of(imaginary));
         const square = A.add(A.mul(a, a), A.mul(b, b));
         turned(A, x, out, center, j, [A.div(a, square), A.neg(A.div(b, square))]);
       });

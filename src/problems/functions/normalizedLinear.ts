@@ -9,7 +9,8 @@ import { dot } from './fieldVectors.js';
  */
 export function normalizedLinear(b: readonly number[], s: readonly number[], epsilon = 0): Objective {
   return generic(b.length, (A) => {
-    const [slope, variance] = [b.map(A.of), s.map(A.of)];
+    const slope = b.map(A.of);
+    const variance = s.map(A.of);
     const deviation = (w: readonly Scalar[]): Scalar =>
       A.sqrt(w.reduce((sum, wi, i) => A.add(sum, A.mul(variance[i], A.mul(wi, wi))), A.of(epsilon)));
     const output = (w: readonly Scalar[]): Scalar => dot(A, slope, w);

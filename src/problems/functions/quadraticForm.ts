@@ -20,7 +20,8 @@ export function quadraticForm(
     };
     return {
       value(x) {
-        let [square, linear] = [A.of(0), A.of(0)];
+        let square = A.of(0);
+        let linear = A.of(0);
         for (let i = 0; i < dim; i++) {
           square = A.add(square, A.mul(A.sub(x[i], c[i]), pull(x, i)));
           linear = A.add(linear, A.mul(g[i], x[i]));

@@ -13,7 +13,8 @@ import { generic } from './buildingBlock.js';
  */
 export function resistingMax(n: number, G: number, s: number): Objective {
   return generic(n, (A: Field): FieldFunction => {
-    const [slope, start] = [A.of(G), A.of(s)];
+    const slope = A.of(G);
+    const start = A.of(s);
     const radius = A.mul(A.abs(start), A.sqrt(A.of(n)));
     const distance = (x: readonly Scalar[]): Scalar =>
       A.sqrt(x.reduce((sum, xi) => A.add(sum, A.mul(A.sub(xi, start), A.sub(xi, start))), A.of(0)));
@@ -24,7 +25,8 @@ export function resistingMax(n: number, G: number, s: number): Objective {
     };
     return {
       value(x) {
-        const [first, second] = [x[highest(x)], A.sub(distance(x), radius)];
+        const first = x[highest(x)];
+        const second = A.sub(distance(x), radius);
         return A.mul(slope, A.compare(first, second) >= 0 ? first : second);
       },
       gradient(x, out) {

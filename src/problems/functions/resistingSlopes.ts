@@ -46,8 +46,11 @@ export function resistingSlopes(steps: readonly number[]): {
     return { objective: maxOfStaircase(staircase), staircase, start: [1], lipschitz: 1 };
   }
 
-  const [a, b, weights]: number[][] = [[], [], []];
-  let [shared, largest] = [0, 0];
+  const a: number[] = [];
+  const b: number[] = [];
+  const weights: number[] = [];
+  let shared = 0;
+  let largest = 0;
   let e = (S - 1 / pow(S, 3)) / s[0];
   for (let k = 0; k <= n; k++) {
     b.push(Math.sqrt(Math.max(0, 1 - shared)));
@@ -79,7 +82,8 @@ function maxOfStaircase({ a, b }: Staircase): Objective {
   return {
     dim,
     float64() {
-      const [shared, own] = [Float64Array.from(a), Float64Array.from(b)];
+      const shared = Float64Array.from(a);
+      const own = Float64Array.from(b);
       let active = 0;
       const value = (x: Float64Array): number => {
         let largest = Number.NEGATIVE_INFINITY;
@@ -102,7 +106,8 @@ function maxOfStaircase({ a, b }: Staircase): Objective {
       };
     },
     over(A) {
-      const [shared, own] = [a.map(A.of), b.map(A.of)];
+      const shared = a.map(A.of);
+      const own = b.map(A.of);
       return {
         value: (x) => activePiece(A, shared, own, x).value,
         gradient(x, out) {

@@ -13,7 +13,10 @@ import { generic } from './buildingBlock.js';
  */
 export function sawtooth(L: number, u: number, period: number, teeth: number): Objective {
   return generic(1, (A: Field): FieldFunction => {
-    const [slope, drop, p, curvature] = [A.mul(A.of(L), A.of(u)), A.of(u), A.of(period), A.of(L)];
+    const slope = A.mul(A.of(L), A.of(u));
+    const drop = A.of(u);
+    const p = A.of(period);
+    const curvature = A.of(L);
     const half = A.div(p, A.of(2));
     const square = (t: Scalar): Scalar => A.div(A.mul(curvature, A.mul(t, t)), A.of(2));
     const zero = A.of(0);

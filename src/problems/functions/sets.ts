@@ -27,7 +27,8 @@ export function boxSet(low: readonly number[], high: readonly number[]): Proxima
     },
     prox(A, x, _step, out) {
       for (let i = 0; i < low.length; i++) {
-        const [l, h] = [A.of(low[i]), A.of(high[i])];
+        const l = A.of(low[i]);
+        const h = A.of(high[i]);
         out[i] = A.compare(x[i], l) < 0 ? l : A.compare(x[i], h) > 0 ? h : x[i];
       }
     },

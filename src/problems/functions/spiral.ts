@@ -18,7 +18,8 @@ export function spiral(weight: number): Objective {
       const r = A.sqrt(A.add(A.mul(x, x), A.mul(y, y)));
       if (A.compare(r, A.of(0)) === 0) return undefined;
       const turned = A.mul(b, A.log(r));
-      const [c, s] = [A.cos(turned), A.sin(turned)];
+      const c = A.cos(turned);
+      const s = A.sin(turned);
       return { r, c, s, u: A.sub(A.mul(x, c), A.mul(y, s)), v: A.add(A.mul(x, s), A.mul(y, c)) };
     };
     return {
@@ -34,7 +35,8 @@ export function spiral(weight: number): Objective {
         const at = polar(x);
         const along = at ? A.add(two, A.div(A.mul(a, A.sub(at.u, A.mul(b, at.v))), at.r)) : one;
         const across = at ? A.mul(a, at.r) : A.of(0);
-        const [x0, x1] = [x[0], x[1]];
+        const x0 = x[0];
+        const x1 = x[1];
         out[0] = A.mul(w, A.add(A.mul(along, x0), A.mul(across, at?.c ?? one)));
         out[1] = A.mul(w, A.sub(A.mul(along, x1), A.mul(across, at?.s ?? one)));
       },

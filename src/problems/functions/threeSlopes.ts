@@ -10,8 +10,10 @@ import { generic } from './buildingBlock.js';
  */
 export function threeSlopes(steep: number, flat: number, kink: number): Objective {
   return generic(1, (A) => {
-    const [first, second] = [A.of(kink), A.of(2 * kink)];
-    const [L, mu] = [A.of(steep), A.of(flat)];
+    const first = A.of(kink);
+    const second = A.of(2 * kink);
+    const L = A.of(steep);
+    const mu = A.of(flat);
     /** Returns the length of the part of [from, to] that lies below x. */
     const covered = (x: Scalar, from: Scalar, to?: Scalar): Scalar => {
       const end = to !== undefined && A.compare(x, to) > 0 ? to : x;

@@ -17,7 +17,9 @@ export function twoLayerNetwork(
   const dim = width * (1 + features);
   return generic(dim, (A: Field): FieldFunction => {
     const data = inputs.map((input, i) => ({ input: input.map(A.of), target: A.of(targets[i]) }));
-    const [n, one, lambda] = [A.of(inputs.length), A.of(1), A.of(ridge)];
+    const n = A.of(inputs.length);
+    const one = A.of(1);
+    const lambda = A.of(ridge);
     const tanh = (t: Scalar): Scalar => {
       const decay = A.exp(A.mul(A.of(-2), A.abs(t)));
       const size = A.div(A.sub(one, decay), A.add(one, decay));

@@ -20,7 +20,8 @@ export const partialGradient = defineOracle<(i: number, x: Vector, out: Vector) 
     f &&
     ((i, x, out) => {
       f.gradient(x, out);
-      const [g, zero] = [items(out), A.of(0)];
+      const g = items(out);
+      const zero = A.of(0);
       for (let j = 0; j < g.length; j++) if (j !== i) g[j] = zero;
     }),
   worstCase: ({ objective: f, blocks }) =>

@@ -46,7 +46,9 @@ export function sampledFrom(components: Omit<Components, 'count'>, choose: (stre
 /** Recovers the additive noise as the difference between a stochastic gradient and the gradient at 0. */
 function withNoise(space: Space, f: Evaluated, sample: Sampler, components?: Components): Sample {
   const one = space.scalar.of(1);
-  const [origin, atOrigin, xi] = [space.zeros(), space.zeros(), space.zeros()];
+  const origin = space.zeros();
+  const atOrigin = space.zeros();
+  const xi = space.zeros();
   return {
     draw(stream) {
       sample(origin, xi, stream);

@@ -7,7 +7,9 @@ import { type BackEndProblem, defineProvidedOracle } from '../oracleDefinition.j
 /** Computes H v for a quadratic as (grad f(stretch v) - grad f(0)) / stretch. */
 function ofGradients({ objective: f, quadratic, space }: BackEndProblem, stretch = 1) {
   if (!f || !quadratic) return undefined;
-  const [stretched, origin, atOrigin] = [space.zeros(), space.zeros(), space.zeros()];
+  const stretched = space.zeros();
+  const origin = space.zeros();
+  const atOrigin = space.zeros();
   return (v: Vector, out: Vector): void => {
     space.copy(stretched, v);
     space.scale(stretched, space.scalar.of(stretch));

@@ -9,7 +9,9 @@ type LineSearch = (x: Vector, direction: Vector) => Scalar;
 /** Minimizes a quadratic along a line in closed form. Returns 0 if the curvature along the line is not positive. */
 function byCurvature({ objective: f, space }: ConcreteProblem, product: (v: Vector, out: Vector) => void): LineSearch {
   const { scalar } = space;
-  const [slope, image, zero] = [space.zeros(), space.zeros(), scalar.of(0)];
+  const slope = space.zeros();
+  const image = space.zeros();
+  const zero = scalar.of(0);
   return (x, direction) => {
     f!.gradient(x, slope);
     product(direction, image);
@@ -24,8 +26,11 @@ const MAX_ITERATIONS = 400;
 /** Minimizes a convex function along a line to full precision, by finding the root of the directional derivative. */
 function bySlope({ objective: f, space }: ConcreteProblem): LineSearch {
   const { of, add, sub, mul, div, neg, compare } = space.scalar;
-  const [zero, half] = [of(0), of(0.5)];
-  const [ahead, gradient, opposite] = [space.zeros(), space.zeros(), space.zeros()];
+  const zero = of(0);
+  const half = of(0.5);
+  const ahead = space.zeros();
+  const gradient = space.zeros();
+  const opposite = space.zeros();
   const search: LineSearch = (x, direction) => {
     /** The negative derivative of f(x - t direction). */
     const descentRate = (t: Scalar): Scalar => {
@@ -34,7 +39,9 @@ function bySlope({ objective: f, space }: ConcreteProblem): LineSearch {
       f!.gradient(ahead, gradient);
       return space.dot(gradient, direction);
     };
-    let [low, atLow, high] = [zero, descentRate(zero), of(1)];
+    let low = zero;
+    let atLow = descentRate(zero);
+    let high = of(1);
     if (compare(atLow, zero) < 0 && direction !== opposite) {
       space.copy(opposite, direction);
       space.scale(opposite, of(-1));

@@ -29,7 +29,8 @@ export const subspaceSearch = defineOracle<(x: Vector, directions: readonly Vect
       const slope = space.zeros();
       const conjugate: { direction: Vector; image: Vector; curvature: Scalar }[] = [];
       for (const given of directions) {
-        const [direction, image] = [space.zeros(), space.zeros()];
+        const direction = space.zeros();
+        const image = space.zeros();
         space.copy(direction, given);
         product(given, image);
         const originalCurvature = space.dot(given, image);

@@ -40,7 +40,8 @@ export const anyPoint = defineOracle<(index: number, out: Vector, stream: Stream
     const draw = (stream: Stream): number[] => {
       const center = stream.index(2) === 0 ? start : minimizer;
       const size = pow(10, 1 - 3 * stream.uniform());
-      const [along, across] = [stream.normal(), stream.index(3) === 0 ? 0 : Math.hypot(...offset)];
+      const along = stream.normal();
+      const across = stream.index(3) === 0 ? 0 : Math.hypot(...offset);
       return center.map((entry, i) => entry + size * (along * offset[i] + across * stream.normal()));
     };
     return (index, out, stream) => {

@@ -175,7 +175,8 @@ function gainsSlack(at: Obligation, hypothesis: Expr, { symbol, direction }: Mov
   const moved = apply(direction === 'up' ? 'add' : 'multiply', [symbolNamed(symbol), reference(AMOUNT)]);
   const amount = region.newCoordinate({ kind: 'unit', has0: false, has1: false });
   const env = { numbers: bind(at.environment().numbers, AMOUNT, amount) };
-  const [before, after] = [hypothesis, IR.rewrite(hypothesis, (part) => (isSymbol(part, symbol) ? moved : undefined))];
+  const before = hypothesis;
+  const after = IR.rewrite(hypothesis, (part) => (isSymbol(part, symbol) ? moved : undefined));
   const slack = (inequality: Expr) => at.runs[0].comparison(inequality, env).value;
   // A positive number that is only required to be nonnegative loses slack, and stays valid.
   const staysValid = sign === 'nonnegative' && direction === 'down' && region.sign(slack(after)) !== undefined;

@@ -136,7 +136,8 @@ export class Field {
     let rest = P.primitive(a.numerator);
     // A nonnegative factor of a positive product is positive.
     for (const i of P.variablesOf(rest)) {
-      const [u, { kind }] = [P.term(P.monomial(i)), this.intervals[i]];
+      const u = P.term(P.monomial(i));
+      const { kind } = this.intervals[i];
       for (const factor of kind === 'real' ? [] : kind === 'ray' ? [u] : [u, P.add(P.constant(1n), u, -1n)])
         if (quotient(rest, factor) && !this.factors.some((existing) => P.equals(existing, factor)))
           this.factors.unshift(factor);
@@ -167,7 +168,8 @@ export class Field {
 
   /** Tests whether a function is positive, nonnegative or zero at all actual points, or at none of them. */
   decide(a: Fraction, sign: Sign | 'zero'): boolean | undefined {
-    const [own, opposite] = [this.sign(a), this.sign(negate(a))];
+    const own = this.sign(a);
+    const opposite = this.sign(negate(a));
     if (sign === 'zero' ? isZero(a) : own === 'positive' || own === sign) return true;
     const isFalse = sign === 'zero' ? own === 'positive' : sign === 'positive' && opposite !== undefined;
     return isFalse || opposite === 'positive' ? false : undefined;

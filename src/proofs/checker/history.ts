@@ -118,7 +118,8 @@ export abstract class History extends Evaluator {
 
   protected overIterations(expr: Reduce, env: Environment): Scalar {
     const { region, space } = this;
-    const [terms, body] = [this.terms(expr, env), expr.args[2]];
+    const terms = this.terms(expr, env);
+    const body = expr.args[2];
     if (expr.by === 'min') return { form: this.minimum(expr, terms) };
     if (expr.by !== 'sum' && expr.by !== 'mean' && expr.by !== 'prod') return this.unsupported(expr);
     if (!isDeterministic(this.statement, body)) {

@@ -135,7 +135,8 @@ function addParameter(symbol: string, sort: Sort, conditions: readonly Expr[], r
     limits.push({ side: 'lower', value: literal(Math.min(...sort.values)), isStrict: false });
     limits.push({ side: 'upper', value: literal(Math.max(...sort.values)), isStrict: false });
   }
-  const [lower, upper] = [joined(limits, 'lower'), joined(limits, 'upper')];
+  const lower = joined(limits, 'lower');
+  const upper = joined(limits, 'upper');
   const strict = limits.filter(({ side, isStrict }) => isStrict && !(side === 'lower' ? lower : upper)!.isStrict);
   for (const { side, value, isStrict } of [lower ?? [], upper ?? [], strict].flat()) {
     const sides = side === 'lower' ? [value, symbolNamed(symbol)] : [symbolNamed(symbol), value];

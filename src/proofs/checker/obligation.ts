@@ -42,7 +42,8 @@ export const STEP_SIZE = variable('stepSize', 'argument');
 
 /** Lists the comparisons that hold wherever an obligation is needed. */
 function hypothesesOf({ statement, assuming, conditions, horizon, state }: Setting, stage: Stage) {
-  const [T, { usesHorizon, hypotheses }] = [reference(HORIZON), statement];
+  const T = reference(HORIZON);
+  const { usesHorizon, hypotheses } = statement;
   const timed = hypotheses.filter((hypothesis) => IR.mentions(hypothesis, COUNTER));
   const implied: Expr[] = hasPositiveGap(statement) ? [isPositive('D')] : [];
   if (horizon && stage.kind !== 'early') {
@@ -108,7 +109,8 @@ export class Obligation {
   }
 
   private newContext(space: Space): Context {
-    const [{ statement }, { region }] = [this.setting, this];
+    const { statement } = this.setting;
+    const { region } = this;
     const { assumptions, hasSecondOperator } = statement;
     const constantOf = (fact: string): Fraction =>
       new SymbolicRun(context, ZERO, new Map(), []).number(assumptions.constantsOf(fact)![0], {});

@@ -80,7 +80,8 @@ export class Region extends Field {
     const holds = this.decide(a, sign);
     if (holds === false) throw new EmptyRegion();
     if (holds) return;
-    const [change, earlier] = [this.chooser?.restriction(a, sign), this.hypotheses.length];
+    const change = this.chooser?.restriction(a, sign);
+    const earlier = this.hypotheses.length;
     if (sign !== 'zero') this.remember(a, sign);
     if (!change) return;
     if (sign === 'zero') for (const side of [a, negate(a)]) this.remember(side, 'nonnegative');
@@ -108,7 +109,9 @@ export class Region extends Field {
    */
   private expectOnto({ index, value, interval, scale = ONE }: Change): void {
     const coefficients = P.coefficientsIn(value.numerator, index).map((numerator) => ({ ...value, numerator }));
-    const [u, at0, at1] = [coordinate(index), coefficients[0], coefficients.reduce((a, b) => this.add(a, b))];
+    const u = coordinate(index);
+    const at0 = coefficients[0];
+    const at1 = coefficients.reduce((a, b) => this.add(a, b));
     const isBetween = (direction: Fraction): boolean => {
       const precedes = (a: Fraction, b: Fraction, orEquals?: boolean): boolean =>
         [direction, this.multiply(direction, scale)].some((factor) =>

@@ -149,7 +149,8 @@ export class Coordinates {
       return defined(equation, { name, low, high });
     }
     if (symbol.name !== 'max' && symbol.name !== 'min') return this.describe.symbol(symbol);
-    const [first, second] = [this.text(a), this.text(b)];
+    const first = this.text(a);
+    const second = this.text(b);
     const names =
       kind === 'unit'
         ? script.obtain('uhhhh', `Has.minimumUnit ${signed(a)} ${signed(b)}`)
@@ -253,7 +254,8 @@ export class Coordinates {
   signed(value: Fraction, text = this.text(value)): Signed | undefined {
     const evident = this.evident(value.numerator);
     if (!evident) return undefined;
-    const [sign, equal] = [signOf(evident.isStrict), `(${evident.text}${this.denominator(value)} : R)`];
+    const sign = signOf(evident.isStrict);
+    const equal = `(${evident.text}${this.denominator(value)} : R)`;
     const proof = this.script.have(has(sign, text), equal === text ? 'by positivity' : `by equals ${equal}`);
     return { sign, text, proof };
   }
@@ -326,7 +328,8 @@ export class Coordinates {
       .map((i) => i % COMPLEMENT)
       .sort((i, j) => isClosed(j) - isClosed(i));
     if (index === undefined) return { text: `${form.get(0n)}`, isStrict: true };
-    const [{ name }, { kind, has0, has1 }] = [this.coordinate(index), intervals[index]];
+    const { name } = this.coordinate(index);
+    const { kind, has0, has1 } = intervals[index];
     const terms = P.coefficientsIn(form, index).flatMap((c, j) =>
       c.size === 0
         ? []
@@ -341,7 +344,8 @@ export class Coordinates {
         text,
       ]);
     const isStrict = terms.some(({ j, l, isStrict }) => isStrict && (j === 0 || !has0) && (l === 0 || !has1));
-    const [left, right] = [terms.find(({ j }) => j === 0), terms.find(({ l }) => l === 0)];
+    const left = terms.find(({ j }) => j === 0);
+    const right = terms.find(({ l }) => l === 0);
     if (isStrict || !isClosed(index) || !left?.isStrict || !right?.isStrict)
       return { text: sum(terms.map(print)), isStrict };
     const inner = terms.filter((term) => term !== left && term !== right).map(print);

@@ -123,7 +123,8 @@ export abstract class Evaluator {
 
   /** Prints a subscript, and records it if it is a random index. */
   index(expr: Expr, scope: Bindings): string {
-    const [text, site] = [this.printer.text(expr, scope), this.printer.siteOf(expr)];
+    const text = this.printer.text(expr, scope);
+    const site = this.printer.siteOf(expr);
     if (site)
       this.terms.randomIndices.set(
         text,
@@ -190,7 +191,8 @@ export abstract class Evaluator {
   private definition(expr: Reference, scope: Bindings, index: string) {
     const { printer } = this;
     const { variable } = expr;
-    const [time, round] = [printer.count(IR.timeOf(expr)!, scope), printer.roundOf(variable, scope)];
+    const time = printer.count(IR.timeOf(expr)!, scope);
+    const round = printer.roundOf(variable, scope);
     const isLocal = variable.role === 'local';
     if (time.base && time.offset < Number(!isLocal)) return undefined;
     const rounds = round?.base ? this.rounds : (round?.offset ?? 0);
@@ -203,7 +205,8 @@ export abstract class Evaluator {
         : 'start';
     const equation = printer.model.equation(variable, kind) ?? printer.unsupported(expr);
     const instance = printer.instance(equation, shifted(time, isLocal ? 0 : -1), count('', rounds - 1), index);
-    const [text, proof] = [printer.text(expr, scope), applied(printer.equationName(equation), ...instance.args)];
+    const text = printer.text(expr, scope);
+    const proof = applied(printer.equationName(equation), ...instance.args);
     if (round?.base) {
       const at = (r: string): string => printer.value(variable, time, count(r), index ? [index] : []);
       this.script.rewrite(text, instance.target, `congrArg (fun r' => ${at("r'")}) (by omega)`);
@@ -224,7 +227,8 @@ export abstract class Evaluator {
     const { model } = printer;
     const { variable } = expr;
     const [subscript] = IR.indicesOf(expr);
-    const [index, text] = [subscript ? this.index(subscript, scope) : '', printer.text(expr, scope)];
+    const index = subscript ? this.index(subscript, scope) : '';
+    const text = printer.text(expr, scope);
     if (text === printer.problem.start) return this.start;
     const found = this.definition(expr, scope, index);
     if (found?.equation.value) return this.vector(found.equation.value, found.scope);
@@ -264,7 +268,8 @@ export abstract class Evaluator {
    * and a function that prints the proof of this value for every index.
    */
   protected table({ index }: ExprOf<'reduce'>, body: Expr, scope: Bindings) {
-    const [outer, i] = [this.script, this.script.fresh('i')];
+    const outer = this.script;
+    const i = this.script.fresh('i');
     this.script = new Script(outer);
     const vector = this.terms.reindex(this.vector(body, withTerm(scope, index, i)), i, HOLE);
     const { lines } = this.script;
@@ -379,7 +384,8 @@ export abstract class Evaluator {
   }
 
   private norm(expr: Expr, scope: Bindings): Form {
-    const [text, vector] = [this.printer.text(expr, scope), this.vector(expr.args[0], scope)];
+    const text = this.printer.text(expr, scope);
+    const vector = this.vector(expr.args[0], scope);
     if (vector.size === 0) {
       this.script.rewrite(text, '0', 'sqrt_eq (le_refl 0) (by algebra)');
       return NOTHING;
@@ -418,7 +424,8 @@ export abstract class Evaluator {
     const { region } = numbers.coordinates;
     const [first, second] = expr.args;
     if (!this.isRoot(expr)) {
-      const [text, value] = [printer.typed(expr, scope), numbers.value(expr, scope)];
+      const text = printer.typed(expr, scope);
+      const value = numbers.value(expr, scope);
       const proof = `(Root.number ${numbers.prove(expr, scope, 'weak')})`;
       return { text: `${text} * ${text}`, form: single(terms.one, region.power(value, 2)), proof };
     }
@@ -433,7 +440,8 @@ export abstract class Evaluator {
     }
     const a = this.root(first, scope);
     if (IR.isApply(expr, 'divide')) {
-      const [text, inverse] = [printer.typed(second, scope), numbers.divisor(second, scope)];
+      const text = printer.typed(second, scope);
+      const inverse = numbers.divisor(second, scope);
       const proof = `(${a.proof}.div ${numbers.prove(second, scope, 'strict')})`;
       return { text: `(${a.text}) / ${text} / ${text}`, form: space.scale(a.form, region.power(inverse, 2)), proof };
     }

@@ -45,7 +45,8 @@ export class Evidence {
   /** Returns a proof of an assumption, which is a hypothesis or follows from one. */
   of(fact: string, component?: string): string {
     const { model, problem } = this.printer;
-    const [stated, has] = [(property: string) => this.stated(property), problem.has];
+    const stated = (property: string) => this.stated(property);
+    const has = problem.has;
     const implied: Readonly<Record<string, () => string | false>> = {
       'strongly-convex': () => `StronglyConvex.of_each ${stated('mean_value')} ${this.of('strongly-convex@each')}`,
       'convex@each': () =>
@@ -142,7 +143,8 @@ export class Evidence {
   /** Proves that x_0 and all gradients are in the range of the Hessian, and the interpolation condition there. */
   get leastSquares(): string {
     const { numbers, printer } = this;
-    const [L, mu] = [this.constant('smooth'), this.constant('pl')];
+    const L = this.constant('smooth');
+    const mu = this.constant('pl');
     const width = numbers.coordinates.region.subtract(numbers.value(L, {}), numbers.value(mu, {}));
     const wide = numbers.coordinates.prove(width, 'strict', `${printer.text(L)} - ${printer.text(mu)}`);
     const facts = ['quadratic', 'minimizer', 'pl', 'nearest-minimizer']
@@ -168,7 +170,8 @@ export class Evidence {
     const { problem, model } = this.printer;
     const [property] = key.split('@');
     const [x, y, ...rest] = args;
-    const [least, all] = [this.stated('minimizer'), args.join(' ')];
+    const least = this.stated('minimizer');
+    const all = args.join(' ');
     const sublevel = (): string => `${this.stated('gradient')} ${this.sign('sublevel-smooth', 'strict')}`;
     switch (property) {
       case 'interpolation':

@@ -144,7 +144,8 @@ export class Facts {
     const { run } = this;
     const { space, terms, printer, numbers } = run;
     const { problem, model } = printer;
-    const [value, symbol] = [numbers.value(symbolNamed(name), {}), problem.symbol(name)];
+    const value = numbers.value(symbolNamed(name), {});
+    const symbol = problem.symbol(name);
     const definition = model.hypothesis(`${name}_def`);
     const [text, form, proof] =
       name === 'D'
@@ -328,9 +329,13 @@ export class Facts {
     const { printer, numbers, terms, evidence } = run;
     const { problem } = printer;
     const { holds, when, target } = condition;
-    const [property, name] = [key.split('@')[0], functionOf(target)];
+    const property = key.split('@')[0];
+    const name = functionOf(target);
     const component = target === 'each' ? (randomIndex ?? terms.slot(problem.size)) : undefined;
-    const [left, args, premises, points] = [[...nodes], [] as string[], [] as string[], [] as Value[]];
+    const left = [...nodes];
+    const args: string[] = [];
+    const premises: string[] = [];
+    const points: Value[] = [];
     let scope: Bindings = { target: target || undefined, component, counts: new Map([[COUNTER, numbers.k]]) };
     for (const { kind, variable } of quantifiedIn(condition))
       if (kind === 'round') args.push(atom(countText(numbers.k)));

@@ -298,8 +298,10 @@ export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proof
   const subtractIndicator = (): void => {
     if (!flip) return;
     const { draw, target, size } = flip.coin;
-    const [difference, probability] = [space.subtract(first, second), numbers.divisor(size, {})];
-    const [indicator, factor] = [`(if ${coinText(flip.coin)} then (1 : R) else 0)`, terms.print(difference, '0')];
+    const difference = space.subtract(first, second);
+    const probability = numbers.divisor(size, {});
+    const indicator = `(if ${coinText(flip.coin)} then (1 : R) else 0)`;
+    const factor = terms.print(difference, '0');
     if (terms.dependsOn(factor, draw))
       decline('a random integer both selects a branch or an entry to update, and occurs in the new values');
     for (const { script, flip: own } of runs)

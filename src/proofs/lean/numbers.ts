@@ -91,7 +91,8 @@ export class Numbers {
     if (/^(sum|product) /.test(name))
       decline('the export does not translate a sum or product over iterations in a multiplier');
     if (name === 'the iteration') {
-      const [origin, history] = [cast(ORIGIN), this.history];
+      const origin = cast(ORIGIN);
+      const history = this.history;
       return {
         name: script.obtain('uh', `(⟨${origin} + ${history}, by algebra⟩ : ∃ k : R, ${origin} = k - ${history})`)[0],
       };
@@ -162,9 +163,11 @@ export class Numbers {
     const [lesser, greater] = primitive.startsWith('<') ? condition.args : condition.args.toReversed();
     const checked = run.comparison(condition, this.environment(scope)).sign;
     const sign = ({ zero: 'zero', nonnegative: 'weak', positive: 'strict' } as const)[checked];
-    let [text, proof] = ['', ''];
+    let text = '';
+    let proof = '';
     if (printer.isNaturalComparison(condition)) {
-      const [a, b] = [printer.natural(lesser, scope), printer.natural(greater, scope)];
+      const a = printer.natural(lesser, scope);
+      const b = printer.natural(greater, scope);
       // The checker reads a < b for iterations as a + 1 <= b.
       const low =
         primitive.endsWith('=') || sign === 'strict' ? a : countText(shifted(printer.count(lesser, scope), 1));
@@ -184,7 +187,8 @@ export class Numbers {
 
   /** Returns the value of a number, and adds the equations with which `algebra` computes the same value. */
   value(expr: Expr, scope: NumberScope): Fraction {
-    const [value, text] = [this.peek(expr, scope), this.printer.text(expr, scope)];
+    const value = this.peek(expr, scope);
+    const text = this.printer.text(expr, scope);
     if (!this.linked.has(text)) {
       this.link(expr, scope, text, value);
       this.linked.add(text);
@@ -266,7 +270,8 @@ export class Numbers {
     const total = (offset: number): string => applied('total', terms, countText(count(length.base, offset)));
     if (length.offset < 0 || (length.base && length.base !== ORIGIN)) printer.unsupported(expr);
     if (length.base) {
-      const [key, origin] = [`sum ${keyOfTerms(expr)}`, this.valueOf(count(ORIGIN))];
+      const key = `sum ${keyOfTerms(expr)}`;
+      const origin = this.valueOf(count(ORIGIN));
       const symbol = region.symbols.find(({ name, operands }) => name === key && region.equals(operands[0], origin));
       const { value } = symbol ?? printer.unsupported(expr);
       this.coordinates.adoptUnsigned(value, `(${total(0)})`);
@@ -281,8 +286,10 @@ export class Numbers {
   /** Returns a proof of the value of a power, unless its exponent is a numeral. */
   private power(expr: Expr, scope: NumberScope): string | undefined {
     const { region, printer } = this;
-    const [base, exponent] = [this.value(expr.args[0], scope), this.peek(expr.args[1], scope)];
-    const [text, fixed] = [printer.typed(expr.args[0], scope), integerOf(exponent)];
+    const base = this.value(expr.args[0], scope);
+    const exponent = this.peek(expr.args[1], scope);
+    const text = printer.typed(expr.args[0], scope);
+    const fixed = integerOf(exponent);
     const exponentText = printer.natural(expr.args[1], scope);
     if (`${fixed}` === exponentText) return undefined;
     if (fixed !== undefined)
@@ -308,12 +315,14 @@ export class Numbers {
   private extremum(expr: ExprOf<'apply'>, scope: NumberScope, result: Fraction): string {
     const { region, printer, coordinates } = this;
     const which = expr.primitive === 'min' ? 'min' : 'max';
-    const [operands, candidates] = [[] as string[], [] as { name: string; text: string; value: Fraction }[]];
+    const operands: string[] = [];
+    const candidates: { name: string; text: string; value: Fraction }[] = [];
     const abstract = (part: Expr): string => {
       if (IR.isApply(part, which)) return part.args.map(abstract).reduce((a, b) => `(${which} ${a} ${b})`);
       const isAbs = which === 'max' && IR.isApply(part, 'abs');
       const operand = isAbs ? part.args[0] : part;
-      const [value, text] = [this.value(operand, scope), printer.typed(operand, scope)];
+      const value = this.value(operand, scope);
+      const text = printer.typed(operand, scope);
       const name = `a${operands.push(text)}'`;
       candidates.push(
         { name, text, value },
@@ -322,7 +331,8 @@ export class Numbers {
       return isAbs ? `(abs ${name})` : name;
     };
     const pattern = abstract(expr);
-    const [premises, proofs] = [[] as string[], [] as string[]];
+    const premises: string[] = [];
+    const proofs: string[] = [];
     const dominates = (a: (typeof candidates)[number], b: typeof a): boolean => {
       const [high, low] = which === 'max' ? [a, b] : [b, a];
       const gap = region.subtract(high.value, low.value);
@@ -388,7 +398,8 @@ export class Numbers {
         isLess ? `(Std.ne_of_lt ${above(a, b, 'strict')})` : `(Std.ne_of_lt ${above(b, a, 'strict')}).symm`,
       ];
     }
-    const [[low, high], isWeak] = [primitive.startsWith('<') ? [a, b] : [b, a], primitive.endsWith('=')];
+    const [low, high] = primitive.startsWith('<') ? [a, b] : [b, a];
+    const isWeak = primitive.endsWith('=');
     if (holds) return [true, above(low, high, isWeak ? 'weak' : 'strict')];
     return [false, `(Std.not_${isWeak ? 'le' : 'lt'}.mpr ${above(high, low, isWeak ? 'strict' : 'weak')})`];
   }

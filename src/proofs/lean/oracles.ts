@@ -122,7 +122,8 @@ export class Oracles extends Evaluator {
     const { over, size, stored } = this.asTable(point, name === 'each' ? subscript : undefined);
     const head = applied(problem.gradient(name), ...(subscript ? [name === 'each' ? HOLE : subscript] : []));
     const entry = terms.apply(head, stored);
-    const [text, argument] = [filled(entry, over), `(${filled(entry, over).slice(filled(head, over).length + 1)})`];
+    const text = filled(entry, over);
+    const argument = `(${filled(entry, over).slice(filled(head, over).length + 1)})`;
     const equalTo = (vector: Vector, proof: string): Value => {
       script.rewrite(text, terms.print(vector), `Eq.trans (${proof}) (by algebra)`);
       return { text, vector };
@@ -247,11 +248,9 @@ export class Oracles extends Evaluator {
   protected call(expr: Call, scope: Bindings): Vector {
     const { problem, printer } = this;
     if (expr.query === 'minimizer') return this.center;
-    const [point, text, head] = [
-      this.vector(expr.args[0], scope),
-      printer.text(expr, scope),
-      problem.head(expr, scope),
-    ];
+    const point = this.vector(expr.args[0], scope);
+    const text = printer.text(expr, scope);
+    const head = problem.head(expr, scope);
     if (expr.query === 'prox' && !problem.isProjection(expr)) {
       const [name, subscript] = this.subscriptOf(expr, scope);
       const { end } = this.prox(name, point, this.numbers.value(expr.args[1], scope), subscript);
@@ -275,7 +274,8 @@ export class Oracles extends Evaluator {
     const { region } = coordinates;
     const { model } = this.printer;
     const { over, size, stored } = this.asTable(from, subscript);
-    const [t, positive] = [coordinates.text(step), coordinates.prove(step, 'strict')];
+    const t = coordinates.text(step);
+    const positive = coordinates.prove(step, 'strict');
     const prox = model.name(`prox ${name}`);
     const entry = terms.apply(`${prox}${subscript ? ` ${HOLE}` : ''} ${t}`, stored);
     const start = entry.slice(entry.indexOf(t) + t.length + 1);
@@ -331,7 +331,9 @@ export class Oracles extends Evaluator {
    */
   private partial(expr: Call, point: Vector, scope: Bindings): Vector {
     const { terms, space, problem, printer } = this;
-    const [gradient, index, size] = [this.gradient('f', point), this.index(expr.args[1], scope), problem.size];
+    const gradient = this.gradient('f', point);
+    const index = this.index(expr.args[1], scope);
+    const size = problem.size;
     const entry = applied(problem.coordinate, HOLE, gradient.text);
     const reciprocal = this.numbers.divisor(this.evidence.size, {});
     const head = `fun x' => ${applied(problem.coordinate, index)} (${problem.gradient('f')} x')`;
@@ -420,10 +422,8 @@ export class Oracles extends Evaluator {
       const at = (i: string): Vector => terms.reindex(error, HOLE, i);
       this.numbers.script.have(`Has .strict (${cast(size!)})`, 'count_pos _');
       const independent = (): MeanFact => {
-        const [mean, squares] = [
-          `vectorMean ${terms.lambda(entry, size!)}`,
-          `mean ${terms.lambda(`sq ${entry}`, size!)}`,
-        ];
+        const mean = `vectorMean ${terms.lambda(entry, size!)}`;
+        const squares = `mean ${terms.lambda(`sq ${entry}`, size!)}`;
         const meanSquare = terms.mean(squares, size!, (i) => ({
           text: `sq ${filled(entry, i)}`,
           form: terms.square(at(i)),
@@ -481,11 +481,16 @@ export class Oracles extends Evaluator {
 
   protected gossip(expr: ExprOf<'reduce'>, scope: Bindings): Vector {
     const { terms, space, problem, printer } = this;
-    const [{ row, entry: body }, size, W] = [gossipStep(expr)!, problem.size, problem.mixingMatrix];
+    const { row, entry: body } = gossipStep(expr)!;
+    const size = problem.size;
+    const W = problem.mixingMatrix;
     const { vector, pointwise } = this.table(expr, body, scope);
-    const [i, mean, before] = [this.index(row, scope), terms.reindex(vector, HOLE), terms.print(vector)];
+    const i = this.index(row, scope);
+    const mean = terms.reindex(vector, HOLE);
+    const before = terms.print(vector);
     const table = terms.lambda(before, size);
-    const [entry, text] = [`mix ${W} ${table} ${HOLE}`, printer.text(expr, scope)];
+    const entry = `mix ${W} ${table} ${HOLE}`;
+    const text = printer.text(expr, scope);
     this.script.rewrite(text, filled(entry, i), () => `congrArg (mix ${W} · ${atom(i)}) (funext ${pointwise()})`);
     if (space.equals(vector, mean)) {
       this.script.rewrite(filled(entry, i), before, `mix_const ${printer.model.hypothesis('rows')} _ _`);
@@ -529,15 +534,11 @@ export class Oracles extends Evaluator {
   private normalized(expr: Expr, scope: Bindings): Vector {
     const { terms, space, printer } = this;
     const [top, norm] = expr.args;
-    const [factor, direction] = [
-      IR.isSame(top, norm.args[0]) ? undefined : top.args[0],
-      this.value(norm.args[0], scope),
-    ];
-    const [text, own, canonical] = [
-      printer.text(expr, scope),
-      applied('unit', direction.text),
-      terms.apply('unit', direction.vector),
-    ];
+    const factor = IR.isSame(top, norm.args[0]) ? undefined : top.args[0];
+    const direction = this.value(norm.args[0], scope);
+    const text = printer.text(expr, scope);
+    const own = applied('unit', direction.text);
+    const canonical = terms.apply('unit', direction.vector);
     this.script.rewrite(
       text,
       factor ? `${printer.typed(factor, scope)} * ${own}` : own,
@@ -563,8 +564,10 @@ export class Oracles extends Evaluator {
         ? equation.line.value
         : printer.unsupported(expr);
     const instance = printer.instance(equation!, printer.count(IR.timeOf(size)!, scope), this.origin, '');
-    const [start, along] = [this.value(search.args[0].args[0].args[0], instance.scope), this.value(direction, scope)];
-    const [text, t] = [printer.text(expr, scope), printer.text(size, scope)];
+    const start = this.value(search.args[0].args[0].args[0], instance.scope);
+    const along = this.value(direction, scope);
+    const text = printer.text(expr, scope);
+    const t = printer.text(size, scope);
     const step = terms.vector(`((${t}) * (${along.text}))`);
     const end = `(${start.text}) - (${t}) * (${along.text})`;
     const gradient = this.gradient('f', space.subtract(start.vector, step));
@@ -595,8 +598,10 @@ export class Oracles extends Evaluator {
     const { coordinates } = terms;
     const [run] = numbers.obligation!.runs;
     const size = run.iteration(printer.now(scope).offset).stepSize ?? printer.unsupported(expr);
-    const [point, gradient] = [this.value(direction.args[0], scope), this.value(direction, scope)];
-    const [top, text] = [this.form(factor.args[0], scope), printer.text(expr, scope)];
+    const point = this.value(direction.args[0], scope);
+    const gradient = this.value(direction, scope);
+    const top = this.form(factor.args[0], scope);
+    const text = printer.text(expr, scope);
     const c = top.get([...this.objective(point.vector).keys()][0])!;
     const fact = this.recorded.get(`polyak ${text}`);
     if (!fact) {

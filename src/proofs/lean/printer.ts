@@ -28,7 +28,11 @@ import { at, type Count, cast, count, countText, type Scope, shifted, withTerm }
 import { applied, atom, decline } from './script.js';
 
 /** The precedences of Lean's operators. */
-const [RELATION, SUM, PRODUCT, POWER, APPLICATION] = [50, 65, 70, 75, 100];
+const RELATION = 50;
+const SUM = 65;
+const PRODUCT = 70;
+const POWER = 75;
+const APPLICATION = 100;
 const INFIX: Readonly<Record<string, readonly [sign: string, precedence: number]>> = {
   or: ['∨', 30],
   and: ['∧', 35],
@@ -184,7 +188,8 @@ export class Printer {
 
   private power(expr: Expr, scope: Scope): Printed {
     const [base, exponent] = expr.args;
-    const [rewritten, vector] = [this.rewritten(expr), IR.squaredNormOf(expr)];
+    const rewritten = this.rewritten(expr);
+    const vector = IR.squaredNormOf(expr);
     if (rewritten) return this.node(rewritten, scope);
     if (vector) return [applied('sq', this.text(vector, scope)), APPLICATION];
     if (this.isSquaredRoot(expr)) return this.node(base.args[0], scope);
@@ -213,7 +218,8 @@ export class Printer {
     }
     if (base.op !== 'variable' || base.args.length > 0) return this.unsupported(expr);
     const { symbol } = base.variable;
-    const [bound, definition] = [scope.counts?.get(base.variable), this.model.statement.definitions.get(symbol)];
+    const bound = scope.counts?.get(base.variable);
+    const definition = this.model.statement.definitions.get(symbol);
     if (bound || definition) return shifted(bound ?? this.count(definition!, {}), offset);
     return this.model.naturals.has(symbol) ? count(this.problem.symbol(symbol), offset) : this.unsupported(expr);
   }
@@ -234,7 +240,8 @@ export class Printer {
       const name = this.problem.symbol(variable.symbol);
       return this.model.naturals.has(variable.symbol) ? cast(name) : name;
     }
-    const [time, site] = [IR.timeOf(expr)!, this.siteOf(expr)];
+    const time = IR.timeOf(expr)!;
+    const site = this.siteOf(expr);
     if (site) return this.draw(site, this.count(time, scope), scope);
     if (variable === this.model.statement.rule.iterate && IR.isLiteral(time, 0)) return this.problem.start;
     const indices = IR.indicesOf(expr).map((index) => this.text(index, scope));
@@ -311,7 +318,8 @@ export class Printer {
 
   /** Prints the summand of a sum over iterations as a function of its position, and the number of terms. */
   summand({ index, args: [first, last, body] }: ExprOf<'reduce'>, scope: Scope) {
-    const [j, offset] = [this.binder(scope, 'j', 'i'), IR.constantIndex(first) ?? this.unsupported(first)];
+    const j = this.binder(scope, 'j', 'i');
+    const offset = IR.constantIndex(first) ?? this.unsupported(first);
     const termAt = (position: Count): Scope => ({ counts: new Map([[index, shifted(position, offset)]]) });
     const inner = { counts: new Map([...(scope.counts ?? []), ...termAt(count(j)).counts!]) };
     const length = shifted(this.count(last, scope), 1 - offset);
@@ -382,7 +390,8 @@ function negated(expr: Expr): Expr | undefined {
 function numeral(digits: string): Printed {
   const [mantissa, exponent = '0'] = digits.toLowerCase().split('e');
   const [integer, decimals = ''] = mantissa.split('.');
-  const [top, shift] = [BigInt(integer + decimals), Number(exponent) - decimals.length];
+  const top = BigInt(integer + decimals);
+  const shift = Number(exponent) - decimals.length;
   const text = shift >= 0 ? `${top * 10n ** BigInt(shift)}` : `${top} / ${10n ** BigInt(-shift)}`;
   return [text, top < 0n ? SUM : shift >= 0 ? APPLICATION : PRODUCT];
 }

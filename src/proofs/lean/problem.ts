@@ -71,7 +71,8 @@ export class Problem {
     };
     if (!model.isClosed || model.isDeclared(symbol))
       return model.declare(symbol, preferred, (x) => `{${x} : R} ${this.assume(`${symbol}_def`, `${x} = ${value()}`)}`);
-    const [x, fact] = [model.name(symbol), model.hypothesis(`${symbol}_def`)];
+    const x = model.name(symbol);
+    const fact = model.hypothesis(`${symbol}_def`);
     const line = `obtain ⟨${x}, ${fact}⟩ : ∃ ${x} : R, copy (${x} = ${value()}) := ⟨_, rfl⟩`;
     if (!this.auxiliary.includes(line)) this.auxiliary.push(line);
     return x;
@@ -185,7 +186,8 @@ export class Problem {
 
   /** States that a function is the mean of its components. */
   private ofComponents(fact: string, objective: string, mean: string, each: string): string {
-    const [x, i] = [this.model.name('bound y', 'y'), this.model.name('bound i', 'i')];
+    const x = this.model.name('bound y', 'y');
+    const i = this.model.name('bound i', 'i');
     return ` ${this.assume(fact, `∀ ${x}, ${objective} ${x} = ${mean} fun ${i} => ${each} ${i} ${x}`)}`;
   }
 
@@ -214,8 +216,10 @@ export class Problem {
     if (OPERATORS.includes(name)) return model.declare(`operator ${name}`, name, (A) => `{${A} : E → E}`);
     const f = this.value(name);
     return model.declare(`gradient ${name}`, `${f}'`, (g) => {
-      const [x, i] = [model.name('bound y', 'y'), name === 'each' ? ` ${model.name('bound i', 'i')}` : ''];
-      const [fi, gi] = [atom(f + i), atom(g + i)];
+      const x = model.name('bound y', 'y');
+      const i = name === 'each' ? ` ${model.name('bound i', 'i')}` : '';
+      const fi = atom(f + i);
+      const gi = atom(g + i);
       const meaning = this.isDifferentiable(name)
         ? ` ${this.assume(this.about('gradient', name), `${i && `∀${i}, `}Gradient ${fi} ${gi}`)}`
         : this.has(this.about('convex', name))
@@ -243,7 +247,9 @@ export class Problem {
 
   /** Declares an oracle that maps vectors into the feasible set. `meaning` prints the property of its answers. */
   private onSet(preferred: string, meaning: (C: string, z: string, x: string, y: string) => string): string {
-    const [C, z, y] = [this.set, this.model.name('bound z', 'z'), this.model.name('bound y', 'y')];
+    const C = this.set;
+    const z = this.model.name('bound z', 'z');
+    const y = this.model.name('bound y', 'y');
     const binders = (name: string): string =>
       `{${name} : E → E} ${this.assume(`is_${name}`, `∀ ${z}, ${meaning(C, z, `(${name} ${z})`, y)}`)}`;
     return this.model.declare(`oracle ${preferred}`, preferred, binders);
@@ -262,7 +268,9 @@ export class Problem {
    * squared norms add up to its squared norm.
    */
   get coordinate(): string {
-    const [v, i, n] = [this.model.name('bound v', 'v'), this.model.name('bound i', 'i'), this.size];
+    const v = this.model.name('bound v', 'v');
+    const i = this.model.name('bound i', 'i');
+    const n = this.size;
     return this.model.declare('coordinate', 'part', (P) =>
       [
         `{${P} : Fin ${n} → E → E}`,
@@ -342,7 +350,8 @@ export class Problem {
   outcomeOf(call: Call, scope: Scope): { outcome: string; family?: string; worker?: string } {
     const { model, printer } = this;
     if (scope.outcome) return { outcome: scope.outcome, worker: scope.worker };
-    const [site, worker] = [model.siteOf(call), printer.subscript(call, scope)];
+    const site = model.siteOf(call);
+    const worker = printer.subscript(call, scope);
     if (site && call.query !== 'inexactGradient') {
       const family = printer.draw(site, printer.now(scope), scope);
       return site.workers ? { outcome: `(${family} ${worker})`, family, worker } : { outcome: family, worker };

@@ -72,7 +72,8 @@ function conditionText(printer: Printer, condition: Condition): string {
   const isMean = IR.contains(holds, ({ op }) => op === 'statistic');
   if (isMean && !model.statement.inExpectation) decline('the claim is not about expectations');
   const { target, hasIndex } = subjectOf(printer, condition, call);
-  const [names, premises] = [[...(hasIndex ? [bound('i')] : []), ...(call && !isMean ? ['ξ'] : [])], [] as string[]];
+  const names = [...(hasIndex ? [bound('i')] : []), ...(call && !isMean ? ['ξ'] : [])];
+  const premises: string[] = [];
   let scope: Scope = { target, component: bound('i'), worker: bound('i'), outcome: call && 'ξ' };
   for (const { kind, variable } of quantifiedIn(condition)) {
     const name = kind === 'round' ? counterOf(printer) : bound(variable.name);
@@ -91,7 +92,8 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
   const { assumptions, inExpectation } = model.statement;
   const [property, target = ''] = fact.split('@');
   const [x, z, i] = ['y', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
-  const [name, index] = [functionOf(target), target === 'each' ? [i] : []];
+  const name = functionOf(target);
+  const index = target === 'each' ? [i] : [];
   const f = (): string => atom(applied(problem.value(name), ...index));
   const g = (): string => atom(applied(problem.gradient(name), ...index));
   const c = (): string => printer.text(assumptions.constantsOf(fact)![0]);
@@ -174,7 +176,8 @@ export const causalityName = ({ model, problem }: Printer, { variable }: Equatio
 
 /** Prints that the vector chosen in iteration k depends only on the draws up to iteration k. */
 function causalityText(printer: Printer, { variable }: Equation): string {
-  const [k, j] = [counterOf(printer), printer.model.name('bound j', 'j')];
+  const k = counterOf(printer);
+  const j = printer.model.name('bound j', 'j');
   const v = printer.problem.sequence(variable);
   return `∀ ω ω' ${k}, (∀ ${j}, ${j} ≤ ${k} → ω ${j} = ω' ${j}) → ${v} ω ${k} = ${v} ω' ${k}`;
 }

@@ -142,7 +142,8 @@ class CaseProof {
         ];
       });
     if (this.stateTexts(count(ORIGIN)).length === 0) return [];
-    const [start, step] = [prove({ kind: 'start', k: first }), prove({ kind: 'step', first, history: 0 })];
+    const start = prove({ kind: 'start', k: first });
+    const step = prove({ kind: 'step', first, history: 0 });
     return [this.induction("state'", first, conjunction(count(ORIGIN)), start, step)];
   }
 
@@ -334,7 +335,8 @@ function sequences(printer: Printer, stated: number): string[] {
   return model.equations.slice(stated).flatMap((start) => {
     if (start.kind !== 'start') return [];
     const { variable } = start;
-    const [name, step] = [problem.sequence(variable), model.equation(variable, 'step')!];
+    const name = problem.sequence(variable);
+    const step = model.equation(variable, 'step')!;
     const next = printer.text(step.value!, withTerm(at(count("l'")), variable, "t'"));
     const statement = `∃ ${name} : Nat → R, ${equationText(printer, start)} ∧ ${equationText(printer, step)}`;
     const names = [name, printer.equationName(start), printer.equationName(step)].join(', ');

@@ -189,7 +189,8 @@ export class Candidates {
         ),
       );
     for (const minimum of minimaIn(claim)) {
-      const [text, last] = [print(shifted(minimum, Number(isStep))), shifted(minimum.args[1], Number(isStep))];
+      const text = print(shifted(minimum, Number(isStep)));
+      const last = shifted(minimum.args[1], Number(isStep));
       keys.push(
         `minimum(${text}, ${print(last)})`,
         ...(isStep ? [`minimum(${text})`, `minimum(${text}, ${print(IR.plus(last, -1))})`] : []),

@@ -107,7 +107,8 @@ export class Part {
 
   formOf(text: string, steps = 0): Form {
     const { obligation } = this;
-    const [expr, k] = [obligation.parse(text), obligation.region.add(obligation.k, fraction(steps))];
+    const expr = obligation.parse(text);
+    const k = obligation.region.add(obligation.k, fraction(steps));
     return obligation.expected((run) => run.form(expr, obligation.environment(k)));
   }
 
@@ -196,7 +197,8 @@ export class Part {
   primitive(original: Form): { form: PolynomialForm; factor: Factor } {
     const { region } = this.obligation;
     const { cleared, factor } = this.clear([original]);
-    let [form, powers] = [cleared[0], [...factor.powers]];
+    let form = cleared[0];
+    let powers = [...factor.powers];
     const divided = (divisor: P.Polynomial): PolynomialForm | undefined => {
       const entries = [...form].map(([key, p]) => [key, findQuotient(p, divisor)!] as const);
       return entries.length > 0 && entries.every(([, p]) => p) ? new Map(entries) : undefined;

@@ -338,10 +338,8 @@ export class Program {
         );
         const scale = normalizer(layouts.flatMap((layout) => layout.terms[i][0].form.map(({ value }) => value)));
         return grid(degrees).map((exponents) => {
-          const [column, weight] = [
-            new Map<number, Q.Rational>(),
-            Q.times(scale, Q.exactly(binomial(exponents, degrees))),
-          ];
+          const column = new Map<number, Q.Rational>();
+          const weight = Q.times(scale, Q.exactly(binomial(exponents, degrees)));
           for (const [o, layout] of layouts.entries())
             layout.write(problem, column, converted[o], padded(layout, exponents), weight);
           return { exponents, degrees, weight, unknown: problem.free.push(column) - 1 };
@@ -352,7 +350,8 @@ export class Program {
 
   private addMultipliers(problem: ConeProblem, layout: Layout): void {
     for (const { of, form, degrees: own } of layout.inequalities) {
-      const [converted, degrees] = [layout.bernstein(form, own), minus(layout.total, own)];
+      const converted = layout.bernstein(form, own);
+      const degrees = minus(layout.total, own);
       const scale = normalizer(form.map(({ value }) => value));
       const coefficients = grid(degrees).map((exponents): Coefficient => {
         const weight = Q.times(scale, Q.exactly(binomial(exponents, degrees)));
@@ -389,7 +388,8 @@ export class Program {
       );
       const offsets = rows.map(([exponents]) => layout.offsetOf(exponents));
       return grid(degrees).map((exponents) => {
-        const [weight, shift] = [Q.exactly(binomial(exponents, degrees)), layout.offsetOf(exponents)];
+        const weight = Q.exactly(binomial(exponents, degrees));
+        const shift = layout.offsetOf(exponents);
         const entry = (p: number, q: number): Column => {
           const key = keys[p % vectors.length][q % vectors.length];
           return new Map(

@@ -78,7 +78,8 @@ type Outcome = Failure | 'feasible' | 'too large' | 'rejected';
 function* plan(forms: TemplateForms): Generator<Degrees, void, boolean> {
   const parameters = parametersOf(forms);
   const hasTime = forms.parts.some(({ variables }) => variables.some((i) => !parameters.includes(i)));
-  const [extra, lift] = [new Map<number, number>(), new Map<number, number>()];
+  const extra = new Map<number, number>();
+  const lift = new Map<number, number>();
   const degrees = { time: 0, timeLift: 1, extra, lift, fixed: parameters };
   const copy = (changes: Partial<Degrees> = {}): Degrees => ({
     ...degrees,
@@ -316,7 +317,8 @@ class Search {
   private simplified(program: Program, proof: ProofCase): ProofCase {
     const { forms, degrees } = program;
     const omitted = new Set<unknown>();
-    let [budget, best] = [1, program];
+    let budget = 1;
+    let best = program;
     const inequalities = forms.parts.flatMap((part) =>
       part.inequalities.filter(({ isGoal, name }) => name && !isGoal).reverse(),
     );
@@ -473,7 +475,8 @@ export function searchProof(statement: ProofStatement, options: SearchOptions): 
  * need different Lyapunov functions. The last case has a `when` unless the cases cover the region.
  */
 function subdivide(search: Search, assuming: readonly string[]): ProofCase[] {
-  const [cases, rest]: [ProofCase[], string[]] = [[], []];
+  const cases: ProofCase[] = [];
+  const rest: string[] = [];
   const cutOffPart = (): boolean =>
     search.cuts().some(([when, otherwise]) => {
       const part = search.prove(assuming, [...rest, when]);

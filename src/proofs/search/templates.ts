@@ -239,7 +239,8 @@ class StateTerms {
   /** Returns the gradients or operator values at a point, relative to those at x* if these may not be 0. */
   private slopes(point: Expr): string[] {
     const { assumptions, rule } = this.statement;
-    const [p, f] = [this.print(point), `∇${rule.notation.objective}`];
+    const p = this.print(point);
+    const f = `∇${rule.notation.objective}`;
     const relative = (name: string, isNeeded: boolean): string =>
       `${name}(${p})${isNeeded ? ` - ${name}(${this.solution})` : ''}`;
     if (this.operators.length > 0 && !assumptions.has('splittable'))
@@ -255,7 +256,8 @@ class StateTerms {
   terms(tracked: readonly Expr[], withSlopes: boolean, withPrevious: boolean): string[] {
     const { statement, print } = this;
     const { assumptions, rule } = statement;
-    const [x, hasSolution] = [print(this.points[0]), usesSolution(statement)];
+    const x = print(this.points[0]);
+    const hasSolution = usesSolution(statement);
     const offset = (point: Expr): string => {
       const { isPosition, axes } = (point as ExprOf<'variable'>).variable;
       if (isPosition) return `${print(point)} - ${x}`;
@@ -303,7 +305,8 @@ export function templatesOf(
   isSquared: boolean,
   first: number,
 ): Template[] {
-  const [print, state] = [printerOf(statement), new StateTerms(statement)];
+  const print = printerOf(statement);
+  const state = new StateTerms(statement);
   const { terms: own, powers } = termsOfClaim(statement, isSquared);
   const common = stateOf(statement, within);
   const { points, previous } = state;

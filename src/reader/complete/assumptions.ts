@@ -55,7 +55,8 @@ export function parseProperty(source: Source, parse = parseExpression, counter?:
   const [, phrase, args] = /^([A-Za-z][\w\s-]*)(?:\((.*)\))?$/s.exec(spelled) ?? [];
   const builtIn = phrase && propertyNamed(phrase);
   for (let hyphen = spelled.indexOf('-'); !builtIn && hyphen > 0; hyphen = spelled.indexOf('-', hyphen + 1)) {
-    const [prefix, name] = [spelled.slice(0, hyphen), propertyNamed(spelled.slice(hyphen + 1))];
+    const prefix = spelled.slice(0, hyphen);
+    const name = propertyNamed(spelled.slice(hyphen + 1));
     const isWord = (/^[a-z-]{2,}$/i.test(prefix) && !Object.hasOwn(GREEK, prefix)) || /\s(is|are|or)\s/.test(prefix);
     if (name && !isWord) return { name, constants: [constant(prefix)], target };
   }

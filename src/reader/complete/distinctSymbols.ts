@@ -69,7 +69,8 @@ function usesIn(source: Source): Use[] {
     depth += Number('([{⟨'.includes(token.text)) - Number(')]}⟩'.includes(token.text));
     if (token.text === ';' || (token.text === ',' && depth === 0)) target = undefined;
     if (token.is !== 'word' || isSubscriptOfNabla(tokens, i)) continue;
-    const [next, script] = [tokens[i + 1]?.text, tokens[i + (tokens[i + 2]?.text === '{' ? 3 : 2)]];
+    const next = tokens[i + 1]?.text;
+    const script = tokens[i + (tokens[i + 2]?.text === '{' ? 3 : 2)];
     const isPower = next === '^' && script?.is === 'number' && Number(script.text) > 1;
     const isTarget = i === 0 || tokens[i - 1].text === ';';
     const isFunction = ['∇', '∂'].includes(tokens[i - 1]?.text) || (next === "'" && tokens[i + 2]?.text === '(');

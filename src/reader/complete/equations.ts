@@ -203,7 +203,8 @@ export class Equations {
       equation.kind === 'draw' ? [] : allNodes(equation.right).flatMap((node) => scriptsOf(node) ?? []);
     const isImplicit = (name: string): boolean =>
       usedByMethod.has(name) && !this.setting.isKnown(name) && !equations.some(({ left }) => headOf(left) === name);
-    const [ofRun, needed] = [new Set([...variables, ...GRADIENT_NAMES.filter(isImplicit)]), new Set(usedByMethod)];
+    const ofRun = new Set([...variables, ...GRADIENT_NAMES.filter(isImplicit)]);
+    const needed = new Set(usedByMethod);
     for (let size = -1; size !== ofRun.size + needed.size; ) {
       size = ofRun.size + needed.size;
       for (const candidate of candidates) {

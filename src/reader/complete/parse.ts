@@ -326,7 +326,8 @@ function boundedSymbols(relations: readonly Relation[]): string[] {
 
 /** Keeps the entries of `parameters`, apart from those in LaTeX and those that change with the iteration. They become relations. */
 function splitParameters(spec: TheoremSpec<Rules>, counter: string, at: FieldName) {
-  const [parameters, relations] = [{} as Record<string, string | number>, [] as Source[]];
+  const parameters: Record<string, string | number> = {};
+  const relations: Source[] = [];
   for (const [key, rule] of Object.entries(spec.parameters ?? {})) {
     const source = { text: String(rule), where: at(`parameters.${key}`) };
     const isRange = source.text.includes('..') || (/^\s*(\\left)?[([{]/.test(source.text) && source.text.includes(','));
@@ -337,7 +338,8 @@ function splitParameters(spec: TheoremSpec<Rules>, counter: string, at: FieldNam
       nodes.some((node) => bareName(node) === counter) && !nodes.some(({ kind }) => kind === 'placeholder');
     if (!changes && !isLatex(source.text)) parameters[key] = rule;
     else {
-      const [name, index] = [canonicalName(key, source.where), changes ? `_${counter}` : ''];
+      const name = canonicalName(key, source.where);
+      const index = changes ? `_${counter}` : '';
       const text = isLatex(source.text)
         ? `$\\mathrm{${name}}${index} ${isRange ? '\\in' : '='} ${rule}$`
         : `${name}${index} = ${rule}`;

@@ -40,7 +40,8 @@ const UNBIASED = ['E[g(x)] = ∇f(x)', '∇f(x) = E[g(x)]', ...NOISE.map((noise)
 export function textbookForm(condition: Expr): Property | undefined {
   if (UNBIASED.includes(printed(condition))) return { name: 'unbiased', constants: [] };
   if (!isApply(condition, '<=')) return undefined;
-  const [left, sum] = [printed(condition.args[0]), termsOf(condition.args[1])];
+  const left = printed(condition.args[0]);
+  const sum = termsOf(condition.args[1]);
   const row = ROWS.find(([, lefts, terms]) => lefts.includes(left) && sum.every(([term]) => terms.includes(term)));
   if (!row) return undefined;
   const [name, , terms, root = (constant: Expr) => constant] = row;

@@ -296,7 +296,8 @@ function timeOf(script: Node, times: Times): number {
 /** Returns the times that the indices of a line have for one use of its variable. */
 function timesIn(line: Line, use: NameNode, times: Times): Times {
   const entries = targetOf(line)!.subscripts.flatMap((script, axis) => {
-    const [symbol, index] = [indexSymbol(script), use.subscripts[axis]];
+    const symbol = indexSymbol(script);
+    const index = use.subscripts[axis];
     return symbol && index ? [[symbol, timeOf(index, times) - (offsetOf(script)?.offset ?? 0)] as const] : [];
   });
   return new Map(entries);

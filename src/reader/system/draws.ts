@@ -109,7 +109,8 @@ export function useEntriesOfLists(text: SystemText): void {
     return factors.length === 1 ? factors[0].operand : { ...node, factors };
   };
   const hasEntry = ({ element, set, span }: NodeOf<'member'>): Node | undefined => {
-    const [list, position] = [listOf(set, span), nameNode(index, span)];
+    const list = listOf(set, span);
+    const position = nameNode(index, span);
     const operand = list && comparison('=', entryOf(list, position), element, span);
     return (
       operand && comparison('=', over(list, position, 'max', { kind: 'group', operand, span }), numeral(1, span), span)

@@ -179,7 +179,8 @@ const ownIndices = (line: Entry): string[] => indicesOf(line).flatMap((script) =
 
 /** Rejects y_H after a loop over `j = 0..2`. The equation would otherwise go on beyond its range. */
 function expectWithinEnd(use: Node, { last }: Range, offset: number): void {
-  const [index, end] = [offsetOf(use), last && offsetOf(last)];
+  const index = offsetOf(use);
+  const end = last && offsetOf(last);
   // A numeral is compared with a symbol only when the equations run.
   if (!index || !end || (!index.symbol && end.symbol)) return;
   if (index.symbol !== end.symbol || index.offset > end.offset + offset)

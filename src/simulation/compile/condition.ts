@@ -151,7 +151,8 @@ export class CompiledCondition {
   private scalarMean(expr: Expr): Code<Scalar> {
     const { builder } = this.c;
     return builder.stored(expr, () => {
-      const [sum, squares] = [this.layout.numbers++, this.layout.numbers++];
+      const sum = this.layout.numbers++;
+      const squares = this.layout.numbers++;
       const draws = this.draws(() => {
         const value = this.c.scalar(expr.args[0]);
         builder.emit((run) => {
@@ -176,7 +177,8 @@ export class CompiledCondition {
   private vectorMean(expr: Expr): Code<Vector> {
     const { builder } = this.c;
     return builder.once(expr, 'vector', (level) => {
-      const [out, squares] = [builder.newVector(), this.layout.numbers++];
+      const out = builder.newVector();
+      const squares = this.layout.numbers++;
       const draws = this.draws(() => {
         const value = this.c.vector(expr.args[0]);
         builder.emit((run) => {

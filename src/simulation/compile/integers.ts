@@ -23,11 +23,9 @@ export function compileInteger(c: Compiler, expr: Expr): Code<number> {
   }
   if (expr.op === 'variable') return integerVariable(c, expr);
   if (expr.op === 'if') {
-    const [holds, yes, no] = [
-      compileCondition(c, expr.args[0]),
-      compileInteger(c, expr.args[1]),
-      compileInteger(c, expr.args[2]),
-    ];
+    const holds = compileCondition(c, expr.args[0]);
+    const yes = compileInteger(c, expr.args[1]);
+    const no = compileInteger(c, expr.args[2]);
     return (run) => (holds(run) ? yes : no)(run);
   }
   const [a, b] = expr.args.map((arg) => compileInteger(c, arg));
@@ -102,7 +100,8 @@ export function checkedPosition(
 ): Code<number> {
   const position = compilePosition(c, expr);
   return (run) => {
-    const [i, count] = [position(run), run.oracle[of]];
+    const i = position(run);
+    const count = run.oracle[of];
     // In a symbolic run the count is not a number. There is nothing to check, since every index is then sampled.
     if (typeof count !== 'number' || (i >= 0 && i < count)) return i;
     const hint = 'Write i = 1..n for all, i ~ 1..n for a random one, or i = mod(k, n) + 1 for each in turn.';

@@ -25,7 +25,8 @@ export function writeQuery(c: Compiler, expr: ExprOf<'oracle'>, out: Code<Vector
   // Other oracles may return a multiple of the problem's data instead of writing coordinates.
   if (!isFullGradient) builder.loops.fixedVectors.delete(out);
   const x = c.vector(expr.args[0]);
-  const [from, to] = [slotOf(x), slotOf(out)];
+  const from = slotOf(x);
+  const to = slotOf(out);
   const areApart = from !== undefined && to !== undefined && from !== to;
   if (isFullGradient && areApart) builder.emit(builder.loops.gradient(from, to), level);
   else if (query === 'sample' && expr.args.length === 1 && areApart) {
@@ -121,7 +122,8 @@ function proximalStep(c: Compiler, { of, args }: ExprOf<'oracle'>, index: Expr |
 
 /** Compiles a stochastic gradient. All of an iteration that have the same subscript use one sample. */
 function stochasticGradient(c: Compiler, expr: ExprOf<'oracle'>, level: number): OracleCall {
-  const [[worker], component] = [oracleIndices(expr), sampledComponent(expr)];
+  const [worker] = oracleIndices(expr);
+  const component = sampledComponent(expr);
   const stream = compileStream(c, worker ? 'worker' : 'sample', worker);
   if (!component)
     return drawsOf(c).call(
@@ -206,7 +208,8 @@ function compileFunctionTerms(
 ): Code<readonly WeightedFunction[]> {
   const { of } = value as ExprOf<'oracle'>;
   const [index] = oracleIndices(value as ExprOf<'oracle'>);
-  const [name, weight]: [string, Code<Scalar>] = [of!.symbol, c.scalar(factor)];
+  const name: string = of!.symbol;
+  const weight: Code<Scalar> = c.scalar(factor);
   if (!over) {
     const position = index && (of!.role === 'loss' ? compileTime(c, index) : compilePosition(c, index));
     return (run) => [{ name, index: position?.(run), by: weight(run) }];

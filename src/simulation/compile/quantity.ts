@@ -170,7 +170,8 @@ class CompiledQuantity {
   private valueOf(use: Reference): Code<Snapshot> {
     const { variable } = use;
     const iterations = plus(timeOf(use)!, lagOf(variable));
-    const [offset, fixed] = [offsetFrom(iterations, COUNTER), constantIndex(iterations)];
+    const offset = offsetFrom(iterations, COUNTER);
+    const fixed = constantIndex(iterations);
     if (offset === 0) return this.newest(use);
     if (fixed !== undefined && fixed <= 0 && variable.symbol === 'x' && variable.axes.length === 1) return startOf;
     const retention: Retention =
@@ -243,7 +244,8 @@ class CompiledQuantity {
   private runningScalar({ sum: { by }, term, lag, includesNewest }: Accumulated): Code<Scalar> {
     const { builder } = this.c;
     const combine = COMBINE[by]!;
-    const [total, newest] = [builder.layout.numbers++, builder.layout.numbers++];
+    const total = builder.layout.numbers++;
+    const newest = builder.layout.numbers++;
     const withNewest = (run: RunFrame, count: number): Scalar =>
       count === 1 ? run.numbers[newest] : combine(run, run.numbers[total], run.numbers[newest]);
     const add: Code = (run) => {
@@ -266,7 +268,9 @@ class CompiledQuantity {
 
   private runningVector({ sum: { by }, term, lag, includesNewest }: Accumulated): Code<Vector> {
     const { builder } = this.c;
-    const [total, newest, out] = [builder.newVector(), builder.newVector(), builder.newVector()];
+    const total = builder.newVector();
+    const newest = builder.newVector();
+    const out = builder.newVector();
     this.emitTerm(
       lag,
       (run) => run.space.addScaled(total(run), run.one, newest(run)),

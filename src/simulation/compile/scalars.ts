@@ -57,7 +57,8 @@ export function compileScalar(c: Compiler, expr: Expr): Code<Scalar> {
       return norm(c, expr);
     case 'if':
       return c.builder.stored(expr, () => {
-        const [holds, caseOf] = [compileCondition(c, expr.args[0]), {}];
+        const holds = compileCondition(c, expr.args[0]);
+        const caseOf = {};
         const [yes, no] = expr.args.slice(1).map((value) => inCase(c, value, caseOf));
         return (run) => (holds(run) ? yes(run) : no(run));
       });
@@ -238,29 +239,37 @@ function quotient(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   // Performance estimation knows Polyak's step size as a whole.
   if (polyak)
     return c.builder.stored(expr, () => {
-      const [x, g, factor] = [c.vector(polyak.x), c.vector(polyak.g), c.scalar(polyak.factor)];
+      const x = c.vector(polyak.x);
+      const g = c.vector(polyak.g);
+      const factor = c.scalar(polyak.factor);
       return (run) => run.oracle.polyakStep(x(run), g(run), factor(run));
     });
-  const [a, b] = [c.scalar(numerator), c.scalar(divisor)];
+  const a = c.scalar(numerator);
+  const b = c.scalar(divisor);
   if (expr.primitive === 'divide') return (run) => run.scalar.div(a(run), b(run));
   return (run) => {
-    const [top, bottom] = [a(run), b(run)];
+    const top = a(run);
+    const bottom = b(run);
     // A gap that should be 0 can be slightly negative after rounding.
     return isZero(run, bottom) && run.scalar.compare(top, run.scalar.of(0)) <= 0 ? bottom : run.scalar.div(top, bottom);
   };
 }
 
 function guardedQuotient(c: Compiler, numerator: Expr, divisor: Expr, vector: Expr): Code<Scalar> {
-  const [a, b, u] = [c.scalar(numerator), c.scalar(divisor), c.vector(vector)];
+  const a = c.scalar(numerator);
+  const b = c.scalar(divisor);
+  const u = c.vector(vector);
   return (run) => {
-    const [top, bottom] = [a(run), b(run)];
+    const top = a(run);
+    const bottom = b(run);
     return isZero(run, bottom) && isZero(run, run.space.dot(u(run), u(run))) ? bottom : run.scalar.div(top, bottom);
   };
 }
 
 function innerProduct(c: Compiler, u: Expr, v: Expr): Code<Scalar> {
   return c.builder.stored(apply('inner', [u, v], SCALAR), () => {
-    const [left, right] = [c.vector(u), c.vector(v)];
+    const left = c.vector(u);
+    const right = c.vector(v);
     return (run) => run.space.dot(left(run), right(run));
   });
 }
@@ -280,7 +289,8 @@ function norm(c: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
     });
   if (expr.norm !== 'one' && expr.norm !== 'max') return dense(c, expr);
   return c.builder.stored(expr, () => {
-    const [vector, combine] = [c.vector(of), COMBINE[expr.norm === 'one' ? 'sum' : 'max']!];
+    const vector = c.vector(of);
+    const combine = COMBINE[expr.norm === 'one' ? 'sum' : 'max']!;
     return (run) => {
       const { read, field } = run.space.coordinates;
       return read(vector(run)).reduce((total, entry) => combine(run, total, field.abs(entry)), run.scalar.of(0));
@@ -365,7 +375,8 @@ function reduction(c: Compiler, expr: ExprOf<'reduce'>): Code<Scalar> {
     const slot = c.builder.layout.numbers++;
     const [first, last] = expr.args.slice(0, 2).map((limit) => compileInteger(c, limit));
     const loop = forEachIndex(c, index, first, last, () => {
-      const [term, position] = [c.scalar(expr.args[2]), c.indices.get(index)!];
+      const term = c.scalar(expr.args[2]);
+      const position = c.indices.get(index)!;
       c.builder.emit((run) => {
         run.numbers[slot] = position(run) + 1 === first(run) ? term(run) : combine(run, run.numbers[slot], term(run));
       });

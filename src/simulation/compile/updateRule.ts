@@ -104,7 +104,8 @@ export class CompiledRule {
     for (const variable of this.rule.variables)
       for (let age = 0; age <= (this.depths.get(variable) ?? 0); age++) {
         const name = viewName(variable) + '-'.repeat(age + Number(variable.role === 'local'));
-        const [storage, index] = [this.vectors.get(slotKey(variable, -age)), this.c.indices.get(variable)];
+        const storage = this.vectors.get(slotKey(variable, -age));
+        const index = this.c.indices.get(variable);
         const scalar = index
           ? (run: RunFrame) => run.scalar.of(index(run) + 1)
           : this.scalars.get(slotKey(variable, -age));
@@ -200,7 +201,8 @@ export class CompiledRule {
         const now = this.vectors.get(slotKey(state, 0));
         if (now) builder.emit(this.copy(this.vectors.set(key, this.allocate(state)).get(key)!, now));
         else {
-          const [slot, source] = [this.keepScalar(key), this.slots.get(slotKey(state, 0))!];
+          const slot = this.keepScalar(key);
+          const source = this.slots.get(slotKey(state, 0))!;
           builder.emit((run) => run.states[slot].write(run.states[source].read()));
         }
       }
@@ -233,7 +235,8 @@ export class CompiledRule {
         );
       } else if (storage) this.writeTo(storage, statement, statement.value);
       else {
-        const [value, slot] = [this.c.scalar(this.single(statement)), this.slots.get(key)!];
+        const value = this.c.scalar(this.single(statement));
+        const slot = this.slots.get(key)!;
         this.builder.emit((run) => run.states[slot].write(value(run)));
       }
     }

@@ -106,7 +106,8 @@ function weightedIndex(A: Field, probabilities: readonly Scalar[], random: Strea
 function integerBetween(low: number, high: number, random: Stream, { arbitrary, span }: ExprOf<'draw'>): number {
   if (!arbitrary && !(Number.isInteger(low) && Number.isInteger(high)))
     fail(span, `the ends of the range ${low}..${high} must be integers`);
-  const [first, last] = [Math.ceil(low), Math.floor(high)];
+  const first = Math.ceil(low);
+  const last = Math.floor(high);
   if (!(first <= last)) fail(span, `the range ${first}..${last} is empty`);
   return first + random.index(last === Infinity ? pow(10, DECADES) : last - first + 1);
 }

@@ -222,7 +222,8 @@ class AsymptoticTest {
   }
 
   private isRising({ maxima }: Profile): boolean {
-    const [last, earlier] = [maxima.at(-1), maxima.at(-3) ?? maxima[0]];
+    const last = maxima.at(-1);
+    const earlier = maxima.at(-3) ?? maxima[0];
     return (
       last !== undefined &&
       last.value > (this.search.meter.isRandom ? 1.25 : 1.04) * earlier.value &&

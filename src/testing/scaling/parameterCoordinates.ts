@@ -103,7 +103,8 @@ function mapInterval(
     const [above, below] = [isLowOpen ? u : u - 1 / 4, isHighOpen ? 1 / u : 1 / u - 1 / 4].map((x) => Math.max(0, x));
     if (!Number.isFinite(high)) return Number.isFinite(low) ? low + above : u - 1 / u;
     if (!Number.isFinite(low)) return high - below;
-    const [first, last] = [isLowOpen ? 0 : 1 / 5, isHighOpen ? 1 : 4 / 5];
+    const first = isLowOpen ? 0 : 1 / 5;
+    const last = isHighOpen ? 1 : 4 / 5;
     const position = (u / (1 + u) - first) / (last - first);
     return position > 0 && position < 1 ? low + (high - low) * position : valueAt(range, position);
   };

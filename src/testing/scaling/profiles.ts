@@ -296,7 +296,8 @@ export class ProfileSearch {
       return { ...point, data: space.randomData(family, random, point.data) };
     if (free.length === 0) return point;
     const moved = Array.from({ length: this.pick([1, 1, 2]) }, () => this.pick(free).key);
-    const [kind, step] = [random.uniform(), random.normal() * this.pick([0.15, 0.5, 1.5])];
+    const kind = random.uniform();
+    const step = random.normal() * this.pick([0.15, 0.5, 1.5]);
     return this.pointInBox(profile, point, level, (key, low, high) => {
       if (!moved.includes(key)) return logs[key];
       if (kind < 0.12) return this.pick([low, high]);

@@ -71,7 +71,8 @@ function growsLikePower(recent: readonly Band[], exponents: readonly number[], o
 
 /** Tests for increments that stay about constant. Sampled means are too noisy to show such a slow growth. */
 function growsLikeLogarithm(recent: readonly Band[], increments: readonly number[], options: TrendOptions): boolean {
-  const [first, last] = [recent[0].value, recent[4].value];
+  const first = recent[0].value;
+  const last = recent[4].value;
   return (
     !options.hidesLogarithms &&
     !options.isSampled &&
@@ -114,7 +115,8 @@ export function growthFactors(
   directions: readonly Direction[],
   measurements: readonly Measurement[],
 ): string[] {
-  const [far, near] = [maxima.at(-1)!, maxima.at(-4)];
+  const far = maxima.at(-1)!;
+  const near = maxima.at(-4);
   if (far.low > UNBOUNDED || !near) return [];
   const growth = Math.log(far.value / near.value);
   const fits = directions.flatMap((direction) => {

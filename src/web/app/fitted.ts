@@ -117,7 +117,8 @@ function breakPenalties(parts: readonly Element[]): number[] {
   const signOf = (part: Element | undefined): string => (part?.localName === 'mo' ? part.textContent : '');
   let depth = 0;
   return parts.map((part, i) => {
-    const [before, sign] = [signOf(parts[i - 1]), signOf(part)];
+    const before = signOf(parts[i - 1]);
+    const sign = signOf(part);
     const isTall = isRow(part) || part.localName === 'mfrac' || part.localName === 'msqrt';
     const isFactor =
       (isTall && before === '' && parts[i - 1]?.localName !== 'mi') ||

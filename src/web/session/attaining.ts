@@ -29,7 +29,8 @@ export function attainingCurve(underTest: TheoremUnderTest, k: number): Attainin
     return ratio[at.indexOf(k)];
   };
   try {
-    let [low, high] = [1e-3, 1];
+    let low = 1e-3;
+    let high = 1;
     for (let i = 0; i < ROUNDS; i++) {
       const third = (high - low) / 3;
       if (ratioAt(low + third) < ratioAt(high - third)) low += third;

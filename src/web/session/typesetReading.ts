@@ -39,7 +39,8 @@ export function typesetLine(line: string): string {
 
 /** Typesets the constants of a property such as strongly-convex(mu). */
 function propertyHtml(text: string): string {
-  const [from, to] = [text.indexOf('(') + 1, text.lastIndexOf(')')];
+  const from = text.indexOf('(') + 1;
+  const to = text.lastIndexOf(')');
   if (from === 0 || to < from || text.slice(0, from).includes(' ')) return escaped(text);
   const constants = splitItems(text.slice(from, to)).map((item) => formulaHtml(item) ?? escaped(item));
   const property = `${escaped(text.slice(0, from))}${constants.join(', ')})`;

@@ -70,7 +70,8 @@ describe('check paper.tex', () => {
   });
 
   it.runIf(IS_POSIX)('reads no file outside the folder of the paper', async () => {
-    const [folder, other] = [emptyFolder(), emptyFolder()];
+    const folder = emptyFolder();
+    const other = emptyFolder();
     writeText(other, 'secret.tex', 'secret');
     symlinkSync(join(other, 'secret.tex'), join(folder, 'link.tex'));
     for (const path of ['link', join(other, 'secret'), '../secret']) {

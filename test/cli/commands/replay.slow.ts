@@ -56,7 +56,8 @@ describe('a saved counterexample', () => {
   });
 
   it('is replayed after its folder has moved, and after it alone was copied', async () => {
-    const [folder, elsewhere] = [join(emptyFolder(), 'project'), emptyFolder()];
+    const folder = join(emptyFolder(), 'project');
+    const elsewhere = emptyFolder();
     mkdirSync(folder);
     const found = await findCounterexample([writeFalseTheorem(folder)], folder);
     cpSync(join(folder, found.file!), join(elsewhere, 'copy.json'));

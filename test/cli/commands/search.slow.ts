@@ -52,7 +52,8 @@ describe('boundlab check --budget and --evaluations', () => {
   it('adds the search of --budget to the verdict of all other stages', async () => {
     const verdict = async (...args: string[]): Promise<Verdict> =>
       jsonLines<Verdict>(await boundlab(['check', 'gd/pl-linear', '--json', '--quiet', ...args]))[0];
-    const [plain, longer] = [await verdict(), await verdict('--budget', '0.2')];
+    const plain = await verdict();
+    const longer = await verdict('--budget', '0.2');
     expect(longer).toMatchObject({ verdict: 'holds', stages: plain.stages });
     expect(longer.search!.trials).toBeGreaterThan(plain.search!.trials);
   });

@@ -36,7 +36,8 @@ const formulas = new Set(
 
 describe('a formula of the handbook', () => {
   it.each([...formulas].filter(isForBoth))('has the value that mathjs gives it: %s', (text) => {
-    const [ours, theirs] = [compile(parseFormula(text), float64), math.compile(text)];
+    const ours = compile(parseFormula(text), float64);
+    const theirs = math.compile(text);
     for (const round of [1, 2, 3]) {
       const values = freeSymbols(parseFormula(text)).map(
         (name, i) => [name, 0.31 * round + 0.173 * i + 0.1037] as const,

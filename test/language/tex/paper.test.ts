@@ -206,7 +206,8 @@ describe('a statement', () => {
       { json: { method: undefined, assumes: ['L-smooth'] } },
     ]));
 
-  const [HALF, FULL] = [tex`y_t = x_t - \nabla f(x_t)/L`, 'x_{t+1} = y_t'];
+  const HALF = tex`y_t = x_t - \nabla f(x_t)/L`;
+  const FULL = 'x_{t+1} = y_t';
   it.each([
     [environment('equation', tex`\label{a} ${STEP}`), 'a', tex`$\label{a} ${STEP}$`],
     [

@@ -7,11 +7,9 @@ import { stream } from '../../../src/numerics/random.js';
 const random = stream('layers');
 const weights = randomWeights([3, 4, 2], random, { variance: (fanIn) => 1 / fanIn });
 const biases = weights.map((W) => W.map(() => random.normal()));
-const [x, towards, v] = [
-  [0.3, -1, 0.5],
-  [1, 0.2, -0.4],
-  [0.7, -0.2],
-];
+const x = [0.3, -1, 0.5];
+const towards = [1, 0.2, -0.4];
+const v = [0.7, -0.2];
 
 /** The slope of f at 0, to about ten digits. */
 const slope = (f: (t: number) => number): number => {

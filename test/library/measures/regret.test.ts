@@ -31,7 +31,10 @@ describe('regret and gradientHistory', () => {
         const machine = interpretFloat({ objective: problem }, sharedArena());
         const [measurements] = trajectory(plan, problem, {}, machine, seededStreams('test')).rows;
 
-        let [x, paid, sum, squares] = [start, 0, 0, 0];
+        let x = start;
+        let paid = 0;
+        let sum = 0;
+        let squares = 0;
         for (let t = 0; t < rounds; t++) {
           const slope = given[t % given.length];
           paid += slope * x;

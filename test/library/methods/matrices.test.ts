@@ -137,7 +137,8 @@ describe('shampoo', () => {
   it('is AdaGrad on diagonal matrices: g / sqrt(eps + sum of g^2)', () => {
     const points = visited(distance('spectral', diagonal), shampoo, { eta: 0.4, beta: 1, eps: 0.1 }, 8);
     const run = (to: number): number[] => {
-      let [x, sum] = [0, 0.1];
+      let x = 0;
+      let sum = 0.1;
       return points.map(() => {
         const g = x - to;
         sum += g * g;
@@ -145,7 +146,8 @@ describe('shampoo', () => {
         return x;
       });
     };
-    const [a, b] = [run(3), run(-0.5)];
+    const a = run(3);
+    const b = run(-0.5);
     expectSame(
       points,
       a.map((ak, k) => [ak, 0, 0, b[k]]),

@@ -101,7 +101,10 @@ describe('onlineAdam', () => {
   it('is the recursion of its paper on one coordinate, bias corrections included', () => {
     const C = 4;
     const problem = reddiLosses.build({ C, slope: 1, radius: 1 });
-    const [alpha, beta1, beta2, eps] = [0.1, 0.9, 0.99, 1e-3];
+    const alpha = 0.1;
+    const beta1 = 0.9;
+    const beta2 = 0.99;
+    const eps = 1e-3;
     const parameters = {
       alpha: number(alpha),
       beta1: number(beta1),
@@ -111,7 +114,9 @@ describe('onlineAdam', () => {
       c2: (k: number) => number(1 - beta2 ** (k + 1)),
     };
     const iterates = run(problem, onlineAdam, parameters, 9);
-    let [x, m, v] = [1, 0, 0];
+    let x = 1;
+    let m = 0;
+    let v = 0;
     for (let k = 0; k < 9; k++) {
       const g = k % 3 === 0 ? C : -1;
       m = beta1 * m + (1 - beta1) * g;

@@ -150,7 +150,8 @@ export const illPosedPrograms: fc.Arbitrary<SolvedProgram> = fc
   )
   .map(({ n, faceOrder, split, P, Q, offFace, matrices, y }) => {
     const rank = Math.min(faceOrder, split);
-    const [inP, inQ] = [product(P, transposed(P)), product(Q, transposed(Q))];
+    const inP = product(P, transposed(P));
+    const inQ = product(Q, transposed(Q));
     const G = matrix(n, (i, j) => (i < rank && j < rank ? inP[i][j] : 0));
     const S = matrix(n, (i, j) => {
       if (i >= faceOrder || j >= faceOrder) return offFace[Math.min(i, j)][Math.max(i, j)];

@@ -72,7 +72,8 @@ describe('floatSpace', () => {
       fc.property(programs, ({ start, steps }) =>
         arena.during(() => {
           const dim = start[0].length;
-          const [fast, plain] = [floatSpace(dim, arena), fieldSpace(dim, floatField)];
+          const fast = floatSpace(dim, arena);
+          const plain = fieldSpace(dim, floatField);
           const vectors = start.map((x) => floatVectorFrom(x, arena));
           const lists = start.map((x) => [...x]) as unknown as Vector[];
           for (const step of steps) {
@@ -114,9 +115,11 @@ describe('floatSpace', () => {
 
   it("gives inner products, and zeros that are nobody else's", () => {
     const space = floatSpace(3, arena);
-    const [x, y] = [floatVectorFrom([1, 2, 3], arena), floatVectorFrom([4, -5, 6], arena)];
+    const x = floatVectorFrom([1, 2, 3], arena);
+    const y = floatVectorFrom([4, -5, 6], arena);
     expect(space.dot(x, y)).toBe(12);
-    const [zero, other] = [space.zeros(), space.zeros()];
+    const zero = space.zeros();
+    const other = space.zeros();
     space.copy(zero, x);
     expect([numbers(zero), numbers(other)]).toEqual([
       [1, 2, 3],

@@ -4,7 +4,8 @@ import { quadraticInterpolant } from '../../../src/pep/worstCaseFunction/quadrat
 
 const coordinate = fc.integer({ min: -3000, max: 3000 }).map((i) => i / 1000);
 const point = fc.array(coordinate, { minLength: 4, maxLength: 4 });
-const [mu, L] = [0.5, 4];
+const mu = 0.5;
+const L = 4;
 
 describe('quadraticInterpolant', () => {
   it('goes through points of a quadratic, with curvatures in [mu, L] in every direction', () => {

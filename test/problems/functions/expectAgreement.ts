@@ -29,7 +29,8 @@ export function expectAgreement(piece: Objective, x: readonly number[], size: nu
   expectClose(fast.value(floats), value, { scale: size });
   expectClose(floatField.toNumber(generic.value(x as unknown as Scalar[])), value, { scale: size });
 
-  const [fastGradient, exactGradient] = [new Float64Array(piece.dim), x.map(() => A.of(0))];
+  const fastGradient = new Float64Array(piece.dim);
+  const exactGradient = x.map(() => A.of(0));
   const genericGradient = new Array<number>(piece.dim).fill(Number.NaN) as unknown as Scalar[];
   fast.gradient(floats, fastGradient);
   generic.gradient(x as unknown as Scalar[], genericGradient);

@@ -24,7 +24,9 @@ describe('hullWeights', () => {
   ])('gives weights that meet the optimality conditions in %s', (_, A) => {
     fc.assert(
       fc.property(program, ({ x, points, costs, curvature }) => {
-        const [to, ys, b] = [x.map(A.of), points.map((y) => y.map(A.of)), points.map((_y, i) => A.of(costs[i]))];
+        const to = x.map(A.of);
+        const ys = points.map((y) => y.map(A.of));
+        const b = points.map((_y, i) => A.of(costs[i]));
         const weights = hullWeights(A, A.of(curvature), to, ys, b);
         const numbers = weights.map(A.toNumber);
         expect(Math.min(...numbers)).toBeGreaterThanOrEqual(0);

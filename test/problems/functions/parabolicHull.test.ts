@@ -28,7 +28,8 @@ describe('parabolicHull', () => {
           f.gradient(Float64Array.from(x), g);
           return g;
         };
-        const [ga, gb] = [gradient(a), gradient(b)];
+        const ga = gradient(a);
+        const gb = gradient(b);
         const step = a.map((aj, j) => aj - b[j]);
         const turn = step.map((s, j) => ga[j] - gb[j] - mu * s);
         const square = (x: readonly number[]): number => x.reduce((sum, xj) => sum + xj * xj, 0);

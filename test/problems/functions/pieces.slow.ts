@@ -46,7 +46,8 @@ const pieces: Record<string, Draw> = {
     return { piece: linear(slope), terms: (x) => Math.sqrt(squares(slope) * squares(x)) };
   },
   diagonalQuadratic(random, d) {
-    const [spectrum, center] = [positives(d, random), vector(d, random)];
+    const spectrum = positives(d, random);
+    const center = vector(d, random);
     return {
       piece: diagonalQuadratic(spectrum, center),
       terms: (x) => Math.max(...spectrum) * (squares(x) + squares(center)),
@@ -66,7 +67,8 @@ const pieces: Record<string, Draw> = {
     return { piece: sumOfSquares(rows, 0.7), terms: (x) => squares(rows.flat()) * squares(x) };
   },
   ridges(random, d) {
-    const [rows, offsets] = [matrix(4, d, random), vector(4, random)];
+    const rows = matrix(4, d, random);
+    const offsets = vector(4, random);
     return {
       piece: ridges(cosine, rows, offsets, positives(4, random)),
       terms: (x) => 40 * (1 + Math.sqrt(squares(rows.flat()) * squares(x))),
@@ -96,7 +98,8 @@ const pieces: Record<string, Draw> = {
     terms: (x) => 1000 * (1 + squares(x)),
   }),
   logSumExp(random, d) {
-    const [rows, temperature] = [matrix(4, d, random), Math.exp(random.normal())];
+    const rows = matrix(4, d, random);
+    const temperature = Math.exp(random.normal());
     return {
       piece: logSumExp(rows, temperature),
       terms: (x) => 10 * (temperature + Math.sqrt(squares(rows.flat()) * (1 + squares(x)))),
@@ -110,7 +113,8 @@ const pieces: Record<string, Draw> = {
     };
   },
   maxOfAffine(random, d) {
-    const [rows, offsets] = [matrix(4, d, random), vector(4, random)];
+    const rows = matrix(4, d, random);
+    const offsets = vector(4, random);
     return {
       piece: maxOfAffine(rows, offsets),
       terms: (x) => Math.sqrt(squares(rows.flat()) * squares(x)) + Math.sqrt(squares(offsets)),
@@ -130,7 +134,8 @@ const pieces: Record<string, Draw> = {
     return { piece: factorization(V, 2), terms: (x) => 10 * (squares(x) + squares(V)) ** 2 };
   },
   phaseRetrieval(random, d) {
-    const [rows, signal] = [matrix(4, d, random), vector(d, random)];
+    const rows = matrix(4, d, random);
+    const signal = vector(d, random);
     return {
       piece: phaseRetrieval(rows, signal),
       terms: (x) => 10 * squares(rows.flat()) * (squares(x) + squares(signal) + 1),

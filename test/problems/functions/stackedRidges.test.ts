@@ -40,7 +40,8 @@ describe('StackedRidges', () => {
         arena.during(() => {
           const functions = terms.map(({ row, offset, weight }) => ridges(link, [row], [offset], [weight]));
           const stacked = StackedRidges.of(functions, arena)!;
-          const [point, out] = [floatVectorFrom(x, arena), floatVectorFrom(x, arena)];
+          const point = floatVectorFrom(x, arena);
+          const out = floatVectorFrom(x, arena);
           functions.forEach((f, i) => {
             const plain = f.float64(plainKernels);
             const gradient = new Float64Array(x.length);
@@ -83,7 +84,9 @@ describe('interpretFloat', () => {
       noise: { sampling: 'uniform', facts: {} },
     } as const;
     const { space, oracle, vectorFrom: place } = interpretFloat(setup, arena);
-    const [x, velocity, gradient] = [place(start), space.zeros(), space.zeros()];
+    const x = place(start);
+    const velocity = space.zeros();
+    const gradient = space.zeros();
     const stream = seededStreams('test').of('sample');
     const [eta, half] = [stepSize, 0.5] as unknown as Scalar[];
     for (let k = 0; k < 20; k++) {
@@ -106,7 +109,8 @@ describe('interpretFloat', () => {
             ...terms.map(({ row, weight }) => Math.abs(weight) * row.reduce((s, a) => s + a * a, 1)),
           );
           const stepSize = 0.01 / size ** 2;
-          const [fast, plain] = [run(components, x, stepSize), run(hidden, x, stepSize)];
+          const fast = run(components, x, stepSize);
+          const plain = run(hidden, x, stepSize);
           plain.forEach((value, j) => expectClose(fast[j], value, { scale: 100, ulps: 64 }));
         }),
       ),

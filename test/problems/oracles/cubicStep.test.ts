@@ -44,7 +44,8 @@ describe('cubicStep', () => {
         const weights = coordinates.map(([weight]) => weight);
         const x = coordinates.map(([, xi]) => A.of(xi));
         const { cubicStep, leastCurvature, objective } = cosineWaves.build({ weights, start: weights.map(() => 1) });
-        const [g, d]: Scalar[][] = [x.map(() => A.of(0)), x.map(() => A.of(0))];
+        const g: Scalar[] = x.map(() => A.of(0));
+        const d: Scalar[] = x.map(() => A.of(0));
         objective!.over!(A).gradient(x, g);
         cubicStep!(A, x, g, A.of(M), d);
         const length = Math.sqrt(d.reduce((sum, di) => sum + A.toNumber(di) ** 2, 0));

@@ -36,7 +36,8 @@ describe('iterations in one loop', () => {
   ])('equal single iterations: %s', (steps) => {
     for (const link of [square, logistic])
       for (const dim of [1, 6, 19]) {
-        const [single, atOnce] = [start(steps, dim, link), start(steps, dim, link)];
+        const single = start(steps, dim, link);
+        const atOnce = start(steps, dim, link);
         for (let k = 0; k < 300; k++) single.step(single.x, k);
         atOnce.step(atOnce.x, 0);
         atOnce.skip!(298);

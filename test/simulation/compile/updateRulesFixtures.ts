@@ -7,7 +7,8 @@ import { method } from '../../../src/simulation/defineMethod.js';
 import { interpretFloat } from '../../../src/simulation/interpret.js';
 
 export const START = [2, -1];
-export const [first, second] = [diagonalQuadratic([1, 0.5], [1, 0]), diagonalQuadratic([0.4, 2], [-1, 1])];
+export const first = diagonalQuadratic([1, 0.5], [1, 0]);
+export const second = diagonalQuadratic([0.4, 2], [-1, 1]);
 /** h(x) = |x|^2/2 */
 export const proximal = {
   prox: (A: Field, x: readonly Scalar[], step: Scalar, out: Scalar[]): void => {

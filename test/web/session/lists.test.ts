@@ -7,7 +7,8 @@ const shape = record(
   { start: list('d', real(-5, 5)), rows: table('n', 'd', real(-1, 1)), count: integer(1, 4) },
   { d: [1, 6], n: [2, 5] },
 );
-const [min, max] = [0.05, 20];
+const min = 0.05;
+const max = 20;
 const spectrum = fc.array(fc.double({ min, max, noNaN: true }), { minLength: 1, maxLength: 8 });
 /** Rounding of a logarithm, a division and a power, on numbers that are at most 400 apart. */
 const ROUNDING = 1e-12;

@@ -27,8 +27,14 @@ export function cholesky(a: Float64Array, n: number, tolerance = 0): number[] {
     let j = first;
     // Four rows at a time share the loads of row i.
     for (; j + 3 < i; j += 4) {
-      const [p, q, r, s] = [j * n, j * n + n, j * n + 2 * n, j * n + 3 * n];
-      let [s0, s1, s2, s3] = [a[row + j], a[row + j + 1], a[row + j + 2], a[row + j + 3]];
+      const p = j * n;
+      const q = j * n + n;
+      const r = j * n + 2 * n;
+      const s = j * n + 3 * n;
+      let s0 = a[row + j];
+      let s1 = a[row + j + 1];
+      let s2 = a[row + j + 2];
+      let s3 = a[row + j + 3];
       for (let k = first; k < j; k++) {
         const x = a[row + k];
         s0 -= x * a[p + k];
@@ -68,7 +74,8 @@ export function solveFactored(factor: Float64Array, n: number, b: Float64Array):
 
 /** Returns the inverse of a positive definite matrix. */
 export function inverse(a: Float64Array, n: number): Float64Array {
-  const [factor, result] = [a.slice(), new Float64Array(n * n)];
+  const factor = a.slice();
+  const result = new Float64Array(n * n);
   cholesky(factor, n);
   for (let i = 0; i < n; i++) {
     result[i * n + i] = 1;

@@ -183,7 +183,8 @@ export class ConeProblem {
    * index among all diagonal entries.
    */
   private removeDiagonal(isZero: (column: Column, position: number) => boolean): boolean {
-    let [position, hasChanged] = [0, false];
+    let position = 0;
+    let hasChanged = false;
     for (const block of this.active) {
       const removed = block.columns.map((row) => isZero(row.at(-1)!, position++));
       if (removed.includes(true)) block.keep((p) => !removed[p]);

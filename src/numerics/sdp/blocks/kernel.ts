@@ -21,7 +21,11 @@ function eigenpairs(matrix: Float64Array, n: number): { value: number; vector: n
 
 /** Returns the first convergent of the continued fraction of x that is within the tolerance. */
 function simplestFraction(x: number, tolerance: number): [number, number] {
-  let [p0, q0, p, q, rest] = [1, 0, Math.floor(x), 1, x - Math.floor(x)];
+  let p0 = 1;
+  let q0 = 0;
+  let p = Math.floor(x);
+  let q = 1;
+  let rest = x - Math.floor(x);
   while (Math.abs(p / q - x) > tolerance) {
     const integerPart = Math.floor(1 / rest);
     [p0, q0, p, q, rest] = [p, q, integerPart * p + p0, integerPart * q + q0, 1 / rest - integerPart];
@@ -34,7 +38,8 @@ function simplestFraction(x: number, tolerance: number): [number, number] {
  * an accident.
  */
 function rationalSpan(vectors: readonly (readonly number[])[]): Kernel | undefined {
-  const [rows, pivots] = [vectors.map((vector) => [...vector]), [] as number[]];
+  const rows = vectors.map((vector) => [...vector]);
+  const pivots: number[] = [];
   for (const [i, row] of rows.entries()) {
     const sizes = row.map(Math.abs);
     const pivot = sizes.indexOf(Math.max(...sizes));

@@ -62,7 +62,8 @@ function eliminateFree({ rowCount, free, blocks }: MarginProblem): { rows: Row[]
     pivots.push([j, pivot]);
     for (const i of candidates) {
       if (i === best) continue;
-      const [row, weight] = [all[i], all[i].get(j)! / pivot.get(j)!];
+      const row = all[i];
+      const weight = all[i].get(j)! / pivot.get(j)!;
       for (const [column, value] of pivot) {
         const next = (row.get(column) ?? 0) - weight * value;
         if (Math.abs(next) <= 1e-11 * Math.abs(weight * value)) row.delete(column);
@@ -176,7 +177,9 @@ class Equations {
     const m = this.b.length;
     const result = new Float64Array(m * m);
     for (const { rows, starts, p, q, values, offset, order: n } of this.blocks) {
-      const [g, left, isUsed] = [new Float64Array(n * n), new Float64Array(n * n), new Uint8Array(n)];
+      const g = new Float64Array(n * n);
+      const left = new Float64Array(n * n);
+      const isUsed = new Uint8Array(n);
       for (let i = 0; i < rows.length; i++) {
         // `left` is 2*A_i*w, of which few rows are not 0.
         for (let e = starts[i]; e < starts[i + 1]; e++) {
@@ -270,14 +273,17 @@ export const lowerTriangle = (matrix: Float64Array, n: number): number[] =>
 
 // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a numerical kernel, the predictor-corrector iteration
 function iterate(equations: Equations, tick: () => void, accuracy: number, isEager: boolean) {
-  const [m, order] = [equations.b.length, equations.b.at(-1)! + 1];
+  const m = equations.b.length;
+  const order = equations.b.at(-1)! + 1;
   // Both starting points are feasible, with t = -1.
-  let [x, s] = [equations.identity(), equations.identity()];
+  let x = equations.identity();
+  let s = equations.identity();
   x[0] = 2;
   let best = { x, s, gap: Infinity };
   for (let iteration = 0; iteration < 70; iteration++) {
     tick();
-    const [gap, margin] = [dot(x, s), 1 - x[0]];
+    const gap = dot(x, s);
+    const margin = 1 - x[0];
     const error = equations.residual(x).reduce((most, value) => Math.max(most, Math.abs(value)), 0);
     if (!(error < 1e-7 && gap < 0.999 * best.gap)) break;
     best = { x, s, gap };
@@ -293,7 +299,8 @@ function iterate(equations: Equations, tick: () => void, accuracy: number, isEag
     if (isEager) for (let i = 0; i < m; i++) factor[i * m + i] *= 1 + 1e-15;
     cholesky(factor, m, isEager ? 0 : 1e-15);
     const direction = (target: Float64Array, refinements: number): [Float64Array, Float64Array] => {
-      let [dx, ds]: Float64Array[] = [target, new Float64Array(equations.size)];
+      let dx: Float64Array = target;
+      let ds: Float64Array = new Float64Array(equations.size);
       for (let i = 0; i < refinements; i++) {
         const change = equations.adjoint(solveFactored(factor, m, equations.residual(plus(x, dx))));
         [dx, ds] = [plus(dx, equations.sandwich(x, change, w)), plus(ds, change, -1)];

@@ -88,7 +88,8 @@ const termsOf = ({ gram, free }: ExactForm, order: number): (readonly [index: nu
 
 /** Returns the first convergent of the continued fraction of x that is within the tolerance. */
 function simplest(x: number, within: number): Rational {
-  let [before, now]: Rational[] = [ZERO, { numerator: 1n, denominator: 0n }];
+  let before: Rational = ZERO;
+  let now: Rational = { numerator: 1n, denominator: 0n };
   if (within === 0) return ZERO;
   for (
     let rest = x, steps = 0;

@@ -37,7 +37,8 @@ export function Course({ box, sides, x, y, markerIndex, dimsLaterPoints, isOutsi
   const { at, measured, bound, violated, runs, most: quantiles, band, regionLabel, is: relation } = sides;
   const toPixels = (values: readonly (number | null)[]): PixelPoint[] =>
     at.map((k, i) => [x(k), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
-  const [seen, limit] = [toPixels(measured), toPixels(bound)];
+  const seen = toPixels(measured);
+  const limit = toPixels(bound);
   const visible = limit.filter(([, py]) => finite(py));
   // The bound is not smoothed for an equality, or if the run touches it, since the run would seem to cross a curve.
   const isStraight = relation === '=' || seen.some(([, py], i) => i > 0 && Math.abs(py - limit[i][1]) < TOUCHING);

@@ -19,7 +19,8 @@ export function Gauge({
   readonly y: AxisScale;
   readonly em: number;
 }) {
-  const [value, bound] = [sides.measured[0], sides.bound[0]];
+  const value = sides.measured[0];
+  const bound = sides.bound[0];
   const middle = box.x + box.w / 2;
   const runs = sides.runs.map(([run]) => run).filter(finite);
   const isViolated = sides.violated[0];

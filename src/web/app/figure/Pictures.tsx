@@ -98,7 +98,8 @@ export function CurvePicture({ box, picture, step, isViolated, em, clip, shared,
 export function rolling(picture: Curve, step: number, x: AxisScale, y: AxisScale): PixelPoint | undefined {
   const [run] = picture.runs;
   const base = Math.min(run.length - 1, Math.floor(step));
-  const [a, b] = [run[base], run[Math.min(run.length - 1, base + 1)]];
+  const a = run[base];
+  const b = run[Math.min(run.length - 1, base + 1)];
   if (!finite(a)) return undefined;
   const at = finite(b) ? a + (b - a) * eased(step - Math.floor(step)) : a;
   const exact = step === base ? picture.heights[base] : undefined;
@@ -109,7 +110,8 @@ export function rolling(picture: Curve, step: number, x: AxisScale, y: AxisScale
 function heightAt({ from, to, values }: Curve, x: number): number | undefined {
   const position = ((x - from) / (to - from)) * (values.length - 1);
   const base = Math.min(values.length - 2, Math.max(0, Math.floor(position)));
-  const [a, b] = [values[base], values[base + 1]];
+  const a = values[base];
+  const b = values[base + 1];
   return finite(a) && finite(b) && position >= 0 && position <= values.length - 1
     ? a + (b - a) * (position - base)
     : undefined;
@@ -178,7 +180,8 @@ export function PlanePicture({ box, picture, step, isViolated, em, clip }: Commo
 /** Draws the initial and the final error along each eigenvector of a quadratic. */
 export function SpectrumPicture({ box, picture, em }: Common & { readonly picture: Spectrum }) {
   const { curvatures, start, end } = picture;
-  const [low, high] = [Math.min(...curvatures), Math.max(...curvatures)];
+  const low = Math.min(...curvatures);
+  const high = Math.max(...curvatures);
   const isWide = low > 0 && high / low > 20;
   const ends = { from: isWide ? low / 1.5 : Math.min(0, low), to: isWide ? high * 1.5 : high * 1.1 };
   const x = (isWide ? logarithmic : linear)({ ...ends, low: box.x + 6, high: box.x + box.w - 6 }, 4);
@@ -216,7 +219,8 @@ export function SpectrumPicture({ box, picture, em }: Common & { readonly pictur
 export function GraphPicture({ box, picture, em }: Common & { readonly picture: Graph }) {
   const { nodes, edges } = picture;
   const side = Math.min(box.w, box.h) / 2 - 12;
-  const [cx, cy] = [box.x + box.w / 2, box.y + box.h / 2];
+  const cx = box.x + box.w / 2;
+  const cy = box.y + box.h / 2;
   const toPixels = (node: number): PixelPoint => {
     const angle = (2 * Math.PI * node) / nodes - Math.PI / 2;
     return [cx + side * Math.cos(angle), cy + side * Math.sin(angle)];

@@ -27,7 +27,8 @@ export function smoothThrough(points: readonly PixelPoint[]): string {
   const tangents = points.map((_, i) => {
     if (i === 0) return slopes[0];
     if (i === n - 1) return slopes[n - 2];
-    const [a, b] = [slopes[i - 1], slopes[i]];
+    const a = slopes[i - 1];
+    const b = slopes[i];
     return a * b <= 0 ? 0 : (2 * a * b) / (a + b);
   });
   return points
@@ -35,7 +36,8 @@ export function smoothThrough(points: readonly PixelPoint[]): string {
       if (i === 0) return `M${rounded(x)} ${rounded(y)}`;
       const [fromX, fromY] = points[i - 1];
       const third = (x - fromX) / 3;
-      const [first, second] = [fromY + third * tangents[i - 1], y - third * tangents[i]];
+      const first = fromY + third * tangents[i - 1];
+      const second = y - third * tangents[i];
       return `C${rounded(fromX + third)} ${rounded(first)} ${rounded(x - third)} ${rounded(second)} ${rounded(x)} ${rounded(y)}`;
     })
     .join('');

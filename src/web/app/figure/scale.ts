@@ -23,7 +23,8 @@ export function linear({ from, to, low, high }: Ends, count: number): AxisScale 
 
 /** A logarithmic scale. Values that are not positive are mapped far below the axis. */
 export function logarithmic({ from, to, low, high }: Ends, count: number): AxisScale {
-  const [a, b] = [Math.log10(from), Math.log10(to)];
+  const a = Math.log10(from);
+  const b = Math.log10(to);
   const width = b - a || 1;
   const far = low - 3 * (high - low);
   const map = (value: number): number => (value > 0 ? low + ((Math.log10(value) - a) / width) * (high - low) : far);
@@ -42,7 +43,8 @@ export function linearTicks(from: number, to: number, count: number): number[] {
 
 /** Returns powers of ten, with 2 and 5 times each if there are few. */
 function powers(from: number, to: number, count: number): number[] {
-  const [first, last] = [Math.ceil(from - 1e-9), Math.floor(to + 1e-9)];
+  const first = Math.ceil(from - 1e-9);
+  const last = Math.floor(to + 1e-9);
   const step = Math.max(1, Math.ceil((last - first + 1) / count));
   const exponents = Array.from(
     { length: Math.max(0, Math.floor((last - first) / step) + 1) },

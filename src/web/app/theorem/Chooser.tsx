@@ -48,7 +48,8 @@ export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props)
     );
   });
   const nameOf = (testCase: TestCaseOption): string => {
-    const [group, { description, key }] = [groupOf(testCase), testCase];
+    const group = groupOf(testCase);
+    const { description, key } = testCase;
     if (group === 'attains') return isRefuted ? 'counterexample' : 'tightest instance';
     if (description === EXPERIMENT_DESCRIPTION) return 'drawn at random';
     return group === 'drops' ? (breaks[Number(key.replace('drops ', ''))] ?? description) : description;

@@ -92,7 +92,8 @@ export function figureName(answer: LiveAnswer): string {
   const { series, reading } = answer;
   const { word, summary } = readingOf(answer);
   const row = Math.max(0, series.at.indexOf(reading.worst?.at ?? Number.NaN));
-  const [value, bound] = [series.measured.values[row], series.bound[row]];
+  const value = series.measured.values[row];
+  const bound = series.bound[row];
   const isNumbers = series.is !== '<=>' && finite(value) && finite(bound);
   const last = series.measured.values[series.at.length - 1];
   return [
