@@ -5,21 +5,21 @@ const LAYERS = [
   'common',
   'numerics',
   'language',
-  'problems',
-  'definitions',
-  'simulation',
-  'library',
-  'testing',
-  'reader',
-  'reproduce',
-  'pep',
-  'proofs',
-  'inference',
-  'data',
-  'external',
+  'model/problems',
+  'model/definitions',
+  'model/simulation',
+  'model/library',
+  'model/reader',
+  'engines/testing',
+  'engines/reproduce',
+  'engines/pep',
+  'engines/proofs',
+  'engines/inference',
+  'engines/data',
+  'engines/external',
   'api',
-  'plots',
-  'format',
+  'output/plots',
+  'output/format',
   'integrations',
   'web',
   'cli',
@@ -40,18 +40,26 @@ const layerOrder = (later, from) =>
 /** Entry points that only re-export a catalogue. */
 const CATALOGUES = ['external', 'functions', 'math', 'measures', 'methods', 'scenarios', 'theorems'];
 
-const ENGINES = ['library', 'reader', 'testing', 'reproduce', 'pep', 'proofs', 'inference'];
+const ENGINES = [
+  'model/library',
+  'model/reader',
+  'engines/testing',
+  'engines/reproduce',
+  'engines/pep',
+  'engines/proofs',
+  'engines/inference',
+];
 
 /** These read a method, a measure, a proof or a formula to typeset. */
 const TEXT_READERS = [
-  'simulation/define(Method|Measure)',
-  'proofs/checker/(obligation|facts|statement)',
+  'model/simulation/define(Method|Measure)',
+  'engines/proofs/checker/(obligation|facts|statement)',
   'web/session/typesetReading',
   'web/data/(proofOutline|sentence)',
 ];
 
 const CERTIFICATE_CHECKER =
-  '^src/(numerics/exact/(integer|rational|ldl)|numerics/sdp/exact/exactProgram|pep/certificate/(verify|certificate|sameProgram))[.]ts$';
+  '^src/(numerics/exact/(integer|rational|ldl)|numerics/sdp/exact/exactProgram|engines/pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
 module.exports = {
   forbidden: [
@@ -78,31 +86,38 @@ module.exports = {
       { path: '^(theorems|scenarios)/' },
     ),
     forbid(
+      'the-handbook-uses-entry-points',
+      'Theorems and scenarios import what a user’s file can import.',
+      { path: '^(theorems|scenarios)/', pathNot: '[.]generated[.]ts$' },
+      { path: '^src/.*/', pathNot: '^src/api/(definers|deferredDefiners)[.]ts$' },
+    ),
+    forbid(
       'scenarios-are-problems',
-      'A scenario describes a problem, and knows nothing of methods or tests.',
+      'A scenario describes a problem, and knows nothing of methods or theorems.',
       { path: '^scenarios/', pathNot: '^scenarios/survey/' },
-      { path: `${folders(after('problems'))}|^theorems/` },
+      { path: '^src/(methods|measures|theorems)[.]ts$|^theorems/' },
     ),
     forbid(
       'statistics-stand-alone',
       'The statistical tests know nothing of theorems.',
-      { path: '^src/testing/statistics/' },
+      { path: '^src/engines/testing/statistics/' },
       {
         path: '^src/',
-        pathNot: '^src/(common|numerics|testing/statistics)/|^src/simulation/(samplingSchedule|tolerances)[.]ts$',
+        pathNot:
+          '^src/(common|numerics|engines/testing/statistics)/|^src/model/simulation/(samplingSchedule|tolerances)[.]ts$',
       },
     ),
     forbid(
       'regression-stands-alone',
       'Symbolic regression works on numbers, and knows nothing of theorems.',
-      { path: '^src/inference/regression/' },
-      { pathNot: '^src/(common|numerics|language|inference/regression)/' },
+      { path: '^src/engines/inference/regression/' },
+      { pathNot: '^src/(common|numerics|language|engines/inference/regression)/' },
     ),
     forbid(
       'methods-and-measures-are-independent',
       'A method does not depend on how it is measured, and a measure does not depend on the method.',
-      { path: '^src/library/(methods|measures)/' },
-      { path: '^src/library/(methods|measures)/', pathNot: '^src/library/$1/' },
+      { path: '^src/model/library/(methods|measures)/' },
+      { path: '^src/model/library/(methods|measures)/', pathNot: '^src/model/library/$1/' },
     ),
     forbid(
       'certificate-checker-stands-alone',
@@ -113,27 +128,34 @@ module.exports = {
     forbid(
       'proof-checker-stands-alone',
       'The proof checker imports nothing of the search, the SDP solver or the export to Lean.',
-      { path: '^src/proofs/checker/' },
-      { path: '^src/(proofs|pep|testing|numerics/sdp)/', pathNot: '^src/proofs/checker/' },
+      { path: '^src/engines/proofs/checker/' },
+      {
+        path: '^src/(engines/proofs|engines/pep|engines/testing|numerics/sdp)/',
+        pathNot: '^src/engines/proofs/checker/',
+      },
     ),
     forbid(
       'proofs-read-the-statement',
       'Proofs and worst cases use the hypotheses as they were written, and nothing that approximates them for sampling.',
-      { path: '^src/(proofs|pep)/' },
-      { path: '^src/(reader|testing/proposals)/|^src/language/ir/(intervals|solveInequality)[.]ts$' },
+      { path: '^src/(engines/proofs|engines/pep)/' },
+      { path: '^src/model/reader/|^src/language/ir/(intervals|solveInequality)[.]ts$' },
     ),
     forbid(
       'parser-stays-in-the-front-end',
       'Tests, worst cases and proofs get trees. Only a module that reads a text of the user calls the parser.',
-      { path: '^src/', pathNot: [folders(['language', 'reader']), oneOf(TEXT_READERS.map((file) => `${file}.ts`))] },
+      {
+        path: '^src/',
+        pathNot: [folders(['language', 'model/reader']), oneOf(TEXT_READERS.map((file) => `${file}.ts`))],
+      },
       { path: '^src/language/syntax/(parser|statements|tokenStream|lexer)[.]ts$' },
     ),
     forbid(
       'plots-take-plain-data',
       'Figures are built from plain data, so a page can show them without the engines.',
-      { path: '^src/plots/' },
+      { path: '^src/output/plots/' },
       {
-        pathNot: '^src/plots/|^src/(common/greek|common/escaped|numerics/fitLine|api/(rateTable|resultTable))[.]ts$',
+        pathNot:
+          '^src/output/plots/|^src/(common/greek|common/escaped|numerics/fitLine|api/(rateTable|resultTable))[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
     ),
@@ -163,7 +185,7 @@ module.exports = {
       {
         path: '^(src|theorems|scenarios)/',
         pathNot:
-          '^src/(cli|api/node)/|^src/integrations/image[.]ts$|^src/external/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
+          '^src/(cli|api/node)/|^src/integrations/image[.]ts$|^src/engines/external/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
       { dependencyTypes: ['core'] },
     ),

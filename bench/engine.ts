@@ -7,15 +7,15 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { huber } from '../scenarios/convex/huber.js';
 import { gaussian } from '../scenarios/noise/gaussian.js';
 import { quadratic } from '../scenarios/strongly-convex/quadratic.js';
-import type { Method } from '../src/definitions/method.js';
-import type { DeclaredCase } from '../src/definitions/theorem.js';
-import { assumptions } from '../src/library/assumptions/index.generated.js';
-import { gap } from '../src/library/measures/gaps.js';
-import { gradientDescent, stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
+import type { Method } from '../src/model/definitions/method.js';
+import type { DeclaredCase } from '../src/model/definitions/theorem.js';
+import { assumptions } from '../src/model/library/assumptions/index.generated.js';
+import { gap } from '../src/model/library/measures/gaps.js';
+import { gradientDescent, stochasticGradientDescent } from '../src/model/library/methods/gradientSteps.js';
+import { at } from '../src/model/problems/scenario.js';
+import { theorem } from '../src/model/reader/theorem.js';
+import { composeInstance, prepare, theoremUnderTest } from '../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../src/numerics/random.js';
-import { at } from '../src/problems/scenario.js';
-import { theorem } from '../src/reader/theorem.js';
-import { composeInstance, prepare, theoremUnderTest } from '../src/simulation/experiment.js';
 import { simulation } from './leastSquares.js';
 
 /** The size of a measurement. */

@@ -2,7 +2,7 @@
 
 import { engines } from '../src/api/engines.js';
 import { setV8Flags } from '../src/api/node/jitFlags.js';
-import { check } from '../src/testing/check.js';
+import { check } from '../src/engines/testing/check.js';
 import { library } from '../test/support/library.js';
 
 export interface Job {

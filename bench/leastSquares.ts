@@ -1,14 +1,19 @@
 /** The workload of the simulation benchmark: SGD on least squares. bench/c and bench/numpy implement the same. */
 
-import { assumptions } from '../src/library/assumptions/index.generated.js';
-import { stochasticGradientDescent } from '../src/library/methods/gradientSteps.js';
+import { assumptions } from '../src/model/library/assumptions/index.generated.js';
+import { stochasticGradientDescent } from '../src/model/library/methods/gradientSteps.js';
+import { square } from '../src/model/problems/functions/links.js';
+import { ridges } from '../src/model/problems/functions/ridges.js';
+import { integer, record } from '../src/model/problems/generators.js';
+import { noise, scenario } from '../src/model/problems/scenario.js';
+import { theorem } from '../src/model/reader/theorem.js';
+import {
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../src/model/simulation/prepareTestCase.js';
 import { type Stream, seededStreams, stream } from '../src/numerics/random.js';
-import { square } from '../src/problems/functions/links.js';
-import { ridges } from '../src/problems/functions/ridges.js';
-import { integer, record } from '../src/problems/generators.js';
-import { noise, scenario } from '../src/problems/scenario.js';
-import { theorem } from '../src/reader/theorem.js';
-import { prepare, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
 
 export const EQUATIONS = 500;
 export const STEP_SIZE = 0.5;

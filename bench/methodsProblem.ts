@@ -1,13 +1,13 @@
 /** The problem on which bench/methodsRun.ts times the methods. */
 
-import type { MethodContext, Step } from '../src/definitions/methodContext.js';
+import type { MethodContext, Step } from '../src/model/definitions/methodContext.js';
+import { diagonalQuadratic } from '../src/model/problems/functions/diagonalQuadratic.js';
+import { square } from '../src/model/problems/functions/links.js';
+import { ridges } from '../src/model/problems/functions/ridges.js';
+import { interpretFloat } from '../src/model/simulation/interpret.js';
 import { sharedArena } from '../src/numerics/arena.js';
 import { seededStreams } from '../src/numerics/random.js';
 import { floatsOf } from '../src/numerics/spaces/float64.js';
-import { diagonalQuadratic } from '../src/problems/functions/diagonalQuadratic.js';
-import { square } from '../src/problems/functions/links.js';
-import { ridges } from '../src/problems/functions/ridges.js';
-import { interpretFloat } from '../src/simulation/interpret.js';
 import { system } from './leastSquares.js';
 
 export type Init = (context: MethodContext) => Step;

@@ -1,8 +1,8 @@
 /** The timed program of bench/methods.ts. It prints JSON. */
 
-import type { MethodContext, Step } from '../src/definitions/methodContext.js';
+import type { MethodContext, Step } from '../src/model/definitions/methodContext.js';
+import { method } from '../src/model/simulation/defineMethod.js';
 import type { Scalar } from '../src/numerics/spaces/space.js';
-import { method } from '../src/simulation/defineMethod.js';
 import { type Init, type Run, runOf } from './methodsProblem.js';
 
 /**

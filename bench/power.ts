@@ -3,7 +3,7 @@
  * `npm run bench -- power [NAME...] [SEED...]`. A name is part of an id, or the name of a set.
  */
 
-import { testClaims } from '../src/api/surveyTheorems.js';
+import { testClaims } from '../src/api/survey/theorems.js';
 import { DEVELOPMENT_SET } from './power/development.js';
 import { buildFalseTheorem, type FalseTheorem } from './power/falseTheorem.js';
 import { HELD_OUT_SET } from './power/heldOut.js';

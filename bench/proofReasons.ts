@@ -2,7 +2,7 @@
 
 import { library } from '../src/api/handbook.js';
 import { WORK_PER_SECOND } from '../src/common/work.js';
-import { proveClaim } from '../src/proofs/prove.js';
+import { proveClaim } from '../src/engines/proofs/prove.js';
 
 /** This budget suffices to pose the first template, and so to meet everything that the checker does not model. */
 const OPTIONS = { work: 0.09 * WORK_PER_SECOND, partial: false, simplify: false };

@@ -1,8 +1,8 @@
 /** Times the proof search on new theorems, and runs it on their false variants: `npm run bench -- proof-search [NAME...]`. */
 
 import { WORK_PER_SECOND } from '../src/common/work.js';
-import { proveClaim } from '../src/proofs/prove.js';
-import { theorem } from '../src/reader/theorem.js';
+import { proveClaim } from '../src/engines/proofs/prove.js';
+import { theorem } from '../src/model/reader/theorem.js';
 import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.js';
 
 const names = process.argv.slice(2);

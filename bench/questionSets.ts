@@ -1,7 +1,7 @@
 /** The questions of the benchmarks of `ask`. */
 
+import type { TheoremJson } from '../src/model/reader/json.js';
 import { stream } from '../src/numerics/random.js';
-import type { TheoremJson } from '../src/reader/json.js';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

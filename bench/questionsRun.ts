@@ -4,17 +4,17 @@
  */
 import { appendFileSync } from 'node:fs';
 import { BoundlabError, UnsupportedError } from '../src/common/errors.js';
-import type { Answer } from '../src/inference/answer.js';
-import { answering } from '../src/inference/answering.js';
-import { cached } from '../src/inference/cache.js';
-import { certified, proved } from '../src/inference/confirm.js';
-import { openQuestions } from '../src/inference/open.js';
-import { comparePublished } from '../src/inference/published.js';
-import { type Question, questionOf } from '../src/inference/query.js';
-import { theoremFromJson } from '../src/reader/json.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
-import { statedExample } from '../test/pep/examples/example.js';
-import { FAMILIES } from '../test/pep/examples/index.js';
+import type { Answer } from '../src/engines/inference/answer.js';
+import { answering } from '../src/engines/inference/answering.js';
+import { cached } from '../src/engines/inference/cache.js';
+import { certified, proved } from '../src/engines/inference/confirm.js';
+import { openQuestions } from '../src/engines/inference/open.js';
+import { comparePublished } from '../src/engines/inference/published.js';
+import { type Question, questionOf } from '../src/engines/inference/query.js';
+import { theoremFromJson } from '../src/model/reader/json.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../src/model/simulation/prepareTestCase.js';
+import { statedExample } from '../test/engines/pep/examples/example.js';
+import { FAMILIES } from '../test/engines/pep/examples/index.js';
 import { library } from '../test/support/library.js';
 import { ratioAtNewPoint } from '../test/support/ratioAtNewPoint.js';
 import { OWN_QUESTIONS, randomQuestion, SCHEDULE, TO_PROVE } from './questionSets.js';

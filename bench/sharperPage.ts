@@ -1,7 +1,7 @@
 /** Writes docs/reference/sharper.md, which lists the handbook's bounds that `ask` improves. */
 
-import { shortNumber } from '../src/format/table.js';
-import { rangeText } from '../src/inference/validity.js';
+import { rangeText } from '../src/engines/inference/validity.js';
+import { shortNumber } from '../src/output/format/table.js';
 import type { AskedTheorem } from './questionsRun.js';
 import { table } from './table.js';
 

@@ -1,12 +1,12 @@
 /** Measures the power and the level of the sequential test for expectations. */
 
 import { pathToFileURL } from 'node:url';
+import { BettingTest } from '../src/engines/testing/statistics/betting.js';
+import { SampledMean } from '../src/engines/testing/statistics/sampledMean.js';
+import { type TestOutcome, testExpectation } from '../src/engines/testing/statistics/sequentialTest.js';
+import { ALPHA_CHECK, looks } from '../src/model/simulation/samplingSchedule.js';
 import { stream } from '../src/numerics/random.js';
-import { ALPHA_CHECK, looks } from '../src/simulation/samplingSchedule.js';
-import { BettingTest } from '../src/testing/statistics/betting.js';
-import { SampledMean } from '../src/testing/statistics/sampledMean.js';
-import { type TestOutcome, testExpectation } from '../src/testing/statistics/sequentialTest.js';
-import { type Law, laws } from '../test/testing/statistics/laws.js';
+import { type Law, laws } from '../test/engines/testing/statistics/laws.js';
 import { table } from './table.js';
 
 const RATIOS = [1.05, 1.2, 2, 10];

@@ -3,12 +3,12 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { library } from '../src/api/handbook.js';
-import type { MethodText } from '../src/definitions/method.js';
-import { svrg } from '../src/library/methods/varianceReduction.js';
+import { chooseProblems } from '../src/engines/reproduce/problems.js';
+import type { MethodText } from '../src/model/definitions/method.js';
+import { svrg } from '../src/model/library/methods/varianceReduction.js';
+import { specOf, theorem } from '../src/model/reader/theorem.js';
+import { prepare, type TheoremUnderTest, theoremUnderTest } from '../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../src/numerics/random.js';
-import { specOf, theorem } from '../src/reader/theorem.js';
-import { chooseProblems } from '../src/reproduce/problems.js';
-import { prepare, type TheoremUnderTest, theoremUnderTest } from '../src/simulation/experiment.js';
 
 export interface Measured {
   readonly name: string;

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { FAMILIES } from '../test/pep/examples/index.js';
+import { FAMILIES } from '../test/engines/pep/examples/index.js';
 import { geometricMean } from './geometricMean.js';
 import { inProcess } from './inProcess.js';
 import { table } from './table.js';
@@ -141,7 +141,7 @@ export function worstCaseBench(filters: readonly string[]): Promise<string> {
   const certifies = words.length < filters.length;
   const names = exampleNames(words);
   if (names.length === 0)
-    return Promise.resolve(`No example has ${words.join(' or ')} in its name: see test/pep/examples.`);
+    return Promise.resolve(`No example has ${words.join(' or ')} in its name: see test/engines/pep/examples.`);
   return inProcess<Measured[]>('worstCaseRow.ts', (run) => {
     const ours = (accuracy?: number, withProof = false): Measured[] =>
       run(JSON.stringify([names.map((name) => ({ name, accuracy })), withProof]));

@@ -2,9 +2,9 @@
  * The timed program of bench/worstCase.ts. It solves the examples that the command line names, and prints their times.
  */
 import { setV8Flags } from '../src/api/node/jitFlags.js';
-import { answer } from '../src/pep/worstCase.js';
-import { isCertified, statedExample } from '../test/pep/examples/example.js';
-import { FAMILIES } from '../test/pep/examples/index.js';
+import { answer } from '../src/engines/pep/worstCase.js';
+import { isCertified, statedExample } from '../test/engines/pep/examples/example.js';
+import { FAMILIES } from '../test/engines/pep/examples/index.js';
 
 /** An example as FAMILY/NAME, with its horizon if that differs from the published one. */
 export interface Job {

@@ -4,4 +4,4 @@
  * @module
  */
 
-export * from './external/method.js';
+export * from './engines/external/method.js';

@@ -1,17 +1,17 @@
 /**
- * `boundlab/math`: vectors, matrices, graphs, small networks and distributions, for experiments that are written as code.
+ * `boundlab/math`: vectors, matrices, graphs, small networks and distributions, for computations that are written as code.
  *
  * @module
  */
-export * from './library/experiments/coupled.js';
-export * from './library/experiments/flow.js';
-export * from './library/experiments/graphs.js';
-export * from './library/experiments/layers.js';
-export * from './library/experiments/matrices.js';
-export * from './library/experiments/normalMean.js';
-export * from './library/experiments/outcomes.js';
-export * from './library/experiments/training.js';
-export * from './library/experiments/vectors.js';
+export * from './model/library/computations/coupled.js';
+export * from './model/library/computations/flow.js';
+export * from './model/library/computations/graphs.js';
+export * from './model/library/computations/layers.js';
+export * from './model/library/computations/matrices.js';
+export * from './model/library/computations/normalMean.js';
+export * from './model/library/computations/outcomes.js';
+export * from './model/library/computations/training.js';
+export * from './model/library/computations/vectors.js';
 export { binomial } from './numerics/binomial.js';
 export { chiSquare } from './numerics/chiSquare.js';
 export { kolmogorov } from './numerics/kolmogorov.js';

@@ -5,4 +5,4 @@
  *
  * @module
  */
-export * from './library/measures/index.generated.js';
+export * from './model/library/measures/index.generated.js';

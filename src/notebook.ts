@@ -8,8 +8,8 @@ import { writeFileSync } from 'node:fs';
 import { escaped } from './common/escaped.js';
 import { toPng } from './integrations/image.js';
 import { display } from './integrations/jupyter.js';
-import type { Figure } from './plots/figure.js';
-import { type SvgSize, toSvg } from './plots/svg.js';
+import type { Figure } from './output/plots/figure.js';
+import { type SvgSize, toSvg } from './output/plots/svg.js';
 
 /** The options of {@link show}. */
 export interface ShowOptions extends SvgSize {

@@ -3,4 +3,4 @@
  *
  * @module
  */
-export * from './plots/index.js';
+export * from './output/plots/index.js';

@@ -1,5 +1,5 @@
 /**
- * `boundlab/scenarios`: the built-in scenarios, and the generators and checks for writing new ones.
+ * `boundlab/scenarios`: the built-in scenarios, and the checks for new ones.
  *
  * A scenario is a family of objectives, noises, networks or compressors. Call it with an instance to get a test case, as in
  * `on(quadratic({ spectrum: [1], start: [1] }), { T: 5 })`. The field `start` is the initial point. L, mu and G are the certified
@@ -10,16 +10,5 @@
 export { type DATASETS, loadDataset } from '../scenarios/data/tables.js';
 export * from '../scenarios/index.generated.js';
 export { worstCaseInstanceFor } from './api/worstCaseInstance.js';
-export { auditPairs, rounding } from './library/assumptions/pairs.js';
-export {
-  choice,
-  filter,
-  type InstanceGenerator,
-  integer,
-  list,
-  positive,
-  real,
-  record,
-  table,
-} from './problems/generators.js';
-export { auditScenario, type ScenarioAudit } from './simulation/validateScenario.js';
+export { auditPairs, rounding } from './model/library/assumptions/pairs.js';
+export { auditScenario, type ScenarioAudit } from './model/simulation/validateScenario.js';

@@ -16,10 +16,10 @@ const statusOf = (command: Command) => spawnSync('npm', command, { cwd: copy, st
 
 /** The files of `npm test` that concern each folder. They need no build. */
 const LIKELIEST_TESTS = {
-  'src/library/methods/': 'test/survey/methods/iterates.test.ts',
+  'src/model/library/methods/': 'test/survey/methods/iterates.test.ts',
   'scenarios/survey/': 'test/survey/standIns.test.ts',
   'scenarios/': 'test/survey/scenarios.test.ts',
-  'src/problems/': 'test/survey/scenarios.test.ts',
+  'src/model/problems/': 'test/survey/scenarios.test.ts',
 };
 
 function listCommands({ file, row }: Bug): Map<string, Command> {

@@ -1,9 +1,9 @@
 /** The false theorems on which the search may be tuned. */
 
-import type { MethodContext } from '../../src/definitions/methodContext.js';
 import { adjacentLeaderSgd, grawa, lbfgs, matcha } from '../../src/methods.js';
-import type { Oracle } from '../../src/problems/oracle.js';
-import { method } from '../../src/simulation/defineMethod.js';
+import type { MethodContext } from '../../src/model/definitions/methodContext.js';
+import type { Oracle } from '../../src/model/problems/oracle.js';
+import { method } from '../../src/model/simulation/defineMethod.js';
 import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.js';
 
 function withOracle(context: MethodContext, changes: Partial<Oracle>): MethodContext {

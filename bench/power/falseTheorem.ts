@@ -1,11 +1,11 @@
 /** Derives a false theorem from a theorem of the handbook, by one change to its method or to a hypothesis. */
 
 import { hypothesesAndClaims } from '../../src/api/theoremAt.js';
-import type { Method, MethodText } from '../../src/definitions/method.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
-import { specOf, theorem } from '../../src/reader/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/reader/theoremSpec.js';
-import { method } from '../../src/simulation/defineMethod.js';
+import type { Method, MethodText } from '../../src/model/definitions/method.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
+import { specOf, theorem } from '../../src/model/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/model/reader/theoremSpec.js';
+import { method } from '../../src/model/simulation/defineMethod.js';
 import { theorems } from '../../theorems/index.generated.js';
 
 /** Returns the fields to replace, and throws if the change does not apply to the definition. */
@@ -35,7 +35,7 @@ export function buildFalseTheorem({ id, claim, change, edit }: FalseTheorem): Th
     ...(claim && claims && { claims: { [claim]: claims[claim] } }),
     title: `${id}: ${change}`,
     method: original.method,
-    experiment: original.experiment,
+    computation: original.computation,
     ...edit(original),
   });
 }

@@ -1,6 +1,6 @@
 /** The grid of ordinary combinations of assumptions, and its cells that the scenarios do not cover. */
-import type { Scenario } from '../../src/problems/scenario.js';
-import { candidates, factNames, type Library } from '../../src/simulation/registry.js';
+import type { Scenario } from '../../src/model/problems/scenario.js';
+import { candidates, factNames, type Library } from '../../src/model/simulation/registry.js';
 
 /** For each shape: its assumptions, and a stronger property that a typical member lacks. */
 const SHAPES = {

@@ -1,8 +1,7 @@
 /** Helpers that the compressors share. */
 
-import { InstanceError } from '../../src/common/errors.js';
-import { count } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
+import { InstanceError } from 'boundlab';
+import { count, type Problem } from 'boundlab/functions';
 
 /** Returns the dimension of the compressed vectors, on which the constants of a compressor depend. */
 export function dimensionOf(problem: Problem | undefined): number {

@@ -1,5 +1,5 @@
-import { record } from '../../src/problems/generators.js';
-import { compressor } from '../../src/problems/scenario.js';
+import { compressor } from 'boundlab';
+import { record } from 'boundlab/functions';
 
 /**
  * No compression: a contraction with delta = 1, and unbiased with the relative variance omega = 0. `idle` marks it as

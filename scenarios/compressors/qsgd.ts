@@ -1,8 +1,7 @@
 /** QSGD, the unbiased stochastic quantizer of Alistarh et al. (2017). */
 
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { count, record } from '../../src/problems/generators.js';
-import { compressor } from '../../src/problems/scenario.js';
+import { compressor } from 'boundlab';
+import { count, type Field, record, type Scalar } from 'boundlab/functions';
 import { dimensionOf } from './dimension-of.js';
 
 /** The two values an entry may be rounded to, and the probability of the one further from zero. */

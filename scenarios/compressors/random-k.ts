@@ -1,9 +1,7 @@
 /** Random sparsification, with and without rescaling. */
 
-import type { Stream } from '../../src/numerics/random.js';
-import type { Scalar } from '../../src/numerics/spaces/space.js';
-import { record } from '../../src/problems/generators.js';
-import { compressor } from '../../src/problems/scenario.js';
+import { compressor } from 'boundlab';
+import { record, type Scalar, type Stream } from 'boundlab/functions';
 import { dimensionOf, entriesKept } from './dimension-of.js';
 
 /** Returns a function that keeps k uniformly random entries out of `dim`, and sets the others to zero. */

@@ -1,5 +1,5 @@
-import { record } from '../../src/problems/generators.js';
-import { compressor } from '../../src/problems/scenario.js';
+import { compressor } from 'boundlab';
+import { record } from 'boundlab/functions';
 import { dimensionOf } from './dimension-of.js';
 
 /**

@@ -1,5 +1,5 @@
-import { choice, record } from '../../src/problems/generators.js';
-import { compressor } from '../../src/problems/scenario.js';
+import { compressor } from 'boundlab';
+import { choice, record } from 'boundlab/functions';
 
 /** The compressor `C(x) = (1 - relativeError)*x`. Its error is always parallel to x, so it accumulates as fast as possible. */
 export const shrink = compressor({

@@ -1,10 +1,16 @@
-import { lengthOf } from '../../src/numerics/gram.js';
-import { separableFlow, slide } from '../../src/problems/functions/flows.js';
-import { absolute } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  absolute,
+  lengthOf,
+  list,
+  positive,
+  real,
+  record,
+  separable,
+  separableFlow,
+  shifted,
+  slide,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i weights_i*|x_i - center_i|`, with the minimum 0, the Lipschitz constant `|weights|`, and the subgradient 0 at

@@ -1,6 +1,5 @@
-import { resistingSlopes } from '../../src/problems/functions/resistingSlopes.js';
-import { generatedAs, list, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { generatedAs, list, positive, record, resistingSlopes } from 'boundlab/functions';
 
 /**
  * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has the form

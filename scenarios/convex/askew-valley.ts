@@ -1,9 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink, square } from '../../src/problems/functions/links.js';
-import { ridges, separable } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { huberLink, list, positive, real, record, ridges, roundedUp, separable, square, sum } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**

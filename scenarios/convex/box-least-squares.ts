@@ -1,11 +1,21 @@
-import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { boxCorner, boxSet } from '../../src/problems/functions/sets.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { sumOfSquares } from '../../src/problems/functions/sumOfSquares.js';
-import { choice, filter, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  boxCorner,
+  boxSet,
+  choice,
+  filter,
+  largestCurvature,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  sum,
+  sumOfSquares,
+  table,
+} from 'boundlab/functions';
 import { hasNonzeroRow } from './rows.js';
 
 /**

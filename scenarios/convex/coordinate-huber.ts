@@ -1,7 +1,5 @@
-import { huberLink } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { huberLink, list, positive, real, record, separable } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /** `f(x) = L*sum_i huber(x_i, kink)`, with the minimum 0 at 0. */

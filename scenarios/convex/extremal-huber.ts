@@ -1,8 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { count, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { count, huberLink, positive, record, roundedUp, separable } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**

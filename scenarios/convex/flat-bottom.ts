@@ -1,10 +1,18 @@
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import { pow } from '../../src/numerics/pow.js';
-import { powerFlow, separableFlow } from '../../src/problems/functions/flows.js';
-import { absolutePower } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { filter, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  absolutePower,
+  filter,
+  list,
+  positive,
+  powerFlow,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  separable,
+  separableFlow,
+} from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 /**
  * `f(x) = weight*sum_i |x_i|^power` for power > 2, with the minimum 0 at 0. In d dimensions, the gradient norm is at least

@@ -1,9 +1,14 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { huberFlow, separableFlow } from '../../src/problems/functions/flows.js';
-import { huberLink } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  huberFlow,
+  huberLink,
+  positive,
+  real,
+  record,
+  roundedDown,
+  separable,
+  separableFlow,
+} from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**

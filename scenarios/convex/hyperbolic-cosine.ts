@@ -1,8 +1,5 @@
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { hyperbolicCosine } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { hyperbolicCosine, list, planted, positive, real, record, ridges } from 'boundlab/functions';
 
 /** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. */
 export const hyperbolicBowl = scenario({

@@ -1,12 +1,20 @@
-import { largestCurvature } from '../../src/numerics/gram.js';
-import { l1Norm } from '../../src/problems/functions/l1Norm.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { square } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { choice, filter, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  filter,
+  l1Norm,
+  largestCurvature,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  ridges,
+  shifted,
+  square,
+  sum,
+  table,
+} from 'boundlab/functions';
 import { LASSO_TERM } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 

@@ -1,7 +1,5 @@
-import { linear } from '../../src/problems/functions/linear.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, linear, positive, record } from 'boundlab/functions';
 
 /**
  * Minimizes `slope*x` over x >= 0. A linear function is smooth with any constant, so L is declared. With

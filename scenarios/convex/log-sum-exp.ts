@@ -1,8 +1,17 @@
-import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { logSumExp as piece } from '../../src/problems/functions/logSumExp.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  integer,
+  lengthOf,
+  list,
+  logSumExp as piece,
+  positive,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  table,
+} from 'boundlab/functions';
 import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 

@@ -1,8 +1,16 @@
-import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine as piece } from '../../src/problems/functions/maxOfAffine.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { filter, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  integer,
+  lengthOf,
+  list,
+  maxOfAffine as piece,
+  positive,
+  real,
+  record,
+  shifted,
+  table,
+} from 'boundlab/functions';
 import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 

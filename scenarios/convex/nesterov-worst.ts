@@ -1,7 +1,5 @@
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { matrixOrder, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { matrixOrder, positive, record, shifted, sumOfSquares, sumOfSquaresHessian } from 'boundlab/functions';
 
 /**
  * Nesterov's worst smooth convex function: `f(x) = L/8*(y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2)`, where `y = x - c` and

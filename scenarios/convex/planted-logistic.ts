@@ -1,8 +1,16 @@
-import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { logisticDivergence } from '../../src/problems/functions/logisticDivergence.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  largestCurvature,
+  lengthOf,
+  list,
+  logisticDivergence,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  table,
+} from 'boundlab/functions';
 import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 

@@ -1,7 +1,5 @@
-import { absolutePower } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { absolutePower, positive, real, record, separable } from 'boundlab/functions';
 
 /** `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0. */
 export const power = scenario({

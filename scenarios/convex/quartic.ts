@@ -1,8 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { quartic as link } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { quartic as link, positive, real, record, roundedUp, separable } from 'boundlab/functions';
 
 /** `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets. */
 export const quartic = scenario({

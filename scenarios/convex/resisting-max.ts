@@ -1,8 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { resistingMax as piece } from '../../src/problems/functions/resistingMax.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { count, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, count, resistingMax as piece, positive, record, roundedUp } from 'boundlab/functions';
 
 /**
  * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all coordinates

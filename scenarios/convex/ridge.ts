@@ -1,7 +1,5 @@
-import { lengthOf } from '../../src/numerics/gram.js';
-import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { lengthOf, maxOfAffine, positive, real, record } from 'boundlab/functions';
 
 /**
  * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where a

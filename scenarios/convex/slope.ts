@@ -1,7 +1,5 @@
-import { lengthOf } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { lengthOf, linear, list, positive, real, record } from 'boundlab/functions';
 
 /** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. */
 export const slope = scenario({

@@ -1,7 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { simplexCorner, simplexSet } from '../../src/problems/functions/sets.js';
-import { count, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { count, diagonalQuadratic, positive, record, simplexCorner, simplexSet } from 'boundlab/functions';
 
 /**
  * `f(x) = L/2*|x|^2` on the simplex in R^n, started at the first vertex. The minimum is `L/(2*n)`, and the diameter is

@@ -1,7 +1,7 @@
 /** Least squares and ridge regression on small real data sets. */
 
-import { choice, filter, integer, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { choice, filter, integer, list, positive, real, record } from 'boundlab/functions';
 import { DATA_ROWS } from '../formulas.js';
 import { fittedLeastSquares } from './fit.js';
 import { columnsOf, DATASETS, type DatasetName } from './tables.js';

@@ -1,10 +1,6 @@
-import { pow } from '../../src/numerics/pow.js';
-import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
-import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { balanced } from '../../src/problems/functions/workerMatrices.js';
-import { integer, list, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { balanced, integer, list, mean, proxOfForms, quadraticForm, real, record } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**

@@ -1,6 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
 /** `f(x) = curvature/2*|x|^2` for every worker. */
 export const isotropicQuadratic = scenario({

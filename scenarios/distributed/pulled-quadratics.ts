@@ -1,14 +1,17 @@
-import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { mean } from '../../src/problems/functions/sum.js';
+import { scenario } from 'boundlab';
 import {
   balanced,
   convexity,
+  list,
+  mean,
+  positive,
+  quadraticForm,
+  real,
+  record,
   similarity,
   smoothness,
   tiltedMatrix,
-} from '../../src/problems/functions/workerMatrices.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+} from 'boundlab/functions';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**

@@ -1,9 +1,15 @@
-import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
-import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { smoothness, tiltedMatrix } from '../../src/problems/functions/workerMatrices.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  list,
+  mean,
+  positive,
+  proxOfForms,
+  quadraticForm,
+  real,
+  record,
+  smoothness,
+  tiltedMatrix,
+} from 'boundlab/functions';
 
 /**
  * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The minimizer of the

@@ -1,8 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { proxOfForms } from '../../src/problems/functions/proxOfForms.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, mean, positive, proxOfForms, real, record } from 'boundlab/functions';
 
 /** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. */
 export const sameCurvature = scenario({

@@ -1,11 +1,19 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { cosine, square } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { mean, sum } from '../../src/problems/functions/sum.js';
-import { balanced } from '../../src/problems/functions/workerMatrices.js';
-import { choice, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  balanced,
+  choice,
+  cosine,
+  linear,
+  list,
+  mean,
+  positive,
+  real,
+  record,
+  roundedUp,
+  separable,
+  square,
+  sum,
+} from 'boundlab/functions';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**

@@ -1,9 +1,7 @@
 /** Two workers whose separate minimizers do not average to the common one. */
-import { roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import { linear, positive, real, record, roundedUp, sum } from 'boundlab/functions';
 import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
 
 /** Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low` otherwise. */

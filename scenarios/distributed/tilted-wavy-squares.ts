@@ -1,12 +1,19 @@
 /** Heterogeneous workers whose mean loss is not convex, but satisfies the PL inequality. */
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { wavySquare } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { balanced } from '../../src/problems/functions/workerMatrices.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import {
+  balanced,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  separable,
+  sum,
+  wavySquare,
+} from 'boundlab/functions';
 import { BALANCED_TILTS } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 

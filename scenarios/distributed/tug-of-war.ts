@@ -1,10 +1,5 @@
-import { constant } from '../../src/problems/functions/constant.js';
-import { absolute } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { mean, sum } from '../../src/problems/functions/sum.js';
-import { list, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { absolute, constant, list, mean, real, record, separable, shifted, sum } from 'boundlab/functions';
 
 /**
  * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first outweighs

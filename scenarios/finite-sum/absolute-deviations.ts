@@ -1,12 +1,19 @@
 /** Least absolute deviations: a nonsmooth convex finite sum. */
 
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { absolute } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  absolute,
+  boxSet,
+  filter,
+  list,
+  planted,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  table,
+} from 'boundlab/functions';
 
 const ROWS = table('n', 'd', real(-2, 2));
 const SIZES = { n: [1, 4], d: [1, 3] } as const;

@@ -1,15 +1,23 @@
 /** Finite sums whose sampled gradients have bounded variance on the whole space, although the mean is strongly convex. */
 
-import { pow } from '../../src/numerics/pow.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
-import { logCosh } from '../../src/problems/functions/logCosh.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  boxSet,
+  diagonalQuadratic,
+  integer,
+  list,
+  logCosh,
+  meanSquare,
+  planted,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  sum,
+  table,
+} from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
   rows.flatMap((row) => [[...row], row.map((entry) => -entry)]);

@@ -1,9 +1,5 @@
-import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
-import { logCosh } from '../../src/problems/functions/logCosh.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { filter, list, logCosh, meanSquare, planted, real, record, ridges, roundedUp, table } from 'boundlab/functions';
 
 /**
  * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses minus log 2

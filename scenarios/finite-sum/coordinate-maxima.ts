@@ -1,11 +1,7 @@
 /** Nonsmooth losses on which one replaced example sends a run along other coordinates. */
 
-import { linear } from '../../src/problems/functions/linear.js';
-import { maxOfAffine } from '../../src/problems/functions/maxOfAffine.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { integer, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { integer, linear, maxOfAffine, mean, positive, record, roundedUp } from 'boundlab/functions';
 
 /**
  * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later step

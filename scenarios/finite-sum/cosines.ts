@@ -1,12 +1,8 @@
 /** Smooth non-convex finite sums of cosines. */
 
-import { pow } from '../../src/numerics/pow.js';
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { cosine } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { cosine, filter, list, planted, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 const instance = filter(
   record(

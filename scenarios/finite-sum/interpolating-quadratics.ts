@@ -1,11 +1,18 @@
 /** Sums of diagonal quadratics that have a common minimizer. */
 
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { roundedDown, roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  filter,
+  list,
+  type Problem,
+  planted,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  table,
+} from 'boundlab/functions';
 
 interface Shared {
   curvatures: number[][];

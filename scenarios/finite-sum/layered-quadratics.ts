@@ -1,10 +1,18 @@
 /** A finite sum with a layer-wise norm, on which layer-wise methods are tested with mini-batch noise. */
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { integer, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  integer,
+  list,
+  meanSquare,
+  planted,
+  positive,
+  real,
+  record,
+  roundedUp,
+  steepestIn,
+} from 'boundlab/functions';
 
 /**
  * f_±(x) = 1/2 sum_j spectrum_j x_j^2 ± <shift, x>, where each coordinate is a layer. The norm of a step is its largest

@@ -1,13 +1,21 @@
 /** Least squares with a planted solution. */
 
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { meanSquare, planted } from '../../src/problems/functions/finiteSum.js';
-import { square } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  filter,
+  list,
+  meanSquare,
+  planted,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  square,
+  sum,
+  table,
+} from 'boundlab/functions';
 
 const DATA = { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) };
 

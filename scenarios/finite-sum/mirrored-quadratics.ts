@@ -1,9 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { rotated } from '../../src/problems/functions/rotated.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, planted, positive, real, record, rotated, roundedUp } from 'boundlab/functions';
 import { REFLECTION } from '../formulas.js';
 
 /**

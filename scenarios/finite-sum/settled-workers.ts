@@ -1,6 +1,5 @@
-import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { positive, real, record, tiltedSum } from 'boundlab/functions';
 
 /**
  * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the minimizer

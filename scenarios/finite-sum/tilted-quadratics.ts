@@ -1,8 +1,7 @@
 /** Strongly convex finite sums whose components have different minimizers. */
 
-import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
-import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { integer, list, positive, real, record, table, tiltedSum } from 'boundlab/functions';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 const FACTS =

@@ -1,7 +1,5 @@
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { tiltedSum } from '../../src/problems/functions/tiltedSum.js';
-import { generatedAs, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { generatedAs, integer, list, positive, real, record, roundedUp, table, tiltedSum } from 'boundlab/functions';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 /**

@@ -2,18 +2,23 @@
  * Large linear models on n random rows of unit length, with labels that come from a "planted" random weight vector.
  * They serve to measure rates at a realistic size, and `demoOnly` keeps them out of the ordinary random tests.
  */
+
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  type Facts,
+  type Link,
+  logistic,
+  type Objective,
+  type Problem,
+  plainKernels,
+  record,
+  ridges,
+  stream,
+  sum,
+} from 'boundlab/functions';
+import { dot } from 'boundlab/math';
 import { Matrix, solve } from 'ml-matrix';
-import { dot } from '../../src/numerics/dot.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { stream } from '../../src/numerics/random.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { type Link, logistic } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { record } from '../../src/problems/generators.js';
-import type { Objective, Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
 import { dimension, examples, magnitude, ridge } from './sizes.js';
 
 /** An upper bound on the computed length of a row, and on its square. */

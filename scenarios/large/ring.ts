@@ -3,13 +3,11 @@
  * opposite way.
  *
  * `demoOnly` keeps a scenario out of the ordinary random tests. `scaling` says how tests of O(...) claims vary each
- * field; see src/problems/scenario.ts.
+ * field; see src/model/problems/scenario.ts.
  */
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { type Data, record } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { network, scenario } from '../../src/problems/scenario.js';
+
+import { network, scenario } from 'boundlab';
+import { type Data, type Facts, type Problem, record, roundedDown, roundedUp } from 'boundlab/functions';
 import { ABSOLUTE, DENTED, DENTED_SLOPE, type Shape, SQUARE, spectralObjective } from './shapes.js';
 import { dimension, magnitude, nodes, scalesOf, spread } from './sizes.js';
 import { DENTED_FORMULA, normOfScales, SCALES, spectralProblem, withEqualValues } from './spectral.js';

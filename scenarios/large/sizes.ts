@@ -3,8 +3,8 @@
  * tests of the scenarios fast, and accepts the realistic sizes in b. A third argument is the default for users.
  */
 
-import { pow } from '../../src/numerics/pow.js';
-import { generatedAs, integer, positive, real } from '../../src/problems/generators.js';
+import { generatedAs, integer, positive, real } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 export const dimension = generatedAs(integer(2, 4), integer(2, 100_000), 100);
 export const examples = generatedAs(integer(6, 10), integer(2, 100_000), 1000);

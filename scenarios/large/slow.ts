@@ -4,14 +4,19 @@
  * They serve the tests of O(...) claims, and `demoOnly` keeps them out of the ordinary random tests. `scaling` says how
  * those tests vary each field: as a named scale, or within [R^a, R^b] for exponents [a, b] and a growing R.
  */
-import { roundedDown } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { WHOLE_SPACE } from '../../src/problems/functions/sets.js';
-import { generatedAs, integer, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  type Facts,
+  generatedAs,
+  integer,
+  piecewiseQuadratic,
+  record,
+  roundedDown,
+  separable,
+  WHOLE_SPACE,
+} from 'boundlab/functions';
 import { quadratic } from '../strongly-convex/quadratic.js';
 import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
 

@@ -2,12 +2,9 @@
  * Large separable functions whose Hessian eigenvalues are spread over many orders of magnitude. They serve to measure
  * rates at a realistic size, and `demoOnly` keeps them out of the ordinary random tests.
  */
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { type Data, record } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import { boxSet, type Data, type Facts, type Problem, record, roundedDown, roundedUp } from 'boundlab/functions';
 import { DENTED, DENTED_SLOPE, type Shape, SOFT_ABSOLUTE, SQUARE, spectralObjective } from './shapes.js';
 import { dimension, magnitude, scalesOf, spread } from './sizes.js';
 

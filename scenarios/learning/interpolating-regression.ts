@@ -1,8 +1,19 @@
-import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { filter, integer, list, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  integer,
+  largestCurvature,
+  list,
+  record,
+  roundedDown,
+  roundedUp,
+  shifted,
+  smallestCurvature,
+  sumOfSquares,
+  sumOfSquaresHessian,
+  table,
+  transposed,
+} from 'boundlab/functions';
 
 /** The data are multiples of 1/4, so that the initial point minus the minimizer lies exactly in the row space. */
 const quarters = (values: readonly number[]): number[] => values.map((value) => value / 4);

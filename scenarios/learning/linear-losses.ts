@@ -1,8 +1,17 @@
-import { lengthOf } from '../../src/numerics/gram.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { filter, generatedAs, integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  generatedAs,
+  integer,
+  lengthOf,
+  linear,
+  list,
+  mean,
+  positive,
+  real,
+  record,
+  table,
+} from 'boundlab/functions';
 
 /**
  * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows. G is the

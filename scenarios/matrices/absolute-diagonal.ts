@@ -1,9 +1,6 @@
-import { pow } from '../../src/numerics/pow.js';
-import { absolute } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { absolute, filter, list, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 /**
  * `f(X) = sum_k |<rows_k, diag(X)>|` on square matrices, started at a diagonal matrix, with the minimum 0 at 0. All gradients

@@ -1,8 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { list, positive, quadraticForm, real, record, roundedUp, steepestIn, table } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The norm of a

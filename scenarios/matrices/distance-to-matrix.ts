@@ -1,8 +1,16 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { largestDual, largestSquare, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { choice, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  diagonalQuadratic,
+  largestDual,
+  largestSquare,
+  NORMS,
+  real,
+  record,
+  roundedUp,
+  steepestIn,
+  table,
+} from 'boundlab/functions';
 
 /**
  * `f(X) = |X - target|_F^2/2` on m by n matrices, started at 0. Its smoothness constant in the chosen `norm` is `min(m, n)` for

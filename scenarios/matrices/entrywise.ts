@@ -1,13 +1,25 @@
 /** Sums of a scalar function over the entries of a matrix. */
 
-import { roundedUp } from '../../src/numerics/gram.js';
-import { huberLink, type Link, wavySquare } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { largestDual, largestSquare, NORMS, type Norm, steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { choice, positive, real, record, table } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  huberLink,
+  type Link,
+  largestDual,
+  largestSquare,
+  NORMS,
+  type Norm,
+  type Problem,
+  positive,
+  real,
+  record,
+  roundedUp,
+  separable,
+  shifted,
+  steepestIn,
+  table,
+  wavySquare,
+} from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 

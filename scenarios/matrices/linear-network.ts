@@ -1,8 +1,13 @@
-import { largestCurvature } from '../../src/numerics/gram.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { linearNetwork as piece } from '../../src/problems/functions/linearNetwork.js';
-import { positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  largestCurvature,
+  linearNetwork as piece,
+  plainKernels,
+  positive,
+  real,
+  record,
+  table,
+} from 'boundlab/functions';
 
 /**
  * The nonconvex loss `f(V, W) = mean_i |W*V*x_i - y_i|^2/2 + ridge/2*(|V|^2 + |W|^2)`, started at V = `inner` and W = `outer`.

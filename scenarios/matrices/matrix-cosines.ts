@@ -1,9 +1,19 @@
-import { cosine } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { dualNorm, largestDual, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { choice, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  cosine,
+  dualNorm,
+  largestDual,
+  list,
+  NORMS,
+  positive,
+  real,
+  record,
+  ridges,
+  shifted,
+  steepestIn,
+  table,
+} from 'boundlab/functions';
 
 /**
  * `f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))`, started at 0, with many local minima and saddles. Its smoothness

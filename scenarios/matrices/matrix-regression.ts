@@ -1,11 +1,20 @@
-import { gram, largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { pow } from '../../src/numerics/pow.js';
-import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { linearNetwork } from '../../src/problems/functions/linearNetwork.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { largestDual, NORMS, type Norm, steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { choice, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  gram,
+  largestCurvature,
+  largestDual,
+  linearNetwork,
+  NORMS,
+  type Norm,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  steepestIn,
+  table,
+} from 'boundlab/functions';
+import { pow, realEigenvalues } from 'boundlab/math';
 
 /**
  * Linear regression with m outputs: `f(W) = mean_i |(W - solution)*x_i|^2/2`, started at 0. Let `S = mean_i x_i*x_i^T` for the

@@ -1,9 +1,16 @@
-import { saturating } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { largestDual, NORMS, steepestIn } from '../../src/problems/functions/unitBalls.js';
-import { choice, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  largestDual,
+  NORMS,
+  real,
+  record,
+  saturating,
+  separable,
+  shifted,
+  steepestIn,
+  table,
+} from 'boundlab/functions';
 
 /**
  * The sum of `t^2/(1 + t^2)` over the entries t of `X - target`, started at 0. It is nonconvex, and its gradient vanishes far

@@ -1,6 +1,5 @@
-import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { matrixOrder, mixingMatrix, proportion, record } from 'boundlab/functions';
 
 /**
  * The complete graph on n `nodes`. Each keeps the weight `self`, and divides the rest equally. The only other eigenvalue is

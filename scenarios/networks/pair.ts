@@ -1,6 +1,5 @@
-import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { proportion, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { mixingMatrix, proportion, record } from 'boundlab/functions';
 
 /** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. */
 export const pair = network({

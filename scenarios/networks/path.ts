@@ -1,6 +1,5 @@
-import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { matrixOrder, metropolis, proportion, record } from 'boundlab/functions';
 
 /**
  * A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, the mixing rate (the second

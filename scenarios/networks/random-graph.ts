@@ -1,6 +1,5 @@
-import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { list, proportion, real, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { list, metropolis, proportion, real, record } from 'boundlab/functions';
 
 /**
  * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range 0 to i.

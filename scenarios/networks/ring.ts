@@ -1,6 +1,5 @@
-import { mixingMatrix } from '../../src/problems/functions/mixingMatrix.js';
-import { matrixOrder, proportion, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { matrixOrder, mixingMatrix, proportion, record } from 'boundlab/functions';
 
 /**
  * A cycle of n `nodes`. Each keeps the weight `self`, and gives half of the rest to each neighbor. The eigenvalues are

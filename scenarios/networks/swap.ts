@@ -1,5 +1,5 @@
-import { record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { record } from 'boundlab/functions';
 
 /** Two nodes with `W = [[0, 1], [1, 0]]`. The eigenvalue -1 prevents consensus. */
 export const swap = network({

@@ -1,6 +1,5 @@
-import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import { count, proportion, record } from '../../src/problems/generators.js';
-import { network } from '../../src/problems/scenario.js';
+import { network } from 'boundlab';
+import { count, metropolis, proportion, record } from 'boundlab/functions';
 
 /**
  * A grid with Metropolis weights, which are 1/5 on a large grid. Opposite sides are joined if the grid has at least three nodes

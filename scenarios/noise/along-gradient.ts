@@ -1,7 +1,5 @@
-import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
-import { positive, record } from '../../src/problems/generators.js';
-import { noise } from '../../src/problems/scenario.js';
+import { noise } from 'boundlab';
+import { dot, positive, record, unbiasedFacts } from 'boundlab/functions';
 
 /**
  * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so the

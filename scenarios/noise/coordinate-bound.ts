@@ -2,8 +2,7 @@
  * Computes the constant Ginf, a bound on the maximum norm of the stochastic gradients, which theorems on Adam and
  * AdaGrad use.
  */
-import { lipschitzOf, roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import type { Problem } from '../../src/problems/problem.js';
+import { lipschitzOf, type Problem, roundedUp } from 'boundlab/functions';
 
 /**
  * Bounds every coordinate of the gradient plus noise. If the problem gives no `largestPartial`, its Lipschitz constant

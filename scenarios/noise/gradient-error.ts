@@ -1,9 +1,7 @@
 /** Inexact gradients with adversarial or random errors that need not have mean zero. */
 
-import { ERRORS, errorDirection } from '../../src/problems/errorDirection.js';
-import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { choice, real, record } from '../../src/problems/generators.js';
-import { noise } from '../../src/problems/scenario.js';
+import { noise } from 'boundlab';
+import { choice, dot, ERRORS, errorDirection, real, record } from 'boundlab/functions';
 
 /**
  * An inexact gradient d with `|d - ∇f(x)| <= eps*|∇f(x)|`. `kind` selects an adversarial error, which attains the bound, or a

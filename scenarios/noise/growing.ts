@@ -1,11 +1,7 @@
 /** Noise whose variance grows with the optimality gap and with the gradient. It meets its bound with equality. */
 
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { choice, positive, record } from '../../src/problems/generators.js';
-import type { Noise } from '../../src/problems/problem.js';
-import { noise } from '../../src/problems/scenario.js';
+import { noise } from 'boundlab';
+import { choice, dot, type Field, type Noise, positive, record, roundedUp, type Scalar } from 'boundlab/functions';
 
 /** Each term is absent in half of the instances, so that bounds without it are tested too. */
 const TERMS = {

@@ -1,6 +1,5 @@
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { real, record } from '../../src/problems/generators.js';
-import { noise } from '../../src/problems/scenario.js';
+import { noise } from 'boundlab';
+import { real, record, roundedUp } from 'boundlab/functions';
 
 /** The stochastic gradient `(1 ± size)*∇f(x)` with a random sign. It satisfies strong growth with `rho = 1 + size^2`. */
 export const multiplicative = noise({

@@ -1,6 +1,5 @@
-import { boundedFacts, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
-import { integer, record } from '../../src/problems/generators.js';
-import { noise } from '../../src/problems/scenario.js';
+import { noise } from 'boundlab';
+import { boundedFacts, integer, record, roundedUp, unbiasedFacts } from 'boundlab/functions';
 import { coordinateBound } from './coordinate-bound.js';
 
 /** The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance. */

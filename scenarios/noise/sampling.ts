@@ -1,10 +1,15 @@
 /** The noise of mini-batches of size one: the stochastic gradient is that of a uniformly sampled component. */
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { meanSquare } from '../../src/problems/functions/finiteSum.js';
-import { lipschitzOf, roundedUp, unbiasedFacts } from '../../src/problems/functions/noiseFacts.js';
-import { record } from '../../src/problems/generators.js';
-import { UNIFORM_SAMPLING } from '../../src/problems/problemSetup.js';
-import { noise } from '../../src/problems/scenario.js';
+
+import { noise } from 'boundlab';
+import {
+  lipschitzOf,
+  meanSquare,
+  plainKernels,
+  record,
+  roundedUp,
+  UNIFORM_SAMPLING,
+  unbiasedFacts,
+} from 'boundlab/functions';
 
 /** The gradient of a uniformly random component. Its properties follow from those of the components. */
 export const uniformSampling = noise({

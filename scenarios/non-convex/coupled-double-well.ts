@@ -1,9 +1,16 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { doubleWell, square } from '../../src/problems/functions/links.js';
-import { ridges, separable } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  doubleWell,
+  list,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  separable,
+  square,
+  sum,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_i (x_i - x_{i+1})^2`, with the minimum 0 at ±(1, ..., 1) and saddles between.

@@ -1,9 +1,5 @@
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { regularizedStep } from '../../src/problems/functions/cubic.js';
-import { gaussianDipLink } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { type Field, gaussianDipLink, real, record, regularizedStep, type Scalar, separable } from 'boundlab/functions';
 
 /** f'' = (1 - x^2) exp(-x^2/2) */
 const curvature = (A: Field, x: Scalar): Scalar => {

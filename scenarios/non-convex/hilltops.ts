@@ -1,10 +1,5 @@
-import { linear } from '../../src/problems/functions/linear.js';
-import type { Link } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { mean, sum } from '../../src/problems/functions/sum.js';
-import { list, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { type Link, linear, list, mean, real, record, roundedUp, separable, sum } from 'boundlab/functions';
 
 /** -sqrt(1 + t^2): a hilltop, smooth with constant 1, Lipschitz with constant 1. */
 const hilltop: Link = {

@@ -1,8 +1,5 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { factorization } from '../../src/problems/functions/factorization.js';
-import { real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { factorization, plainKernels, real, record, roundedUp, table } from 'boundlab/functions';
 
 /**
  * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On the

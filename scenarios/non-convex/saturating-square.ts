@@ -1,8 +1,5 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { saturating } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { positive, real, record, roundedDown, saturating, separable } from 'boundlab/functions';
 
 /**
  * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat far away,

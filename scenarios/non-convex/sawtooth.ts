@@ -1,6 +1,5 @@
-import { sawtooth as piece } from '../../src/problems/functions/sawtooth.js';
-import { count, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { count, sawtooth as piece, positive, real, record } from 'boundlab/functions';
 
 /**
  * The worst smooth nonconvex function for gradient descent with the step size h/L. Its derivative is `L*u` at the ends of

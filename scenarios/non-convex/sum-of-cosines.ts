@@ -1,9 +1,18 @@
-import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { cosine } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { filter, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  cosine,
+  filter,
+  largestCurvature,
+  lengthOf,
+  list,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  shifted,
+  table,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i w_i*(1 - cos(<a_i, x - center>))` for the `weights` w and the `rows` a. It has many local minima, and the

@@ -1,7 +1,5 @@
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { twoLayerNetwork as piece } from '../../src/problems/functions/twoLayerNetwork.js';
-import { list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { list, twoLayerNetwork as piece, plainKernels, positive, real, record, table } from 'boundlab/functions';
 
 /** max |tanh''| = 4 / (3 sqrt 3), rounded up. */
 const TANH_CURVATURE = 0.7699;

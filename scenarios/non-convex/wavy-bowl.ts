@@ -1,8 +1,5 @@
-import { waves } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, positive, real, record, separable, waves } from 'boundlab/functions';
 
 /**
  * `f(x) = weight*(x^2 + 12*sin(x)^2)`, with the minimum 0 at 0 and `L = 26*weight`. It grows quadratically, but has spurious

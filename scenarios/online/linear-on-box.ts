@@ -1,7 +1,5 @@
-import { linearLosses } from '../../src/problems/functions/linearLosses.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, integer, linearLosses, list, positive, real, record, table } from 'boundlab/functions';
 
 /**
  * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed decision is

@@ -1,10 +1,7 @@
 /** Online linear optimization on the probability simplex. */
 
-import { linearLosses } from '../../src/problems/functions/linearLosses.js';
-import { simplexSet } from '../../src/problems/functions/sets.js';
-import { real, record, table } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { linearLosses, type Problem, real, record, simplexSet, table } from 'boundlab/functions';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 

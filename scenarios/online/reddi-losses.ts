@@ -1,7 +1,5 @@
-import { linearLosses } from '../../src/problems/functions/linearLosses.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { choice, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, choice, linearLosses, positive, record } from 'boundlab/functions';
 
 /**
  * The counterexample to Adam: the losses `slope*C*x`, `-slope*x`, `-slope*x` repeat on `[-radius, radius]`, from the right end.

@@ -1,13 +1,21 @@
 /** Online losses on a cube whose slopes form a piecewise geometric sequence, at any horizon and dimension. */
 
-import { pow } from '../../src/numerics/pow.js';
-import { perField } from '../../src/problems/functions/buildingBlock.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { count, generatedAs, type InstanceGenerator, positive, record } from '../../src/problems/generators.js';
-import type { Losses, Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
-import { SEGMENT_FIELDS, segmentSequence } from '../../src/problems/segments.js';
+import { scenario } from 'boundlab';
+import {
+  boxSet,
+  count,
+  generatedAs,
+  type InstanceGenerator,
+  type Losses,
+  type Problem,
+  perField,
+  positive,
+  record,
+  roundedUp,
+  SEGMENT_FIELDS,
+  segmentSequence,
+} from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 type Instance = Readonly<Record<string, number>>;
 

@@ -1,9 +1,7 @@
 /** Strongly convex online losses in one dimension. */
 
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import type { Losses } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { boxSet, type Losses, list, positive, real, record } from 'boundlab/functions';
 
 /** l_t(x) = mu/2 (x - target_t)^2, the targets repeated for ever; the best decision in hindsight is their mean so far. */
 function squaredLosses(mu: number, targets: readonly number[]): Losses {

@@ -1,6 +1,7 @@
 /** Online losses whose coordinates have very different scales. */
-import { generatedAs, integer, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import { generatedAs, integer, record } from 'boundlab/functions';
 import { linearOnBox } from './linear-on-box.js';
 
 /**

@@ -1,9 +1,7 @@
 /** Maps for fixed-point iterations. */
 
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { turned } from '../../src/problems/functions/normalOperator.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { type Field, list, positive, real, record, type Scalar, turned } from 'boundlab/functions';
 import { PLANES } from '../formulas.js';
 
 /**

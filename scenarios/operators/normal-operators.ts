@@ -1,16 +1,20 @@
 /** Linear operators that scale and rotate orthogonal planes. They include the gradient fields of bilinear games. */
 
-import type { Facts } from '../../src/problems/facts.js';
+import { scenario } from 'boundlab';
 import {
+  type Facts,
   type InvariantPlane,
   largestModulus,
   leastInverse,
   leastReal,
+  list,
   normalOperator,
-} from '../../src/problems/functions/normalOperator.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import type { Operator, Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+  type Operator,
+  type Problem,
+  positive,
+  real,
+  record,
+} from 'boundlab/functions';
 import { PLANES } from '../formulas.js';
 
 const plane = record({ real: positive(0.05, 5), imaginary: real(-5, 5) }, {});

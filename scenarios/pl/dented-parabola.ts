@@ -1,9 +1,14 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { separableFlow, threeSlopesFlow } from '../../src/problems/functions/flows.js';
-import { threeSlopes } from '../../src/problems/functions/threeSlopes.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  plainKernels,
+  positive,
+  real,
+  record,
+  roundedDown,
+  separableFlow,
+  threeSlopes,
+  threeSlopesFlow,
+} from 'boundlab/functions';
 
 /**
  * A nonconvex PL function of one variable with a known gradient flow. Its second derivative is `-q*L` between s and 2s, and L

@@ -1,8 +1,5 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { plateauLink } from '../../src/problems/functions/plateau.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { list, plateauLink, positive, real, record, roundedDown, separable } from 'boundlab/functions';
 
 /**
  * `f(x) = weight*sum_i phi(x_i)`, where phi is as flat as the PL constant mu allows outside its quadratic center. Rates that

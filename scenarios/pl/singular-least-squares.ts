@@ -1,8 +1,19 @@
-import { largestCurvature, roundedDown, roundedUp, smallestCurvature, transposed } from '../../src/numerics/gram.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  largestCurvature,
+  list,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  shifted,
+  smallestCurvature,
+  sumOfSquares,
+  sumOfSquaresHessian,
+  table,
+  transposed,
+} from 'boundlab/functions';
 
 /** Certified smallest eigenvalue of A A^T / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number =>

@@ -1,8 +1,5 @@
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { SPIRAL, spiral } from '../../src/problems/functions/spiral.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { plainKernels, positive, real, record, roundedDown, roundedUp, SPIRAL, spiral } from 'boundlab/functions';
 
 /**
  * The smoothness and Polyak-Lojasiewicz (PL) constants of `spiral(1)`. The true values are 35.709... and 0.015889...,

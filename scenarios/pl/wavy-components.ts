@@ -1,11 +1,7 @@
 /** A finite sum of non-convex PL functions, whose mean has a smaller PL constant than each of them. */
 
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import { planted } from '../../src/problems/functions/finiteSum.js';
-import { waves } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { list, planted, positive, real, record, roundedDown, roundedUp, separable, waves } from 'boundlab/functions';
 
 /** An upper bound on -sin(t)/t, whose maximum is 0.21723... */
 const SINC_DEPTH = 0.2173;

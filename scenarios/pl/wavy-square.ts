@@ -1,8 +1,5 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { wavySquare as link } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { wavySquare as link, positive, real, record, roundedDown, separable } from 'boundlab/functions';
 
 /**
  * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.slow.ts, by a

@@ -1,9 +1,15 @@
-import { roundedDown } from '../../src/numerics/gram.js';
-import { wavySquare as link } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { rotated } from '../../src/problems/functions/rotated.js';
-import { filter, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  wavySquare as link,
+  list,
+  positive,
+  real,
+  record,
+  rotated,
+  roundedDown,
+  separable,
+} from 'boundlab/functions';
 import { REFLECTION } from '../formulas.js';
 import { WAVY_MU } from './wavy-square.js';
 

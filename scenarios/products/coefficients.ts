@@ -6,9 +6,8 @@
  * phi is not convex.
  */
 
-import { pow } from '../../src/numerics/pow.js';
-import type { Facts } from '../../src/problems/facts.js';
-import type { HalfLine } from '../../src/problems/functions/piecewiseQuadratic.js';
+import type { Facts, HalfLine } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 import type { Family, Group } from './families.js';
 import { type Instance, splitRatio, unitLength } from './fields.js';
 import type { Piece } from './pieces.js';

@@ -1,7 +1,5 @@
 /** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { type HalfLine, piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
+import { type Facts, type HalfLine, piecewiseQuadratic, roundedDown, roundedUp } from 'boundlab/functions';
 import type { Coefficients } from './coefficients.js';
 import { average, countComponents, type Group } from './families.js';
 import { normBound } from './terms.js';

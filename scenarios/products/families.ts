@@ -1,7 +1,5 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
-import { roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { count, generatedAs, type InstanceGenerator, positive } from '../../src/problems/generators.js';
+import { count, type Facts, generatedAs, type InstanceGenerator, positive, roundedUp } from 'boundlab/functions';
 import { factor, spread } from '../large/sizes.js';
 import { type FieldName, type Instance, type Row, splitRatio } from './fields.js';
 

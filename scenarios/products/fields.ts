@@ -1,6 +1,5 @@
 /** The fields of an instance of a product. Each is one number with a scaling, so every search can vary it. */
-import { count, generatedAs, type InstanceGenerator, positive, real } from '../../src/problems/generators.js';
-import type { Scale } from '../../src/problems/scenario.js';
+import { count, generatedAs, type InstanceGenerator, positive, real, type Scale } from 'boundlab/functions';
 import { factor, fraction, spread } from '../large/sizes.js';
 
 interface FieldDefinition {

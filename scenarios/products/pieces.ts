@@ -1,7 +1,5 @@
 /** The pieces of products: piecewise quadratic functions phi of one variable, with the global minimum phi(0) = 0. */
-import { roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import type { HalfLine } from '../../src/problems/functions/piecewiseQuadratic.js';
+import { type Facts, type HalfLine, roundedUp } from 'boundlab/functions';
 import type { FieldName, Row } from './fields.js';
 
 export interface Piece extends Row {

@@ -1,9 +1,5 @@
 /** The nonsmooth terms h of products, each with a slope s for which h(x) + s*x_1 has the minimum 0 at x*. */
-import { roundedUp } from '../../src/numerics/gram.js';
-import type { Facts } from '../../src/problems/facts.js';
-import { l1Norm } from '../../src/problems/functions/l1Norm.js';
-import { boxSet, WHOLE_SPACE } from '../../src/problems/functions/sets.js';
-import type { Proximal } from '../../src/problems/problem.js';
+import { boxSet, type Facts, l1Norm, type Proximal, roundedUp, WHOLE_SPACE } from 'boundlab/functions';
 import { initialPoint } from '../large/sizes.js';
 import { type Instance, type Row, unitLength } from './fields.js';
 

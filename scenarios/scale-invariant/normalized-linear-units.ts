@@ -1,9 +1,17 @@
 /** Losses of a linear unit that is followed by a normalization layer. */
 
-import { normalizedLinear } from '../../src/problems/functions/normalizedLinear.js';
-import { mean } from '../../src/problems/functions/sum.js';
-import { filter, type InstanceGenerator, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  filter,
+  type InstanceGenerator,
+  list,
+  mean,
+  normalizedLinear,
+  positive,
+  real,
+  record,
+  table,
+} from 'boundlab/functions';
 
 interface Data {
   readonly slopes: number[][];

@@ -1,8 +1,5 @@
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { filter, list, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { dot, filter, generic, list, real, record, roundedUp } from 'boundlab/functions';
 
 /** The scale-invariant function `f(w) = sum_i spectrum_i*w_i^2/|w|^2`. */
 export const rayleighQuotient = scenario({

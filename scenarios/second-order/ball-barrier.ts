@@ -1,7 +1,5 @@
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { dot } from '../../src/problems/functions/fieldVectors.js';
-import { filter, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { dot, filter, generic, list, positive, real, record } from 'boundlab/functions';
 
 /**
  * The barrier `f(x) = -scale*log(1 - |x|^2)` of the unit ball, with the minimum 0 at 0. It is self-concordant with the constant

@@ -1,8 +1,5 @@
-import { regularizedStep, smallest } from '../../src/problems/functions/cubic.js';
-import { cosine } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { cosine, list, positive, real, record, regularizedStep, separable, smallest } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i weights_i*(1 - cos(x_i))`, which has maxima, saddles and the minimum 0 at 0. Its Hessian is Lipschitz with the

@@ -1,8 +1,16 @@
-import { roundedUp } from '../../src/numerics/gram.js';
-import { pow } from '../../src/numerics/pow.js';
-import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from '../../src/problems/functions/cubic.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  cubicSum,
+  cubicSumNewton,
+  cubicSumStep,
+  list,
+  positive,
+  real,
+  record,
+  roundedUp,
+  smallest,
+} from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 /**
  * `f(x) = sum_i (curvatures_i/2*x_i^2 + M/6*|x_i|^3)`. It is strongly convex with an M-Lipschitz Hessian, but not smooth.

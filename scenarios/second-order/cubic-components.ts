@@ -1,12 +1,20 @@
 /** A finite sum of strongly convex components with Lipschitz Hessians, for stochastic Newton methods. */
 
-import { roundedUp } from '../../src/numerics/gram.js';
-import { cubicSum } from '../../src/problems/functions/cubic.js';
-import { meanSquare } from '../../src/problems/functions/finiteSum.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { mean, sum } from '../../src/problems/functions/sum.js';
-import { integer, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  cubicSum,
+  integer,
+  linear,
+  list,
+  mean,
+  meanSquare,
+  positive,
+  real,
+  record,
+  roundedUp,
+  sum,
+  table,
+} from 'boundlab/functions';
 
 /**
  * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i, x>`. The t_i are the cyclic differences of the integer

@@ -1,6 +1,5 @@
-import { cubicSum, cubicSumNewton } from '../../src/problems/functions/cubic.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { cubicSum, cubicSumNewton, list, positive, real, record } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i (curvatures_i/2*x_i^2 - M/6*|x_i|^3)`, for which 0 is only a local minimizer. In one dimension, a Newton step

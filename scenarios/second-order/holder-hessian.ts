@@ -1,6 +1,5 @@
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { generic, positive, real, record } from 'boundlab/functions';
 
 /**
  * `f(x) = mu/2*x^2 + |x|^(2 + p)/((1 + p)*(2 + p))` for 0 < p < 1. Its second derivative `mu + |x|^p` is Hölder continuous, but

@@ -1,6 +1,5 @@
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { list, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { generic, list, positive, record } from 'boundlab/functions';
 
 /**
  * `f(x) = scale*sum_i weights_i*(x_i - 1 - log(x_i))` for x > 0 and weights of at least 1. It is self-concordant with the

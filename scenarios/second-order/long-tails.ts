@@ -1,10 +1,16 @@
 /** Functions of one variable with long flat tails, on which cubic regularization is as slow as its bounds allow. */
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { regularizedStep } from '../../src/problems/functions/cubic.js';
-import { generatedAs, positive, record } from '../../src/problems/generators.js';
-import type { Problem } from '../../src/problems/problem.js';
-import { scenario } from '../../src/problems/scenario.js';
+
+import { scenario } from 'boundlab';
+import {
+  type Field,
+  generatedAs,
+  generic,
+  type Problem,
+  positive,
+  record,
+  regularizedStep,
+  type Scalar,
+} from 'boundlab/functions';
 
 type Derivatives = (A: Field, x: Scalar) => readonly [value: Scalar, slope: Scalar, curvature: Scalar];
 

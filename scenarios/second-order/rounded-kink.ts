@@ -1,6 +1,5 @@
-import { generic } from '../../src/problems/functions/buildingBlock.js';
-import { record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { generic, record } from 'boundlab/functions';
 import { factor, fraction, magnitude } from '../large/sizes.js';
 
 /**

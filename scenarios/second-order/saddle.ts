@@ -1,6 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { list, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, real, record } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i spectrum_i/2*x_i^2` with eigenvalues of either sign. It need not have a minimizer, so errors are measured from

@@ -1,12 +1,20 @@
 /** A non-convex PL function with the oracle of cubic regularization. */
 
-import { roundedDown, roundedUp } from '../../src/numerics/gram.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { regularizedStep, smallest } from '../../src/problems/functions/cubic.js';
-import { wavySquare } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  type Field,
+  list,
+  positive,
+  real,
+  record,
+  regularizedStep,
+  roundedDown,
+  roundedUp,
+  type Scalar,
+  separable,
+  smallest,
+  wavySquare,
+} from 'boundlab/functions';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
 /**

@@ -1,10 +1,8 @@
 /** A quadratic with known coordinate-wise smoothness constants. */
 
-import { dot } from '../../src/numerics/dot.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { rotated } from '../../src/problems/functions/rotated.js';
-import { filter, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, filter, list, positive, real, record, rotated } from 'boundlab/functions';
+import { dot } from 'boundlab/math';
 import { REFLECTION } from '../formulas.js';
 
 /** The diagonal of Q diag(spectrum) Q with Q the reflection along `normal`, rounded up. */

@@ -1,6 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
 /**
  * A diagonal quadratic with the simple largest eigenvalue h, and other eigenvalues that are well below h. `topError` is the nonzero

@@ -1,12 +1,20 @@
-import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { l1Norm } from '../../src/problems/functions/l1Norm.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { sumOfSquares } from '../../src/problems/functions/sumOfSquares.js';
-import { choice, list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  diagonalQuadratic,
+  l1Norm,
+  largestCurvature,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  sum,
+  sumOfSquares,
+  table,
+} from 'boundlab/functions';
 import { LASSO_TERM } from '../formulas.js';
 
 /**

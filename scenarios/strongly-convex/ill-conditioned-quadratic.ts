@@ -1,7 +1,6 @@
-import { pow } from '../../src/numerics/pow.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { count, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { count, diagonalQuadratic, positive, real, record } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 /**
  * A diagonal quadratic in d dimensions whose eigenvalues form a geometric progression from L/kappa to L, for kappa up to a

@@ -1,6 +1,5 @@
-import { threeSlopes } from '../../src/problems/functions/threeSlopes.js';
-import { positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { positive, real, record, threeSlopes } from 'boundlab/functions';
 
 /**
  * The function with the derivative `25*mu*x` up to s, `mu*(x + 24*s)` up to 2s, and `25*mu*x - 24*mu*s` beyond, for s = `kink`.

@@ -1,8 +1,5 @@
-import { halfSquare } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { halfSquare, list, positive, real, record, separable, sum } from 'boundlab/functions';
 
 /**
  * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for negative ones.

@@ -1,7 +1,6 @@
-import { pow } from '../../src/numerics/pow.js';
-import { quadraticForm } from '../../src/problems/functions/quadraticForm.js';
-import { matrixOrder, positive, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { matrixOrder, positive, quadraticForm, record } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 /**
  * Nesterov's worst strongly convex function, truncated to d dimensions: `f(x) = <y, ((L - mu)/4*T + mu*I)*y>/2` with

@@ -1,10 +1,20 @@
-import { largestCurvature, roundedDown, roundedUp, smallestCurvature } from '../../src/numerics/gram.js';
-import { constant } from '../../src/problems/functions/constant.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { sumOfSquares, sumOfSquaresHessian } from '../../src/problems/functions/sumOfSquares.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  constant,
+  filter,
+  largestCurvature,
+  list,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  shifted,
+  smallestCurvature,
+  sum,
+  sumOfSquares,
+  sumOfSquaresHessian,
+  table,
+} from 'boundlab/functions';
 
 /** Certified smallest eigenvalue of A^T A / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number => roundedDown(smallestCurvature(rows) / rows.length);

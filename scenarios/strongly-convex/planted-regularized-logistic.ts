@@ -1,10 +1,17 @@
-import { largestCurvature, roundedUp } from '../../src/numerics/gram.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { logisticDivergence } from '../../src/problems/functions/logisticDivergence.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  largestCurvature,
+  list,
+  logisticDivergence,
+  positive,
+  real,
+  record,
+  roundedUp,
+  shifted,
+  sum,
+  table,
+} from 'boundlab/functions';
 import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 
 /**

@@ -1,7 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { decay, separableFlow } from '../../src/problems/functions/flows.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { decay, diagonalQuadratic, list, positive, real, record, separableFlow } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i spectrum_i/2*x_i^2`, whose L and mu are exactly the extreme eigenvalues. For methods that are invariant under

@@ -1,9 +1,17 @@
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { reflect, rotated } from '../../src/problems/functions/rotated.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { filter, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  diagonalQuadratic,
+  type Field,
+  filter,
+  list,
+  positive,
+  real,
+  record,
+  reflect,
+  rotated,
+  type Scalar,
+  shifted,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is `x - center` reflected along `first` and `second`. The Hessian is dense, and L

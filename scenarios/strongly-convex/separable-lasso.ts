@@ -1,10 +1,16 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { l1Norm } from '../../src/problems/functions/l1Norm.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { shifted } from '../../src/problems/functions/shifted.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { choice, list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  choice,
+  diagonalQuadratic,
+  l1Norm,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  shifted,
+  sum,
+} from 'boundlab/functions';
 import { LASSO_TERM } from '../formulas.js';
 
 /**

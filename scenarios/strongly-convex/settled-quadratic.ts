@@ -1,6 +1,5 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
 /** {@link quadratic} started near its minimizer, so that the error comes from the noise rather than from the initial distance. */
 export const settledQuadratic = scenario({

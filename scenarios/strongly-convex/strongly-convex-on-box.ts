@@ -1,12 +1,17 @@
-import { diagonalQuadratic } from '../../src/problems/functions/diagonalQuadratic.js';
-import { linear } from '../../src/problems/functions/linear.js';
-import { absolute } from '../../src/problems/functions/links.js';
-import { roundedUp } from '../../src/problems/functions/noiseFacts.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { sum } from '../../src/problems/functions/sum.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  absolute,
+  boxSet,
+  diagonalQuadratic,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  ridges,
+  roundedUp,
+  sum,
+} from 'boundlab/functions';
 
 /**
  * The nonsmooth strongly convex function `f(x) = sum_i (mu/2*x_i^2 + kink*|x_i| + asymmetry*kink*x_i)` on the box

@@ -1,8 +1,7 @@
 /** Adam, AMSGrad: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { huber, reddiLosses, spike } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, noise, nonConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';

@@ -1,10 +1,8 @@
 /** AL-DSGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type LabeledDemo, type MethodRow, type ObservationContext, on } from 'boundlab';
+import { metropolis } from 'boundlab/functions';
 import { addScaled, dot, meanVector, type Rows, tabulate } from 'boundlab/math';
-import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
 import { adjacentLeaderNodes } from './shared/gossip.js';
 import { convex, faintNoise, LOPSIDED, noise, nonConvex, pl, ring, stronglyConvex } from './shared/problems.js';
 import { againstT, linearRate } from './shared/sweeps.js';

@@ -1,8 +1,7 @@
 /** Barzilai-Borwein: the theorem and the experiment of each cell. */
 
-import { on } from 'boundlab';
+import { type EmptyCell, type MethodRow, on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
-import type { EmptyCell, MethodRow } from '../../src/reader/surveyRow.js';
 import { linearRate } from './shared/sweeps.js';
 
 const CURVATURES = tabulate(8, (i) => pow(30, -i / 7));

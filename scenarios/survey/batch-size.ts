@@ -1,8 +1,7 @@
 /** Batch size: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { on, type TopicRow } from 'boundlab';
 import { coordinateSigns, spectralDented } from 'boundlab/scenarios';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
 
 const NOISE_SCALE = 16;
 

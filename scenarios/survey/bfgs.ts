@@ -1,7 +1,6 @@
 /** BFGS: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { type MethodRow, on } from 'boundlab';
 import { atMinimizer } from './shared/generalization.js';
 import { stronglyConvex } from './shared/problems.js';
 import { countIterations, guaranteedIterations, illConditioned, quasiNewtonErrors } from './shared/quasiNewton.js';

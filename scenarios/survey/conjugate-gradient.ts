@@ -1,8 +1,7 @@
 /** Conjugate gradient: the theorem and the experiment of each cell. */
 
-import { on } from 'boundlab';
+import { type EmptyCell, type MethodRow, on } from 'boundlab';
 import { spectralQuadratic } from 'boundlab/scenarios';
-import type { EmptyCell, MethodRow } from '../../src/reader/surveyRow.js';
 import { linearRate } from './shared/sweeps.js';
 
 const nonlinear: EmptyCell = {

@@ -1,8 +1,7 @@
 /** D-PSGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { coordinateSigns, noNoise, pair, splitDented, tiltedLopsidedSquares, uniformRing } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import {
   convex,
   faintNoise,

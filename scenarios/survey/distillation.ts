@@ -1,7 +1,7 @@
 /** Distillation: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, TopicRow } from 'boundlab';
 import type { Rows } from 'boundlab/math';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import {
   initialWeights,
   oneHot,

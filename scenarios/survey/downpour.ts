@@ -1,11 +1,9 @@
 /** Downpour, async: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, type ObservationContext, on } from 'boundlab';
 import { mean, tabulate } from 'boundlab/math';
 import { noNoise, spectralDented, tiltedQuadratics } from 'boundlab/scenarios';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
-import { LONGEST_DELAYS } from '../../theorems/distributed/orders.js';
+import { LONGEST_DELAYS } from '../../theorems/distributed/shared/orders.js';
 import { faintNoise, noise, nonConvex, pl, stronglyConvex, wideConvex } from './shared/problems.js';
 import { againstT, linearRate, logGrid } from './shared/sweeps.js';
 import { asynchronousMeanGap } from './shared/workers.js';

@@ -1,8 +1,7 @@
 /** Early stopping: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { on, type TopicRow } from 'boundlab';
 import { diagonal, tabulate } from 'boundlab/math';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
 
 const SCALES = tabulate(12, (i) => 1 / (i + 1));
 

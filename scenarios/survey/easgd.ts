@@ -1,7 +1,6 @@
 /** EASGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { type MethodRow, on } from 'boundlab';
 import { convex, faintNoise, noise, noisyLopsidedSquare, nonConvex, stronglyConvex } from './shared/problems.js';
 import { againstNT, againstT, linearRate, logGrid } from './shared/sweeps.js';
 

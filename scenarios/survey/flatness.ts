@@ -1,5 +1,5 @@
 /** Flatness: the theorems and experiments of this topic. */
-import type { TopicRow } from '../../src/reader/surveyRow.js';
+import type { TopicRow } from 'boundlab';
 
 export default {
   name: 'Flatness',

@@ -1,8 +1,7 @@
 /** GD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { spectralDented, spectralQuadratic } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstK, linearRate } from './shared/sweeps.js';
 

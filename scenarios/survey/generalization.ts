@@ -1,10 +1,8 @@
 /** Generalization: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { type ConfiguredMethod, type Finding, on, type TopicRow } from 'boundlab';
 import { runMethod } from 'boundlab/math';
 import { adam, gradientDescent } from 'boundlab/methods';
-import type { ConfiguredMethod } from '../../src/definitions/method.js';
-import type { Finding, TopicRow } from '../../src/reader/surveyRow.js';
 import { privateFeatures } from '../../theorems/adaptive/overfitting.js';
 import { logGrid } from './shared/sweeps.js';
 

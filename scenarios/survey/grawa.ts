@@ -1,9 +1,7 @@
 /** GRAWA: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, type ObservationContext, on, type Tuning } from 'boundlab';
 import { mean, pow, tabulate } from 'boundlab/math';
-import type { ObservationContext, Tuning } from '../../src/reader/demoSpec.js';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstT, linearRate, logGrid, SHORT_STEPS } from './shared/sweeps.js';
 import { grawaGradients } from './shared/workers.js';

@@ -1,5 +1,6 @@
 /** Infinite width: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab';
 import {
   addScaled,
   apply,
@@ -10,8 +11,6 @@ import {
   randomWeights,
   tabulate,
 } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import { toRows, toUnitVector } from './shared/classifier.js';
 import { type Matrix, Network, outputsOf } from './shared/network.js';
 import { gramMatrix, parities, TANH } from './shared/regression.js';

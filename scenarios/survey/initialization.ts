@@ -1,7 +1,7 @@
 /** Initialization: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, TopicRow } from 'boundlab';
 import { activations, mean, pow, tabulate } from 'boundlab/math';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import { RELU } from './shared/classifier.js';
 import { Network, squaredGradients, type Vector } from './shared/network.js';
 

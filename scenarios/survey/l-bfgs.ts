@@ -1,8 +1,7 @@
 /** L-BFGS: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { growingVariance } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { atMinimizer } from './shared/generalization.js';
 import { nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { countIterations, guaranteedIterations, illConditioned, quasiNewtonErrors } from './shared/quasiNewton.js';

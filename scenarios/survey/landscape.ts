@@ -1,5 +1,6 @@
 /** Local minima: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, TopicRow } from 'boundlab';
 import {
   addScaled,
   apply,
@@ -12,7 +13,6 @@ import {
   solve,
   transpose,
 } from 'boundlab/math';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import { toRows } from './shared/classifier.js';
 import { Network } from './shared/network.js';
 import { gramMatrix, parities, TANH } from './shared/regression.js';

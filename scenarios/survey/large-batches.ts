@@ -1,7 +1,6 @@
 /** Large batches: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
+import { on, type TopicRow } from 'boundlab';
 import { noise, nonConvex } from './shared/problems.js';
 
 export default {

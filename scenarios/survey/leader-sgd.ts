@@ -1,9 +1,8 @@
 /** Leader SGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 import { gaussian, sumOfCosines } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstT, linearRate, logGrid, SHORT_STEPS } from './shared/sweeps.js';
 

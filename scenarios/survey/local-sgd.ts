@@ -1,9 +1,8 @@
 /** Local SGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 import { coordinateSigns, gaussian, spectralSoftAbsolute, tiltedQuadratics } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { faintNoise, noise, noisyLopsidedSquare, nonConvex, pl, product, wideConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstNT, linearRate, logGrid } from './shared/sweeps.js';
 

@@ -1,9 +1,7 @@
 /** MATCHA: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, type ObservationContext, on } from 'boundlab';
 import { tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { contractionFactor, gossipRound, type RandomMatchings, squaredConsensusError } from './shared/gossip.js';
 import {
   convex,

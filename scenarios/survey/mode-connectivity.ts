@@ -1,8 +1,8 @@
 /** Mode connectivity: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, TopicRow } from 'boundlab';
 import { tabulate } from 'boundlab/math';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
-import { between, type Net, pathThrough, stopsBetween } from '../../theorems/landscape/dropoutPath.js';
+import { between, type Net, pathThrough, stopsBetween } from '../../theorems/landscape/shared/dropoutPath.js';
 import { initialWeights, RELU, testLoss, toRows, train } from './shared/classifier.js';
 import { Network } from './shared/network.js';
 

@@ -1,8 +1,7 @@
 /** Momentum: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type LabeledDemo, type MethodRow, on } from 'boundlab';
 import { spectralQuadratic } from 'boundlab/scenarios';
-import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT, linearRate } from './shared/sweeps.js';
 

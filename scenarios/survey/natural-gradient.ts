@@ -1,8 +1,7 @@
 /** Natural gradient: the theorem and the experiment of each cell. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { diagonal, rows } from 'boundlab/math';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { linearRate } from './shared/sweeps.js';
 
 export default {

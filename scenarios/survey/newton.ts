@@ -1,9 +1,8 @@
 /** Newton: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type LabeledDemo, type MethodRow, on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 import { cubicBowl, logarithmicWell, logisticTail, wavySquares } from 'boundlab/scenarios';
-import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
 import { atMinimizer } from './shared/generalization.js';
 import { againstK, linearRate } from './shared/sweeps.js';
 

@@ -1,7 +1,7 @@
 /** Pruning: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, TopicRow } from 'boundlab';
 import { singularValues } from 'boundlab/math';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import {
   applyMask,
   magnitudeMask,

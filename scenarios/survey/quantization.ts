@@ -1,8 +1,7 @@
 /** Quantization: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab';
 import { mean, sum, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import { initialWeights, RELU, toRows, train } from './shared/classifier.js';
 import { type Matrix, Network, outputsOf, type Vector } from './shared/network.js';
 

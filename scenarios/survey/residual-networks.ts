@@ -1,8 +1,7 @@
 /** Residual networks: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { on, type TopicRow } from 'boundlab';
 import { tabulate } from 'boundlab/math';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
 
 export default {
   name: 'Residual networks',

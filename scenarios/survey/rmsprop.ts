@@ -1,9 +1,8 @@
 /** RMSProp: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { huber, noNoise } from 'boundlab/scenarios';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
-import { largestSequence } from '../../theorems/sequences.js';
+import { largestSequence } from '../../theorems/shared/sequences.js';
 import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';

@@ -1,10 +1,8 @@
 /** SAM: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, type ObservationContext, on } from 'boundlab';
 import { mean, normalCdf, pow } from 'boundlab/math';
 import { uniformSampling } from 'boundlab/scenarios';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstK, againstT } from './shared/sweeps.js';
 import { inValley, VALLEY_ABLATION } from './shared/valley.js';

@@ -1,8 +1,7 @@
 /** Schedules: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { on, type TopicRow } from 'boundlab';
 import { worstCaseInstanceFor } from 'boundlab/scenarios';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
 
 export default {
   name: 'Schedules',

@@ -1,8 +1,7 @@
 /** SGD: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
-import type { LabeledDemo, MethodRow } from '../../src/reader/surveyRow.js';
-import { largestSequence } from '../../theorems/sequences.js';
+import { type LabeledDemo, type MethodRow, on } from 'boundlab';
+import { largestSequence } from '../../theorems/shared/sequences.js';
 import { noise, nonConvex, pl, product } from './shared/problems.js';
 import { againstExamples, againstK, againstT, logGrid } from './shared/sweeps.js';
 

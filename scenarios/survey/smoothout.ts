@@ -1,8 +1,7 @@
 /** SmoothOut: the theorem and the experiment of each cell, and the ablation. */
 
-import { on } from 'boundlab';
+import { type MethodRow, on } from 'boundlab';
 import { pow } from 'boundlab/math';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
 import { convex, faintNoise, noise, nonConvex, pl, stronglyConvex } from './shared/problems.js';
 import { againstExamples, againstT, linearRate } from './shared/sweeps.js';
 import { inValley, VALLEY_ABLATION } from './shared/valley.js';

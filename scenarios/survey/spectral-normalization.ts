@@ -1,8 +1,7 @@
 /** Spectral normalization: the theorems and experiments of this topic. */
 
-import { on } from 'boundlab';
+import { on, type TopicRow } from 'boundlab';
 import { tabulate } from 'boundlab/math';
-import type { TopicRow } from '../../src/reader/surveyRow.js';
 
 const WIDTH = 8;
 

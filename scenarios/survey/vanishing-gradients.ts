@@ -1,8 +1,7 @@
 /** Vanishing gradients: the theorems and experiments of this topic. */
 
+import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab';
 import { activations, pow, type RealActivation, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../src/reader/demoSpec.js';
-import type { Finding, NetworkSize, TopicRow } from '../../src/reader/surveyRow.js';
 import { toUnitVector } from './shared/classifier.js';
 import { type Matrix, Network, squaredGradients, type Vector } from './shared/network.js';
 

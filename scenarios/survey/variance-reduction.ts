@@ -1,7 +1,6 @@
 /** SVRG, SAGA: the theorem and the experiment of each cell. */
 
-import { on } from 'boundlab';
-import type { MethodRow } from '../../src/reader/surveyRow.js';
+import { type MethodRow, on } from 'boundlab';
 import { product } from './shared/problems.js';
 import { againstK, linearRate } from './shared/sweeps.js';
 

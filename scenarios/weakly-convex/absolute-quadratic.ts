@@ -1,10 +1,17 @@
-import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { absoluteQuadratic as link } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  boxSet,
+  type Field,
+  lengthOf,
+  absoluteQuadratic as link,
+  list,
+  positive,
+  real,
+  record,
+  roundedUp,
+  type Scalar,
+  separable,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at `side*relativeStart`. It

@@ -1,11 +1,19 @@
-import { lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { penaltyFlow, separableFlow } from '../../src/problems/functions/flows.js';
-import { minimaxConcave } from '../../src/problems/functions/links.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { list, positive, real, record } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  boxSet,
+  type Field,
+  lengthOf,
+  list,
+  minimaxConcave,
+  penaltyFlow,
+  positive,
+  real,
+  record,
+  roundedUp,
+  type Scalar,
+  separable,
+  separableFlow,
+} from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It is

@@ -1,8 +1,16 @@
-import { largestCurvature, lengthOf, roundedUp } from '../../src/numerics/gram.js';
-import { phaseRetrieval } from '../../src/problems/functions/phaseRetrieval.js';
-import { boxSet } from '../../src/problems/functions/sets.js';
-import { filter, list, real, record, table } from '../../src/problems/generators.js';
-import { scenario } from '../../src/problems/scenario.js';
+import { scenario } from 'boundlab';
+import {
+  boxSet,
+  filter,
+  largestCurvature,
+  lengthOf,
+  list,
+  phaseRetrieval,
+  real,
+  record,
+  roundedUp,
+  table,
+} from 'boundlab/functions';
 
 /** Half the side of the box that signal and start lie in. */
 const SIDE = 3;

@@ -2,18 +2,18 @@
  * Checks proofs of the handbook with Lean, one after the other, and fails if Lean rejects one.
  *
  * `npm run test:external -- lean` checks three random proofs. Or give id prefixes, `--all`, or `--changed` for the proofs whose
- * record in theorems/_data/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
+ * record in scenarios/survey/results/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
-import { leanFile } from '../../src/proofs/lean/file.ts';
-import { exportClaim, isCurrent, provedClaims } from '../../src/proofs/lean/records.ts';
+import { leanFile } from '../../src/engines/proofs/lean/file.ts';
+import { exportClaim, isCurrent, provedClaims } from '../../src/engines/proofs/lean/records.ts';
 import { theorems } from '../../theorems/index.generated.ts';
 
 const SAMPLE_SIZE = 3;
 const FLAGS = ['--all', '--changed', '--write'];
 const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unfinished' };
-const PATH = new URL('../../theorems/_data/lean.json', import.meta.url);
+const PATH = new URL('../../scenarios/survey/results/lean.json', import.meta.url);
 
 function fail(problem) {
   console.error(`npm run test:external -- lean: ${problem}`);

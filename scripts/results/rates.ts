@@ -1,5 +1,5 @@
 /**
- * `npm run rates [-- PATTERN...] [--data]`: measures the given rates, or repeats the stored ones, writes the results in theorems/_data/rates.json,
+ * `npm run rates [-- PATTERN...] [--data]`: measures the given rates, or repeats the stored ones, writes the results in scenarios/survey/results/rates.json,
  * and leaves the cells of the survey to `survey:store`. With --data it repeats the runs on Fashion-MNIST instead, which takes longer.
  */
 import { writeFileSync } from 'node:fs';
@@ -47,6 +47,6 @@ const key = ({ id, demoIndex, data }: StoredRate): string => `${id} ${data?.mode
 const rates = [...storedRates.filter((rate) => all.includes(rate.id) && !isReplaced(rate)), ...fresh];
 rates.sort((a, b) => (key(a) < key(b) ? -1 : 1));
 writeFileSync(
-  new URL('../../theorems/_data/rates.json', import.meta.url),
+  new URL('../../scenarios/survey/results/rates.json', import.meta.url),
   `[\n${rates.map((rate) => JSON.stringify(rate)).join(',\n')}\n]\n`,
 );

@@ -4,8 +4,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import { library } from '../../src/api/handbook.js';
-import { listPositions } from '../../src/api/surveyRows.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
+import { listPositions } from '../../src/api/survey/rows.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
 
 const ids = process.argv.slice(2);
 const missing = ids.filter((id) => !library.theorems[id]);
@@ -29,7 +29,7 @@ const steps: readonly (readonly [name: string, ids: readonly string[], args: rea
   ["the survey's results", inSurvey, script('survey:store')],
   ['the page of errata', withErrata, script('reference')],
   ['the results of Lean', withProof, script('test:external', '--', 'lean', '--changed', '--write')],
-  ['the requirements of the handbook', ids, ['exec', '--', 'vitest', 'run', 'test/core.handbook.ts']],
+  ['the requirements of the handbook', ids, ['exec', '--', 'vitest', 'run', 'test/handbook/core.handbook.ts']],
 ];
 
 const failed = steps.filter(([name, needing, args]) => {

@@ -1,7 +1,7 @@
 /** `npm run survey:tune [-- ROW...]`: tunes the ablation of each finding over its grid, and stores the best point. */
 import { writeFileSync } from 'node:fs';
-import { searchGrid, storedTuning } from '../../src/api/surveyExperiments.js';
-import { listFindings, selectRows } from '../../src/api/surveyRows.js';
+import { searchGrid, storedTuning } from '../../src/api/survey/findings.js';
+import { listFindings, selectRows } from '../../src/api/survey/rows.js';
 
 const selected = selectRows(process.argv.slice(2));
 const lines: string[] = [];

@@ -1,8 +1,8 @@
 /** Generates the page of errata from the `falseClaims` of the handbook. */
 import { library } from '../../src/api/handbook.js';
-import { citation } from '../../src/definitions/reference.js';
-import { specOf } from '../../src/reader/theorem.js';
-import type { ErratumSpec } from '../../src/reader/theoremSpec.js';
+import { citation } from '../../src/model/definitions/reference.js';
+import { specOf } from '../../src/model/reader/theorem.js';
+import type { ErratumSpec } from '../../src/model/reader/theoremSpec.js';
 
 const INTRODUCTION = `# Errata
 

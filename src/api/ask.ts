@@ -2,22 +2,22 @@
 
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { withParameters } from '../definitions/theorem.js';
-import type { Answer } from '../inference/answer.js';
-import { type AnsweredQuestion, answerQuestions } from '../inference/answers.js';
-import type { ResultCache } from '../inference/cache.js';
-import { hasChoice, isQuestion } from '../inference/unknown.js';
+import type { Answer } from '../engines/inference/answer.js';
+import { type AnsweredQuestion, answerQuestions } from '../engines/inference/answers.js';
+import type { ResultCache } from '../engines/inference/cache.js';
+import { hasChoice, isQuestion } from '../engines/inference/unknown.js';
 import { unfold } from '../language/ir/formula.js';
 import type { Expr, Notation } from '../language/ir/nodes.js';
 import { UNKNOWN } from '../language/ir/solve.js';
 import { userName } from '../language/ir/symbols.js';
 import { references, rewrite } from '../language/ir/traverse.js';
 import { notationField } from '../language/print/notation.js';
-import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
-import { inEngineSymbols, parameterText } from '../simulation/describe.js';
-import { theoremUnderTest } from '../simulation/experiment.js';
-import { expectWholeClasses, isOfFamily } from '../simulation/hypotheses.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { withParameters } from '../model/definitions/theorem.js';
+import { bindParameters, definedParameters } from '../model/simulation/bindParameters.js';
+import { inEngineSymbols, parameterText } from '../model/simulation/describe.js';
+import { expectWholeClasses, isOfFamily } from '../model/simulation/hypotheses.js';
+import { theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 

@@ -1,7 +1,7 @@
 /** The use case `prove --best-rate`: the best linear convergence rate that a quadratic Lyapunov function gives. */
 
-import { type BestRate, searchBestRate } from '../proofs/search/rate.js';
-import { evaluateGiven } from '../simulation/givenValues.js';
+import { type BestRate, searchBestRate } from '../engines/proofs/search/rate.js';
+import { evaluateGiven } from '../model/simulation/givenValues.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { apartFromSet } from './optionFields.js';

@@ -2,27 +2,27 @@
 
 import { formatValue, InstanceError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
-import type { Measure } from '../definitions/measure.js';
-import type { RunView } from '../definitions/methodContext.js';
-import type { Claim, ParameterRule } from '../definitions/theorem.js';
 import { literal } from '../language/ir/build.js';
 import { freeSymbols, hasPlaceholder } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { formulaText } from '../language/print/formula.js';
+import type { Measure } from '../model/definitions/measure.js';
+import type { RunView } from '../model/definitions/methodContext.js';
+import type { Claim, ParameterRule } from '../model/definitions/theorem.js';
+import { bindParameters, definedParameters } from '../model/simulation/bindParameters.js';
+import { comparer } from '../model/simulation/compare.js';
+import { claimStatement, inEngineSymbols, symbolText } from '../model/simulation/describe.js';
+import { brokenConditions } from '../model/simulation/generateTestCase.js';
+import { hypothesesOf } from '../model/simulation/hypotheses.js';
+import { constantsOf, scopeOf, type TheoremUnderTest, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
+import { requirementsOf } from '../model/simulation/registry.js';
+import { methodParameters } from '../model/simulation/trajectory.js';
+import { claimNumber } from '../model/simulation/userTestCase.js';
 import { sharedArena } from '../numerics/arena.js';
 import { floatField, floatSpace } from '../numerics/spaces/float64.js';
 import type { Scalar } from '../numerics/spaces/space.js';
-import { bindParameters, definedParameters } from '../simulation/bindParameters.js';
-import { comparer } from '../simulation/compare.js';
-import { claimStatement, inEngineSymbols, symbolText } from '../simulation/describe.js';
-import { constantsOf, scopeOf, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import { brokenConditions } from '../simulation/generateTestCase.js';
-import { hypothesesOf } from '../simulation/hypotheses.js';
-import { requirementsOf } from '../simulation/registry.js';
-import { methodParameters } from '../simulation/trajectory.js';
-import { claimNumber } from '../simulation/userTestCase.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './withheldIterates.js';
+import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './solvers/withheldIterates.js';
 
 /** The options of {@link bound}. */
 export interface BoundOptions extends UserDefinitions {

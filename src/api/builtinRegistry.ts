@@ -2,8 +2,8 @@
 
 import { scenarios } from '../../scenarios/index.generated.js';
 import { theorems } from '../../theorems/index.generated.js';
-import { assumptions } from '../library/assumptions/index.generated.js';
-import type { Library } from '../simulation/registry.js';
+import { assumptions } from '../model/library/assumptions/index.generated.js';
+import type { Library } from '../model/simulation/registry.js';
 
 /** The bibliography (`works`) is left empty, so that the page's web worker does not bundle a second copy of it. */
 export const builtinRegistry: Library = { theorems, scenarios, assumptions, works: {} };

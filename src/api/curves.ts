@@ -2,12 +2,12 @@
 
 import { DefinitionError, formatValue } from '../common/errors.js';
 import { didYouMean, ownValue } from '../common/suggestions.js';
-import type { MethodText } from '../definitions/method.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { BUILTIN_METHODS } from '../reader/json.js';
-import { shortValue } from '../reproduce/setting.js';
-import { inEngineSymbols } from '../simulation/describe.js';
-import type { GivenValues } from '../simulation/givenValues.js';
+import { shortValue } from '../engines/reproduce/setting.js';
+import type { MethodText } from '../model/definitions/method.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { BUILTIN_METHODS } from '../model/reader/json.js';
+import { inEngineSymbols } from '../model/simulation/describe.js';
+import type { GivenValues } from '../model/simulation/givenValues.js';
 import { type LoadedTheorem, library, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { isUpdateRule, type MethodAt, methodAt, suggestMethod, titleOf } from './methodAt.js';
 import { combinations, hasReplacedMethod, type TheoremAt } from './theoremAt.js';

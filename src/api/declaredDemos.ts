@@ -1,14 +1,14 @@
 /** Finds the demonstrations that are written down for a theorem: in the user's file, or in the rows of the survey. */
 
 import { DefinitionError } from '../common/errors.js';
-import type { Claim, Theorem } from '../definitions/theorem.js';
-import { idOf } from '../library/loadTheorem.js';
-import type { DemoSpec } from '../reader/demoSpec.js';
-import type { SurveyExperiment } from '../reader/surveyRow.js';
-import { type Demo, parseDemo, readDemo } from '../reproduce/definition.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
+import { type Demo, parseDemo, readDemo } from '../engines/reproduce/definition.js';
+import type { Claim, Theorem } from '../model/definitions/theorem.js';
+import { idOf } from '../model/library/loadTheorem.js';
+import type { DemoSpec } from '../model/reader/demoSpec.js';
+import type { SurveyExperiment } from '../model/reader/surveyRow.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { library } from './handbook.js';
-import { type GridCell, listCells, selectRows, surveyRows } from './surveyRows.js';
+import { type GridCell, listCells, selectRows, surveyRows } from './survey/rows.js';
 
 /** Returns the claim that a row names. */
 export function findClaim(id: string, name: string | undefined): Claim {

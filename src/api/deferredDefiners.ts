@@ -5,8 +5,8 @@
  * of them.
  */
 
-import type { DeferredTheorem } from '../library/loadTheorem.js';
-import { theorem as parseTheorem } from '../reader/theorem.js';
+import type { DeferredTheorem } from '../model/library/loadTheorem.js';
+import { theorem as parseTheorem } from '../model/reader/theorem.js';
 
 export * from './definers.js';
 

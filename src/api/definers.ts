@@ -1,13 +1,32 @@
 /** The functions that define theorems and their parts. The root of the package exports all of them. */
 
-export { on } from '../definitions/caseSpec.js';
-export type { Measure } from '../definitions/measure.js';
-export type { Method } from '../definitions/method.js';
-export { experiment } from '../library/experiments/experiment.js';
-export { type Assumption, assumption } from '../problems/assumption.js';
-export { implication } from '../problems/facts.js';
-export { compressor, network, noise, type Scenario, type ScenarioInstance, scenario } from '../problems/scenario.js';
-export { custom } from '../reader/customAssumption.js';
-export { theorem } from '../reader/theorem.js';
-export { measure } from '../simulation/defineMeasure.js';
-export { method } from '../simulation/defineMethod.js';
+export { InstanceError } from '../common/errors.js';
+export { type CaseInput, on } from '../model/definitions/caseSpec.js';
+export type { Measure } from '../model/definitions/measure.js';
+export type { ConfiguredMethod, Method } from '../model/definitions/method.js';
+export type { ObserveContext } from '../model/definitions/theorem.js';
+export { computation } from '../model/library/computations/computation.js';
+export { type Assumption, assumption } from '../model/problems/assumption.js';
+export { implication } from '../model/problems/facts.js';
+export {
+  compressor,
+  network,
+  noise,
+  type Scenario,
+  type ScenarioInstance,
+  scenario,
+} from '../model/problems/scenario.js';
+export { custom } from '../model/reader/customAssumption.js';
+export type { DemoSpec, ObservationContext, Tuning } from '../model/reader/demoSpec.js';
+export type {
+  EmptyCell,
+  Finding,
+  LabeledDemo,
+  MethodRow,
+  NetworkSize,
+  SurveyCell,
+  TopicRow,
+} from '../model/reader/surveyRow.js';
+export { theorem } from '../model/reader/theorem.js';
+export { measure } from '../model/simulation/defineMeasure.js';
+export { method } from '../model/simulation/defineMethod.js';

@@ -1,9 +1,9 @@
 /** Describes the problem and the parameters of runs, in the setting of a result and in the caption of its figure. */
 
 import { formatNumber } from '../common/layout.js';
-import { methodSymbols } from '../reproduce/planRun.js';
-import { describeArbitraryValues, shortValue } from '../reproduce/setting.js';
-import { symbolText } from '../simulation/describe.js';
+import { methodSymbols } from '../engines/reproduce/planRun.js';
+import { describeArbitraryValues, shortValue } from '../engines/reproduce/setting.js';
+import { symbolText } from '../model/simulation/describe.js';
 import type { Curve } from './curves.js';
 import { describePart, Problem } from './problem/problem.js';
 import { captionOf, type MeasuredCurve } from './resultTable.js';

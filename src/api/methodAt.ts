@@ -2,15 +2,15 @@
 
 import { BoundlabError, DefinitionError, FormulaError, formatValue, InstanceError } from '../common/errors.js';
 import { didYouMean, ownValue } from '../common/suggestions.js';
-import type { ConfiguredMethod, Method, MethodText, Tunable } from '../definitions/method.js';
-import type { MethodParameters } from '../definitions/methodContext.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { BUILTIN_METHODS } from '../reader/json.js';
-import { namedSystemOf } from '../reader/system/namedSystem.js';
-import { theorem as defineTheorem } from '../reader/theorem.js';
-import type { AssumptionText } from '../reader/theoremSpec.js';
-import { method as defineMethod, type UpdateRuleMethod } from '../simulation/defineMethod.js';
-import type { GivenValues } from '../simulation/givenValues.js';
+import type { ConfiguredMethod, Method, MethodText, Tunable } from '../model/definitions/method.js';
+import type { MethodParameters } from '../model/definitions/methodContext.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { BUILTIN_METHODS } from '../model/reader/json.js';
+import { namedSystemOf } from '../model/reader/system/namedSystem.js';
+import { theorem as defineTheorem } from '../model/reader/theorem.js';
+import type { AssumptionText } from '../model/reader/theoremSpec.js';
+import { method as defineMethod, type UpdateRuleMethod } from '../model/simulation/defineMethod.js';
+import type { GivenValues } from '../model/simulation/givenValues.js';
 import { evaluateText, freeSymbols } from './formulas.js';
 import { expectFormulas, type ParameterValues } from './theoremAt.js';
 import { USUAL_VALUES } from './usualValues.js';

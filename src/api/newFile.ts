@@ -2,8 +2,8 @@
 
 import { InstanceError } from '../common/errors.js';
 import { suggestKnown } from '../common/suggestions.js';
-import { EXAMPLES } from '../reader/examples.js';
-import { formatTheoremFile } from '../reader/json.js';
+import { EXAMPLES } from '../model/reader/examples.js';
+import { formatTheoremFile } from '../model/reader/json.js';
 
 const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
 

@@ -1,6 +1,6 @@
 /** Checks a user's theorem before its rate is measured, since a false bound can have the right slope on one problem. */
 
-import type { Counterexample } from '../testing/verdict.js';
+import type { Counterexample } from '../engines/testing/verdict.js';
 import { check } from './check.js';
 import type { Control } from './control.js';
 import type { LoadedTheorem } from './handbook.js';

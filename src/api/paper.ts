@@ -5,7 +5,7 @@ import { annotationsIn, type Block, type Proof, type ReadFile, TexDocument } fro
 import { readProof } from '../language/tex/proof.js';
 import { isAnnotated, isOnlySetting, readStatement } from '../language/tex/statement.js';
 import { expectOwnSymbols } from '../language/tex/symbols.js';
-import { type TheoremJson, theoremFromJson } from '../reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../model/reader/json.js';
 import { type PaperLink, paperError, readLinks } from './proofLinks.js';
 
 /** A theorem, lemma, proposition or corollary of a paper. */

@@ -1,15 +1,22 @@
 /** Objective functions with known constants, drawn from a scenario for property tests. */
 
 import { DefinitionError, InstanceError } from '../common/errors.js';
-import type { Theorem } from '../definitions/theorem.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { sample } from '../model/problems/generators.js';
+import type { Problem } from '../model/problems/problem.js';
+import type { Scenario } from '../model/problems/scenario.js';
+import type { NamedInstance } from '../model/simulation/prepareTestCase.js';
+import {
+  allFacts,
+  candidates,
+  type Library,
+  nameOf,
+  requirementsOf,
+  scenarioNamed,
+} from '../model/simulation/registry.js';
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import { sample } from '../problems/generators.js';
-import type { Problem } from '../problems/problem.js';
-import type { Scenario } from '../problems/scenario.js';
-import type { NamedInstance } from '../simulation/experiment.js';
-import { allFacts, candidates, type Library, nameOf, requirementsOf, scenarioNamed } from '../simulation/registry.js';
 import { libraryWith, type UserDefinitions } from './handbook.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */

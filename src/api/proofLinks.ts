@@ -1,11 +1,11 @@
 /** Makes a theorem of each link of a proof, so that no link changes how another one is read or how well it is tested. */
 
 import { BoundlabError, type ErrorFacts } from '../common/errors.js';
-import type { Theorem } from '../definitions/theorem.js';
 import { userName } from '../language/ir/symbols.js';
 import { type LinkText, withCondition } from '../language/tex/proof.js';
 import { expectOwnSymbols } from '../language/tex/symbols.js';
-import { type TheoremJson, theoremFromJson } from '../reader/json.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { type TheoremJson, theoremFromJson } from '../model/reader/json.js';
 
 /** One relation of a displayed chain, with its two sides. */
 export type PaperLink = { readonly file: string } & Pick<LinkText, 'line' | 'text' | 'replacements'> &

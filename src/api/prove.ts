@@ -1,15 +1,15 @@
 /** The use case `prove`: checks or searches for a Lyapunov (potential) function proof for every k. */
 import { InstanceError, UnsupportedError } from '../common/errors.js';
-import type { Proof } from '../definitions/proof.js';
-import { proofLatex } from '../proofs/latex.js';
-import { leanFile, theoremText } from '../proofs/lean/file.js';
-import { proveClaim } from '../proofs/prove.js';
-import type { FailureKind } from '../proofs/search/search.js';
-import { remaindersOf } from '../proofs/squaresLatex.js';
-import { statementToJson } from '../reader/json.js';
-import { claimStatement } from '../simulation/describe.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import { claimNumber } from '../simulation/userTestCase.js';
+import { proofLatex } from '../engines/proofs/latex.js';
+import { leanFile, theoremText } from '../engines/proofs/lean/file.js';
+import { proveClaim } from '../engines/proofs/prove.js';
+import type { FailureKind } from '../engines/proofs/search/search.js';
+import { remaindersOf } from '../engines/proofs/squaresLatex.js';
+import type { Proof } from '../model/definitions/proof.js';
+import { statementToJson } from '../model/reader/json.js';
+import { claimStatement } from '../model/simulation/describe.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
+import { claimNumber } from '../model/simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { PROOF_SCHEMA, type ProofFile } from './verify.js';

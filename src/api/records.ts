@@ -1,9 +1,9 @@
 /** Exports every iteration of every run as a table, for CSV and Parquet files. */
 
-import { rowScope } from '../simulation/compare.js';
-import { rowIndices } from '../simulation/comparisonRecords.js';
-import { floatField } from '../simulation/experiment.js';
-import type { Simulation } from '../simulation/simulation.js';
+import { rowScope } from '../model/simulation/compare.js';
+import { rowIndices } from '../model/simulation/comparisonRecords.js';
+import { floatField } from '../model/simulation/prepareTestCase.js';
+import type { Simulation } from '../model/simulation/simulation.js';
 
 /** A column with one number for each row of each run. It is null in the rows to which a claim does not apply. */
 export interface RecordColumn {

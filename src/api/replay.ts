@@ -1,7 +1,7 @@
 /** The use case `replay`: recomputes one comparison in float64 and with 60 digits. */
 
-import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../testing/replay.js';
-import type { Counterexample } from '../testing/verdict.js';
+import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../engines/testing/replay.js';
+import type { Counterexample } from '../engines/testing/verdict.js';
 import { type Control, reporter } from './control.js';
 import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import {

@@ -1,16 +1,16 @@
 /** Runs a demonstration on Fashion-MNIST or on the user's data, in place of its own problem. */
 
 import { DefinitionError } from '../common/errors.js';
-import type { Theorem } from '../definitions/theorem.js';
-import type { LabeledData } from '../reproduce/classifiers.js';
-import { population } from '../reproduce/dataProblem.js';
-import { fitSweep, measureDecay } from '../reproduce/decay.js';
-import { DEFAULT_RUNS, type Demo } from '../reproduce/definition.js';
-import { assumesMinimizer, isStochastic, moveToPopulation, sweepRidge } from '../reproduce/onData.js';
-import { testBound } from '../reproduce/rules.js';
-import { shortValue } from '../reproduce/setting.js';
-import { Sweep } from '../reproduce/sweep.js';
-import type { TheoremUnderTest } from '../simulation/experiment.js';
+import type { LabeledData } from '../engines/reproduce/classifiers.js';
+import { population } from '../engines/reproduce/dataProblem.js';
+import { fitSweep, measureDecay } from '../engines/reproduce/decay.js';
+import { DEFAULT_RUNS, type Demo } from '../engines/reproduce/definition.js';
+import { assumesMinimizer, isStochastic, moveToPopulation, sweepRidge } from '../engines/reproduce/onData.js';
+import { testBound } from '../engines/reproduce/rules.js';
+import { shortValue } from '../engines/reproduce/setting.js';
+import { Sweep } from '../engines/reproduce/sweep.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import type { TheoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { type Control, fractionReporter, reporter } from './control.js';
 import type { DataWithLoss } from './data.js';
 import { loadFashionMnist } from './node/fashionMnist.js';

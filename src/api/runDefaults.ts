@@ -6,30 +6,34 @@
  */
 
 import { InstanceError } from '../common/errors.js';
-import { hash } from '../numerics/random.js';
-import { sample } from '../problems/generators.js';
-import type { Scenario } from '../problems/scenario.js';
-import { population } from '../reproduce/dataProblem.js';
-import { DEFAULT_RUNS, sweepsIterations } from '../reproduce/definition.js';
-import { moveToPopulation } from '../reproduce/onData.js';
-import { withDefaults } from '../simulation/bindParameters.js';
+import { population } from '../engines/reproduce/dataProblem.js';
+import { DEFAULT_RUNS, sweepsIterations } from '../engines/reproduce/definition.js';
+import { moveToPopulation } from '../engines/reproduce/onData.js';
+import { sample } from '../model/problems/generators.js';
+import type { Scenario } from '../model/problems/scenario.js';
+import { withDefaults } from '../model/simulation/bindParameters.js';
+import {
+  chooseParameters,
+  type ScenarioCombination,
+  scenarioCombinations,
+} from '../model/simulation/generateTestCase.js';
 import {
   buildSetup,
   type ComposedInstance,
   resolveDeclaredCase,
   type TestCase,
   type TheoremUnderTest,
-} from '../simulation/experiment.js';
-import { chooseParameters, type ScenarioCombination, scenarioCombinations } from '../simulation/generateTestCase.js';
-import { candidates, satisfiesAll } from '../simulation/registry.js';
-import { Simulation } from '../simulation/simulation.js';
+} from '../model/simulation/prepareTestCase.js';
+import { candidates, satisfiesAll } from '../model/simulation/registry.js';
+import { Simulation } from '../model/simulation/simulation.js';
 import {
   combinationOf,
   completeTestCase,
   parametersOf,
   ruledOut,
   type UserTestCase,
-} from '../simulation/userTestCase.js';
+} from '../model/simulation/userTestCase.js';
+import { hash } from '../numerics/random.js';
 import { declaredDemos } from './declaredDemos.js';
 import { loadFashionMnist } from './node/fashionMnist.js';
 

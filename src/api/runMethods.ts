@@ -1,9 +1,9 @@
 /** The use case `run`: several methods on one problem, each next to the bound of its theorem. */
 
 import { DefinitionError } from '../common/errors.js';
-import type { Budget } from '../reproduce/budget.js';
-import type { CostUnit } from '../reproduce/cost.js';
-import type { MeasureChoice } from '../reproduce/sharedMeasure.js';
+import type { Budget } from '../engines/reproduce/budget.js';
+import type { CostUnit } from '../engines/reproduce/cost.js';
+import type { MeasureChoice } from '../engines/reproduce/sharedMeasure.js';
 import type { Control } from './control.js';
 import { type Curves, caveatOf, joinNotes, listCurves } from './curves.js';
 import { captionOfRuns, describeParameters, describeProblem, describeTraining } from './describeRuns.js';

@@ -1,9 +1,9 @@
 /** The long adversarial search of `check --budget`, in independent rounds that threads or cluster nodes can share. */
 
-import { type Exploration, explore } from '../testing/explore.js';
-import { targets } from '../testing/search.js';
-import { overall } from '../testing/summary.js';
-import type { ClaimVerdict, Verdict } from '../testing/verdict.js';
+import { type Exploration, explore } from '../engines/testing/explore.js';
+import { targets } from '../engines/testing/search.js';
+import { overall } from '../engines/testing/summary.js';
+import type { ClaimVerdict, Verdict } from '../engines/testing/verdict.js';
 import { type Control, reporter } from './control.js';
 import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 

@@ -5,28 +5,28 @@
  */
 
 import { InstanceError } from '../common/errors.js';
-import type { Claim, DeclaredCase, Theorem } from '../definitions/theorem.js';
-import { changeTheorem, perClaimChanges } from '../simulation/applyMutant.js';
-import { Typesetter } from '../simulation/claimLatex.js';
-import type { ComparisonRecord } from '../simulation/comparisonRecords.js';
-import { claimText } from '../simulation/describe.js';
+import { hallLower, hallUpper } from '../engines/testing/statistics/limits.js';
+import type { Claim, DeclaredCase, Theorem } from '../model/definitions/theorem.js';
+import { changeTheorem, perClaimChanges } from '../model/simulation/applyMutant.js';
+import { Typesetter } from '../model/simulation/claimLatex.js';
+import type { ComparisonRecord } from '../model/simulation/comparisonRecords.js';
+import { claimText } from '../model/simulation/describe.js';
+import { drawTestCase, scenarioCombinations } from '../model/simulation/generateTestCase.js';
 import {
   resolveDeclaredCase,
   type TestCase,
   type TheoremUnderTest,
   theoremUnderTest,
-} from '../simulation/experiment.js';
-import { drawTestCase, scenarioCombinations } from '../simulation/generateTestCase.js';
-import type { Library } from '../simulation/registry.js';
+} from '../model/simulation/prepareTestCase.js';
+import type { Library } from '../model/simulation/registry.js';
 import {
   type ByRow,
   type RunSides,
   Simulation,
   type SimulationOptions,
   sampledMean,
-} from '../simulation/simulation.js';
-import { claimNumber, completeTestCase, type UserTestCase } from '../simulation/userTestCase.js';
-import { hallLower, hallUpper } from '../testing/statistics/limits.js';
+} from '../model/simulation/simulation.js';
+import { claimNumber, completeTestCase, type UserTestCase } from '../model/simulation/userTestCase.js';
 
 interface SeriesQuery extends UserTestCase, SimulationOptions {
   /** Index of the claim; defaults to 0. */

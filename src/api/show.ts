@@ -1,14 +1,14 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
 import { mathText } from '../common/mathText.js';
-import type { Citation } from '../definitions/reference.js';
-import { isQuestion } from '../inference/unknown.js';
-import { type Tier, tierOf } from '../library/loadTheorem.js';
-import { previewWorstCases, type WorstCasePreview } from '../pep/evidence.js';
-import { claimStatement, quantifierText } from '../simulation/describe.js';
-import { theoremUnderTest } from '../simulation/experiment.js';
-import { type Statement, statementOf } from '../simulation/statement.js';
-import { runLine } from '../testing/counterexample.js';
+import { isQuestion } from '../engines/inference/unknown.js';
+import { previewWorstCases, type WorstCasePreview } from '../engines/pep/evidence.js';
+import { runLine } from '../engines/testing/counterexample.js';
+import type { Citation } from '../model/definitions/reference.js';
+import { type Tier, tierOf } from '../model/library/loadTheorem.js';
+import { claimStatement, quantifierText } from '../model/simulation/describe.js';
+import { theoremUnderTest } from '../model/simulation/prepareTestCase.js';
+import { type Statement, statementOf } from '../model/simulation/statement.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 

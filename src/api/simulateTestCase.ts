@@ -2,18 +2,23 @@
 
 import { InstanceError } from '../common/errors.js';
 import { formatValues } from '../common/layout.js';
-import { isMeasured } from '../definitions/measure.js';
-import type { Claim, Measurements, Theorem } from '../definitions/theorem.js';
-import { leftSideTitle } from '../reproduce/sharedMeasure.js';
-import { allConstants } from '../reproduce/tuning.js';
-import { definedParameters, determinedParameters } from '../simulation/bindParameters.js';
-import { rowScope } from '../simulation/compare.js';
-import { type ComparisonRecord, rowIndices } from '../simulation/comparisonRecords.js';
-import { claimStatement, claimText, inEngineSymbols, statedValues } from '../simulation/describe.js';
-import { floatField, type TestCase, type TheoremUnderTest, theoremUnderTest } from '../simulation/experiment.js';
-import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../simulation/givenValues.js';
-import { type ByRow, type RunSides, Simulation, sampledMean } from '../simulation/simulation.js';
-import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../simulation/userTestCase.js';
+import { leftSideTitle } from '../engines/reproduce/sharedMeasure.js';
+import { allConstants } from '../engines/reproduce/tuning.js';
+import { isMeasured } from '../model/definitions/measure.js';
+import type { Claim, Measurements, Theorem } from '../model/definitions/theorem.js';
+import { definedParameters, determinedParameters } from '../model/simulation/bindParameters.js';
+import { rowScope } from '../model/simulation/compare.js';
+import { type ComparisonRecord, rowIndices } from '../model/simulation/comparisonRecords.js';
+import { claimStatement, claimText, inEngineSymbols, statedValues } from '../model/simulation/describe.js';
+import { evaluateGiven, type GivenValues, solveDefinitions, withoutFormulas } from '../model/simulation/givenValues.js';
+import {
+  floatField,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../model/simulation/prepareTestCase.js';
+import { type ByRow, type RunSides, Simulation, sampledMean } from '../model/simulation/simulation.js';
+import { claimNumber, completeTestCase, exactTestCase, type UserTestCase } from '../model/simulation/userTestCase.js';
 import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { apartFromSet } from './optionFields.js';

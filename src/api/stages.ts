@@ -1,9 +1,9 @@
 /** The stages of a check in report order, for front ends that must not load the handbook. */
 
-import type { Stage } from '../definitions/theorem.js';
-import type { StageOutcome } from '../testing/verdict.js';
+import type { StageOutcome } from '../engines/testing/verdict.js';
+import type { Stage } from '../model/definitions/theorem.js';
 
-export { STAGES, type Stage } from '../definitions/theorem.js';
+export { STAGES, type Stage } from '../model/definitions/theorem.js';
 
 const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   validation: 'validation',

@@ -1,15 +1,15 @@
 /** Reads a theorem from its source text as JSON, for every front end. */
 
 import { DefinitionError, formatValue } from '../common/errors.js';
-import type { MethodText } from '../definitions/method.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { undeclaredSymbols } from '../reader/complete/standardSymbols.js';
-import { specFromJson, type TheoremJson, theoremFromJson } from '../reader/json.js';
-import { parseReading } from '../reader/parseReading.js';
+import type { MethodText } from '../model/definitions/method.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { undeclaredSymbols } from '../model/reader/complete/standardSymbols.js';
+import { specFromJson, type TheoremJson, theoremFromJson } from '../model/reader/json.js';
+import { parseReading } from '../model/reader/parseReading.js';
 import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from './handbook.js';
 import { withClaim } from './theoremAt.js';
 
-export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../reader/json.js';
+export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../model/reader/json.js';
 
 /** The id of a theorem that has neither a file nor a title. An id determines the random test cases. */
 export const UNTITLED_ID = 'my-bound';

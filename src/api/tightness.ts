@@ -1,6 +1,6 @@
 /** Decides how close a bound is to being attained, by one rule for the report of `check` and the matchers. */
 
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
 
 /** Returns whether a ratio measured/bound equals 1 up to a relative error of 1e-6. */
 export const isAttained = (ratio: number): boolean => Math.abs(ratio - 1) <= 1e-6;

@@ -1,12 +1,12 @@
 /** Prepares a curve whose runs each draw a training set from the examples of a problem. */
 
 import { InstanceError } from '../common/errors.js';
-import type { Theorem } from '../definitions/theorem.js';
-import type { Problem } from '../problems/problem.js';
-import type { Prices } from '../reproduce/cost.js';
-import type { RunPlan } from '../reproduce/planRun.js';
-import { buildSetup, floatField, scopeOf } from '../simulation/experiment.js';
-import { trainingSizes } from '../simulation/training.js';
+import type { Prices } from '../engines/reproduce/cost.js';
+import type { RunPlan } from '../engines/reproduce/planRun.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import type { Problem } from '../model/problems/problem.js';
+import { buildSetup, floatField, scopeOf } from '../model/simulation/prepareTestCase.js';
+import { trainingSizes } from '../model/simulation/training.js';
 import type { Curve } from './curves.js';
 import { buildPart, type ProblemParts } from './problem/parts.js';
 

@@ -1,6 +1,6 @@
 /** Decides whether a verdict passes or fails a build. */
 
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
 
 /** What a verdict means for a build: 'wrong' fails it, 'inconclusive' does not. */
 export type Standing = 'as expected' | 'wrong' | 'inconclusive';

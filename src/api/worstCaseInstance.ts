@@ -3,9 +3,9 @@
 import { againstSchedule } from '../../scenarios/index.generated.js';
 import { parseFormula } from '../language/check/formula.js';
 import { compile } from '../language/ir/formula.js';
-import { tabulate } from '../library/experiments/vectors.js';
+import { tabulate } from '../model/library/computations/vectors.js';
+import type { ScenarioInstance } from '../model/problems/scenario.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import type { ScenarioInstance } from '../problems/scenario.js';
 
 /**
  * Returns the worst convex function for the last iterate of the subgradient method with a schedule, for G = D = 1.

@@ -3,8 +3,8 @@
 import type { Progress as Step } from '../api/control.js';
 import { testedReading } from '../api/handbook.js';
 import { formatRows, joinSections } from '../common/layout.js';
-import { headlineLines } from '../format/explain.js';
-import { readingLines } from '../format/reading.js';
+import { headlineLines } from '../output/format/explain.js';
+import { readingLines } from '../output/format/reading.js';
 import { presentation } from './checkReport.js';
 import { loadedTheorem, type Workspace } from './loadTheoremFiles.js';
 import type { Progress } from './progress.js';

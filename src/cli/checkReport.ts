@@ -2,9 +2,9 @@
 
 import { verdictStatus } from '../api/verdictStatus.js';
 import { formatCount, joinSections, plural } from '../common/layout.js';
-import { type ExplanationOptions, explainVerdict } from '../format/explain.js';
-import { bold } from '../format/table.js';
-import type { Counterexample, Verdict } from '../testing/verdict.js';
+import type { Counterexample, Verdict } from '../engines/testing/verdict.js';
+import { type ExplanationOptions, explainVerdict } from '../output/format/explain.js';
+import { bold } from '../output/format/table.js';
 import {
   COLORS,
   controlLines,

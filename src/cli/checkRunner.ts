@@ -1,8 +1,8 @@
 /** Checks theorems, and resumes from the verdicts of an earlier run. */
 
 import type { CheckOptions } from '../api/check.js';
-import type { Library } from '../simulation/registry.js';
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
+import type { Library } from '../model/simulation/registry.js';
 import { CheckLog } from './checkLog.js';
 import type { Report } from './junit.js';
 import type { Workspace } from './loadTheoremFiles.js';

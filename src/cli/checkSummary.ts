@@ -3,10 +3,10 @@
 import { worstOverBound } from '../api/tightness.js';
 import { verdictStatus } from '../api/verdictStatus.js';
 import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
-import { assertedClaims, countKilled, maxRatio, warnings } from '../format/evidence.js';
-import { headline } from '../format/explain.js';
-import { columns, green, red, type TableCell, yellow } from '../format/table.js';
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
+import { assertedClaims, countKilled, maxRatio, warnings } from '../output/format/evidence.js';
+import { headline } from '../output/format/explain.js';
+import { columns, green, red, type TableCell, yellow } from '../output/format/table.js';
 import type { Report } from './junit.js';
 
 export const COLORS = { 'as expected': green, inconclusive: yellow, wrong: red } as const;

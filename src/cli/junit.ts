@@ -2,8 +2,8 @@
 
 import { verdictStatus } from '../api/verdictStatus.js';
 import { escaped } from '../common/escaped.js';
-import { explainVerdict, formatIncomplete } from '../format/explain.js';
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
+import { explainVerdict, formatIncomplete } from '../output/format/explain.js';
 import type { SerializedError } from './serializeError.js';
 
 /** A theorem with its verdict, or with the error that prevented the check. */

@@ -1,7 +1,7 @@
 /** Writes the page, which `survey` and `report` share. */
 
 import { library } from '../api/handbook.js';
-import type { SurveyResult } from '../api/survey.js';
+import type { SurveyResult } from '../api/survey/survey.js';
 import { type ReportAssets, type ReportContent, report } from '../web/data/report.js';
 import { surveyOfRun, surveyPageIds, verdictOf } from '../web/data/survey.js';
 import type { PageParts } from '../web/html.js';

@@ -3,7 +3,7 @@
 import { extname } from 'node:path';
 import type { ResultTable } from '../api/resultTable.js';
 import { toPng } from '../integrations/image.js';
-import { type Figure, resultsFigure, type ThemeName, toSvg } from '../plots/index.js';
+import { type Figure, resultsFigure, type ThemeName, toSvg } from '../output/plots/index.js';
 import { figurePage } from './figurePage.js';
 import { withPngMark } from './fileFormats.js';
 import { expectWritable, writeMarkup, writeOutput } from './files.js';

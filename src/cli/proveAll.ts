@@ -3,9 +3,9 @@
 import type { ProveResult } from '../api/prove.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../api/tasks.js';
 import { formatError } from '../common/errors.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { readingLines } from '../format/reading.js';
-import { bold, columns } from '../format/table.js';
+import type { Theorem } from '../model/definitions/theorem.js';
+import { readingLines } from '../output/format/reading.js';
+import { bold, columns } from '../output/format/table.js';
 import type { InlineOptions } from './inlineTheorem.js';
 import { loadWorkspace, select, type Workspace } from './loadTheoremFiles.js';
 import { fingerprintOf, ResultFolder, unfinished } from './results.js';

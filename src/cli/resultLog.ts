@@ -1,7 +1,7 @@
 /** Saves the intermediate results of `ask --out`, so that an interrupted run can resume. */
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import type { ResultCache } from '../inference/cache.js';
+import type { ResultCache } from '../engines/inference/cache.js';
 import { checksum } from './checksums.js';
 import { defaultOutputPath, expectWritable, unwritable } from './files.js';
 

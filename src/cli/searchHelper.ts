@@ -6,7 +6,7 @@
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import type { SearchHelper, SearchPlan, TaskResult } from '../testing/searchTasks.js';
+import type { SearchHelper, SearchPlan, TaskResult } from '../engines/testing/searchTasks.js';
 import type { UserInputs } from './loadTheoremFiles.js';
 
 /** The states of a task. A thread takes a task by changing its state atomically. */

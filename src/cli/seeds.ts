@@ -3,8 +3,8 @@
 import { type SeedProblem, type SeedRange, type SeedSummary, seedProblems, summarizeSeeds } from '../api/seeds.js';
 import type { Task } from '../api/tasks.js';
 import { formatError } from '../common/errors.js';
-import { bold, columns } from '../format/table.js';
-import type { Verdict } from '../testing/verdict.js';
+import type { Verdict } from '../engines/testing/verdict.js';
+import { bold, columns } from '../output/format/table.js';
 import type { CheckRunOptions } from './checkRunner.js';
 import type { Workspace } from './loadTheoremFiles.js';
 import { type ResultFolder, unfinished } from './results.js';

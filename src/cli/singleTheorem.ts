@@ -3,8 +3,8 @@
 import type { Control } from '../api/control.js';
 import type { LoadedTheorem } from '../api/handbook.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
-import type { ExplanationOptions } from '../format/explain.js';
-import { bold } from '../format/table.js';
+import type { ExplanationOptions } from '../output/format/explain.js';
+import { bold } from '../output/format/table.js';
 import { presentation } from './checkReport.js';
 import { loadedTheorem, selectOne, type Workspace } from './loadTheoremFiles.js';
 import { stderr, stdout } from './streams.js';

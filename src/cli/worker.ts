@@ -4,8 +4,8 @@ import { type CheckOptions, checkWithHelper } from '../api/check.js';
 import type { Control } from '../api/control.js';
 import { type ProveResult, prove as proveTheorem } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
-import type { SurveyPlan, SurveyResult } from '../api/survey.js';
-import type { Verdict } from '../testing/verdict.js';
+import type { SurveyPlan, SurveyResult } from '../api/survey/survey.js';
+import type { Verdict } from '../engines/testing/verdict.js';
 import { buildWorkspace, loadedTheorem, type UserInputs, type Workspace } from './loadTheoremFiles.js';
 import { withLocation } from './locateError.js';
 import { searchHelper } from './searchHelper.js';
@@ -69,7 +69,7 @@ export function prove({ id, inputs, options }: WorkerTask<ProveOptions>): Promis
 }
 
 export function survey({ id, inputs, options }: WorkerTask<SurveyPlan>): Promise<TaskOutcome<SurveyResult>> {
-  return catchErrors(id, inputs, async () => (await import('../api/survey.js')).runSurveyTask(id, options));
+  return catchErrors(id, inputs, async () => (await import('../api/survey/survey.js')).runSurveyTask(id, options));
 }
 
 async function catchErrors<T>(id: string, inputs: UserInputs, work: () => Promise<T>): Promise<TaskOutcome<T>> {

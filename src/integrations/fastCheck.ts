@@ -24,21 +24,21 @@ import {
   type TestProblemReference,
   type TestProblemsOptions,
   theoremProblems,
-} from '../api/testProblems.js';
+} from '../api/solvers/testProblems.js';
 import { InstanceError } from '../common/errors.js';
-import { counterexampleLines } from '../format/counterexample.js';
-import { arbitraryOf } from '../problems/generators.js';
-import { claimStatement } from '../simulation/describe.js';
-import { effortOf } from '../simulation/effort.js';
-import { scenarioLabel, type TestCase, theoremUnderTest } from '../simulation/experiment.js';
-import { scenarioCombinations, TestCaseArbitrary } from '../simulation/generateTestCase.js';
-import type { Library } from '../simulation/registry.js';
-import { type Entry, TestRunner } from '../simulation/testRunner.js';
-import type { Violation } from '../testing/claimResult.js';
-import { buildCounterexample } from '../testing/counterexample.js';
-import { testLongRuns } from '../testing/longRuns/stage.js';
-import { targets } from '../testing/search.js';
-import { testClaim } from '../testing/testClaim.js';
+import type { Violation } from '../engines/testing/claimResult.js';
+import { buildCounterexample } from '../engines/testing/counterexample.js';
+import { testLongRuns } from '../engines/testing/longRuns/stage.js';
+import { targets } from '../engines/testing/search.js';
+import { testClaim } from '../engines/testing/testClaim.js';
+import { arbitraryOf } from '../model/problems/generators.js';
+import { claimStatement } from '../model/simulation/describe.js';
+import { effortOf } from '../model/simulation/effort.js';
+import { scenarioCombinations, TestCaseArbitrary } from '../model/simulation/generateTestCase.js';
+import { scenarioLabel, type TestCase, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
+import type { Library } from '../model/simulation/registry.js';
+import { type Entry, TestRunner } from '../model/simulation/testRunner.js';
+import { counterexampleLines } from '../output/format/counterexample.js';
 
 /** The options of {@link property}. */
 export interface PropertyOptions extends UserDefinitions {

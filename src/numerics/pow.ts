@@ -34,7 +34,7 @@ const MAX_SHIFT = 600;
 const POWERS_OF_TWO = Float64Array.from({ length: 2 * MAX_SHIFT + 1 }, (_, i) => 2 ** (i - MAX_SHIFT));
 
 /**
- * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and experiments, so that
+ * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and computations, so that
  * a seed gives the same verdict everywhere.
  *
  * @returns The power, with an error of about half a unit in the last place. Zeros, infinities and NaN are treated as by `**`.

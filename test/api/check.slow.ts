@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
 import { replay } from '../../src/api/replay.js';
 import { addSearchRounds, bestRound, searchRound } from '../../src/api/search.js';
-import { theorem } from '../../src/reader/theorem.js';
+import { theorem } from '../../src/model/reader/theorem.js';
 
 const withBound = (bound: string) => theorem({ parameters: { a: '[0, 1]' }, claim: `a*(1 - a) <= ${bound}` });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { cellDemo, trustedDemo } from '../../src/api/declaredDemos.js';
 import { runDemo } from '../../src/api/reproduce.js';
-import { listCells, surveyRows } from '../../src/api/surveyRows.js';
+import { listCells, surveyRows } from '../../src/api/survey/rows.js';
 import { check, method, on, Problem, reproduce, run, theorem } from '../../src/index.js';
 import { mean, tabulate } from '../../src/math.js';
 import { boundlab, emptyFolder } from '../cli/boundlab.js';

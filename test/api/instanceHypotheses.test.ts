@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { replay } from '../../src/api/replay.js';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { InstanceError } from '../../src/common/errors.js';
-import { theorem } from '../../src/reader/theorem.js';
+import { theorem } from '../../src/model/reader/theorem.js';
 
 describe('a theorem about data', () => {
   const norms = theorem({

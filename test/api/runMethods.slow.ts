@@ -1,5 +1,6 @@
 /** Runs `Problem`, `at` and `withMethod` across the scenarios and the theorems of the handbook. */
 import { expect, it } from 'vitest';
+import { rateClaims } from '../../src/engines/reproduce/plan.js';
 import {
   BoundlabError,
   builtins,
@@ -10,8 +11,7 @@ import {
   theorem,
   UnsupportedError,
 } from '../../src/index.js';
-import { rateClaims } from '../../src/reproduce/plan.js';
-import { isOfFamily } from '../../src/simulation/hypotheses.js';
+import { isOfFamily } from '../../src/model/simulation/hypotheses.js';
 
 it.each(builtins('scenarios'))('accepts the listed scenario $name', ({ name }) => {
   const { axis } = library.scenarios[name];

@@ -1,7 +1,7 @@
 /** Tests problems with their noise, and the comparison of methods on them. */
 import { describe, expect, it } from 'vitest';
 import { check, type Loss, Problem, type Results, reproduce, run, theorem } from '../../src/index.js';
-import { resultsFigure } from '../../src/plots/index.js';
+import { resultsFigure } from '../../src/output/plots/index.js';
 
 const gd = theorem('gd/convex-last-iterate-exact');
 const sgd = theorem('sgd/nonconvex-fixed-step');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
-import { claimText } from '../../src/simulation/describe.js';
+import { claimText } from '../../src/model/simulation/describe.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { everyNth } from '../support/nightly.js';
 import { series } from '../support/series.js';
@@ -35,7 +35,7 @@ describe('series', () => {
     expect(measured.values).toEqual(rows.map(({ claims }) => claims[0]?.left));
   });
 
-  it('keeps at most the requested number of runs, and none of a deterministic experiment', () => {
+  it('keeps at most the requested number of runs, and none of a deterministic computation', () => {
     expect(series(EXACT, { shownRuns: 3 }).runs).toHaveLength(3);
     expect(series(EXACT, { runs: 2 }).runs).toHaveLength(2);
     expect(series(FIXED).runs).toEqual([]);

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type GeneratedProblem, problems } from '../../src/fastCheck.js';
-import { explainIterate } from '../../src/format/iterate.js';
 import { checkIterate, Problem, testProblems, theorem } from '../../src/index.js';
+import { explainIterate } from '../../src/output/format/iterate.js';
 
 const ISTA = 'composite/proximal-gradient-convex';
 const SGD = 'sgd/nonconvex-fixed-step';

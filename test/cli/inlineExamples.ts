@@ -1,7 +1,7 @@
 /** Collects the theorems that the documentation and `--help` state on the command line. */
 
 import { COMMANDS } from '../../src/cli/commandTable.js';
-import type { TheoremJson } from '../../src/reader/json.js';
+import type { TheoremJson } from '../../src/model/reader/json.js';
 import { library } from '../support/library.js';
 import { PAGES, splitWords } from './examples.js';
 

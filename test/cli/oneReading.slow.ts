@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { expect, it } from 'vitest';
-import { formatTheoremFile } from '../../src/reader/json.js';
+import { formatTheoremFile } from '../../src/model/reader/json.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from './boundlab.js';
 import { INLINE_EXAMPLES } from './inlineExamples.js';
 import { exchange, request } from './serveClient.js';

@@ -180,8 +180,7 @@ describe('an invalid theorem', () => {
 
 const SCENARIO = `
 import { scenario } from 'boundlab';
-import { list, positive, real, record } from 'boundlab/scenarios';
-import { diagonalQuadratic } from 'boundlab/functions';
+import { list, positive, real, record, diagonalQuadratic } from 'boundlab/functions';
 export const steepValley = scenario({
   title: 'steep',
   satisfies: 'strongly-convex smooth minimizer quadratic',

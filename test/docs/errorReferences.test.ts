@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { type BoundlabError, formatError } from '../../src/common/errors.js';
-import { type TheoremJson, theoremFromJson } from '../../src/reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.js';
 import { read } from './pages.js';
 
 function errorText(fields: TheoremJson): string {

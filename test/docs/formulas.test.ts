@@ -3,7 +3,7 @@ import { on } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { FormulaError } from '../../src/common/errors.js';
-import { theorem } from '../../src/reader/theorem.js';
+import { theorem } from '../../src/model/reader/theorem.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/formulas.md');

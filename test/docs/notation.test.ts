@@ -1,6 +1,6 @@
 /** Executes the tables of the reference page on the author's notation. */
 import { expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../src/reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.js';
 import { formulasIn, tableRows } from './pages.js';
 
 const rowsUnder = tableRows('docs/reference/notation.md');

@@ -1,7 +1,7 @@
 /** Keeps the reference of theorem fields complete. */
 import { expect, it } from 'vitest';
-import { PROOF_FIELDS } from '../../src/reader/proofFields.js';
-import { THEOREM_FIELDS } from '../../src/reader/theoremSpec.js';
+import { PROOF_FIELDS } from '../../src/model/reader/proofFields.js';
+import { THEOREM_FIELDS } from '../../src/model/reader/theoremSpec.js';
 import { read } from './pages.js';
 
 it('documents every field of a theorem and of its proof', () => {

@@ -1,6 +1,6 @@
 /** Checks the theorem files that the tutorials and how-to guides show. */
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../src/testing/verdict.js';
+import type { Verdict } from '../../src/engines/testing/verdict.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.js';
 import { exampleFiles } from './pages.js';
 

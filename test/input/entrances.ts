@@ -3,8 +3,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { positive, record } from 'boundlab/functions';
 import { gradientDescent, stochasticGradientDescent } from 'boundlab/methods';
-import { gaussian, huber, positive, quadratic, record } from 'boundlab/scenarios';
+import { gaussian, huber, quadratic } from 'boundlab/scenarios';
 import { Command } from 'commander';
 import { check } from '../../src/api/check.js';
 import { library } from '../../src/api/handbook.js';
@@ -18,13 +19,13 @@ import { verify } from '../../src/cli/commands/verify.js';
 import { select } from '../../src/cli/loadTheoremFiles.js';
 import { OPTIONS, type OptionName, withOptions } from '../../src/cli/options.js';
 import { ResultFolder } from '../../src/cli/results.js';
-import type { MethodContext } from '../../src/definitions/methodContext.js';
+import { certify } from '../../src/engines/pep/certificate/certify.js';
+import { answer } from '../../src/engines/pep/worstCase.js';
 import { measure, method, on, scenario, theorem } from '../../src/index.js';
-import { gap } from '../../src/library/measures/gaps.js';
+import type { MethodContext } from '../../src/model/definitions/methodContext.js';
+import { gap } from '../../src/model/library/measures/gaps.js';
+import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import type { Scalar, Vector } from '../../src/numerics/spaces/space.js';
-import { certify } from '../../src/pep/certificate/certify.js';
-import { answer } from '../../src/pep/worstCase.js';
-import { theoremUnderTest } from '../../src/simulation/experiment.js';
 
 /** A valid input, and the function that consumes it or a corrupted copy. */
 export interface InputPoint {

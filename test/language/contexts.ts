@@ -3,12 +3,12 @@
 import { quadratic } from 'boundlab/scenarios';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
-import { on } from '../../src/definitions/caseSpec.js';
+import { on } from '../../src/model/definitions/caseSpec.js';
+import { assumption } from '../../src/model/problems/assumption.js';
+import { theorem } from '../../src/model/reader/theorem.js';
+import { buildSetup, resolveDeclaredCase } from '../../src/model/simulation/prepareTestCase.js';
+import { findViolation } from '../../src/model/simulation/spotCheckCondition.js';
 import { seededStreams } from '../../src/numerics/random.js';
-import { assumption } from '../../src/problems/assumption.js';
-import { theorem } from '../../src/reader/theorem.js';
-import { buildSetup, resolveDeclaredCase } from '../../src/simulation/experiment.js';
-import { findViolation } from '../../src/simulation/spotCheckCondition.js';
 import { stated, type TestText } from '../support/stated.js';
 
 type Vector = readonly number[];

@@ -5,7 +5,7 @@ import { quadratic } from 'boundlab/scenarios';
 import { expect } from 'vitest';
 import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -5,9 +5,9 @@
 
 import { quadratic } from 'boundlab/scenarios';
 import fc from 'fast-check';
-import { on } from '../../src/definitions/caseSpec.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
-import { theorem } from '../../src/reader/theorem.js';
+import { on } from '../../src/model/definitions/caseSpec.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
+import { theorem } from '../../src/model/reader/theorem.js';
 
 /**
  * The iterate x, a vector state m, a scalar state s, a vector y of one iteration, the parameters a and b, the indices i of

@@ -3,15 +3,20 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
+import { referenceSides } from '../../src/engines/testing/reference/recompute.js';
 import { unfold } from '../../src/language/ir/formula.js';
 import type { Expr, Variable } from '../../src/language/ir/nodes.js';
 import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/traverse.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
+import { parseReading } from '../../src/model/reader/parseReading.js';
+import { comparer, rowScope } from '../../src/model/simulation/compare.js';
+import {
+  type Precision,
+  prepare,
+  resolveDeclaredCase,
+  theoremUnderTest,
+} from '../../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
-import { parseReading } from '../../src/reader/parseReading.js';
-import { comparer, rowScope } from '../../src/simulation/compare.js';
-import { type Precision, prepare, resolveDeclaredCase, theoremUnderTest } from '../../src/simulation/experiment.js';
-import { referenceSides } from '../../src/testing/reference/recompute.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';
 import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.js';

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ABSOLUTE, DENTED, SOFT_ABSOLUTE, SQUARE, spectralObjective } from '../../scenarios/large/shapes.js';
+import { piecewiseQuadratic } from '../../src/model/problems/functions/piecewiseQuadratic.js';
+import { separable } from '../../src/model/problems/functions/ridges.js';
+import type { Objective } from '../../src/model/problems/problem.js';
 import { sharedArena } from '../../src/numerics/arena.js';
 import { type Kernels, plainKernels } from '../../src/numerics/kernels.js';
-import { piecewiseQuadratic } from '../../src/problems/functions/piecewiseQuadratic.js';
-import { separable } from '../../src/problems/functions/ridges.js';
-import type { Objective } from '../../src/problems/problem.js';
 
 /** Sevenths are not exact in float64, and often hit 0, 1 and the knots. */
 const number = fc.integer({ min: -30, max: 30 }).map((n) => n / 7);

@@ -1,6 +1,6 @@
 import { Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { apply, outer, pseudoInverse } from '../../src/library/experiments/matrices.js';
+import { apply, outer, pseudoInverse } from '../../src/model/library/computations/matrices.js';
 import { leastNorm } from '../../src/numerics/leastNorm.js';
 
 /** The SVD of ml-matrix 6.15 does not terminate on v v'. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stream } from '../../src/numerics/random.js';
 import { moments, tailIndex } from '../../src/numerics/sampleMoments.js';
-import { laws } from '../testing/statistics/laws.js';
+import { laws } from '../engines/testing/statistics/laws.js';
 
 fc.configureGlobal({ seed: 1 });
 

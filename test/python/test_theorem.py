@@ -178,7 +178,7 @@ def test_run_on_a_python_function(gd):
         (lambda gd: gd.worst_case(3, h=5), bl.InstanceError, "h"),
         (lambda gd: bl.run(gd, "convex/huber", 5), bl.InstanceError, "expected a Problem"),
         (lambda gd: bl.Problem.from_scenario("convex/huber").gradient([1, 2]), bl.InstanceError, "length 1"),
-        (lambda gd: bl.theorem("adam/update-size").worst_case(2), bl.UnsupportedError, "method|experiment"),
+        (lambda gd: bl.theorem("adam/update-size").worst_case(2), bl.UnsupportedError, "method|computation"),
     ],
 )
 def test_invalid_input_raises_a_typed_exception(gd, attempt, kind, message):

@@ -5,14 +5,14 @@ import { randomK, scaledRandomK } from '../../scenarios/compressors/random-k.js'
 import { scaledSign } from '../../scenarios/compressors/scaled-sign.js';
 import { topK } from '../../scenarios/compressors/top-k.js';
 import { isotropicQuadratic } from '../../scenarios/distributed/isotropic.js';
+import { sample } from '../../src/model/problems/generators.js';
+import type { Compressor, Problem } from '../../src/model/problems/problem.js';
+import type { Scenario } from '../../src/model/problems/scenario.js';
+import { enumeratePaths } from '../../src/model/simulation/enumerate.js';
 import { precise } from '../../src/numerics/arithmetic.js';
 import { type Stream, stream } from '../../src/numerics/random.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { sample } from '../../src/problems/generators.js';
-import type { Compressor, Problem } from '../../src/problems/problem.js';
-import type { Scenario } from '../../src/problems/scenario.js';
-import { enumeratePaths } from '../../src/simulation/enumerate.js';
 import { expectClose } from '../support/expectClose.js';
 
 const families = { identity, topK, randomK, scaledRandomK, scaledSign, qsgd } as unknown as Record<string, Scenario>;

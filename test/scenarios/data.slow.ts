@@ -6,15 +6,15 @@ import { describe, expect, it } from 'vitest';
 import { leastSquares, ridgeRegression } from '../../scenarios/data/least-squares.js';
 import { logisticRegression, regularizedLogistic } from '../../scenarios/data/logistic-regression.js';
 import { columnsOf, DATASETS, type DatasetName, loadDataset, type Task } from '../../scenarios/data/tables.js';
+import { logistic } from '../../src/model/problems/functions/links.js';
+import { ridges } from '../../src/model/problems/functions/ridges.js';
+import type { Problem } from '../../src/model/problems/problem.js';
 import { precise } from '../../src/numerics/arithmetic.js';
 import { accurateDot, accurateSum } from '../../src/numerics/compensated.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { stream } from '../../src/numerics/random.js';
 import { matrices } from '../../src/numerics/spaces/matrices.js';
 import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { logistic } from '../../src/problems/functions/links.js';
-import { ridges } from '../../src/problems/functions/ridges.js';
-import type { Problem } from '../../src/problems/problem.js';
 
 const A = precise as unknown as Field;
 const folder = fileURLToPath(new URL('../../scenarios/data/', import.meta.url));

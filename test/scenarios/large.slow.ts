@@ -1,11 +1,11 @@
 /** Tests the constants of the large scenarios where the general audits, which use small instances, do not reach. */
 import { expect, it } from 'vitest';
 import { DENTED, DENTED_SLOPE } from '../../scenarios/large/shapes.js';
+import { scenarioCombinations } from '../../src/model/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
 import { plantedRidgeLogistic, uniformRing } from '../../src/scenarios.js';
-import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { scenarioCombinations } from '../../src/simulation/generateTestCase.js';
 import { library } from '../support/library.js';
 
 it('certifies the bound on the derivative of the dented shape', () => {

@@ -6,11 +6,11 @@ import { randomGraph } from '../../scenarios/networks/random-graph.js';
 import { ring } from '../../scenarios/networks/ring.js';
 import { star } from '../../scenarios/networks/star.js';
 import { torus } from '../../scenarios/networks/torus.js';
+import { sample } from '../../src/model/problems/generators.js';
+import type { Network } from '../../src/model/problems/problem.js';
+import type { Scenario } from '../../src/model/problems/scenario.js';
 import { stream } from '../../src/numerics/random.js';
 import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { sample } from '../../src/problems/generators.js';
-import type { Network } from '../../src/problems/problem.js';
-import type { Scenario } from '../../src/problems/scenario.js';
 import { expectClose } from '../support/expectClose.js';
 
 const families = { complete, pair, path, randomGraph, ring, star, torus } as unknown as Record<string, Scenario>;

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { CELLS, findGaps } from '../../bench/search/combinations.js';
 import { products } from '../../scenarios/products/products.js';
+import { sample } from '../../src/model/problems/generators.js';
+import { candidates } from '../../src/model/simulation/registry.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
-import { sample } from '../../src/problems/generators.js';
-import { candidates } from '../../src/simulation/registry.js';
 import { library } from '../support/library.js';
 
 describe('the grid of ordinary assumptions', () => {

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { afterAll } from 'vitest';
 import type * as Pool from '../../src/cli/pool.js';
-import type { Verdict } from '../../src/testing/verdict.js';
+import type { Verdict } from '../../src/engines/testing/verdict.js';
 
 const POOL = new URL('../../dist/cli/pool.js', import.meta.url).href;
 

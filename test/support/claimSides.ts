@@ -1,17 +1,17 @@
 /** Evaluates a claim on one run. */
 import { expect } from 'vitest';
-import type { CaseInput } from '../../src/definitions/caseSpec.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
-import { stream } from '../../src/numerics/random.js';
-import { reduceToClaim } from '../../src/reproduce/definition.js';
-import { comparer, rowScope } from '../../src/simulation/compare.js';
+import { reduceToClaim } from '../../src/engines/reproduce/definition.js';
+import type { CaseInput } from '../../src/model/definitions/caseSpec.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
+import { comparer, rowScope } from '../../src/model/simulation/compare.js';
 import {
   floatField,
   measuredSymbols,
   prepare,
   resolveDeclaredCase,
   theoremUnderTest,
-} from '../../src/simulation/experiment.js';
+} from '../../src/model/simulation/prepareTestCase.js';
+import { stream } from '../../src/numerics/random.js';
 import { library } from './library.js';
 
 const SEED = 1;

@@ -1,4 +1,4 @@
-/** Compares a result of `reproduce` with theorems/_data/rates.json. */
+/** Compares a result of `reproduce` with scenarios/survey/results/rates.json. */
 import { expect } from 'vitest';
 import type { Reproduction } from '../../src/api/reproduction.js';
 import { storedRates, toStoredRate } from '../../src/web/data/storedRates.js';

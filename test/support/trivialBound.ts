@@ -3,13 +3,13 @@
  * that does not move, and one that steps in the opposite direction. These two are the automatic mutants.
  */
 
-import type { Claim } from '../../src/definitions/theorem.js';
-import { effortOf } from '../../src/simulation/effort.js';
-import type { TheoremUnderTest } from '../../src/simulation/experiment.js';
-import { caseEntries, drawPool } from '../../src/simulation/testCasePool.js';
-import type { Entry } from '../../src/simulation/testRunner.js';
-import { decreasesWithSteps } from '../../src/testing/rates.js';
-import { fails, mutantRunners } from '../../src/testing/vacuity.js';
+import { decreasesWithSteps } from '../../src/engines/testing/rates.js';
+import { fails, mutantRunners } from '../../src/engines/testing/vacuity.js';
+import type { Claim } from '../../src/model/definitions/theorem.js';
+import { effortOf } from '../../src/model/simulation/effort.js';
+import type { TheoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { caseEntries, drawPool } from '../../src/model/simulation/testCasePool.js';
+import type { Entry } from '../../src/model/simulation/testRunner.js';
 
 const EFFORT = effortOf({});
 const SEED = 1;

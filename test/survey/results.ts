@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findClaim } from '../../src/api/declaredDemos.js';
-import { listPositions, rowOf, surveyRows } from '../../src/api/surveyRows.js';
-import type { SurveyPosition, SurveySetting } from '../../src/definitions/surveyPosition.js';
+import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.js';
 import { property } from '../../src/fastCheck.js';
+import type { SurveyPosition, SurveySetting } from '../../src/model/definitions/surveyPosition.js';
 import { library } from '../support/library.js';
 
 /** The theorem with an id is in theorems/ID.ts. */
 type Result = readonly [method: string, rate: string, id: string] | readonly [topic: string, id: string];
 
-/** `npm run survey` and test/survey.handbook.ts draw more test cases, and add long runs. */
+/** `npm run survey` and test/handbook/survey.handbook.ts draw more test cases, and add long runs. */
 const TEST_CASES = 5;
 
 function resultAt(position: SurveyPosition): Result {

@@ -1,10 +1,10 @@
 /** Audits the properties and the constants that the scenarios declare. A loose bound would not notice a wrong one. */
 
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../src/model/problems/generators.js';
+import { allFacts } from '../../src/model/simulation/registry.js';
+import { testAssumption } from '../../src/model/simulation/validateScenario.js';
 import { stream } from '../../src/numerics/random.js';
-import { sample } from '../../src/problems/generators.js';
-import { allFacts } from '../../src/simulation/registry.js';
-import { testAssumption } from '../../src/simulation/validateScenario.js';
 import { buildAlone } from '../support/buildAlone.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';

@@ -12,7 +12,7 @@ import { quasiNewtonErrors } from '../../scenarios/survey/shared/quasiNewton.js'
 import { asynchronousMeanGap, grawaGradients } from '../../scenarios/survey/shared/workers.js';
 import { on } from '../../src/index.js';
 import { meanVector, rows, sum, tabulate } from '../../src/math.js';
-import { metropolis } from '../../src/problems/functions/mixingMatrix.js';
+import { metropolis } from '../../src/model/problems/functions/mixingMatrix.js';
 import * as scenarios from '../../src/scenarios.js';
 import { smoothed } from '../../theorems/sharpness/local-entropy-curvature.js';
 import { expectClose, normalNoise, sides } from '../support/claimSides.js';

@@ -1,16 +1,16 @@
 /** Tests that the theorems of the survey's methods are able to notice a wrong method. */
 import { expect, it } from 'vitest';
 import { rewriteMethod } from '../../bench/power/falseTheorem.js';
-import { listPositions } from '../../src/api/surveyRows.js';
-import { refuteOtherClaims } from '../../src/api/surveyTheorems.js';
-import type { Method } from '../../src/definitions/method.js';
-import type { Schedule } from '../../src/definitions/methodContext.js';
+import { listPositions } from '../../src/api/survey/rows.js';
+import { refuteOtherClaims } from '../../src/api/survey/theorems.js';
+import { testClaim } from '../../src/engines/testing/testClaim.js';
 import { conjugateGradient, saga, svrg } from '../../src/methods.js';
-import { effortOf } from '../../src/simulation/effort.js';
-import { theoremUnderTest } from '../../src/simulation/experiment.js';
-import { caseEntries } from '../../src/simulation/testCasePool.js';
-import { TestRunner } from '../../src/simulation/testRunner.js';
-import { testClaim } from '../../src/testing/testClaim.js';
+import type { Method } from '../../src/model/definitions/method.js';
+import type { Schedule } from '../../src/model/definitions/methodContext.js';
+import { effortOf } from '../../src/model/simulation/effort.js';
+import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { caseEntries } from '../../src/model/simulation/testCasePool.js';
+import { TestRunner } from '../../src/model/simulation/testRunner.js';
 import { library } from '../support/library.js';
 import { killsAutomaticMutants } from '../support/trivialBound.js';
 import { PSEUDOCODE } from './methods/index.js';
@@ -26,7 +26,7 @@ const isOnGeneralization = (id: string): boolean =>
 /** These are lemmas about a step with an arbitrary matrix or an arbitrary leader, which stands for many methods. */
 const ABOUT_ANY_STEP = ['second-order/lbfgs-multi-batch-nonconvex', 'distributed/leader-sgd-one-step'];
 
-/** See test/library/methods/pseudocode.test.ts. */
+/** See test/model/library/methods/pseudocode.test.ts. */
 const COMPARED_ELSEWHERE = [saga, svrg, conjugateGradient];
 
 it('uses only methods of the library that are compared with their pseudocode', () => {

@@ -12,7 +12,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { withChecksumLine } from '../../src/cli/checksums.js';
 import { mathml } from '../../src/common/mathml.js';
 import { mathText } from '../../src/common/mathText.js';
-import type { Theorem } from '../../src/definitions/theorem.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { stream } from '../../src/numerics/random.js';
 import { boundlab } from '../cli/boundlab.js';
 import { hasChromium, startChromium } from '../support/browser.js';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/catalog/areas.js';
+import { check } from '../../src/engines/testing/check.js';
+import type { Verdict } from '../../src/engines/testing/verdict.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { conjuncts } from '../../src/language/ir/traverse.js';
 import { formulaText } from '../../src/language/print/formula.js';
-import { check } from '../../src/testing/check.js';
-import type { Verdict } from '../../src/testing/verdict.js';
 import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
 import { firstClaim } from '../../src/web/data/data.js';
 import { prose } from '../../src/web/data/prose.js';
@@ -45,7 +45,7 @@ describe('reportData', () => {
   it('marks its grid and its curves as stored, and warns of theorems without a verdict', () => {
     expect(whole.survey!.summary).toMatch(/^Stored/);
     expect(whole.survey!.warning).toContain('did not finish');
-    const figures = [...whole.rates, ...Object.values(whole.rows).flatMap(({ experiments }) => experiments)];
+    const figures = [...whole.rates, ...Object.values(whole.rows).flatMap(({ computations }) => computations)];
     expect(figures.filter(({ isStored }) => !isStored)).toEqual([]);
   });
 

@@ -1,4 +1,4 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, apply, applyTransposed, product, runMethod, solve, tabulate, transpose } from 'boundlab/math';
 import { adaGrad, adam, gradientDescent, rmsProp } from 'boundlab/methods';
 
@@ -8,7 +8,7 @@ const METHODS = [
   adam({ alpha: 0.003, beta1: 0.9, beta2: 0.999, eps: 0 }),
 ];
 
-const training = experiment({
+const training = computation({
   instance: { negatives: '1..4', surplus: '1..4', method: '0..2', steps: '1..40' },
   variant: { isAdaptive: true },
   run({ negatives, surplus, method, steps }, { variant }) {
@@ -36,7 +36,7 @@ export default theorem({
   setting:
     'Let least squares start at 0, on more positive than negative examples. The features of an example are its label, ' +
     'two ones, and private features that no other example has: one if it is positive, and five if it is negative.',
-  experiment: training,
+  computation: training,
   symbols: {
     negatives: 'number of negative examples',
     surplus: 'excess of the positive over the negative examples',

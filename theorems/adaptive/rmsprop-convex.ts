@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { onlineRmsProp } from 'boundlab/methods';
 import { linearOnBox } from 'boundlab/scenarios';
-import { largestSequence } from '../sequences.js';
+import { largestSequence } from '../shared/sequences.js';
 
 export default theorem({
   title: 'RMSProp, convex: O(√T) regret',

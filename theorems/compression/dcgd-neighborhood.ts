@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { rows, tabulate } from 'boundlab/math';
 import { compressedGradientDescent } from 'boundlab/methods';
 import { scaledRandomK, tiltedQuadratics, topK } from 'boundlab/scenarios';
-import { heterogeneousWorkers } from './workers.js';
+import { heterogeneousWorkers } from './shared/workers.js';
 
 const fromOptimum = on(heterogeneousWorkers(0), { h: 1, T: 12 });
 /** Three workers whose largest gradient entries do not cancel at the minimizer. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { diana } from 'boundlab/methods';
-import { heterogeneousWorkers } from './workers.js';
+import { heterogeneousWorkers } from './shared/workers.js';
 
 export default theorem({
   title: 'DIANA, strongly convex: linear rate',

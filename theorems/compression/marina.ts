@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { identity, scaledRandomK } from 'boundlab/scenarios';
-import { singleWorker } from './workers.js';
+import { singleWorker } from './shared/workers.js';
 
 export default theorem({
   title: 'MARINA, smooth non-convex',

@@ -1,8 +1,8 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { graphEdges, localDegreeWeights, mixingRate, pow } from 'boundlab/math';
 
 /** Computes the mixing rates of networks of a^D nodes with local-degree weights. */
-const networks = experiment({
+const networks = computation({
   instance: { a: '2..12', D: '1..4' },
   only: { 'few nodes': ({ a, D }) => pow(a, D) <= 27 },
   run({ a, D }) {
@@ -31,7 +31,7 @@ export default theorem({
     'Hamming graph nodes are linked if they differ in one digit: D = 1 is the complete graph, a = 2 the hypercube.',
   source: ['xiao2004', 'folklore: spectra of products of graphs'],
 
-  experiment: networks,
+  computation: networks,
   symbols: {
     a: 'nodes along a side',
     D: 'dimension [1]',

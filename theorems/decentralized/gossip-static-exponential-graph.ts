@@ -1,8 +1,8 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { mixingRate, pow, tabulate } from 'boundlab/math';
 
 /** Node i averages itself and the nodes i + 1, i + 2, i + 4, ... with equal weights. */
-const exponentialGraph = experiment({
+const exponentialGraph = computation({
   instance: { n: '2..40' },
   variant: { next: (hop: number) => pow(2, hop) },
   run({ n }, { variant: { next } }) {
@@ -26,7 +26,7 @@ export default theorem({
     'weights.',
   source: 'ying2021',
 
-  experiment: exponentialGraph,
+  computation: exponentialGraph,
   symbols: {
     n: 'number of nodes',
     m: 'links of a node',

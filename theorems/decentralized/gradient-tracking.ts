@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab';
 import { gradientTracking } from 'boundlab/methods';
-import { sixNodeRing } from './nodes.js';
+import { sixNodeRing } from './shared/nodes.js';
 
 export default theorem({
   title: 'Gradient tracking on quadratics: stability region',

@@ -1,9 +1,9 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { addScaled, meanSquare, meanVector, norm, product, type Rows, tabulate } from 'boundlab/math';
-import { circulant, directed, NETWORK, runPushSum } from './push.js';
+import { circulant, directed, NETWORK, runPushSum } from './shared/push.js';
 
 /** Gradient push from 0, with arbitrary gradients of period three. */
-const gradientPush = experiment({
+const gradientPush = computation({
   instance: { ...directed, n: '2..4', g: '[-1, 1]^(12 x 2)', eta: '[0.01, 1]' },
   variant: { divides: true },
   run({ n, g, eta, ...network }, { variant: { divides } }) {
@@ -41,7 +41,7 @@ export default theorem({
   source: ['assran2019', 'kempe2003, for push-sum'],
   tier: 'core',
 
-  experiment: gradientPush,
+  computation: gradientPush,
   symbols: {
     ...NETWORK,
     n: 'number of nodes',

@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, dot, meanVector, product, type Rows, tabulate } from 'boundlab/math';
 import { contradictingLabels, cosines } from 'boundlab/scenarios';
-import { examplesOf } from '../stability/examples.js';
-import { circulant, directed, NETWORK, runPushSum } from './push.js';
+import { examplesOf } from '../stability/shared/examples.js';
+import { circulant, directed, NETWORK, runPushSum } from './shared/push.js';
 
 /** Each of M nodes holds an equal part of the components, and has noise of size sigma along the first axis. */
-const gradientPush = experiment({
+const gradientPush = computation({
   instance: directed,
   run(network, { setup, machine, number, random }) {
     const { count, slope } = examplesOf(machine);
@@ -57,7 +57,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum', 'smooth(L)@each', 'lipschitz(G)@each', 'bounded-below'],
-  experiment: gradientPush,
+  computation: gradientPush,
   parameters: { M: '1..inf' },
   where: ['0 < eta <= 1/L', 'sigma >= 0', 'S = B/(1 - rho) - 1'],
   symbols: {

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { minibatchDelaySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { LONGEST_DELAYS } from './orders.js';
+import { LONGEST_DELAYS } from './shared/orders.js';
 
 export default theorem({
   title: 'Asynchronous SGD with a delay for each gradient, non-convex',

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { varyingDelaySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { delayIndex, LONGEST_DELAYS } from './orders.js';
+import { delayIndex, LONGEST_DELAYS } from './shared/orders.js';
 
 export default theorem({
   title: 'Asynchronous SGD with a maximum delay, strongly convex',

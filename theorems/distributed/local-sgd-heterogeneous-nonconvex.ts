@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
-import { withinRound } from './rounds.js';
+import { withinRound } from './shared/rounds.js';
 
 export default theorem({
   title: 'Local SGD (FedAvg), heterogeneous non-convex',

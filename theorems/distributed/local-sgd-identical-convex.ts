@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab';
 import { localSgd } from 'boundlab/methods';
 import { gaussian, gaussianDip, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
-import { withinRound } from './rounds.js';
+import { withinRound } from './shared/rounds.js';
 
 /** Gradient steps are nonexpansive, so only the noise moves the workers apart. */
 const SPREAD = {

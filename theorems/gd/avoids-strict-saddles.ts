@@ -1,10 +1,10 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, norm, tabulate } from 'boundlab/math';
 import { quadratic } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/examples.js';
+import { objectiveOf } from '../stability/shared/examples.js';
 
 /** Two runs on x'Hx/2 + f(x) with a diagonal H. Their initial points differ along the eigenvalue -gamma of H. */
-const twoRuns = experiment({
+const twoRuns = computation({
   instance: { others: '[0, 2]^3', shift: '[0.01, 3]' },
   variant: { along: 0 },
   run({ others, shift }, { setup, machine, number, variant: { along } }) {
@@ -45,7 +45,7 @@ export default theorem({
   source: 'lee2016',
 
   assumes: ['smooth(L)'],
-  experiment: twoRuns,
+  computation: twoRuns,
   parameters: { g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
   testRanges: { T: '1..12' },
   symbols: {

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { huber, quadratic } from 'boundlab/scenarios';
-import { end } from './silverSteps.js';
+import { end } from './shared/silverSteps.js';
 
 const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
 /** A Huber function that is linear along all three steps. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { gaussianDip, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
-import { end, silver } from './silverSteps.js';
+import { end, silver } from './shared/silverSteps.js';
 
 const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
 /** The long step size, for which a quadratic and a Huber function are both worst cases. */

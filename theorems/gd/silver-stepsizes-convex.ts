@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 import { gradientDescent } from 'boundlab/methods';
 import { gaussianDip, huber, isotropicQuadratic, quadratic } from 'boundlab/scenarios';
-import { end, silver } from './silverSteps.js';
+import { end, silver } from './shared/silverSteps.js';
 
 export default theorem({
   title: 'Silver step sizes, smooth convex: O(1/k^1.27) rate',

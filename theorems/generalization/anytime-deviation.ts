@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
 /** A simple random walk: the partial sums of independent random signs. */
-const randomWalk = experiment({
+const randomWalk = computation({
   instance: { T: '{10, 100, 300}' },
   run({ T }, { random }) {
     let S = 0;
@@ -21,7 +21,7 @@ export default theorem({
     'For sums of k independent terms between -1 and 1 with mean 0, here fair signs. Relative to sqrt(k), the bars are narrowest somewhat beyond k = 2 rho log(1/delta).',
   source: ['robbins1970', 'chugg2023'],
 
-  experiment: randomWalk,
+  computation: randomWalk,
   parameters: { rho: '(0, inf)', delta: '(0, 1)' },
   testRanges: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },

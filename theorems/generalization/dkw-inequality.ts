@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { kolmogorov } from 'boundlab/math';
 
 /**
  * Computes the probability that the empirical distribution function of n continuous samples has an error of at least
  * t.
  */
-const thresholds = experiment({
+const thresholds = computation({
   variant: { allSets: false, copies: false },
   // A set that holds just the points seen deviates by 1; of copies of one point, a threshold at least by 1/2.
   run: (_, { number, variant: { allSets, copies } }) => ({
@@ -26,7 +26,7 @@ export default theorem({
     'threshold classifiers obey it if the labels come from a threshold; with noisy labels they need not.',
   source: 'massart1990',
 
-  experiment: thresholds,
+  computation: thresholds,
   parameters: { n: '1..50', t: '[0.05, 0.4]' },
   symbols: {
     n: 'number of examples',

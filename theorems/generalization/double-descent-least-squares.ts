@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { apply, dot, inverse, product, sum, tabulate, transpose } from 'boundlab/math';
 
 /** Computes the squared error of minimum-norm least squares on n random examples, averaged over the label noise. */
-const minimumNormFit = experiment({
+const minimumNormFit = computation({
   instance: { truth: '{first, all}' },
   variant: { heavy: false },
   run({ truth }, { random, number, variant: { heavy } }) {
@@ -33,7 +33,7 @@ export default theorem({
     'grows with n. If n and d differ by 2 or 3 only, the error has a mean but no variance, and is not tried here.',
   source: ['hastie2022', 'breiman1983', 'belkin2020'],
 
-  experiment: minimumNormFit,
+  computation: minimumNormFit,
   parameters: { n: '1..inf', d: '1..inf', sigma: '(0, inf)' },
   testRanges: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
   when: 'abs(n - d) >= 5',

@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import {
   activations,
   addScaled,
@@ -28,7 +28,7 @@ function bestUnits(points: Rows, sigma: readonly number[]): number[][] {
 }
 
 /** Evaluates networks on points of the plane: all networks with one active unit per layer, and some wide networks. */
-const networks = experiment({
+const networks = computation({
   instance: { n: '1..5', N: '2..6', points: '[-1, 1]^(n x 2)', M: '[0.3, 5]^N', width: '2..5' },
   only: { 'points that are not 0': ({ points }) => points.every((x) => norm(x) > 0.01) },
   variant: { bias: 0 },
@@ -66,7 +66,7 @@ export default theorem({
     'The maximum is tried over all networks with one unit in each layer, which is exact for two layers, and over some wide ones.',
   source: 'golowich2018, Theorem 1',
 
-  experiment: networks,
+  computation: networks,
   symbols: {
     n: 'number of points',
     N: 'number of layers',

@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, dot, mean, norm, outcomes, rows, sum } from 'boundlab/math';
 
 /**
  * Runs noisy SGD on n examples, each of which is one of two points, with the gradient w - z clipped to norm 1.
  * Measures how far the posterior of the training set, given all iterates, is from the uniform prior.
  */
-const noisySgd = experiment({
+const noisySgd = computation({
   instance: { n: '1..3', d: '1..3', points: '[-3, 3]^(2 x d)' },
   variant: { quiet: 1 },
   run({ n, points }, { random, number, variant: { quiet } }) {
@@ -42,7 +42,7 @@ export default theorem({
     'bounds the generalization gap of Langevin dynamics.',
   source: 'pensia2018, Theorem 1',
 
-  experiment: noisySgd,
+  computation: noisySgd,
   parameters: { K: '1..6', eta: '[0.05, 1]', s: '[0.1, 3]' },
   symbols: {
     K: 'steps',

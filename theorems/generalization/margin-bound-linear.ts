@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { norm, sum, tabulate } from 'boundlab/math';
 
 /**
  * The inputs times their labels are orthonormal, so a classifier has the margin 0 on every unseen input. Two
  * classifiers of norm 1 are learned from n examples: one weights the seen inputs equally, the other by frequency.
  */
-const classifiers = experiment({
+const classifiers = computation({
   instance: { inputs: '20..400' },
   variant: { norm: 1, copies: false },
   run({ inputs }, { random, number, variant: { norm: B, copies } }) {
@@ -38,7 +38,7 @@ export default theorem({
   source: ['mohri2018', 'koltchinskii2002'],
   tier: 'core',
 
-  experiment: classifiers,
+  computation: classifiers,
   parameters: { n: '1..inf', margin: '(0, 1]', delta: '(0, 1)' },
   symbols: {
     n: 'number of examples',

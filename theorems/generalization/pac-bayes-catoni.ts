@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
-import { onCoins, onHalfPlanes } from './posteriors.js';
+import { computation, on, theorem } from 'boundlab';
+import { onCoins, onHalfPlanes } from './shared/posteriors.js';
 
 /** Computes the risks and the KL divergence of several posteriors, on a finite class or on linear classifiers. */
-const posteriors = experiment({
+const posteriors = computation({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { range: 1, fitted: false },
   run({ hypotheses, p, seed }, { random, number, variant: { range, fitted } }) {
@@ -25,7 +25,7 @@ export default theorem({
   source: ['catoni2007'],
   tier: 'core',
 
-  experiment: posteriors,
+  computation: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)', C: '(0, inf)' },
   symbols: {
     m: 'number of hypotheses',

@@ -1,4 +1,4 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { dot, norm, normalCdf, sum, tabulate } from 'boundlab/math';
 import { loadDataset } from 'boundlab/scenarios';
 
@@ -8,7 +8,7 @@ const POPULATION = 20;
  * A linear classifier on two features of real data, so only two of the k weights affect the error. The population has
  * 20 examples, and the training set consists of n draws from it.
  */
-const linearClassifier = experiment({
+const linearClassifier = computation({
   instance: { data: '{iris, penguins, wages, digits}' },
   run({ data }, { random, number }) {
     const n = number('n');
@@ -58,7 +58,7 @@ export default theorem({
   source: ['foret2021, Theorem 1', 'maurer2004'],
   tier: 'core',
 
-  experiment: linearClassifier,
+  computation: linearClassifier,
   parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },
   where: { KL: 'length^2*(sqrt(k) + sqrt(log(n)))^2/(2*rho^2)' },
   symbols: {

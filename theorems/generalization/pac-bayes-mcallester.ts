@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
-import { onCoins, onHalfPlanes } from './posteriors.js';
+import { computation, on, theorem } from 'boundlab';
+import { onCoins, onHalfPlanes } from './shared/posteriors.js';
 
 /** Several posteriors for one sample, on a finite class with risk p or on linear classifiers. */
-const posteriors = experiment({
+const posteriors = computation({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   run({ hypotheses, p, seed }, { random, number }) {
     const m = number('m');
@@ -25,7 +25,7 @@ export default theorem({
   source: 'mcallester2003',
   tier: 'core',
 
-  experiment: posteriors,
+  computation: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)' },
   symbols: {
     m: 'number of hypotheses',

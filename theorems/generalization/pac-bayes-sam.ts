@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { normalCdf, sum, tabulate } from 'boundlab/math';
 
 /**
  * A linear classifier that can memorize its sample. An input is one of k unit vectors, and its label is 1 with probability p.
  * The weight of an input is a constant times the sign of the sum of its labels. A weight of 0 predicts at random.
  */
-const majorityVotes = experiment({
+const majorityVotes = computation({
   instance: { p: '[0.5, 1]' },
   run({ p }, { random, number }) {
     const n = number('n');
@@ -43,7 +43,7 @@ export default theorem({
   setting:
     'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Assume that Gaussian ' +
     'noise on the weights does not decrease its risk.',
-  experiment: majorityVotes,
+  computation: majorityVotes,
   where: [
     'n ∈ {2, 3, ...}',
     'k ∈ ℕ',

@@ -1,6 +1,6 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { binomial, sum } from 'boundlab/math';
-import { onCoins, onHalfPlanes } from './posteriors.js';
+import { onCoins, onHalfPlanes } from './shared/posteriors.js';
 
 /** The KL divergence between Bernoulli distributions with means p and q. */
 const kl = (p: number, q: number): number => entropyTerm(p, q) + entropyTerm(1 - p, 1 - q);
@@ -9,7 +9,7 @@ const entropyTerm = (p: number, q: number): number => (p === 0 ? 0 : p * Math.lo
 /**
  * Computes several posteriors on one sample, and the exact moment E exp(n kl(r, p)) of a single hypothesis of risk p.
  */
-const posteriors = experiment({
+const posteriors = computation({
   instance: { hypotheses: '{coins, half-planes}', p: '[0.01, 0.99]', seed: '1..1000' },
   variant: { fitted: false },
   run({ hypotheses, p, seed }, { random, number, variant: { fitted } }) {
@@ -37,7 +37,7 @@ export default theorem({
     'prior be fixed before.',
   source: ['langford2001', 'maurer2004'],
 
-  experiment: posteriors,
+  computation: posteriors,
   parameters: { m: '1..200', n: '8..100', delta: '(0, 1)' },
   testRanges: { delta: '{0.2, 0.1, 0.05}' },
   symbols: {

@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { binomial, tabulate } from 'boundlab/math';
 
 /** Of m independent hypotheses with risks up to `risk`, finds the largest risk among those that fit n examples. */
-const consistentHypotheses = experiment({
+const consistentHypotheses = computation({
   instance: { risk: '[0.01, 0.9]' },
   variant: { forgiven: 0, copies: false },
   run({ risk }, { random, number, variant: { forgiven, copies } }) {
@@ -23,7 +23,7 @@ export default theorem({
   setting: 'Let $m$ models, fixed before the data, be evaluated on $n$ independent examples.',
   source: 'blumer1987',
 
-  experiment: consistentHypotheses,
+  computation: consistentHypotheses,
   parameters: { m: '1..inf', n: '5..100', delta: '(0, 1)' },
   testRanges: { m: '1..100', delta: '{0.2, 0.1, 0.05}' },
   symbols: {

@@ -1,11 +1,11 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { mean, outcomes, type Rows, rademacherExpectation, rows, sum, tabulate } from 'boundlab/math';
 
 /**
  * Computes the largest generalization gap and the Rademacher complexity of functions on two atoms with probabilities 1
  * - p and p.
  */
-const twoAtomClass = experiment({
+const twoAtomClass = computation({
   instance: { m: '1..4', values: '[0, 1]^(m x 2)', n: '1..4', p: '[0.01, 0.99]', t: '[0.05, 0.9]' },
   only: {
     'functions that differ': ({ values }) => values.some((f) => f.some((y, x) => Math.abs(y - values[0][x]) > 0.01)),
@@ -43,7 +43,7 @@ export default theorem({
   setting: 'Let a class of models be evaluated on $n$ independent examples, with losses in $[0, 1]$.',
   source: ['gine1984', 'bartlett2002'],
 
-  experiment: twoAtomClass,
+  computation: twoAtomClass,
   symbols: {
     n: 'number of examples',
     worstGap: '$\\mathbb{E}[\\max_h (R_h - \\hat R_h)]$ mean of the largest difference of risk and empirical risk',

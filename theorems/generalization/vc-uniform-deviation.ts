@@ -1,4 +1,4 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { tabulate } from 'boundlab/math';
 
 /**
@@ -22,7 +22,7 @@ function largestDeviation(points: readonly number[], d: number): number {
 }
 
 /** Samples n uniform points. The set that contains exactly these points has the deviation 1. */
-const sample = experiment({
+const sample = computation({
   variant: { allSets: false },
   run(_, { number, random, variant: { allSets } }) {
     const points = tabulate(number('n'), () => random.uniform());
@@ -40,7 +40,7 @@ export default theorem({
   source: ['vapnik1971', 'anthony1999'],
   tier: 'core',
 
-  experiment: sample,
+  computation: sample,
   parameters: { n: '4..inf', d: '1..inf', delta: '(0, 1)' },
   when: 'd <= n',
   symbols: {

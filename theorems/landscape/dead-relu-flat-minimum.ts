@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { apply, randomWeights, rows, tabulate } from 'boundlab/math';
 
 /** Samples ReLU layers without biases, and reports whether the output is 0 on all examples. */
-const network = experiment({
+const network = computation({
   instance: { n: '1..3', d: '1..3', inputs: '[-1, 1]^(n x d)' },
   only: { 'inputs that are not 0': ({ inputs }) => inputs.every((z) => z.some((entry) => entry !== 0)) },
   variant: { leak: 0 },
@@ -28,7 +28,7 @@ export default theorem({
   source: ['lu2020', 'safran2018, for other bad minima'],
   tier: 'core',
 
-  experiment: network,
+  computation: network,
   parameters: { m: '1..inf', N: '2..inf' },
   symbols: {
     m: 'width',

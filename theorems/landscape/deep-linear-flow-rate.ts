@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import {
   activations,
   addScaled,
@@ -19,7 +19,7 @@ import {
 } from 'boundlab/math';
 
 /** Gradient flow of a deep linear network from balanced layers, in the basis of the target's singular vectors. */
-const network = experiment({
+const network = computation({
   instance: {
     N: '2..4',
     d: '1..3',
@@ -75,7 +75,7 @@ export default theorem({
   setting:
     'Let gradient flow train $N$ square linear layers from a balanced start, on half the squared distance of their ' +
     'product from a target. Let $c$ be the least singular value of the target, less that initial distance.',
-  experiment: network,
+  computation: network,
   symbols: {
     t: 'time',
     N: 'number of layers',

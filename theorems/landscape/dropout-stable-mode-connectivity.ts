@@ -1,10 +1,10 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { activations, layers, meanSquare, tabulate, unflatten } from 'boundlab/math';
 import { loadDataset } from 'boundlab/scenarios';
-import { between, type Net, pathThrough, stopsBetween } from './dropoutPath.js';
+import { between, type Net, pathThrough, stopsBetween } from './shared/dropoutPath.js';
 
 /** Evaluates the loss along the path between two ReLU networks, on real data. */
-const networks = experiment({
+const networks = computation({
   instance: {
     data: '{iris, penguins, wages, digits}',
     n: '3..5',
@@ -42,7 +42,7 @@ export default theorem({
   setting:
     'Let two networks $A$ and $B$ have a convex loss of their outputs, and let $A_i$ and $B_i$ be these with half ' +
     'of the units dropped from layer $i$ on, or none. There is a path $\\theta_t$ from one to the other as follows.',
-  experiment: networks,
+  computation: networks,
   symbols: {
     n: 'number of examples',
     depth: 'hidden layers',

@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import {
   diagonal,
   dot,
@@ -18,7 +18,7 @@ import {
  * weights and any input weights in the fitted directions. The second derivative along (E, F) and (E', F') is <B F + E
  * A, B F' + E' A> + <B A - Y, E F' + E' F>.
  */
-const saddle = experiment({
+const saddle = computation({
   instance: {
     d: '2..4',
     values: '[0.1, 5]^d',
@@ -75,7 +75,7 @@ export default theorem({
   source: ['baldi1989', 'kawaguchi2016'],
   tier: 'core',
 
-  experiment: saddle,
+  computation: saddle,
   symbols: {
     r: 'hidden units',
     p: 'rank of the product: how many singular values are learned',

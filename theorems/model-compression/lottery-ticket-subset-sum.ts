@@ -1,4 +1,4 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
 
 type Span = readonly [low: number, high: number];
@@ -15,7 +15,7 @@ function extended(spans: readonly Span[], x: number): Span[] {
 }
 
 /** Counts the numbers (first given, then random) until their subset sums approximate every target, up to 100. */
-const sampling = experiment({
+const sampling = computation({
   instance: { m: '0..6', given: '[-1, 1]^m' },
   variant: { draw: (uniform: number) => 2 * uniform - 1 },
   run({ given }, { number, random, variant: { draw } }) {
@@ -37,7 +37,7 @@ export default theorem({
   setting:
     'Let numbers be drawn uniformly from $[-1, 1]$, until the sums of their subsets come within $\\epsilon$ of ' +
     'every target in $[-1/2, 1/2]$.',
-  experiment: sampling,
+  computation: sampling,
   where: ['0 < eps <= 0.25', '0 < delta < 1'],
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',

@@ -1,10 +1,10 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { absoluteValues } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/examples.js';
-import { gridWalk } from './gridWalk.js';
+import { objectiveOf } from '../stability/shared/examples.js';
+import { gridWalk } from './shared/gridWalk.js';
 
 /** Gradient descent whose weights are rounded to a grid after each step: the mean gap of its first k points. */
-const rounded = experiment({
+const rounded = computation({
   variant: { nearest: false },
   run(_, { setup, machine, number, variant: { nearest } }) {
     const { loss, slope } = objectiveOf(machine);
@@ -33,9 +33,9 @@ export default theorem({
     'Let gradient descent start on a grid of spacing $q$, and round each weight up or down after each step, at ' +
     'random and without bias.',
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
-  experiment: rounded,
+  computation: rounded,
   where: ['0.01*D <= q <= 2*D', '0.01*D/G <= eta <= 2*D/G'],
-  // The experiment enumerates all reachable grid points, so the dimension must be small.
+  // The computation enumerates all reachable grid points, so the dimension must be small.
   when: ['d <= 3', 'D > 0'],
   symbols: {
     q: 'spacing of the grid [X]',

@@ -1,9 +1,9 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { flow } from 'boundlab/math';
 import { huber, quadratic } from 'boundlab/scenarios';
 
 /** x'' + (r/t) x' + grad f(x) = 0 from rest, with r = 3, solved numerically. */
-const acceleratedFlow = experiment({
+const acceleratedFlow = computation({
   variant: { r: 3 },
   run(_, { setup, machine, number, variant: { r } }) {
     const { space, oracle, vectorFrom: place } = machine();
@@ -32,7 +32,7 @@ export default theorem({
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   when: 'D > 0',
-  experiment: acceleratedFlow,
+  computation: acceleratedFlow,
   parameters: { s: '[0.1, 20]', t: 's/sqrt(L)' },
   symbols: {
     t: 'time [X/F^0.5]',

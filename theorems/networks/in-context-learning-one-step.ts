@@ -1,8 +1,8 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { apply, dot, gaussianExpectation, identityMatrix, mean, plusRows, rows, sum, tabulate } from 'boundlab/math';
 
 /** Linear attention to n examples y = <w, x>. The mean over w and the query is a sum over unit vectors. */
-const prompt = experiment({
+const prompt = computation({
   instance: { n: '1..3', d: '1..2', Q: '[-2, 2]^(d x d)' },
   run({ n, Q }) {
     const d = Q.length;
@@ -28,7 +28,7 @@ export default theorem({
   notes: 'Q = eta I answers as a step of size eta from 0 does. The sources let keys and values mix inputs and labels.',
   source: ['ahn2023', 'mahankali2023'],
 
-  experiment: prompt,
+  computation: prompt,
   symbols: {
     n: 'examples',
     d: 'dimension of the inputs',

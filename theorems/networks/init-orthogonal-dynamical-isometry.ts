@@ -1,6 +1,6 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
+import type { Stream } from 'boundlab/functions';
 import { addScaled, dot, identityMatrix, norm, product, tabulate, transpose } from 'boundlab/math';
-import type { Stream } from '../../src/numerics/random.js';
 
 /** Applies Gram-Schmidt orthonormalization, which turns Gaussian rows into a Haar orthogonal matrix. */
 function orthonormal(rows: readonly number[][]): number[][] {
@@ -23,7 +23,7 @@ export function drawSpread({ n, N, p }: Record<'n' | 'N' | 'p', number>, random:
   return dot(off, off) / n;
 }
 
-const jacobian = experiment({
+const jacobian = computation({
   variant: { orthogonal: true },
   run(_, { random, number, variant: { orthogonal } }) {
     const network = { n: number('n'), N: number('N'), p: number('p') };
@@ -47,7 +47,7 @@ export default theorem({
   source: ['pennington2017', 'saxe2014, for linear units'],
   tier: 'core',
 
-  experiment: jacobian,
+  computation: jacobian,
   parameters: { n: '2..inf', N: '1..inf', p: '(0, 1]' },
   symbols: {
     n: 'units in a layer',

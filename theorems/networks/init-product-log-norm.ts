@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { chiSquare, dot, norm, tabulate } from 'boundlab/math';
 
 /** A signal of length 1 through linear layers with independent normal weights of variance 1/n. */
-const signal = experiment({
+const signal = computation({
   variant: { gain: 1 },
   run(_, { random, number, variant: { gain } }) {
     const n = number('n');
@@ -27,7 +27,7 @@ export default theorem({
     'comes from a few lucky ones. In wide networks the logarithm has a mean near -N/n, and a variance near 2 N/n.',
   source: 'hanin2020',
 
-  experiment: signal,
+  computation: signal,
   parameters: { n: '1..inf', N: '1..inf' },
   testRanges: { n: '1..5', N: '1..6' },
   symbols: {

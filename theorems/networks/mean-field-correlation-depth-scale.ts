@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { normalMean, pow, tabulate } from 'boundlab/math';
 
 const gaussianMean = (f: (z: number) => number): number => normalMean(f, 1 / 4);
@@ -6,7 +6,7 @@ const gaussianMean = (f: (z: number) => number): number => normalMean(f, 1 / 4);
 /**
  * The correlation of two inputs in each layer of an infinitely wide tanh network, at the fixed point of the variance.
  */
-const correlationMap = experiment({
+const correlationMap = computation({
   instance: { start: '[0.1, 1]', sw2: '[0.5, 3]', sb2: '[0.05, 0.3]' },
   run({ start, sw2, sb2 }) {
     let q = 1;
@@ -42,7 +42,7 @@ export default theorem({
   source: ['schoenholz2017, Section 3', 'poole2016'],
   tier: 'core',
 
-  experiment: correlationMap,
+  computation: correlationMap,
   symbols: {
     k: 'number of layers',
     sw2: '$\\sigma_w^2$ variance of a weight times fan-in',

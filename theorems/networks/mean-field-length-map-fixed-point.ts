@@ -1,11 +1,11 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { activations, layers, meanSquare, normalMean, randomWeights, tabulate } from 'boundlab/math';
 
 /**
  * Samples a tanh network. Computes the conditional variance of the preactivations of each layer, and its
  * infinite-width limit.
  */
-const network = experiment({
+const network = computation({
   instance: { input: '[-1, 1]^d', d: '1..3', width: '{4, 16}', sw2: '[0.3, 4]', sb2: '[0.01, 0.5]' },
   variant: { law: 'normal' as 'normal' | 'signs' },
   run({ input, width, sw2, sb2 }, { random, variant: { law } }) {
@@ -35,7 +35,7 @@ export default theorem({
     'In the wide network a layer turns q into sigma_w^2 E[tanh(sqrt(q) z)^2] + sigma_b^2, for a standard normal z.',
   source: 'poole2016',
 
-  experiment: network,
+  computation: network,
   symbols: {
     k: 'layer',
     width: 'units in a layer',

@@ -1,4 +1,4 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import {
   eigenvectors,
   flow,
@@ -16,7 +16,7 @@ import {
  * Compares the gradient flow of N Gaussian units with its mean-field limit. The flow of P = V'V does not depend on the
  * choice of V, so a d by d square root suffices.
  */
-const widths = experiment({
+const widths = computation({
   instance: { d: '1..2', N: '{8, 32, 128}', half: '[-0.5, 0.5]^(d x d)' },
   variant: { pace: 1 },
   run({ N, half }, { random, variant: { pace } }) {
@@ -54,7 +54,7 @@ export default theorem({
   source: 'mei2018, for the limit',
   tier: 'core',
 
-  experiment: widths,
+  computation: widths,
   parameters: { delta: '(0, 1)' },
   where: { eps: '(sqrt(d) + sqrt(2*log(2/delta)))/sqrt(N)' },
   symbols: {

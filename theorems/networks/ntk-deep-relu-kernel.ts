@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { activations, dot, layers, tabulate } from 'boundlab/math';
 
 /**
  * The squared gradient norm with respect to v of a ReLU network with one output and the weights sqrt(2/fan-in) v, where
  * v is standard normal.
  */
-const network = experiment({
+const network = computation({
   instance: { d: '1..3', input: '[-1, 1]^d', width: '6..10', depth: '1..3' },
   only: { 'an input that is not nearly 0': ({ input }) => dot(input, input) > 0.01 },
   variant: { variance: 2 },
@@ -36,7 +36,7 @@ export default theorem({
   source: ['jacot2018', 'he2015'],
   tier: 'core',
 
-  experiment: network,
+  computation: network,
   symbols: {
     depth: '$L$ number of layers',
     width: 'units in a layer',

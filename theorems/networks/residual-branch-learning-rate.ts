@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import {
   identityMatrix,
   norm,
@@ -12,7 +12,7 @@ import {
 } from 'boundlab/math';
 
 /** Layers I + a W_l, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
-const minimum = experiment({
+const minimum = computation({
   instance: { N: '1..8', d: '1..2', entries: '[-1, 1]^(16 x d)', a: '[0.03, 1]' },
   run({ N, entries, a }) {
     const d = entries[0].length;
@@ -47,7 +47,7 @@ export default theorem({
   source: ['yang2023, for the scale of the branches', 'mulayoff2020, for the lower bound'],
   tier: 'core',
 
-  experiment: minimum,
+  computation: minimum,
   symbols: {
     N: 'number of layers',
     a: 'factor of each branch',

@@ -1,10 +1,10 @@
-import { experiment, on, theorem } from 'boundlab';
-import { lossAfter, spectrum } from './spectrum.js';
+import { computation, on, theorem } from 'boundlab';
+import { lossAfter, spectrum } from './shared/spectrum.js';
 
 /**
  * Computes the loss after t steps of size 1 on the first N eigenvalues i^-a. Direction i has the initial loss i^-b/2.
  */
-const model = experiment({
+const model = computation({
   run: (_, { number }) => ({ loss: lossAfter(spectrum(number('a'), number('b')), 1, number('t'), number('N')) }),
 });
 const powerLawModel = (N: number, t: number) => on(model({}), { a: 2, b: 1.5, N, t });
@@ -22,7 +22,7 @@ export default theorem({
     'language models the second source measures exponents near 1/2 for size and data.',
   source: ['bordelon2024', 'hoffmann2022'],
 
-  experiment: model,
+  computation: model,
   parameters: { a: '[1, 3]', b: '[1.2, 3]', N: '1..300', t: '1..3000' },
   where: { n: '(4*N*t)^(1/(1 + a))', K: '(1/(b - 1) + (2*b/(exp(1)*a))^(b/a))/2' },
   symbols: {

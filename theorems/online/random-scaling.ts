@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, dot, norm } from 'boundlab/math';
 import { absoluteValues } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/examples.js';
-import { means } from './quadrature.js';
+import { objectiveOf } from '../stability/shared/examples.js';
+import { means } from './shared/quadrature.js';
 
 /** For s ~ Exp(1), the means of f(x + s v) - f(x) and of <∇f(x + s v), v>. */
-const step = experiment({
+const step = computation({
   instance: { direction: '[-3, 3]^3' },
   variant: { density: (s: number) => Math.exp(-s) },
   run({ direction }, { setup, machine, number, variant: { density } }) {
@@ -34,7 +34,7 @@ export default theorem({
   source: 'zhang2024scaling',
 
   assumes: ['lipschitz(G)'],
-  experiment: step,
+  computation: step,
   symbols: {
     way: '$\\|v\\|$ mean length of the step [X]',
     change: '$\\mathbb{E}[f(x + s v) - f(x)]$ mean change of the loss [F]',

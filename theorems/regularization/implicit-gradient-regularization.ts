@@ -1,9 +1,9 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { addScaled, flow, norm } from 'boundlab/math';
-import { wavy, wavyLoss } from '../sharpness/wavyLoss.js';
+import { wavy, wavyLoss } from '../sharpness/shared/wavyLoss.js';
 
 /** Compares one gradient step from 0 with the gradient flow of f + weight eta |grad f|^2 over the time eta. */
-const step = experiment({
+const step = computation({
   instance: { d: '1..3', ...wavy, h: '[0.01, 1]' },
   only: { 'a slope and a curvature': (loss) => norm(loss.t) > 0.1 && wavyLoss(loss).L > 0.1 },
   variant: { weight: 1 / 4 },
@@ -35,7 +35,7 @@ export default theorem({
     'finite steps act as a penalty on steep slopes.',
   source: 'barrett2021, Theorem 3.1',
 
-  experiment: step,
+  computation: step,
   symbols: {
     L: 'Lipschitz constant of the gradient [F/X^2]',
     M: 'that of the Hessian [F/X^3]',

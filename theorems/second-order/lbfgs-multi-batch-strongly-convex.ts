@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
-import { boundedMatrixStep } from './boundedMatrix.js';
+import { boundedMatrixStep } from './shared/boundedMatrix.js';
 
 export default theorem({
   title: 'Multi-batch L-BFGS, strongly convex: corrected bound',

@@ -1,10 +1,10 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { identityMatrix, outer, product, type Rows, singularValues, tabulate, transpose } from 'boundlab/math';
 
 const spectralNorm = (A: Rows): number => singularValues(A)[0];
 
 /** Any square layers, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
-const minimum = experiment({
+const minimum = computation({
   instance: { N: '1..4', d: '1..3', entries: '[-2, 2]^(12 x d)' },
   run({ N, entries }) {
     const d = entries[0].length;
@@ -37,7 +37,7 @@ export default theorem({
     'Half the squared error on white inputs. No minimum is stable for rates above 2 over this sharpness. Targets below 1/2 are ' +
     'milder: there the sharpness first falls with the depth, and then grows.',
   source: 'mulayoff2020, Theorem 1',
-  experiment: minimum,
+  computation: minimum,
   symbols: {
     N: 'number of layers',
     s: 'largest singular value of the target',

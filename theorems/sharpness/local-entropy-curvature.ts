@@ -1,10 +1,10 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { dot, eigenvalues, norm, normalMean, plusRows, pow, rows, transpose } from 'boundlab/math';
-import { localEntropy } from './localEntropy.js';
-import { wavy, wavyLoss } from './wavyLoss.js';
+import { localEntropy } from './shared/localEntropy.js';
+import { wavy, wavyLoss } from './shared/wavyLoss.js';
 
 /** Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma), its curvature, and the Moreau envelope. */
-export const smoothed = experiment({
+export const smoothed = computation({
   instance: { d: '1..2', ...wavy, t: '[-0.3, 0.3]^d', q: '[0.05, 0.5]', B: '[0.2, 2]', wide: '0..1' },
   only: { 'curvature, also across a wave': (loss) => wavyLoss(loss).L > Math.max(0.5, loss.c) },
   run(loss) {
@@ -55,7 +55,7 @@ export default theorem({
   source: 'chaudhari2017',
   tier: 'core',
 
-  experiment: smoothed,
+  computation: smoothed,
   symbols: {
     L: 'smoothness constant of the loss [F/X^2]',
     gamma: '$\\gamma$ scope [F/X^2]',

@@ -1,4 +1,4 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import {
   addScaled,
   apply,
@@ -12,10 +12,10 @@ import {
   sum,
   transpose,
 } from 'boundlab/math';
-import { localEntropy } from './localEntropy.js';
+import { localEntropy } from './shared/localEntropy.js';
 
 /** The loss <x, H x>/2 at a point x; H/gamma is `half` plus its transpose. */
-const smoothed = experiment({
+const smoothed = computation({
   instance: { d: '1..2', half: '[-0.3, 0.6]^(d x d)', x: '[-0.5, 0.5]^d', gamma: '[0.2, 3]', B: '[0.2, 3]' },
   only: {
     'no hill nearly as steep as the pull': ({ half }) => eigenvalues(plusRows(half, 1, transpose(half)))[0] > -0.3,
@@ -47,7 +47,7 @@ export default theorem({
     'The determinant is what the temperature adds: of two equally deep quadratic valleys it prefers the one that is wider in all directions.',
   source: ['chaudhari2017, for local entropy', 'folklore: a normal integral'],
 
-  experiment: smoothed,
+  computation: smoothed,
   symbols: {
     gamma: '$\\gamma$ scope: the pull towards x',
     B: 'inverse temperature',

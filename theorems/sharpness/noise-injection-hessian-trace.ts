@@ -1,12 +1,12 @@
-import { experiment, theorem } from 'boundlab';
+import { computation, theorem } from 'boundlab';
 import { dot, identityMatrix, norm, normalMean, pow, sum } from 'boundlab/math';
-import { wavy, wavyLoss } from './wavyLoss.js';
+import { wavy, wavyLoss } from './shared/wavyLoss.js';
 
 /**
  * Computes the mean loss around 0 under Gaussian noise of standard deviation s. The loss is `wavyLoss` plus r |x_1 -
  * a|^3/6, whose Hessian has a kink.
  */
-const perturbedLoss = experiment({
+const perturbedLoss = computation({
   instance: { d: '1..3', ...wavy, r: '[0, 3]', a: '[-1, 1]', s: '[0.05, 2]' },
   only: { 'a Hessian that changes': (loss) => loss.r + wavyLoss(loss).M > 0.01 },
   variant: { power: 3 },
@@ -38,7 +38,7 @@ export default theorem({
   notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
   source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula'],
 
-  experiment: perturbedLoss,
+  computation: perturbedLoss,
   symbols: {
     d: 'number of weights',
     s: 'standard deviation of the Gaussian noise of a weight [X]',

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { sharpnessAwareMinimization } from 'boundlab/methods';
-import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './valley.js';
+import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './shared/valley.js';
 
 export default theorem({
   title: 'SAM drifts along a valley',

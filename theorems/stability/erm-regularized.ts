@@ -1,11 +1,11 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { addScaled, meanVector, norm, tabulate } from 'boundlab/math';
 import { linearLosses } from 'boundlab/scenarios';
-import { examplesOf } from './examples.js';
-import { minimizer } from './minimizer.js';
+import { examplesOf } from './shared/examples.js';
+import { minimizer } from './shared/minimizer.js';
 
 /** w and w' minimize (1/n) sum_i l(w, z_i) + mu/2 |w|^2, on two samples that differ in z_1. */
-const neighbours = experiment({
+const neighbours = computation({
   instance: { n: '1..8', sample: '0..4^n', by: '0..4', mu: '[0.01, 10]' },
   variant: { penalty: 1 },
   run({ sample, by, mu: told }, { machine, number, variant: { penalty } }) {
@@ -40,7 +40,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum', 'convex@each', 'lipschitz(G)@each'],
-  experiment: neighbours,
+  computation: neighbours,
   when: 'd <= 3', // The theorem holds in any dimension, but the ellipsoid method that finds the minimizers is slow.
   symbols: {
     n: 'number of examples',

@@ -23,7 +23,7 @@ export default theorem({
   source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
 
   assumes: ['smooth(L)'],
-  experiment: runs,
+  computation: runs,
   parameters: { h: '(0, inf)', eta: 'h/L' },
   testRanges: { T: '1..10', h: '(0, 3]' },
   symbols: {

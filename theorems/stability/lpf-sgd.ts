@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab';
 import { rows } from 'boundlab/math';
-import { neighbours, oneInfluentialExample } from './smoothedRuns.js';
+import { neighbours, oneInfluentialExample } from './shared/smoothedRuns.js';
 
 export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',
@@ -14,7 +14,7 @@ export default theorem({
     'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
     'weight. Let SGD take $T$ steps of the sizes $c/t$ on two samples that differ in one example, and end at $w_T$ ' +
     "and $w'_T$.",
-  experiment: neighbours,
+  computation: neighbours,
   where: ['c > 0', 's > 0', 'beta = 1/s', 'b = sqrt(2/pi)/s'],
   symbols: {
     s: '$\\sigma$ standard deviation of the noise in each weight',

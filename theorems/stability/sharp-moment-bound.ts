@@ -1,8 +1,8 @@
-import { experiment, on, theorem } from 'boundlab';
+import { computation, on, theorem } from 'boundlab';
 import { binomial, pow, sum } from 'boundlab/math';
 
 /** The exact p-th moment for g_i = M Z_i + beta/2 Z_i sum_{j != i} Z_j, with n Rademacher variables Z_i. */
-const rademacherChaos = experiment({
+const rademacherChaos = computation({
   run(_, { number }) {
     const [n, p, M, beta] = ['n', 'p', 'M', 'beta'].map(number);
     const terms = Array.from(binomial(n, 0.5).probability, (probability, heads) => {
@@ -29,7 +29,7 @@ export default theorem({
     'sqrt(n) from stability/high-probability-bousquet-elisseeff. The tests use the Rademacher chaos with which the ' +
     'source shows that the bound is tight up to the logarithm.',
   source: 'bousquet2020',
-  experiment: rademacherChaos,
+  computation: rademacherChaos,
   parameters: { n: '2..inf', p: '[2, inf)', M: '[0, inf)', beta: '[0, inf)' },
   testRanges: { n: '2..200', p: '[2, 6]', M: '[0, 1]', beta: '[0, 1]' },
   symbols: {

@@ -1,6 +1,7 @@
 /** Trains and evaluates ReLU classifiers on Fashion-MNIST. */
+
+import type { ObservationContext } from 'boundlab';
 import { activations, mean, type Rows, randomWeights, tabulate } from 'boundlab/math';
-import type { ObservationContext } from '../../../src/reader/demoSpec.js';
 import { type Matrix, Network, outputsOf, type Vector } from './network.js';
 
 type Stream = ObservationContext['random'];

@@ -1,7 +1,6 @@
 /** The claims on generalization that several rows share. */
-import { on } from 'boundlab';
+import { on, type SurveyCell } from 'boundlab';
 import { linearLosses } from 'boundlab/scenarios';
-import type { SurveyCell } from '../../../src/reader/surveyRow.js';
 import { opposedLosses } from '../../../theorems/stability/erm-regularized.js';
 
 /** The bound of Lei for an adaptive method. Few runs draw the replaced example, so many short ones are needed. */

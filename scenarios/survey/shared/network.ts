@@ -1,7 +1,8 @@
 /** A fully connected network without biases, with backpropagation through batches. All experiments on networks use it. */
+
+import type { ObservationContext } from 'boundlab';
+import { subview } from 'boundlab/functions';
 import { activations, mean, type RealActivation } from 'boundlab/math';
-import { subview } from '../../../src/numerics/arena.js';
-import type { ObservationContext } from '../../../src/reader/demoSpec.js';
 
 export type Vector = Float64Array;
 /** A matrix by rows. A layer has one row for each unit, and a batch one for each example. */

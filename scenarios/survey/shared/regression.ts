@@ -1,6 +1,7 @@
 /** A regression task for tanh networks. */
+
+import type { ObservationContext as Context } from 'boundlab';
 import { activations, type Rows, tabulate } from 'boundlab/math';
-import type { ObservationContext as Context } from '../../../src/reader/demoSpec.js';
 
 export const TANH = { hidden: activations.tanh };
 

@@ -1,9 +1,6 @@
 /** One sweep for each kind of rate. */
-import { on } from 'boundlab';
+import { type CaseInput, type DemoSpec, type LabeledDemo, on } from 'boundlab';
 import { pow } from 'boundlab/math';
-import type { CaseInput } from '../../../src/definitions/caseSpec.js';
-import type { DemoSpec } from '../../../src/reader/demoSpec.js';
-import type { LabeledDemo } from '../../../src/reader/surveyRow.js';
 
 type Sweep = DemoSpec & { readonly xLabel: string };
 

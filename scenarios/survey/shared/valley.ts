@@ -1,6 +1,5 @@
 /** The experiment of the methods that seek flat minima. */
-import { on } from 'boundlab';
-import type { LabeledDemo } from '../../../src/reader/surveyRow.js';
+import { type LabeledDemo, on } from 'boundlab';
 import { logGrid } from './sweeps.js';
 
 /** The three methods with perturbed gradients share the problem, the sweep and the axes. */

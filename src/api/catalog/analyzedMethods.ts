@@ -1,10 +1,10 @@
 /** Finds the methods whose convergence a theorem establishes, so that a search for a method's name ranks it first. */
 
-import type { SurveyPosition } from '../../definitions/surveyPosition.js';
-import type { Theorem } from '../../definitions/theorem.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import { surveyRows } from '../surveyRows.js';
+import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { surveyRows } from '../survey/rows.js';
 
 /** Returns the methods for which the survey's table shows this theorem as a convergence result. */
 export const surveyMethods = (positions: readonly SurveyPosition[]): string[] =>

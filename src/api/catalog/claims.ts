@@ -2,9 +2,9 @@
  * Derives searchable text from the claims of a theorem: the form of their bounds, and keywords such as 'linear rate'.
  */
 
-import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import { boundTerms, contractionFactor, limitBehavior } from './boundTerms.js';
 import { canonicalSymbol, type SymbolValues } from './formula.js';

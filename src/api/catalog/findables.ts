@@ -1,11 +1,11 @@
 /** Collects the searchable texts of each theorem. */
 
 import { mathText } from '../../common/mathText.js';
-import { citation } from '../../definitions/reference.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { requirement } from '../../problems/assumption.js';
-import type { Library } from '../../simulation/registry.js';
-import { listPositions } from '../surveyRows.js';
+import { citation } from '../../model/definitions/reference.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { requirement } from '../../model/problems/assumption.js';
+import type { Library } from '../../model/simulation/registry.js';
+import { listPositions } from '../survey/rows.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';

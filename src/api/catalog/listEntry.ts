@@ -1,16 +1,16 @@
 /** Summarizes a theorem for `list`. */
 
 import { mathText } from '../../common/mathText.js';
-import { type Standing, standingOf } from '../../definitions/standing.js';
-import { type Claim, STAGES, type Stage, type Theorem } from '../../definitions/theorem.js';
+import { claimsWithPep } from '../../engines/pep/evidence.js';
+import { targets } from '../../engines/testing/search.js';
 import { leavesOf, soleSymbol } from '../../language/ir/formula.js';
-import { type Tier, tierOf } from '../../library/loadTheorem.js';
-import { claimsWithPep } from '../../pep/evidence.js';
-import { claimExpression } from '../../simulation/claimLatex.js';
-import { claimStatement, claimText, hasFalseClaim, methodParameterTexts } from '../../simulation/describe.js';
-import { theoremUnderTest } from '../../simulation/experiment.js';
-import type { Library } from '../../simulation/registry.js';
-import { targets } from '../../testing/search.js';
+import { type Standing, standingOf } from '../../model/definitions/standing.js';
+import { type Claim, STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
+import { type Tier, tierOf } from '../../model/library/loadTheorem.js';
+import { claimExpression } from '../../model/simulation/claimLatex.js';
+import { claimStatement, claimText, hasFalseClaim, methodParameterTexts } from '../../model/simulation/describe.js';
+import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import type { Library } from '../../model/simulation/registry.js';
 import { nameOfMethod } from './findables.js';
 
 /** A theorem in the list. */

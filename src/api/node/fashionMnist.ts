@@ -1,7 +1,7 @@
 /** Loads the reduced copy of Fashion-MNIST that the package contains. */
 
 import { BoundlabError } from '../../common/errors.js';
-import { type LabeledData, normalizeRows } from '../../reproduce/classifiers.js';
+import { type LabeledData, normalizeRows } from '../../engines/reproduce/classifiers.js';
 
 const IMAGES = 10_000;
 const PIXELS = 14 * 14;

@@ -1,8 +1,8 @@
 /** Builds the mixing matrix of a graph that is given by its name or as a matrix. */
 
 import { InstanceError } from '../../common/errors.js';
-import { metropolis, mixingMatrix } from '../../problems/functions/mixingMatrix.js';
-import type { Network } from '../../problems/problem.js';
+import { metropolis, mixingMatrix } from '../../model/problems/functions/mixingMatrix.js';
+import type { Network } from '../../model/problems/problem.js';
 
 type Matrix = readonly ArrayLike<number>[];
 

@@ -2,12 +2,12 @@
 
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
 import { formatNumber } from '../../common/layout.js';
+import type { Facts } from '../../model/problems/facts.js';
+import { l1Norm } from '../../model/problems/functions/l1Norm.js';
+import { boxCorner, boxSet, simplexCorner, simplexSet } from '../../model/problems/functions/sets.js';
+import type { Problem, Proximal } from '../../model/problems/problem.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import type { Facts } from '../../problems/facts.js';
-import { l1Norm } from '../../problems/functions/l1Norm.js';
-import { boxCorner, boxSet, simplexCorner, simplexSet } from '../../problems/functions/sets.js';
-import type { Problem, Proximal } from '../../problems/problem.js';
 import { expectDimension } from '../problems.js';
 
 /** The options that add a convex term h to the loss. At most one of `l1`, `constraint` and `prox` can be given. */

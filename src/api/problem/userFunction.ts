@@ -1,14 +1,14 @@
 /** Builds a problem from a loss that the user computes, with the assumptions that the user declares. */
 
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
+import { drawFrom } from '../../engines/reproduce/miniBatches.js';
+import { type Accuracy, estimateOptimum } from '../../engines/reproduce/optimum.js';
 import { evaluate } from '../../language/ir/formula.js';
+import { rangeOfConstant } from '../../model/problems/assumption.js';
+import type { FloatFunction, Noise, Objective, Problem } from '../../model/problems/problem.js';
+import { UNIFORM_SAMPLING } from '../../model/problems/problemSetup.js';
+import { allFacts, impliedProperties, requirementsOf } from '../../model/simulation/registry.js';
 import type { Stream } from '../../numerics/random.js';
-import { rangeOfConstant } from '../../problems/assumption.js';
-import type { FloatFunction, Noise, Objective, Problem } from '../../problems/problem.js';
-import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
-import { drawFrom } from '../../reproduce/miniBatches.js';
-import { type Accuracy, estimateOptimum } from '../../reproduce/optimum.js';
-import { allFacts, impliedProperties, requirementsOf } from '../../simulation/registry.js';
 import { type Control, reporter } from '../control.js';
 import { library } from '../handbook.js';
 import { expectDimension, oraclesOf } from '../problems.js';

@@ -1,8 +1,8 @@
 /** The `analyze` command: prints the certified constants of a data file, and step sizes with their guarantees. */
 
 import { type AnalyzeOptions, analyze as analyzeData } from '../../api/analyze.js';
-import { analysisText } from '../../format/analysis.js';
-import { analysisFigure } from '../../plots/analysis.js';
+import { analysisText } from '../../output/format/analysis.js';
+import { analysisFigure } from '../../output/plots/analysis.js';
 import { dataOptions, dataProgress, readDataFile } from '../dataFile.js';
 import { plotFormat, writeFigures } from '../plot.js';
 import { stderr, stdout } from '../streams.js';

@@ -1,7 +1,7 @@
 /** The command `ask`: infers a formula for each `?` of a theorem, and can write it into the file. */
 import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../../api/ask.js';
-import { explainAnswer } from '../../format/answer.js';
-import { insertAnswer, insertProof } from '../../format/theoremSource.js';
+import { explainAnswer } from '../../output/format/answer.js';
+import { insertAnswer, insertProof } from '../../output/format/theoremSource.js';
 import { editSource } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';

@@ -8,7 +8,7 @@ import {
   scenarioCoverage,
 } from '../../api/builtins.js';
 import { didYouMean } from '../../common/suggestions.js';
-import { bold, dim, wrapped } from '../../format/table.js';
+import { bold, dim, wrapped } from '../../output/format/table.js';
 import { findInHandbook } from '../handbook.js';
 import { stdout } from '../streams.js';
 import { UsageError } from '../usage.js';

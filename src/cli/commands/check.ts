@@ -6,8 +6,8 @@ import { checkScenario } from '../../api/checkScenario.js';
 import type { Shard } from '../../api/tasks.js';
 import { listTasks, selectShard, type WorkPlan } from '../../api/tasks.js';
 import { formatError } from '../../common/errors.js';
-import type { Level } from '../../simulation/effort.js';
-import type { Verdict } from '../../testing/verdict.js';
+import type { Verdict } from '../../engines/testing/verdict.js';
+import type { Level } from '../../model/simulation/effort.js';
 import { checkReport, statusOf, writeReports } from '../checkReport.js';
 import { checkAll } from '../checkRunner.js';
 import { verdictsOf } from '../checkSummary.js';
@@ -133,7 +133,7 @@ export async function check(args: string[], options: Options): Promise<number> {
 async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => Promise<void>> {
   const [{ plotFormat, writeFigures }, { orderFigure, verdictFigure }] = await Promise.all([
     import('../plot.js'),
-    import('../../plots/index.js'),
+    import('../../output/plots/index.js'),
   ]);
   const format = plotFormat(file);
   return async (verdicts) => {

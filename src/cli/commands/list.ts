@@ -4,7 +4,7 @@ import type { ListEntry } from '../../api/catalog/listEntry.js';
 import { namesSurvey } from '../../api/catalog/surveySources.js';
 import { countEvidence, type ListResult, list as listTheorems } from '../../api/list.js';
 import { COLUMNS } from '../../common/layout.js';
-import { bold, dim, wrapped } from '../../format/table.js';
+import { bold, dim, wrapped } from '../../output/format/table.js';
 import { handbook } from '../handbook.js';
 import { parseFileArgument, unknownTheoremError } from '../names.js';
 import { stderr, stdout } from '../streams.js';

@@ -4,8 +4,8 @@ import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/nod
 import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
 import type { Shard } from '../../api/tasks.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { explainBestRate, explainProof } from '../../format/proof.js';
-import { insertProof } from '../../format/theoremSource.js';
+import { explainBestRate, explainProof } from '../../output/format/proof.js';
+import { insertProof } from '../../output/format/theoremSource.js';
 import { withChecksumLine } from '../checksums.js';
 import { editSource, expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';

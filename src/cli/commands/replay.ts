@@ -3,9 +3,9 @@
 import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
 import { theoremFromInline } from '../../api/theoremJson.js';
 import { BoundlabError } from '../../common/errors.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { explainReplay } from '../../format/replay.js';
-import { green, red, yellow } from '../../format/table.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { explainReplay } from '../../output/format/replay.js';
+import { green, red, yellow } from '../../output/format/table.js';
 import { presentation } from '../checkReport.js';
 import { type CounterexampleFile, locateSource, readCounterexample } from '../counterexampleFile.js';
 import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js';

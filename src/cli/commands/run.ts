@@ -14,7 +14,7 @@ import {
 } from '../../api/simulateTestCase.js';
 import { theoremAt } from '../../api/theoremAt.js';
 import { formatRows } from '../../common/layout.js';
-import { columns, dim, shortNumber } from '../../format/table.js';
+import { columns, dim, shortNumber } from '../../output/format/table.js';
 import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';

@@ -3,7 +3,7 @@
 import { show as describe, type TheoremDescription } from '../../api/show.js';
 import { worstOverBound } from '../../api/tightness.js';
 import { COLUMNS, plural } from '../../common/layout.js';
-import { bold, columns, shortNumber, wrapped } from '../../format/table.js';
+import { bold, columns, shortNumber, wrapped } from '../../output/format/table.js';
 import type { InlineOptions } from '../inlineTheorem.js';
 import { loadedTheorem, loadWorkspace, selectOne } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
@@ -57,7 +57,7 @@ function formatTheorem(theorem: TheoremDescription, verbose = false): string {
           ]
         : theorem.given.length > 0
           ? []
-          : ['none; the theorem defines a custom experiment'],
+          : ['none; the theorem defines a custom computation'],
     ),
     section('Read as', theorem.reading.map(wrapHanging)),
     section(

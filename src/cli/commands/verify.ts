@@ -1,8 +1,8 @@
 /** The command `verify`: checks a certificate or a proof file in exact arithmetic. */
 import { readFileSync } from 'node:fs';
 import { verify as verifyFile } from '../../api/verify.js';
-import { explainVerification } from '../../format/proof.js';
-import { bold } from '../../format/table.js';
+import { explainVerification } from '../../output/format/proof.js';
+import { bold } from '../../output/format/table.js';
 import { loadWorkspace } from '../loadTheoremFiles.js';
 import { stdout } from '../streams.js';
 import { EXIT, FileError, systemReason } from '../usage.js';

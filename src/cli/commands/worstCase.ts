@@ -6,7 +6,7 @@ import {
   worstCase as solve,
   type WorstCaseOptions,
 } from '../../api/worstCase.js';
-import { explainWorstCase } from '../../format/worstCase.js';
+import { explainWorstCase } from '../../output/format/worstCase.js';
 import { FILE_FORMATS } from '../fileFormats.js';
 import { defaultOutputPath, expectWritable, writeOutput } from '../files.js';
 import type { InlineOptions } from '../inlineTheorem.js';

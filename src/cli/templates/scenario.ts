@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab';
-import { diagonalQuadratic } from 'boundlab/functions';
-import { list, positive, real, record } from 'boundlab/scenarios';
+import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
 // A custom scenario: a generator of test problems.
 // Validate its declared properties with: boundlab check ./my-bound.ts

@@ -80,8 +80,8 @@ export function dataScope(declarations: readonly DataDeclaration[]): Scope {
   return declare(rootScope({ suggestions: { e: SUGGESTIONS.e } }), [...scalars.values(), ...arrays]);
 }
 
-/** The scope of a theorem with an experiment in code, whose outputs are known only when it runs. */
-export function experimentScope(): Scope {
+/** The scope of a theorem with a computation in code, whose outputs are known only when it runs. */
+export function computationScope(): Scope {
   const outputs = new Map<string, Variable>();
   const implicitValue = (name: string): Binding => {
     if (!outputs.has(name)) outputs.set(name, variable(name, 'parameter'));

@@ -1,9 +1,9 @@
 /** Names what goes wrong in an ablation, in a few words. */
 
-import type { Ablation, Theorem } from '../../definitions/theorem.js';
 import { numeralValue } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';
-import { hypothesisOf } from '../../simulation/hypotheses.js';
+import type { Ablation, Theorem } from '../../model/definitions/theorem.js';
+import { hypothesisOf } from '../../model/simulation/hypotheses.js';
 import { prose } from './prose.js';
 
 /** Describes a problem that lacks an assumption. */

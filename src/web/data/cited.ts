@@ -1,9 +1,9 @@
 /** Writes a claim as a LaTeX theorem environment that a reader can copy. */
 
-import { citation } from '../../definitions/reference.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
-import { Typesetter } from '../../simulation/claimLatex.js';
-import type { Library } from '../../simulation/registry.js';
+import { citation } from '../../model/definitions/reference.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import type { Library } from '../../model/simulation/registry.js';
 import type { DisplayedClaim } from './displayedClaim.js';
 import type { SentencePart } from './sentence.js';
 import { descriptionOf } from './symbols.js';

@@ -4,7 +4,6 @@
  */
 
 import { ownValue } from '../../common/suggestions.js';
-import type { Claim, DefiningLine, Theorem } from '../../definitions/theorem.js';
 import { valueAt } from '../../language/ir/expand.js';
 import { storedTime, unfold, valueKey } from '../../language/ir/formula.js';
 import type { Expr, ExprOf } from '../../language/ir/nodes.js';
@@ -13,7 +12,8 @@ import { formulaText } from '../../language/print/formula.js';
 import type { LatexPrinter } from '../../language/print/latex.js';
 import { PRECEDENCE, relationSign, within } from '../../language/print/latexLayout.js';
 import { tidyForDisplay } from '../../language/print/tidy.js';
-import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
+import type { Claim, DefiningLine, Theorem } from '../../model/definitions/theorem.js';
+import { claimExpression, Typesetter } from '../../model/simulation/claimLatex.js';
 import { isOfRounding } from './typeset.js';
 
 export interface DisplayedClaim {

@@ -1,9 +1,6 @@
 /** Typesets the method of a theorem and the choice of its parameters, for the sentence before a claim. */
 
 import { ownValue } from '../../common/suggestions.js';
-import type { BoundMethod } from '../../definitions/method.js';
-import { parameterFormula } from '../../definitions/method.js';
-import type { Theorem } from '../../definitions/theorem.js';
 import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.js';
 import type { Expr, Statement, UpdateRule } from '../../language/ir/nodes.js';
 import {
@@ -17,8 +14,11 @@ import {
   targetsOf,
 } from '../../language/ir/traverse.js';
 import type { LatexPrinter } from '../../language/print/latex.js';
-import { Typesetter } from '../../simulation/claimLatex.js';
-import { isOfFamily } from '../../simulation/hypotheses.js';
+import type { BoundMethod } from '../../model/definitions/method.js';
+import { parameterFormula } from '../../model/definitions/method.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import { parameterLatex } from './typeset.js';
 
 export interface StatedMethod {

@@ -1,8 +1,8 @@
 /** Summarizes a proof in a few lines: its invariant, and the inequalities that a step uses. */
 
-import type { Proof } from '../../definitions/proof.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
-import { caseOutline } from '../../proofs/latex.js';
+import { caseOutline } from '../../engines/proofs/latex.js';
+import type { Proof } from '../../model/definitions/proof.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
 
 /** A line of an argument, with its reason. */
 export interface OutlineLine {

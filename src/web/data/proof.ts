@@ -1,9 +1,9 @@
 /** Typesets a stored proof for the page. */
 
 import { mathml } from '../../common/mathml.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
-import { proofLatex } from '../../proofs/latex.js';
-import type { Verdict } from '../../testing/verdict.js';
+import { proofLatex } from '../../engines/proofs/latex.js';
+import type { Verdict } from '../../engines/testing/verdict.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
 import type { ProofEntry } from './data.js';
 import { typesetText } from './typesetText.js';
 

@@ -2,15 +2,15 @@
 
 import { mathml } from '../../common/mathml.js';
 import { ownValue } from '../../common/suggestions.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { isPointName } from '../../language/check/measure.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
 import type { Fragment } from '../../language/print/latexLayout.js';
 import { standardLatex } from '../../language/print/latexLayout.js';
 import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { parseClaim } from '../../language/syntax/parser.js';
-import { Typesetter } from '../../simulation/claimLatex.js';
-import { variableFor } from '../../simulation/describe.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import { variableFor } from '../../model/simulation/describe.js';
 import type { WhyEntry } from './data.js';
 import { type Outline, outlineOf } from './outline.js';
 import { typesetText } from './typesetText.js';

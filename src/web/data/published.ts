@@ -1,8 +1,8 @@
 /** Finds the origin of a known false claim. */
 
-import { citation } from '../../definitions/reference.js';
-import type { Claim } from '../../definitions/theorem.js';
-import type { Library } from '../../simulation/registry.js';
+import { citation } from '../../model/definitions/reference.js';
+import type { Claim } from '../../model/definitions/theorem.js';
+import type { Library } from '../../model/simulation/registry.js';
 import type { Published } from './data.js';
 import { prose } from './prose.js';
 

@@ -1,8 +1,8 @@
 /** Writes a user's query as a LaTeX theorem, in the same way as a theorem of the handbook. */
 
-import { Typesetter } from '../../simulation/claimLatex.js';
-import type { TheoremUnderTest } from '../../simulation/experiment.js';
-import { conditionsBeyondRanges } from '../../simulation/hypotheses.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import { conditionsBeyondRanges } from '../../model/simulation/hypotheses.js';
+import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { citedLatex, symbolGlossary } from './cited.js';
 import { displayedClaim } from './displayedClaim.js';
 import { sentenceOf } from './sentence.js';

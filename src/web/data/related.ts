@@ -1,8 +1,8 @@
 /** Finds the theorems that bound the same quantity for the same method. */
 
-import type { Theorem } from '../../definitions/theorem.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { Library } from '../../simulation/registry.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import type { Library } from '../../model/simulation/registry.js';
 
 const MAX_RELATED = 8;
 

@@ -4,19 +4,19 @@
  */
 
 import { toLatex } from '../../api/formulas.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { unfold } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts, isApply, isLiteral } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
 import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { isCondition, requirement } from '../../problems/assumption.js';
-import { closureOfNames } from '../../problems/facts.js';
-import { statedAssumption } from '../../problems/statedAssumption.js';
-import { claimExpression, Typesetter } from '../../simulation/claimLatex.js';
-import { conditionsBeyondRanges } from '../../simulation/hypotheses.js';
-import { type Library, lookUpAssumption, rules } from '../../simulation/registry.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { isCondition, requirement } from '../../model/problems/assumption.js';
+import { closureOfNames } from '../../model/problems/facts.js';
+import { statedAssumption } from '../../model/problems/statedAssumption.js';
+import { claimExpression, Typesetter } from '../../model/simulation/claimLatex.js';
+import { conditionsBeyondRanges } from '../../model/simulation/hypotheses.js';
+import { type Library, lookUpAssumption, rules } from '../../model/simulation/registry.js';
 import { type AssumptionPhrase, PHRASES, type PhraseTarget } from './assumptionPhrases.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';
@@ -32,7 +32,7 @@ export interface SentencePart {
  * Builds a sentence such as 'Let f be L-smooth. Then x_{k+1} = ... with ... satisfies'. It names the assumptions, the
  * method, its parameters, and any other hypothesis that an ablation removes.
  *
- * @param setting - An opening sentence, for a theorem whose setting is defined only by the code of its experiment.
+ * @param setting - An opening sentence, for a theorem whose setting is defined only by the code of its computation.
  */
 export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, setting?: string): SentencePart[] {
   const typesetter = new Typesetter(theorem);
@@ -52,7 +52,7 @@ export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, set
   const mentioned = [...sentences, ...method].flatMap(({ drops }) => drops ?? []);
   const given = joined(
     dropped
-      // Without a method, a parameter belongs to the experiment, and the list of symbols explains it.
+      // Without a method, a parameter belongs to the computation, and the list of symbols explains it.
       .filter(
         (drops) =>
           !drops

@@ -4,12 +4,12 @@
  */
 
 import { mathml } from '../../common/mathml.js';
-import type { Claim, Theorem } from '../../definitions/theorem.js';
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
-import { requirement } from '../../problems/assumption.js';
-import { Typesetter } from '../../simulation/claimLatex.js';
-import { isOfFamily } from '../../simulation/hypotheses.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { requirement } from '../../model/problems/assumption.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import type { SymbolEntry } from './data.js';
 import type { DisplayedClaim } from './displayedClaim.js';
 import { prose } from './prose.js';

@@ -1,11 +1,11 @@
 /** Typesets the ranges of parameters, and sorts the conditions of a claim. */
 
-import type { ParameterRule } from '../../definitions/theorem.js';
 import { numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isApply } from '../../language/ir/traverse.js';
 import { latexOf } from '../../language/print/latex.js';
-import { hypothesisOf } from '../../simulation/hypotheses.js';
+import type { ParameterRule } from '../../model/definitions/theorem.js';
+import { hypothesisOf } from '../../model/simulation/hypotheses.js';
 
 /**
  * Returns 'h \\in (0, 1]', '\\eta = h/L' or 'n \\in \\{2, 4, 8\\}'.

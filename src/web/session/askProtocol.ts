@@ -2,9 +2,9 @@
 
 import type { Progress } from '../../api/control.js';
 import type { ErrorFacts } from '../../common/errors.js';
-import type { Headline } from '../../format/explain.js';
-import type { AnswerStatus } from '../../inference/answer.js';
-import type { Verdict } from '../../testing/verdict.js';
+import type { AnswerStatus } from '../../engines/inference/answer.js';
+import type { Verdict } from '../../engines/testing/verdict.js';
+import type { Headline } from '../../output/format/explain.js';
 import type { AttainingCurve } from './attaining.js';
 
 export const FIELDS = ['assumes', 'method', 'where', 'claim'] as const;

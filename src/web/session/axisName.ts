@@ -1,8 +1,8 @@
 /** Labels the horizontal axis of a theorem's figure. */
 
 import { unicodeSymbol } from '../../common/greek.js';
-import type { Theorem } from '../../definitions/theorem.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 
 /** The number of characters that fit below a figure on a phone. */
 const MAX_LENGTH = 46;

@@ -1,15 +1,21 @@
 /** Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. */
 
 import { unicodeSymbol } from '../../common/greek.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
 import { compile } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { formulaText } from '../../language/print/formula.js';
+import type { ParameterRule, Theorem } from '../../model/definitions/theorem.js';
+import { AXES } from '../../model/problems/assumption.js';
+import { isOfFamily } from '../../model/simulation/hypotheses.js';
+import {
+  buildSetup,
+  floatField,
+  scopeOf,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { scenarioNamed } from '../../model/simulation/registry.js';
 import type { Scalar } from '../../numerics/spaces/space.js';
-import { AXES } from '../../problems/assumption.js';
-import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
-import { isOfFamily } from '../../simulation/hypotheses.js';
-import { scenarioNamed } from '../../simulation/registry.js';
 import { shortDescription } from './axisName.js';
 import type { Control, ControlValues } from './control.js';
 import { type InstanceControl, instanceControls } from './instanceControls.js';

@@ -3,8 +3,8 @@
 import { seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';
-import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
-import { scenarioNamed } from '../../simulation/registry.js';
+import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { scenarioNamed } from '../../model/simulation/registry.js';
 
 /** The ratio of the initial distance to the final one. */
 const DISTANCE_FACTOR = 10;

@@ -1,7 +1,7 @@
 /** Derives sliders and selectors from the generator of an instance. */
 
 import { unicodeSymbol } from '../../common/greek.js';
-import type { GeneratorForm, InstanceGenerator } from '../../problems/generators.js';
+import type { GeneratorForm, InstanceGenerator } from '../../model/problems/generators.js';
 import type { Control, ControlValue, Group } from './control.js';
 import { lengthOf, resized, withLargest, withMagnitude, withSpread } from './lists.js';
 

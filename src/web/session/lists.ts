@@ -1,7 +1,7 @@
 /** Resizes and rescales the lists in an instance when the user moves a slider. */
 
+import { type InstanceGenerator, type Sizes, sample } from '../../model/problems/generators.js';
 import { hash } from '../../numerics/random.js';
-import { type InstanceGenerator, type Sizes, sample } from '../../problems/generators.js';
 
 /** Returns the length of the first list that has the given size symbol. */
 export function lengthOf(shape: InstanceGenerator<unknown>, value: unknown, size: string): number | undefined {

@@ -4,15 +4,21 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
+import type { Network, Problem } from '../../model/problems/problem.js';
+import type { ProblemSetup } from '../../model/problems/problemSetup.js';
+import { interpretFloat } from '../../model/simulation/interpret.js';
+import {
+  buildSetup,
+  floatField,
+  scopeOf,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { methodParameters } from '../../model/simulation/trajectory.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { plainKernels } from '../../numerics/kernels.js';
 import { seededStreams } from '../../numerics/random.js';
 import { floatsOf } from '../../numerics/spaces/float64.js';
-import type { Network, Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { buildSetup, floatField, scopeOf, type TestCase, type TheoremUnderTest } from '../../simulation/experiment.js';
-import { interpretFloat } from '../../simulation/interpret.js';
-import { methodParameters } from '../../simulation/trajectory.js';
 
 /** A picture of a test case, as plain data. */
 export type Picture = Curve | Plane | Spectrum | Graph;
@@ -105,7 +111,7 @@ export function pictureOf(
   };
 }
 
-/** Returns the iterates of one run, or only the initial point if the theorem has a custom experiment. */
+/** Returns the iterates of one run, or only the initial point if the theorem has a custom computation. */
 function pathOf(
   underTest: TheoremUnderTest,
   testCase: TestCase,

@@ -2,7 +2,7 @@
 
 import { seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import type { TestCase, TheoremUnderTest } from '../../simulation/experiment.js';
+import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type Slider, valueAt } from './control.js';
 import { withControlValues } from './controls.js';
 

@@ -5,24 +5,24 @@
 
 import { type Series, seriesOf } from '../../api/seriesData.js';
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
-import type { Ablation } from '../../definitions/theorem.js';
-import { AXES } from '../../problems/assumption.js';
-import { closureOfNames } from '../../problems/facts.js';
-import { changeTheorem, perClaimChanges } from '../../simulation/applyMutant.js';
-import {
-  resolveDeclaredCase,
-  scenarioLabel,
-  type TestCase,
-  type TheoremUnderTest,
-} from '../../simulation/experiment.js';
+import type { Ablation } from '../../model/definitions/theorem.js';
+import { AXES } from '../../model/problems/assumption.js';
+import { closureOfNames } from '../../model/problems/facts.js';
+import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMutant.js';
 import {
   drawTestCase,
   NeverFits,
   type ScenarioCombination,
   scenarioCombinations,
-} from '../../simulation/generateTestCase.js';
-import { candidates, type Library, requirementsOf, rules } from '../../simulation/registry.js';
-import { outsideTheorem } from '../../simulation/userTestCase.js';
+} from '../../model/simulation/generateTestCase.js';
+import {
+  resolveDeclaredCase,
+  scenarioLabel,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { candidates, type Library, requirementsOf, rules } from '../../model/simulation/registry.js';
+import { outsideTheorem } from '../../model/simulation/userTestCase.js';
 import type { TestCaseGroup } from './testCaseGroup.js';
 
 /** A test case in the page's menu. */
@@ -145,7 +145,7 @@ export class TestCaseChoices {
 
   /**
    * Returns the scenarios that lack only assumptions without constants, so that the bound can still be evaluated. A
-   * theorem with a custom experiment has none, because its code may rely on the assumptions.
+   * theorem with a custom computation has none, because its code may rely on the assumptions.
    */
   private lacking(): Openable[] {
     const { underTest } = this;
@@ -224,7 +224,7 @@ function shortSeries(underTest: TheoremUnderTest, testCase: TestCase, claim: num
 /** Joins the titles of scenarios, without trivial ones such as "No noise". */
 function titles({ scenarios }: Library, names: readonly string[]): string {
   const all = names.flatMap((name) => scenarios[name]?.title ?? []);
-  return all.filter((title, i) => i === 0 || !/^no\b/i.test(title)).join(', ') || 'The experiment of the theorem';
+  return all.filter((title, i) => i === 0 || !/^no\b/i.test(title)).join(', ') || 'The computation of the theorem';
 }
 
 function describeInstance(library: Library, instance: TestCase['instance']): string {

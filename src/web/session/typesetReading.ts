@@ -3,13 +3,13 @@
 import { BoundlabError } from '../../common/errors.js';
 import { escaped } from '../../common/escaped.js';
 import { mathml } from '../../common/mathml.js';
-import type { Theorem } from '../../definitions/theorem.js';
 import { atom } from '../../language/print/latexLayout.js';
 import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { PHRASES } from '../../language/print/phrases.js';
 import { isCondition, type Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { splitItems } from '../../reader/parseReading.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { splitItems } from '../../model/reader/parseReading.js';
 import type { ReadingLine } from './askProtocol.js';
 
 /** The words between the formulas of a line. */

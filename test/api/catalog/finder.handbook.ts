@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { findables } from '../../../src/api/catalog/findables.js';
 import { Finder } from '../../../src/api/catalog/finder.js';
 import { toIndexEntry } from '../../../src/api/catalog/indexed.js';
-import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/surveyRows.js';
+import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/survey/rows.js';
 import { library } from '../../support/library.js';
 
 /** Queries, each with a pattern for the id that should come first. */

@@ -67,7 +67,7 @@ describe('boundlab analyze', () => {
 
   // The last of the three features is the constant 1. The expected values are from NumPy.
   it('certifies L and prescribes 1/L for a LIBSVM file without a ridge', async () => {
-    const result = await json<AnalysisResult>('analyze test/data/small.libsvm --loss logistic');
+    const result = await json<AnalysisResult>('analyze test/engines/data/small.libsvm --loss logistic');
     expect(result).toMatchObject({
       sparse: true,
       constants: {
@@ -88,7 +88,7 @@ describe('boundlab analyze', () => {
     'keeps the runs within their bounds for --loss %s',
     async (loss) => {
       const result = await json<AnalysisResult>(
-        `analyze test/data/penguins.csv --standardize --target 100 --loss ${loss}`,
+        `analyze test/engines/data/penguins.csv --standardize --target 100 --loss ${loss}`,
       );
       expect(result.methods).toHaveLength(4);
       expectWithinGuarantees(result);
@@ -96,7 +96,7 @@ describe('boundlab analyze', () => {
   );
 
   it('uses only theorems without a minimizer for separable classes', async () => {
-    const result = await json<AnalysisResult>('analyze test/data/wine.csv --loss logistic --standardize --all');
+    const result = await json<AnalysisResult>('analyze test/engines/data/wine.csv --loss logistic --standardize --all');
     expect(result).toMatchObject({ minimizer: { status: 'none' }, quantity: 'gradSquared' });
     expect(result.notes.at(-1)).toContain('linearly separable, so there is no minimizer');
     expect(result.methods.map(({ theorem }) => theorem).sort()).toEqual([
@@ -125,7 +125,7 @@ describe('boundlab analyze', () => {
     [`analyze ${CANCER} --target 1e-15`, 'Use a target of at least 1e-12'],
     ['run gd/pl-linear --ridge 1', 'Add --data FILE'],
     [
-      'run sgd/nonconvex-fixed-step --data test/data/penguins.csv --loss squared',
+      'run sgd/nonconvex-fixed-step --data test/engines/data/penguins.csv --loss squared',
       'not known to satisfy bounded-variance',
     ],
   ])('rejects %s', async (line, message) => {
@@ -143,7 +143,7 @@ describe('boundlab run --data', () => {
   });
 
   it('draws no bound if an assumption is not certified', async () => {
-    const line = 'run gd/pl-linear --data test/data/small.libsvm --loss logistic --steps 5';
+    const line = 'run gd/pl-linear --data test/engines/data/small.libsvm --loss logistic --steps 5';
     const { curves } = await json<ResultTable>(line);
     expect(curves[0]).toMatchObject({ status: 'no bound', note: expect.stringContaining('not known to satisfy pl') });
   });
@@ -187,7 +187,7 @@ describe('boundlab reproduce --data', () => {
   );
 
   it('samples the rows of the file', async () => {
-    const line = 'reproduce sgd/nonconvex-fixed-step --data test/data/small.libsvm --loss logistic';
+    const line = 'reproduce sgd/nonconvex-fixed-step --data test/engines/data/small.libsvm --loss logistic';
     const { noise, constants } = await json<Reproduction>(line);
     expect(noise).toBe('mini-batches of 1');
     expect(constants.L).toBeCloseTo(1.15556, 5);

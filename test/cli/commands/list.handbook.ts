@@ -1,7 +1,7 @@
 /** Tests the `list` and `builtins` commands. */
 
 import { describe, expect, it } from 'vitest';
-import * as schedules from '../../../src/library/schedules.js';
+import * as schedules from '../../../src/model/library/schedules.js';
 import { library } from '../../support/library.js';
 import { boundlab, jsonLines, start } from '../boundlab.js';
 

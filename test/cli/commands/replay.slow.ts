@@ -4,8 +4,8 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { CounterexampleFile } from '../../../src/cli/counterexampleFile.js';
-import type { Replay } from '../../../src/testing/replay.js';
-import type { Counterexample, Verdict } from '../../../src/testing/verdict.js';
+import type { Replay } from '../../../src/engines/testing/replay.js';
+import type { Counterexample, Verdict } from '../../../src/engines/testing/verdict.js';
 import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
 
 const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
@@ -124,7 +124,7 @@ describe('a saved counterexample', () => {
     expect(verdict).toMatchObject({
       verdict: 'violated',
       stages: { randomTests: 'holds', search: 'not-applicable', worstCase: 'violated' },
-      counterexample: { scenario: 'worst/smooth-strongly-convex-interpolant', digits: 60 },
+      counterexample: { scenario: 'interpolants/smooth-strongly-convex-interpolant', digits: 60 },
     });
     const { measured, bound } = verdict.counterexample!;
     expect(Number(measured) / Number(bound)).toBeGreaterThan(1.01);
@@ -202,12 +202,12 @@ describe('boundlab replay of a handbook theorem', () => {
 
 /** A false theorem: it claims that a fair coin shows heads with probability at most 0.4. */
 const COIN = `
-import { experiment, theorem } from 'boundlab';
-const coin = experiment({
+import { computation, theorem } from 'boundlab';
+const coin = computation({
   instance: { scale: '[1, 2]' },
   run: ({ scale }, { random }) => ({ c: scale, heads: random.uniform() < 0.5 ? scale : 0 }),
 });
-export default theorem({ title: 'coin', experiment: coin, claim: 'E[heads] <= 0.4*c', samplingBound: '0 <= heads <= ∞' });
+export default theorem({ title: 'coin', computation: coin, claim: 'E[heads] <= 0.4*c', samplingBound: '0 <= heads <= ∞' });
 `;
 
 /**

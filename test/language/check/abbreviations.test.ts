@@ -1,9 +1,9 @@
 import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
-import { mapQuantifier } from '../../../src/definitions/theorem.js';
 import { theorem } from '../../../src/index.js';
 import { formulaText } from '../../../src/language/print/formula.js';
-import { claimText } from '../../../src/simulation/describe.js';
+import { mapQuantifier } from '../../../src/model/definitions/theorem.js';
+import { claimText } from '../../../src/model/simulation/describe.js';
 
 const claimOf = (claim: string) =>
   theorem({

@@ -5,7 +5,7 @@ import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
-import { theorem } from '../../../src/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 
 const tex = String.raw;
 const STEPS = tex`x_{k+1} = x_k - \eta_k \nabla f(x_k)`;

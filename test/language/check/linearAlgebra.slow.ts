@@ -1,7 +1,7 @@
 /** Checks claims about random vectors and matrices. */
 
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import { check, value } from './linearAlgebraFixtures.js';
 
 describe('a random variable', () => {

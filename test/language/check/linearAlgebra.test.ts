@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { on } from '../../../src/definitions/caseSpec.js';
 import { formulaText } from '../../../src/language/print/formula.js';
-import { theorem } from '../../../src/reader/theorem.js';
+import { on } from '../../../src/model/definitions/caseSpec.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
 import { check, own, parameters, value } from './linearAlgebraFixtures.js';
 

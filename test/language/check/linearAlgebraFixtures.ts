@@ -1,9 +1,9 @@
 /** Definitions that linearAlgebra.test.ts and linearAlgebra.slow.ts share. */
 
 import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
-import type { Theorem } from '../../../src/definitions/theorem.js';
-import { theorem } from '../../../src/reader/theorem.js';
-import { check as judge } from '../../../src/testing/check.js';
+import { check as judge } from '../../../src/engines/testing/check.js';
+import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import { library } from '../../support/library.js';
 
 export const parameters = {

@@ -8,8 +8,8 @@ import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
-import { assumption } from '../../../src/problems/assumption.js';
-import { theorem } from '../../../src/reader/theorem.js';
+import { assumption } from '../../../src/model/problems/assumption.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import type { TestText } from '../../support/stated.js';
 
 type Spec = Partial<TestText>;

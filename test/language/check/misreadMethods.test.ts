@@ -8,9 +8,9 @@ import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
-import type { Theorem } from '../../../src/definitions/theorem.js';
 import { formulaText } from '../../../src/language/print/formula.js';
-import { theoremFromJson } from '../../../src/reader/json.js';
+import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { theoremFromJson } from '../../../src/model/reader/json.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { checkUpdateRule } from '../../../src/language/check/updateRule.js';
 import { parseRule } from '../../../src/language/syntax/statements.js';
-import { theoremFromJson } from '../../../src/reader/json.js';
+import { theoremFromJson } from '../../../src/model/reader/json.js';
 
 it.each([
   ['x+ = x - ∇f(x)', { x: Infinity }],

@@ -5,9 +5,9 @@ import { ask } from '../../../src/api/ask.js';
 import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
-import { counterexampleLines } from '../../../src/format/counterexample.js';
-import { explainWorstCase } from '../../../src/format/worstCase.js';
-import { theorem } from '../../../src/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
+import { counterexampleLines } from '../../../src/output/format/counterexample.js';
+import { explainWorstCase } from '../../../src/output/format/worstCase.js';
 
 const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
 

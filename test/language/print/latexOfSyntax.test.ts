@@ -1,7 +1,7 @@
 /** Tests the typesetting of the lines of a proof sketch, which are parsed but not checked. */
 
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import { outlineFor } from '../../../src/web/data/proofOutline.js';
 
 const tex = String.raw;

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { readPaper } from '../../../src/api/paper.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
 
 const tex = String.raw;
 const STEP = tex`x_{t+1} = x_t - \nabla f(x_t)/L`;

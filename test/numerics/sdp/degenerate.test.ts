@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { prove } from '../../../src/engines/pep/certificate/prove.js';
 import type { Constraint } from '../../../src/numerics/sdp/sdp.js';
 import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { prove } from '../../../src/pep/certificate/prove.js';
 import { atMost, equal, program, trace } from './programs.js';
 
 /** Absolute, for values of unit size. */

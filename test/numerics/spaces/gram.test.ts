@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { UnsupportedError } from '../../../src/common/errors.js';
-import type { Method } from '../../../src/definitions/method.js';
-import { gradientDescent } from '../../../src/library/methods/gradientSteps.js';
-import { heavyBall, nesterov } from '../../../src/library/methods/momentum.js';
+import type { Method } from '../../../src/model/definitions/method.js';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
+import { heavyBall, nesterov } from '../../../src/model/library/methods/momentum.js';
+import type { Oracle } from '../../../src/model/problems/oracle.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { floatField, keptNumber } from '../../../src/numerics/spaces/float64.js';
 import type { CoordinateOperations, Scalar, Scalars, Space, Vector } from '../../../src/numerics/spaces/space.js';
-import type { Oracle } from '../../../src/problems/oracle.js';
 import { given } from '../../support/given.js';
 
 /**

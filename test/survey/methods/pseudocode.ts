@@ -1,7 +1,8 @@
 /** Runs a method of the library and its pseudocode on the same problem, with the same random numbers. */
-import { type Method, parameterFormula } from '../../../src/definitions/method.js';
+
 import { evaluate, freeSymbols } from '../../../src/language/ir/formula.js';
 import { tabulate } from '../../../src/math.js';
+import { type Method, parameterFormula } from '../../../src/model/definitions/method.js';
 import type { Stream } from '../../../src/numerics/random.js';
 import { fieldSpace } from '../../../src/numerics/spaces/field.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../../../src/common/mathml.js';
-import { theorem } from '../../../src/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
 import { outlineFor, whyEntry } from '../../../src/web/data/proofOutline.js';
 import { library } from '../../support/library.js';
 

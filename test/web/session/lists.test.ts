@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { integer, list, positive, real, record, table } from '../../../src/problems/generators.js';
+import { integer, list, positive, real, record, table } from '../../../src/model/problems/generators.js';
 import { lengthOf, resized, withLargest, withMagnitude, withSpread } from '../../../src/web/session/lists.js';
 
 const shape = record(

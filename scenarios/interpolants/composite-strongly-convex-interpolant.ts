@@ -1,0 +1,39 @@
+/**
+ * Test problems that realize the worst cases over strongly convex composite problems.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
+import { scenario } from 'boundlab';
+import { filter, parabolicHull, record } from 'boundlab/functions';
+import { envelope, KINK_TERM } from '../formulas.js';
+import { withKink } from './composite.js';
+import { type Fields, type Lengths, wide } from './wide.js';
+
+const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, sizes: Lengths) =>
+  filter(
+    record(
+      { mu: constant, L: constant, anchors: points, heights, linearTerm: vector, slopes, offsets, start: vector },
+      sizes,
+    ),
+    'mu below L',
+    ({ mu, L }) => mu < L,
+  );
+
+/**
+ * {@link smoothStronglyConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the
+ * minimizer 0.
+ */
+export const compositeStronglyConvexInterpolant = scenario({
+  title: 'Interpolant of a smooth strongly convex and a convex function',
+  formula: `f(x) = <linearTerm, x> + mu/2*|x|^2 + ${envelope('(L - mu)')}, ${KINK_TERM}`,
+  satisfies: 'strongly-convex smooth composite',
+  instance: wide(shape),
+
+  build({ mu, L, anchors, heights, ...nonsmoothPart }) {
+    const f = parabolicHull(nonsmoothPart.start.length, [mu, L], anchors, heights);
+    return { ...withKink(f, nonsmoothPart), facts: { 'strongly-convex': [mu], smooth: [L], composite: [] } };
+  },
+});

@@ -1,0 +1,34 @@
+import { scenario } from 'boundlab';
+import { lengthOf, maxOfAffine, maxOfAffineProximal, record } from 'boundlab/functions';
+import { type Fields, type Lengths, wide } from './wide.js';
+
+const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
+  record({ slopes, offsets, start: vector }, { d: sizes.d, m: sizes.m });
+
+/**
+ * `f(x) = max(0, max_i (<slopes_i, x> - offsets_i))` with nonnegative offsets, and its proximal step. G is the largest norm of a
+ * slope, or 1 if f is 0. These functions interpolate any convex function with a minimizer at finitely many points.
+ */
+export const convexInterpolant = scenario({
+  title: 'Convex interpolant',
+  formula: 'f(x) = max(0, <slopes_i, x> - offsets_i)',
+  satisfies: 'convex lipschitz proximable minimizer',
+  // Random instances are small, but the large ones that performance estimation constructs are accepted too.
+  instance: wide(shape),
+
+  build({ slopes, offsets, start }) {
+    const flat = start.map(() => 0);
+    const rows = [...slopes, flat];
+    const b = [...offsets, 0];
+    const { prox } = maxOfAffineProximal(rows, b);
+    return {
+      dim: start.length,
+      start,
+      minimizer: flat,
+      minimum: 0,
+      objective: maxOfAffine(rows, b),
+      proximalPoint: prox,
+      facts: { convex: [], lipschitz: [Math.max(...rows.map(lengthOf)) || 1], proximable: [], minimizer: [] },
+    };
+  },
+});

@@ -1,0 +1,54 @@
+/**
+ * Test problems that realize the worst cases over finite sums of smooth convex functions.
+ *
+ * An interpolant is a function of a class that takes given values and gradients at finitely many points. `shape` lists
+ * the fields of an instance. Random instances are small, but the large ones that a worst-case computation constructs
+ * are accepted too (see wide.ts).
+ */
+
+import { scenario } from 'boundlab';
+import { filter, list, meanSquare, planted, record, roundedUp } from 'boundlab/functions';
+import { BALANCED_TILTS, envelope } from '../formulas.js';
+import { balanced, hulls, inFloats, parts } from './sums.js';
+import { type Fields, type Lengths, wide } from './wide.js';
+
+const shape = (fields: Fields, sizes: Lengths) =>
+  filter(
+    record(
+      {
+        L: fields.constant,
+        components: parts(fields, sizes),
+        linearTerms: list('t', fields.vector),
+        start: fields.vector,
+      },
+      { d: sizes.d, c: [1, sizes.n[1]], t: [0, sizes.n[1]] },
+    ),
+    'a linear term for all components but the last',
+    ({ components, linearTerms }) => linearTerms.length === components.length - 1,
+  );
+
+/** The mean of smooth convex interpolants, tilted so that their gradients cancel at the minimizer 0. */
+export const convexSumInterpolant = scenario({
+  title: 'Mean of smooth convex interpolants',
+  formula: `f_i(x) = <t_i, x> + ${envelope('L')} with the data of component i; ${BALANCED_TILTS}`,
+  satisfies: 'finite-sum convex@each smooth@each convex variance-at-minimizer minimizer',
+  instance: wide(shape),
+
+  build({ L, components, linearTerms, start }) {
+    const all = balanced(start.length, linearTerms);
+    return inFloats(
+      planted(
+        hulls(start.length, [0, L], components),
+        { minimizer: start.map(() => 0), start, linearTerms: all },
+        {
+          'finite-sum': [components.length],
+          'convex@each': [],
+          convex: [],
+          'variance-at-minimizer': [roundedUp(meanSquare(all))],
+          'smooth@each': [L],
+          minimizer: [],
+        },
+      ),
+    );
+  },
+});

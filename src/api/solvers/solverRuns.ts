@@ -1,0 +1,110 @@
+/** Runs the user's complete solver, and the theorem's method for comparison, on the stochastic gradients of a test case. */
+
+import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import type { Method } from '../../model/definitions/method.js';
+import type { MethodContext } from '../../model/definitions/methodContext.js';
+import {
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { seededStreams } from '../../numerics/random.js';
+import { expectDimension } from '../problems.js';
+
+/** The point x_k, or the last iterates in order, ending with x_k. */
+export type Iterates = ArrayLike<number> | readonly ArrayLike<number>[];
+
+/** One run from the initial point. Each call of `gradient` draws new noise, which must be the only source of randomness. */
+export type Solver = (gradient: (x: ArrayLike<number>) => number[]) => Iterates;
+
+export function listIterates(points: Iterates): number[][] {
+  if (!(points?.length > 0)) throw new InstanceError({ where: 'solver', problem: 'the solver returned no iterate' });
+  const list = (typeof points[0] === 'number' ? [points] : points) as readonly ArrayLike<number>[];
+  return list.map((x) => Array.from(x));
+}
+
+/** Wraps a solver that may update its initial point in place, so that every run finds the same point. */
+export function restoringStart(solver: Solver, start: number[]): Solver {
+  const original = [...start];
+  return (gradient) => {
+    const iterates = listIterates(solver(gradient));
+    if (!Object.isFrozen(start)) Object.assign(start, original);
+    return iterates;
+  };
+}
+
+/** @throws {@link UnsupportedError} if the streams enumerate sample paths, and this noise has too many. */
+export function runSolver(solver: Solver, { space, oracle, start, streams }: MethodContext): number[][] {
+  const { field, read, write } = space.coordinates;
+  const dimension = read(start).length;
+  const point = space.zeros();
+  const out = space.zeros();
+  let stream = streams.of('sample');
+  let interruption: UnsupportedError | undefined;
+  const iterates = solver((x) => {
+    write(point, Array.from(expectDimension(x, dimension), field.of));
+    try {
+      oracle.sample(point, out, stream);
+    } catch (error) {
+      if (!(error instanceof UnsupportedError)) throw error;
+      // The user's code must not see this exception, so the run ends with other noise and is then discarded.
+      interruption = error;
+      stream = seededStreams('discarded').of('sample');
+      oracle.sample(point, out, stream);
+    }
+    return read(out).map(field.toNumber);
+  });
+  if (interruption) throw interruption;
+  return listIterates(iterates).map((x) => expectDimension(x, dimension));
+}
+
+/** The number of runs with the same noise that must agree. */
+const REPETITIONS = 8;
+
+/**
+ * Returns the iterates of one run.
+ *
+ * @throws {@link InstanceError} if the solver has randomness of its own, which an exact expectation would miss.
+ */
+export function probeSolver(
+  { id, theorem, library }: TheoremUnderTest,
+  testCase: TestCase,
+  solver: Solver,
+): number[][] {
+  const runs: number[][][] = [];
+  const { title, latex, parameters } = theorem.method!;
+  const init: Method['init'] = (context) => {
+    runs.push(runSolver(solver, context));
+    return () => {};
+  };
+  const probe = theoremUnderTest(id, { ...theorem, method: { title, latex, parameters, init }, measures: [] }, library);
+  const prepared = prepare(probe, testCase, 'float64');
+  for (let i = 0; i < REPETITIONS; i++) prepared.run(seededStreams('probe'), [0]);
+  if (new Set(runs.map(String)).size === 1) return runs[0];
+  throw new InstanceError({
+    where: 'solver',
+    problem: 'the solver returned different iterates for the same gradients',
+    advice: 'Reset its state at the start of each run, and take all randomness from the gradient that it receives.',
+  });
+}
+
+/** Returns x_k of the theorem's own method, with the random numbers of {@link probeSolver}. */
+export function referenceIterate({ id, theorem, library }: TheoremUnderTest, testCase: TestCase, k: number): number[] {
+  const original = theorem.method!;
+  const { title, latex, parameters } = original;
+  let iterate: number[] = [];
+  const init: Method['init'] = (context, values) => {
+    const { field, read } = context.space.coordinates;
+    const started = original.init(context, values);
+    const step = typeof started === 'function' ? started : started.step;
+    iterate = Array.from(read(context.start), field.toNumber);
+    return (x, iteration) => {
+      step(x, iteration);
+      if (iteration + 1 === k) iterate = Array.from(read(x), field.toNumber);
+    };
+  };
+  const probe = theoremUnderTest(id, { ...theorem, method: { title, latex, parameters, init }, measures: [] }, library);
+  prepare(probe, testCase, 'float64').run(seededStreams('probe'), [k]);
+  return iterate;
+}

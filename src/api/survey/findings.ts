@@ -1,0 +1,93 @@
+/** Runs the experiments of the survey, each of which shows what one method is for. */
+
+import storedTunings from '../../../scenarios/survey/results/tunings.json' with { type: 'json' };
+import { isSeparated } from '../../engines/reproduce/separation.js';
+import type { Tuning } from '../../model/reader/demoSpec.js';
+import type { Finding } from '../../model/reader/surveyRow.js';
+import type { Control } from '../control.js';
+import { trustedDemo } from '../declaredDemos.js';
+import { runDemo } from '../reproduce.js';
+import type { Reproduction } from '../reproduction.js';
+import { isMethodRow } from './rows.js';
+
+/** The measured curve of one method, with its bound and its ablation. */
+export interface ExperimentCurve extends Reproduction {
+  readonly label: string;
+}
+
+/** The result of an experiment. Its `status` is the worst of all its curves. */
+export interface ExperimentResult extends ExperimentCurve, Pick<Finding, 'headline' | 'ablation'> {
+  /** What the figure does not show. */
+  readonly caveat: string;
+  /** Whether the bound separates the method from the best ablation of the grid too, which is the control 'retuned'. */
+  readonly retuning?: 'survives' | 'catches up';
+  /** The parameters of that control. */
+  readonly tuning?: Tuning;
+  /** Further methods on the same axes. */
+  readonly others: readonly ExperimentCurve[];
+}
+
+/** An experiment in its row of the survey. */
+export type ExperimentEntry = ({ readonly method: string } | { readonly topic: string }) & {
+  readonly schema: 'boundlab/survey@2';
+  readonly seed: number;
+  readonly experiment: ExperimentResult;
+  /** Set if the result was read from the folder of an earlier run. */
+  readonly stored?: true;
+};
+
+/** Lists all combinations of the values of a grid. */
+export function gridPoints(grid: Finding['retune'] = {}): Tuning[] {
+  let points: Tuning[] = [{}];
+  for (const [name, values] of Object.entries(grid))
+    points = points.flatMap((point) => values.map((value) => ({ ...point, [name]: value })));
+  return points;
+}
+
+/** Runs the ablation on the whole grid, and returns the point at which it ends lowest, or closest to an equality. */
+export function searchGrid(finding: Finding, seed: number, control?: Control): Tuning | undefined {
+  const tunings = Object.fromEntries(gridPoints(finding.retune).map((tuning, i) => [`tuning ${i}`, tuning]));
+  const demo = { ...trustedDemo(finding), tunings };
+  const { points, controls } = runDemo(demo, { seed }, control);
+  const cost = (curve: Reproduction['controls'][number]): number => {
+    const { measured } = curve.points.at(-1)!;
+    return demo.claim.is === '=' ? Math.abs(measured - points.at(-1)!.bound!) : measured;
+  };
+  const complete = controls.filter((curve) => curve.name in tunings && curve.points.length === points.length);
+  const best = complete.sort((a, b) => cost(a) - cost(b)).at(0);
+  return best && tunings[best.name];
+}
+
+/** `npm run survey:tune` searches the grids, and stores the best point of each under the id of its theorem. */
+export const storedTuning = ({ theorem }: Finding): Tuning | undefined =>
+  (storedTunings as Record<string, Tuning>)[theorem];
+
+/** Measures the method, its ablation, and the ablation at the best point of its grid. */
+function runWithRetuning(finding: Finding, seed: number, control?: Control) {
+  const tuning = finding.retune && (storedTuning(finding) ?? searchGrid(finding, seed, control));
+  const demo = { ...trustedDemo(finding), tunings: tuning && { retuned: tuning } };
+  const curves = runDemo(demo, { seed, testsOnlyBound: true }, control);
+  const last = curves.points.length - 1;
+  const end = curves.controls.find(({ name }) => name === 'retuned')?.points[last];
+  if (!end || curves.status !== 'separated') return curves;
+  const { measured, bound } = curves.points[last];
+  const survives = isSeparated(demo.claim, end.measured, { measured: measured!, bound: bound! });
+  return { ...curves, tuning, retuning: survives ? 'survives' : 'catches up' } as const;
+}
+
+export function runFinding(row: string, finding: Finding, seed: number, control?: Control): ExperimentEntry {
+  const { headline, label, ablation, caveat } = finding;
+  const main = runWithRetuning(finding, seed, control);
+  const others = (finding.others ?? []).map((curve) => ({
+    label: curve.label,
+    ...runDemo(trustedDemo(curve), { seed, testsOnlyBound: true }, control),
+  }));
+  const withStatus = (expected: Reproduction['status']) => [main, ...others].find(({ status }) => status === expected);
+  const { status, reason } = withStatus('bound exceeded') ?? withStatus('inconclusive') ?? main;
+  return {
+    schema: 'boundlab/survey@2',
+    ...(isMethodRow(row) ? { method: row } : { topic: row }),
+    seed,
+    experiment: { headline, label, ...main, status, reason, ablation, caveat, others },
+  };
+}

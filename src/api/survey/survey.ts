@@ -1,0 +1,96 @@
+/** The use case `survey`: measures the rate in every cell, tests every claim, and runs the ablations. */
+
+import type { Outcome } from '../../engines/testing/verdict.js';
+import type { NetworkSize } from '../../model/reader/surveyRow.js';
+import type { Control } from '../control.js';
+import { validateOptions } from '../optionFields.js';
+import { type ExperimentEntry, runFinding } from './findings.js';
+import { isMethodRow, listFindings, listPositions, selectRows, surveyKey } from './rows.js';
+import { measureRow, type PartialVerdict, type SurveyEntry, surveyTheorem } from './theorems.js';
+
+/** One result of the survey: an experiment, or a theorem in a cell. */
+export type SurveyLine = ExperimentEntry | SurveyEntry;
+
+/** The result of one task. */
+export interface SurveyResult {
+  readonly schema: 'boundlab/surveyed@2';
+  readonly id: string;
+  readonly entries: readonly SurveyLine[];
+  /** For a theorem: the verdict that its entries summarize, from which the page shows the scenarios and the proof. */
+  readonly tests?: PartialVerdict;
+}
+
+/** The options of {@link survey}. */
+export interface SurveyOptions extends Partial<NetworkSize> {
+  /** The seed of the tests and of the noise. Default 1. */
+  readonly seed?: number;
+}
+
+/** The rows that a command has selected, and its options. */
+export interface SurveyPlan extends SurveyOptions {
+  readonly rows: readonly string[];
+}
+
+/** The id of the task that measures the rates of a row. */
+export const ratesTask = (row: string): string => `rates/${row}`;
+
+type Task = () => Pick<SurveyResult, 'entries' | 'tests'>;
+
+/** Returns the tasks by id. The rates of all rows come first. Then each finding is a task, and so is each theorem. */
+function surveyTasks({ rows, seed = 1, ...sizes }: SurveyPlan, control?: Control): Map<string, Task> {
+  const tasks = new Map<string, Task>();
+  const positionsOf = (id: string) => listPositions(rows).filter((position) => position.id === id);
+  for (const row of rows.filter(isMethodRow))
+    tasks.set(ratesTask(row), () => ({ entries: measureRow(row, seed, control) }));
+  for (const row of rows) {
+    for (const [i, finding] of listFindings(row, sizes).entries())
+      tasks.set(`experiment/${row}-${i + 1}`, () => ({ entries: [runFinding(row, finding, seed, control)] }));
+    for (const { id } of listPositions([row])) tasks.set(id, () => surveyTheorem(positionsOf(id), seed, control));
+  }
+  return tasks;
+}
+
+export const listSurveyTasks = (rows: readonly string[]): string[] => [...surveyTasks({ rows }).keys()];
+
+export function runSurveyTask(id: string, plan: SurveyPlan, control?: Control): SurveyResult {
+  const run = surveyTasks(plan, control).get(id)!;
+  return { schema: 'boundlab/surveyed@2', id, ...run() };
+}
+
+/** Joins the rate of each principal claim with its tests, which come from another task. */
+export function joinResults(results: readonly SurveyResult[]): SurveyLine[] {
+  const lines = new Map<string, SurveyLine>();
+  for (const { id, entries } of results)
+    for (const line of entries) {
+      const key = 'experiment' in line ? id : surveyKey(line);
+      lines.set(key, { ...lines.get(key), ...line } as SurveyLine);
+    }
+  return [...lines.values()];
+}
+
+/**
+ * Measures the rates in rows of the survey, tests their claims, and runs their ablations. A row takes a few seconds.
+ *
+ * @param rows - Methods and topics, such as 'sam' or 'initialization'. Default: all.
+ * @returns One entry for each experiment, and one for each theorem in a cell.
+ * @throws {@link InstanceError} if a row is unknown.
+ * @example
+ * survey(['newton']).map((line) => ('experiment' in line ? line.experiment.status : line.verdict));
+ */
+export function survey(rows: readonly string[] = [], options: SurveyOptions = {}, control?: Control): SurveyLine[] {
+  validateOptions(options, ['seed', 'width', 'depth']);
+  const plan = { ...options, rows: selectRows(rows) };
+  return joinResults(listSurveyTasks(plan.rows).map((id) => runSurveyTask(id, plan, control)));
+}
+
+/** Judges the finished parts of a result. A curve fails if it exceeds its bound, or falls more slowly. */
+export function surveyOutcome(line: SurveyLine): Outcome {
+  return outcomeOfStatuses('experiment' in line ? [line.experiment.status] : [line.verdict, line.rate?.status]);
+}
+
+/** Returns the worst outcome of some verdicts and statuses of curves. */
+export function outcomeOfStatuses(statuses: readonly (string | undefined)[]): Outcome {
+  const failures: typeof statuses = ['violated', 'proof rejected', 'bound exceeded', 'slower'];
+  if (statuses.some((status) => failures.includes(status))) return 'violated';
+  return statuses.includes('inconclusive') ? 'inconclusive' : 'holds';
+}

@@ -1,0 +1,173 @@
+/** The theorems of the surveys' tables: their measured rates, and the tests of their claims. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { ownValue } from '../../common/suggestions.js';
+import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
+import { check } from '../../engines/testing/check.js';
+import { retryUntilApplicable, testClaim } from '../../engines/testing/testClaim.js';
+import type { Outcome, Verdict } from '../../engines/testing/verdict.js';
+import { type Standing, standingOf } from '../../model/definitions/standing.js';
+import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { claimStatement } from '../../model/simulation/describe.js';
+import { effortOf } from '../../model/simulation/effort.js';
+import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { drawPool } from '../../model/simulation/testCasePool.js';
+import { TestRunner } from '../../model/simulation/testRunner.js';
+import { type Control, reporter } from '../control.js';
+import { cellDemo, cellsOf, findClaim } from '../declaredDemos.js';
+import { engines } from '../engines.js';
+import { library } from '../handbook.js';
+import { runDemo } from '../reproduce.js';
+import type { Reproduction } from '../reproduction.js';
+import { verdictStatus } from '../verdictStatus.js';
+import { listCells, listPositions, principalPosition } from './rows.js';
+
+/** A theorem at its position in the tables, with what its file says. */
+export type SurveyTheorem = SurveyPosition & {
+  readonly title: string;
+  /** The claim to which the standing, the proof and the rate refer. */
+  readonly statement: string;
+  readonly standing: Standing['kind'];
+  /** For a published claim: the version of the source with which it was compared. */
+  readonly seen?: string;
+  /** The standing in words: 'published' if the source was seen and else 'attributed', 'ours', 'conjecture', or for example 'after Du et al. 2019'. */
+  readonly origin: string;
+};
+
+/** The result of the tests of a claim. */
+export interface ClaimTests {
+  /** It is `holds` only if the theorem's claims in the tables pass, with their proofs, and no other is refuted. */
+  readonly verdict: Outcome | 'proof rejected';
+  /** Whether a proof of the claim was verified in exact arithmetic. */
+  readonly proved: boolean;
+  /** The longest horizon in the tests of the theorem, if it has iterations. */
+  readonly maxIterations?: number;
+  /** The most workers in those tests, if each has its own copy of the iterate. */
+  readonly maxWorkers?: number;
+  /** The largest dimension in those tests. */
+  readonly maxDimension?: number;
+  /** The largest measured/bound in the tests of the claim. */
+  readonly tightness: number | null;
+  /** Whether a method that does not move also passes the tests. */
+  readonly vacuous: boolean;
+}
+
+/** A theorem at its position, with its results. The tests or the rate are missing if their task was not run. */
+export type SurveyEntry = SurveyTheorem &
+  Partial<ClaimTests> & {
+    readonly schema: 'boundlab/survey@2';
+    readonly seed: number;
+    /** The measured rate of a principal claim. */
+    readonly rate?: Reproduction;
+    /** Set if a result was read from the folder of an earlier run. */
+    readonly stored?: true;
+  };
+
+/** Lists the theorems of some rows. It parses them, and runs nothing. */
+export const listSurvey = (rows?: readonly string[]): SurveyTheorem[] => listPositions(rows).map(describePosition);
+
+function describePosition(position: SurveyPosition): SurveyTheorem {
+  const claim = findClaim(position.id, position.claim);
+  const { title } = library.theorems[position.id];
+  const { kind: standing = 'conjectured', seen }: Partial<Standing> = standingOf(claim, library.works) ?? {};
+  const origin = seen ? 'published' : originOf(position, standing);
+  return { ...position, title, statement: claimStatement(claim), standing, seen, origin };
+}
+
+const ORIGINS = { published: 'attributed', derived: 'ours', proved: 'ours', conjectured: 'conjecture' } as const;
+
+function originOf({ after }: SurveyPosition, standing: Standing['kind']): string {
+  if (after === undefined || ORIGINS[standing] !== 'ours') return ORIGINS[standing];
+  return `after ${citeWork(after)}`;
+}
+
+/** Names a work of the bibliography, as in 'Du et al. 2019'. */
+export function citeWork(key: string): string {
+  const work = ownValue(library.works, key);
+  if (!work) throw new DefinitionError({ where: 'scenarios/survey', problem: `the bibliography has no "${key}"` });
+  const { authors, year } = work;
+  const isMany = authors.length > 2 || authors.includes('others');
+  return `${isMany ? `${authors[0]} et al.` : authors.join(' and ')} ${year}`;
+}
+
+const OUTCOMES = { 'as expected': 'holds', wrong: 'violated', inconclusive: 'inconclusive' } as const;
+
+/** A rejected proof fails the survey, but does not show that the claim is false. */
+export function cellVerdict(verdict: Verdict): ClaimTests['verdict'] {
+  const isRefuted = verdict.claims.some((claim) => claim.verdict === 'violated');
+  return !isRefuted && verdict.stages.proof === 'violated' ? 'proof rejected' : OUTCOMES[verdictStatus(verdict)];
+}
+
+/** Tests the claims of a theorem, with long runs, and verifies their proofs. Mutants and worst cases are left to `check`. */
+export function testClaims(id: string, theorem: Theorem, seed: number, control?: Control): Verdict {
+  const claimsOnly = { ...theorem, mutants: [], ablations: [], worstCaseClaims: [], asymptoticClaims: [] };
+  return check(id, claimsOnly, library, { seed, prove: engines.prove, onStage: (step) => reporter(control)(step) });
+}
+
+/** A lemma needs no long run: the theorem's named test cases and a few random ones suffice. */
+const SHORT_TEST = { ...effortOf({}), settings: 4, testCases: 4, sampled: 1, paths: 64 };
+const WORK_PER_OTHER_CLAIM = 0.02 * WORK_PER_SECOND;
+
+/** Tests the true claims that are in no cell. A lemma often notices a wrong method that a loose final bound admits. */
+export function refuteOtherClaims(id: string, theorem: Theorem, cellClaims: readonly Claim[], seed: number): Claim[] {
+  const others = theorem.claims.filter((claim) => claim.expected === 'holds' && !cellClaims.includes(claim));
+  if (others.length === 0) return [];
+  const underTest = theoremUnderTest(id, { ...theorem, claims: others, mutants: [], ablations: [] }, library);
+  const runner = new TestRunner(underTest, seed, SHORT_TEST);
+  const pool = drawPool(underTest, seed, SHORT_TEST);
+  return others.filter((claim) => {
+    const test = () => retryUntilApplicable(runner, claim, testClaim(runner, claim, pool));
+    const limited = withBudget(WORK_PER_OTHER_CLAIM, test).value;
+    const wasCompared = [...limited.tallies.values()].some(({ comparisons }) => comparisons > 0);
+    return (wasCompared ? limited : test()).verdict === 'violated';
+  });
+}
+
+/** The verdict on some claims of a theorem. */
+export interface PartialVerdict {
+  /** For each claim of the verdict, its index in the theorem. */
+  readonly claims: readonly number[];
+  readonly verdict: Verdict;
+}
+
+/** Tests one theorem at all its positions. */
+export function surveyTheorem(
+  positions: readonly SurveyPosition[],
+  seed: number,
+  control?: Control,
+): { entries: SurveyEntry[]; tests: PartialVerdict } {
+  const [{ id }] = positions;
+  const cellClaims = positions.map(({ claim }) => findClaim(id, claim));
+  const theorem = library.theorems[id];
+  const refuted = refuteOtherClaims(id, theorem, cellClaims, seed);
+  const claims = theorem.claims.filter((claim) => cellClaims.includes(claim) || refuted.includes(claim));
+  const verdict = testClaims(id, { ...theorem, claims }, seed, control);
+  const { maxIterations = 0, maxWorkers = 0, maxDimension } = verdict.search ?? {};
+  const entries = positions.map((position, i): SurveyEntry => {
+    const index = claims.indexOf(cellClaims[i]);
+    return {
+      schema: 'boundlab/survey@2',
+      ...describePosition(position),
+      seed,
+      verdict: refuted.length > 0 ? 'violated' : cellVerdict(verdict),
+      proved: verdict.proofs.some(({ claim, why }) => claim === index && why === undefined),
+      ...(maxIterations > 1 && { maxIterations }),
+      ...(maxWorkers > 1 && { maxWorkers }),
+      ...(maxDimension !== undefined && { maxDimension }),
+      tightness: verdict.claims[index].tightness,
+      vacuous: Boolean(verdict.claims[index].vacuous),
+    };
+  });
+  return { entries, tests: { claims: claims.map((claim) => theorem.claims.indexOf(claim)), verdict } };
+}
+
+/** Measures the rates in one row of the grid, as `reproduce` does, but without controls. */
+export function measureRow(row: string, seed: number, control?: Control): SurveyEntry[] {
+  const cells = listCells([row]).filter(({ rate }) => rate);
+  return cells.map((cell) => {
+    const demoIndex = cellsOf(cell.theorem).findIndex(({ rate }) => rate === cell.rate);
+    const rate = runDemo(cellDemo(cell), { seed, demoIndex }, control);
+    return { schema: 'boundlab/survey@2', ...describePosition(principalPosition(cell)), seed, rate };
+  });
+}

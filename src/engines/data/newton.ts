@@ -1,0 +1,104 @@
+/** Finds an approximate minimizer of a linear model. Nothing here is trusted: `minimizer.ts` verifies the result. */
+
+import { plainKernels } from '../../numerics/kernels.js';
+import { factorize, type LinearMap } from './eigenvalues.js';
+import { columnGram, type Gram, gramDiagonal, gramProduct, norm } from './matrix.js';
+import type { LinearModel } from './model.js';
+import { modelObjective, residuals } from './objective.js';
+
+const { dot, addScaled, mix } = plainKernels;
+
+const MAX_STEPS = 300;
+const MAX_CG_STEPS = 200;
+/** The number of matrix entries that all Hessian products together may read. */
+const MAX_WORK = 6e9;
+
+function curvaturesAt(model: LinearModel, x: Float64Array, damping: number): Float64Array {
+  const { matrix, loss, weights } = model;
+  return residuals(model, x).map((t, i) => (weights[i] * (loss.curvature(t) + damping)) / matrix.rows);
+}
+
+/** Returns the product with the inverse of the Hessian at x, or undefined if it is singular. */
+export const inverseHessianAt = (model: LinearModel, x: Float64Array): LinearMap | undefined =>
+  factorize(columnGram(model.matrix, curvaturesAt(model, x, 0)), 1, (entry) => entry + model.ridge);
+
+/** Returns the product with the Hessian at x, after `damping` is added to the curvature of the loss. */
+export function hessianAt(model: LinearModel, x: Float64Array, damping = 0): LinearMap {
+  const { matrix, ridge } = model;
+  const curvatures = curvaturesAt(model, x, damping);
+  return (v) => {
+    const out = gramProduct(matrix, curvatures, v);
+    addScaled(out, ridge, v);
+    return out;
+  };
+}
+
+/**
+ * Runs Newton's method with Levenberg-Marquardt damping, and solves its linear systems by conjugate gradients.
+ *
+ * @param gram - The weighted mean of a_i a_i', if it is small enough to form. It is the preconditioner.
+ * @param isDone - Is called with each iterate, and can end the search.
+ */
+export function approximateMinimizer(
+  model: LinearModel,
+  gram: Gram | undefined,
+  isDone: (x: Float64Array) => boolean,
+): Float64Array {
+  const { matrix } = model;
+  const f = modelObjective(model).float64(plainKernels);
+  const precondition = preconditioner(model, gram);
+  let x = new Float64Array(matrix.columns);
+  const gradient = new Float64Array(matrix.columns);
+  const initial = f.value(x);
+  let value = initial;
+  let damping = 1e-3;
+  let work = 0;
+  let previousNorm = Number.POSITIVE_INFINITY;
+  for (let step = 0; step < MAX_STEPS && work < MAX_WORK && !isDone(x); step++) {
+    f.gradient(x, gradient);
+    const hessian = hessianAt(model, x, damping);
+    const countedHessian: LinearMap = (v) => {
+      work += matrix.values.length + 4 * matrix.columns;
+      return hessian(v);
+    };
+    const direction = conjugateGradients(countedHessian, precondition, gradient);
+    const next = x.map((entry, j) => entry - direction[j]);
+    const nextValue = f.value(next);
+    // Function values cannot resolve the last steps, so these continue while the gradient shrinks.
+    const isFinal = dot(gradient, direction) <= 1e-13 * initial;
+    if (isFinal && !(norm(gradient) < previousNorm / 2)) break;
+    if (isFinal) previousNorm = norm(gradient);
+    if (isFinal || nextValue < value) [x, value, damping] = [next, nextValue, damping / 5];
+    else damping *= 8;
+  }
+  return x;
+}
+
+/** Approximates the inverse of the largest possible Hessian. */
+function preconditioner({ matrix, loss, weights, ridge }: LinearModel, gram: Gram | undefined): LinearMap {
+  const diagonal = (entry: number): number => loss.maxCurvature * entry * (1 + 1e-10) + ridge || 1;
+  const inverse = gram && factorize(gram, loss.maxCurvature, diagonal);
+  if (inverse) return inverse;
+  const scales = gramDiagonal(matrix, weights).map((entry) => diagonal(entry / matrix.rows));
+  return (v) => v.map((entry, j) => entry / scales[j]);
+}
+
+/** Solves H x = b until the residual has shrunk by a factor of 100. */
+function conjugateGradients(hessian: LinearMap, precondition: LinearMap, b: Float64Array): Float64Array {
+  const x = new Float64Array(b.length);
+  const residual = b.slice();
+  const direction = precondition(residual);
+  const initial = dot(residual, direction);
+  for (let step = 0, size = initial; step < MAX_CG_STEPS && size > 1e-4 * initial; step++) {
+    const image = hessian(direction);
+    const curvature = dot(direction, image);
+    if (!(curvature > 0)) break;
+    addScaled(x, size / curvature, direction);
+    addScaled(residual, -size / curvature, image);
+    const scaled = precondition(residual);
+    const nextSize = dot(residual, scaled);
+    mix(direction, nextSize / size, scaled, 1);
+    size = nextSize;
+  }
+  return x;
+}

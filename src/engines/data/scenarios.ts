@@ -1,0 +1,113 @@
+/**
+ * Lets the simulator run on a user's data. A linear model with certified constants becomes two scenarios: its
+ * objective, and the noise of sampling its rows.
+ */
+
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { requirement } from '../../model/problems/assumption.js';
+import type { Facts } from '../../model/problems/facts.js';
+import { record } from '../../model/problems/generators.js';
+import type { Noise, Problem } from '../../model/problems/problem.js';
+import { noise, type Scenario, scenario } from '../../model/problems/scenario.js';
+import type { ComposedInstance } from '../../model/simulation/prepareTestCase.js';
+import { impliedProperties, type Library, requirementsOf } from '../../model/simulation/registry.js';
+import type { CertifiedModel } from './constants.js';
+import { hessianAt } from './newton.js';
+import { modelObjective, RowObjective } from './objective.js';
+
+export interface DataScenarios {
+  readonly problem: Problem;
+  readonly sampling: Noise;
+  /** Both scenarios by name, to add to a library. */
+  readonly scenarios: Readonly<Record<string, Scenario>>;
+  /** The instance that selects them. */
+  readonly instance: Required<Pick<ComposedInstance, 'objective' | 'noise'>>;
+}
+
+export function dataScenarios(certified: CertifiedModel): DataScenarios {
+  const { name, lossName } = certified.model;
+  const { variance, rowG } = certified.constants;
+  const problem = buildProblem(certified);
+  const sampling: Noise = {
+    sampling: 'uniform',
+    facts: {
+      unbiased: [],
+      'uniform-sampling': [],
+      ...(variance !== undefined && { 'bounded-variance': [variance] }),
+      ...(rowG !== undefined && { 'surely-bounded-gradient': [rowG] }),
+    },
+    // The Euclidean norm bounds the maximum norm.
+    ...(rowG !== undefined && { constants: { Ginf: rowG } }),
+  };
+  const instance = {
+    objective: { scenario: `${lossName} loss on ${name}`, instance: {} },
+    noise: { scenario: 'one sampled row', instance: {} },
+  };
+  const definition = <Part extends { facts: Facts }>(title: string, part: Part) => ({
+    title,
+    satisfies: Object.keys(part.facts).join(' '),
+    instance: record({}),
+    build: () => part,
+  });
+  const all = [
+    scenario(definition(instance.objective.scenario, problem)),
+    noise({ ...definition(instance.noise.scenario, sampling), needs: 'finite-sum' }),
+  ];
+  return {
+    problem,
+    sampling,
+    instance,
+    scenarios: Object.fromEntries(all.map((scenario) => [scenario.title, scenario as Scenario])),
+  };
+}
+
+function buildProblem({ model, constants, minimizer }: CertifiedModel): Problem {
+  const { rows, columns } = model.matrix;
+  const { L, mu, rowL, rowG, varianceAtMinimizer } = constants;
+  const isQuadratic = model.loss.minCurvature === model.loss.maxCurvature;
+  const facts: Facts = {
+    'finite-sum': [rows],
+    'bounded-below': [],
+    smooth: [L],
+    'smooth@each': [rowL],
+    ...(mu > 0 ? { 'strongly-convex': [mu] } : { convex: [] }),
+    ...(model.ridge > 0 ? { 'strongly-convex@each': [model.ridge] } : { 'convex@each': [] }),
+    ...(rowG !== undefined && { lipschitz: [rowG], 'lipschitz@each': [rowG] }),
+    ...(varianceAtMinimizer !== undefined && { minimizer: [], 'variance-at-minimizer': [varianceAtMinimizer] }),
+    ...(isQuadratic && { quadratic: [] }),
+  };
+  const hessian = isQuadratic ? hessianAt(model, new Float64Array(columns)) : undefined;
+  return {
+    dim: columns,
+    start: new Array<number>(columns).fill(0),
+    ...(minimizer.status === 'certified'
+      ? { minimizer: [...minimizer.point], minimum: minimizer.minimum }
+      : { minimum: 0 }),
+    objective: modelObjective(model),
+    components: Array.from({ length: rows }, (_, i) => new RowObjective(model, i)),
+    hessian:
+      hessian &&
+      ((A, v, out) => {
+        for (const [j, entry] of hessian(Float64Array.from(v, A.toNumber)).entries()) out[j] = A.of(entry);
+      }),
+    facts,
+  };
+}
+
+/** Returns the assumptions of a theorem that are not certified for the data. */
+export function unmetAssumptions(theorem: Theorem, library: Library, { problem, sampling }: DataScenarios): string[] {
+  const certified = impliedProperties(library, Object.keys({ ...problem.facts, ...sampling.facts }));
+  return theorem.assumptions.filter((text) => !certified.has(requirement(text).fact));
+}
+
+/** Tests whether a theorem is about a method on an arbitrary objective, and not about a function or computation of its own. */
+export const acceptsData = ({ method, problem, instance }: Theorem): boolean =>
+  Boolean(method) && !problem && !instance;
+
+/** Selects the data for a theorem, with sampled rows only if the theorem is about stochastic gradients. */
+export function instanceFor(theorem: Theorem, library: Library, { instance }: DataScenarios): ComposedInstance {
+  const isStochastic = requirementsOf(library, theorem, theorem.title).some(
+    ({ assumption }) => assumption.axis === 'noise',
+  );
+  return isStochastic ? instance : { objective: instance.objective };
+}

@@ -1,0 +1,6 @@
+/** The errors of running an external optimizer. */
+
+import { BoundlabError } from '../../common/errors.js';
+
+/** An external optimizer cannot be started, or does not answer correctly. */
+export class ExternalError extends BoundlabError {}

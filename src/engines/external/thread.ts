@@ -1,0 +1,33 @@
+/** The worker thread that communicates with an external optimizer while the thread in `syncProcess.ts` is blocked. */
+import { type MessagePort, workerData } from 'node:worker_threads';
+import { BoundlabError, type ErrorFacts } from '../../common/errors.js';
+import { nameOf, type OptimizerSource, type PythonOptions, type RunSegment, startProgram } from './program.js';
+import type { RunWeights } from './weights.js';
+
+export interface ThreadData {
+  readonly source: OptimizerSource;
+  readonly options: PythonOptions;
+  readonly port: MessagePort;
+  /** Becomes 1 when an answer is at the port. */
+  readonly answered: Int32Array;
+}
+
+export type ThreadAnswer = { readonly weights: readonly RunWeights[] } | { readonly failure: ErrorFacts };
+
+const { source, options, port, answered } = workerData as ThreadData;
+const program = startProgram(source, options);
+
+port.on('message', async (segments: readonly RunSegment[]) => {
+  port.postMessage(await answerTo(segments));
+  Atomics.store(answered, 0, 1);
+  Atomics.notify(answered, 0);
+});
+
+async function answerTo(segments: readonly RunSegment[]): Promise<ThreadAnswer> {
+  try {
+    return { weights: await program.follow(segments) };
+  } catch (error) {
+    if (error instanceof BoundlabError) return { failure: { ...error } };
+    return { failure: { where: nameOf(source), problem: `the optimizer failed: ${String(error)}` } };
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * Supplies the values to which `ask` fits a formula. Each comes from the worst case at one point (the values of the
+ * parameters) and one horizon k, which a performance estimation problem (PEP) computes. The claim is then solved for
+ * its `?`.
+ */
+
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { unknownIn } from '../../language/ir/solve.js';
+import type { Symbols } from '../pep/query/symbols.js';
+import { answer, type SolvingWatch } from '../pep/worstCase.js';
+import { cached, type ResultCache } from './cache.js';
+import type { Question } from './query.js';
+
+/** The smallest sufficient value of the `?` at one point and horizon. */
+export interface Observation {
+  readonly k: number;
+  readonly at: Symbols;
+  readonly value: number;
+  /** The ratio of the theorem's bound to the worst case, if the question is about that bound. */
+  readonly slack?: number;
+  /** Set if the solver's value is on the wrong side of the published bound. That alone refutes nothing. */
+  readonly exceedsBound?: true;
+  /** Why the value is only an upper bound on the worst case. It is missing if the value is exact. */
+  readonly relaxationReason?: string;
+}
+
+/** Relative difference below which a worst case and a bound count as equal. */
+export const EQUAL = 1e-5;
+
+/** The limit on interpolation conditions. Larger PEPs would make the search too slow. */
+const MAX_PAIRS = 250;
+/** The limit on all constraints. A batch adds few points, but many independence conditions. */
+const MAX_CONSTRAINTS = 600;
+
+/** Returns a solver callback that rejects an SDP with too many constraints. */
+export const sizeLimit = (most: number): SolvingWatch => ({
+  onProgram({ constraints }) {
+    if (constraints.length > most)
+      throw new UnsupportedError(`a query solves only PEPs with at most ${most} interpolation conditions`);
+  },
+  iterated() {},
+});
+
+/** A source of observations, which yields each one when it is first computed. */
+export interface ValueSource {
+  at(point: Symbols, k: number): Generator<Observation, Observation | undefined>;
+  /** The relative accuracy, if it is lower than that of a worst case. */
+  readonly accuracy?: number;
+  /** The longest horizon that is fast enough. */
+  readonly mostSteps?: number;
+  /** The reason for the first missing value. */
+  readonly failure?: string;
+  /** The number of points at which the worst case seems to be unbounded. No formula holds there. */
+  readonly unbounded?: number;
+}
+
+/** The observations of a question. Each is computed and yielded only once. */
+export class CachedValues implements ValueSource {
+  private readonly reported = new Set<Observation>();
+  /**
+   * The shortest horizon whose PEP was too large, for each combination of counts. Longer ones are not even formulated.
+   */
+  private readonly firstTooLarge = new Map<string, number>();
+  failure: string | undefined;
+  unbounded = 0;
+
+  /** @param solve - Returns a value, or the reason why there is none. */
+  constructor(
+    private readonly question: Question,
+    private readonly cache: ResultCache,
+    private readonly solve: (question: Question, point: Symbols, k: number) => Observation | string,
+    readonly mostSteps?: number,
+  ) {}
+
+  *at(point: Symbols, k: number): Generator<Observation, Observation | undefined> {
+    const counts = String(Object.entries(point).filter(([, value]) => Number.isInteger(value) && value > 1));
+    if (k >= (this.firstTooLarge.get(counts) ?? Number.POSITIVE_INFINITY)) return undefined;
+    const { claim, parameter = 'bound' } = this.question;
+    const found = cached(this.cache, [parameter, claim, k, point], () => this.solved(point, k));
+    if (typeof found === 'string') {
+      this.failure ??= found;
+      if (/at most \d+ (interpolation )?conditions/.test(found)) this.firstTooLarge.set(counts, k);
+      if (/unbounded|grows? for ever/.test(found)) this.unbounded++;
+      return undefined;
+    }
+    if (!this.reported.has(found)) yield found;
+    this.reported.add(found);
+    return found;
+  }
+
+  private solved(point: Symbols, k: number): Observation | string {
+    try {
+      return this.solve(this.question, point, k);
+    } catch (error) {
+      if (error instanceof UnsupportedError || error instanceof BoundlabError) return error.message;
+      throw error;
+    }
+  }
+}
+
+/** Returns the value of the `?` in a bound that makes it equal to the worst case after k iterations. */
+export function worstValue(
+  { underTest, claim, right, published }: Question,
+  symbols: Symbols,
+  k: number,
+): Observation | string {
+  const { worst, pep } = answer(
+    underTest,
+    { horizon: k, claim, symbols, most: MAX_PAIRS },
+    { watch: sizeLimit(MAX_CONSTRAINTS) },
+  );
+  if (worst.status !== 'solved') return worst.reason ?? worst.status;
+  if (pep.measuredRight === 'difference') return 'both sides of the claim depend on the run';
+  // If the right side depends on the run, the worst case is the factor that it needs.
+  const isRatio = pep.measuredRight === 'ratio';
+  if (isRatio && right.op === 'placeholder') return 'the right side depends on the run, and ? is not a factor of it';
+  const value = isRatio ? worst.value : unknownIn(right, worst.value, { ...worst.symbols, k });
+  const { relaxationReason, boundOverWorst: slack } = worst;
+  const excess = worst.least ? worst.bound - worst.value : worst.value - worst.bound;
+  const exceedsBound = excess > EQUAL * Math.abs(worst.bound) || undefined;
+  return {
+    k,
+    at: symbols,
+    value,
+    ...(published !== undefined && { slack, exceedsBound }),
+    ...(relaxationReason && { relaxationReason }),
+  };
+}

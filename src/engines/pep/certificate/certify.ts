@@ -1,0 +1,70 @@
+/**
+ * Turns the numerical solution of a performance estimation problem (PEP), which is a semidefinite program (SDP), into a
+ * certificate that is verified in exact arithmetic.
+ */
+
+import type { TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { exactly, toNumber, written } from '../../../numerics/exact/rational.js';
+import type { SparseVector } from '../../../numerics/sdp/exact/recessions.js';
+import type { FormulatedPep } from '../formulate.js';
+import { tiltDirection } from '../gram/tilt.js';
+import type { SolvedWorstCase } from '../worstCase.js';
+import { type BoundComparison, comparison } from './bound.js';
+import { type Certificate, type CertificateStatement, certificateOf } from './certificate.js';
+import { prove } from './prove.js';
+import { statementOf } from './statement.js';
+
+/** A verified upper bound on a worst case, or the reason why there is none. */
+export type Certified =
+  | {
+      readonly status: 'verified';
+      /** The upper bound on the SDP's value, as a fraction and as a decimal. */
+      readonly upper: string;
+      readonly decimal: number;
+      /** How that value relates to the left side of the claim. */
+      readonly bounds: CertificateStatement['bounds'];
+      readonly arithmetic: 'exact rational';
+      /** (upper - value)/|value|, where `value` is the solver's. */
+      readonly slack: number;
+      /** The relative perturbation of the SDP's coefficients under which the bound stays valid. */
+      readonly tolerance: string;
+      readonly claim: BoundComparison;
+      readonly certificate: Certificate;
+    }
+  | { readonly status: 'not verified'; readonly why: string; readonly arithmetic: 'exact rational' };
+
+export const SEVERAL_TERMS =
+  'a certificate covers one SDP, but a maximum has one for each term; certify the terms separately';
+
+/**
+ * Finds rational multipliers near the solver's, and verifies them exactly. The result holds for the SDP with its
+ * float64 coefficients, and for all SDPs within the tolerance. That covers the rounding of a step size such as 1/3. The
+ * tolerance is 0 if no positive one could be verified.
+ */
+export function certify(underTest: TheoremUnderTest, { pep, solution }: SolvedWorstCase): Certified {
+  const arithmetic = 'exact rational';
+  if (pep.terms > 1) return { status: 'not verified', why: SEVERAL_TERMS, arithmetic };
+  const found = prove(pep.sdp, solution, normalDirections(pep));
+  if ('why' in found) return { status: 'not verified', why: found.why, arithmetic };
+  const { program, proof } = found;
+  const statement = statementOf(underTest, pep);
+  const decimal = toNumber(proof.upper);
+  return {
+    status: 'verified',
+    upper: written(proof.upper),
+    decimal,
+    bounds: statement.bounds,
+    arithmetic,
+    slack: (decimal - solution.value) / Math.abs(solution.value),
+    tolerance: written(proof.tolerance),
+    claim: comparison(underTest, pep, proof.upper),
+    certificate: certificateOf(statement, program, proof),
+  };
+}
+
+/** A projection removes a part of the gradients that is orthogonal to the feasible set, so nothing bounds that part. */
+function normalDirections({ functions: { f, h, constrained }, position }: FormulatedPep): SparseVector[] {
+  if (!f || !h || !constrained) return [];
+  const entries = [...tiltDirection(f, h)].filter(([i]) => position.has(i));
+  return [new Map(entries.map(([i, entry]) => [position.get(i)!, exactly(entry)]))];
+}

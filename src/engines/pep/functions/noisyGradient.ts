@@ -1,0 +1,68 @@
+/**
+ * Models a stochastic gradient in performance estimation, by the first two moments of its noise. Vectors are lists of
+ * coefficients in the basis of the Gram matrix, and the facts are the assumed properties with their constants.
+ */
+
+import type { Facts } from '../../../model/problems/facts.js';
+import type { Condition } from '../classes/functionClass.js';
+import { Affine } from '../gram/affine.js';
+import type { GramSpace } from '../gram/gramSpace.js';
+import { accumulate, type GramVector } from '../gram/gramVector.js';
+
+/**
+ * A gradient plus zero-mean noise with bounded variance or second moment. Inner products stand for their expectations,
+ * so the noise is orthogonal to all earlier vectors.
+ */
+export class NoisyGradient {
+  /** The numbers of basis vectors and function values before the first sample. These variables are not random. */
+  private certain?: GramSpace['size'];
+
+  private constructor(
+    private readonly variance: number | undefined,
+    private readonly secondMoment: number | undefined,
+  ) {}
+
+  /** Returns the noise that some facts describe, if they describe any. */
+  static of(facts: Facts): NoisyGradient | undefined {
+    if (!('unbiased' in facts || 'additive-noise' in facts)) return undefined;
+    const [variance] = facts['bounded-variance'] ?? [];
+    const [G] = facts['bounded-second-moment'] ?? [];
+    return new NoisyGradient(variance, G === undefined ? undefined : G * G);
+  }
+
+  /** Why the worst case is then only an upper bound. */
+  readonly relaxation = 'conditions that hold in every run are imposed in expectation';
+
+  /** Whether the run has drawn a stochastic gradient. */
+  get isSampled(): boolean {
+    return this.certain !== undefined;
+  }
+
+  /** Tests whether a form may depend on the noise. */
+  affects(form: Affine): boolean {
+    if (!this.certain) return false;
+    const { basis, values } = this.certain;
+    return [...form.basis()].some((i) => i >= basis) || [...form.free.keys()].some((m) => m >= values);
+  }
+
+  /** Returns a new stochastic gradient, and adds the constraints on its noise. */
+  answer(gradient: readonly number[], space: GramSpace, imposed: Condition[]): GramVector {
+    this.certain ??= { ...space.size };
+    const past = space.size.basis;
+    const error = space.fresh().slice(1);
+    const sample = [...gradient];
+    accumulate(sample, 1, error);
+    for (let i = 0; i < past; i++) {
+      const old = new Array<number>(past).fill(0);
+      old[i] = 1;
+      imposed.push({ form: new Affine().plusInner(1, error, old), is: '=', name: 'unbiased' });
+    }
+    const bounds = [
+      [this.variance, error, 'variance'],
+      [this.secondMoment, sample, 'second moment'],
+    ] as const;
+    for (const [most, vector, name] of bounds)
+      if (most !== undefined) imposed.push({ form: new Affine(-most).plusInner(1, vector, vector), is: '<=', name });
+    return sample;
+  }
+}

@@ -1,0 +1,153 @@
+/**
+ * Extracts from a claim, once, what all its performance estimation problems (PEPs) need: the method, the assumptions
+ * with their constants, and the symbols that it uses.
+ */
+
+import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
+import { freeSymbols, keysOfMeasure, previousKey } from '../../../language/ir/formula.js';
+import type { Expr } from '../../../language/ir/nodes.js';
+import type { Measure } from '../../../model/definitions/measure.js';
+import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import { type Assumption, type Requirement, requirement } from '../../../model/problems/assumption.js';
+import { describeHypothesis, isOfFamily } from '../../../model/simulation/hypotheses.js';
+import { resolveDeclaredCase, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../../model/simulation/registry.js';
+import { symbolDimensions } from '../../testing/units.js';
+import { type Declared, NO_NOISE } from '../functions/noNoise.js';
+
+/** A named constant of an assumption. */
+export interface AssumedConstant {
+  readonly symbol: string;
+  readonly is: 'upper' | 'lower' | 'exact';
+  /** Its unit, or '' if the assumption declares none. */
+  readonly dimension: string;
+  /** Whether it is the number of components of a sum. */
+  readonly isCount: boolean;
+}
+
+/** The data of a claim and its theorem that PEPs need. It is cached, because one claim may lead to hundreds of them. */
+export interface ReadClaim extends Pick<Theorem, 'method' | 'with' | 'parameters' | 'functions'> {
+  /** The location for error messages. */
+  readonly where: string;
+  readonly claim: Claim;
+  readonly library: Library;
+  /** The parsed assumptions. */
+  readonly needs: readonly Requirement[];
+  assumptionOf(need: Requirement): Assumption;
+  readonly constants: readonly AssumedConstant[];
+  /** The hypotheses on constants and parameters. */
+  readonly hypotheses: readonly { readonly formula: Expr; readonly isOfIterations: boolean; describe(): string }[];
+  readonly isOfFamily: (symbol: string) => boolean;
+  /** The values of each parameter in the test cases on which the bound is nearly attained. */
+  readonly near: Readonly<Record<string, readonly number[]>>;
+  /** Returns the units of the symbols, or undefined if they are inconsistent. The units stage reports that. */
+  dimensions(): Readonly<Record<string, string>> | undefined;
+  /** The symbols that the step sizes use. `usedSymbols` adds those of the bound. */
+  readonly inSteps: ReadonlySet<string>;
+  readonly usedSymbols: ReadonlySet<string>;
+  /** The measures that the claim uses, and whether it uses one at the previous iteration. */
+  readonly measures: readonly Measure[];
+  readonly previous: boolean;
+}
+
+const cache = new WeakMap<TheoremUnderTest, WeakMap<Claim, ReadClaim>>();
+
+export function readClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
+  let claims = cache.get(underTest);
+  if (!claims) cache.set(underTest, (claims = new WeakMap()));
+  let parsed = claims.get(claim);
+  if (!parsed) claims.set(claim, (parsed = parseClaim(underTest, claim)));
+  return parsed;
+}
+
+function parseClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
+  const { theorem, library, id } = underTest;
+  const { method, parameters, functions, tight } = theorem;
+  const where = `theorem ${id}`;
+  const symbolsIn = (formulas: readonly Expr[]): string[] => formulas.flatMap(freeSymbols);
+  const needs = [...new Set([...theorem.assumptions, ...claim.assumes])].map(requirement);
+  const assumptionOf = (need: Requirement): Assumption => lookUpAssumption(library, need, where);
+  const computed = Object.values(parameters).flatMap((rule) => (rule.kind === 'formula' ? [rule.formula] : []));
+  const inSteps = symbolsIn([...computed, ...Object.values(theorem.with)]);
+  const inClaim = symbolsIn([claim.left, claim.right, claim.when ?? []].flat());
+  let dimensions: ReturnType<ReadClaim['dimensions']>;
+  return {
+    where,
+    claim,
+    library,
+    method,
+    with: theorem.with,
+    parameters,
+    functions,
+    needs,
+    assumptionOf,
+    dimensions: () => (dimensions ??= fittingDimensions(underTest)),
+    constants: needs.flatMap((need) => constantsOf(need, assumptionOf(need))),
+    hypotheses: theorem.statement.hypotheses.map((hypothesis) => ({
+      formula: theorem.proposals.formulaOf(hypothesis),
+      describe: () => describeHypothesis(theorem, hypothesis),
+      isOfIterations: hypothesis.forAllIterations !== undefined,
+    })),
+    isOfFamily: (symbol) => isOfFamily(theorem, symbol),
+    near: Object.fromEntries(
+      Object.keys(parameters).map((name) => [
+        name,
+        tight.flatMap((declaredCase) => resolveDeclaredCase(underTest, declaredCase).parameters[name] ?? []),
+      ]),
+    ),
+    inSteps: new Set(inSteps),
+    usedSymbols: new Set([...symbolsIn([claim.right]), ...inSteps]),
+    measures: theorem.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((name) => inClaim.includes(name))),
+    previous: theorem.measures.some(({ symbol }) => inClaim.includes(previousKey(symbol))),
+  };
+}
+
+const constantsOf = ({ property, symbols }: Requirement, { constants = [] }: Assumption): AssumedConstant[] =>
+  symbols.map((symbol, i) => {
+    const { is = 'upper', dimension = '' } = constants[i] ?? {};
+    return { symbol, is, dimension, isCount: property === 'finite-sum' };
+  });
+
+function fittingDimensions(underTest: TheoremUnderTest): ReturnType<ReadClaim['dimensions']> {
+  try {
+    return symbolDimensions(underTest);
+  } catch (error) {
+    if (error instanceof BoundlabError) return undefined;
+    throw error;
+  }
+}
+
+/** The assumptions of a theorem, specialized to instances without noise. */
+export interface NoiselessAssumptions {
+  readonly needs: readonly Requirement[];
+  /** The values of the constants that bound only the noise. */
+  readonly constants: Readonly<Record<string, number>>;
+}
+
+/**
+ * Specializes the assumptions to exact gradients. Zero noise satisfies a variance bound, so a counterexample without
+ * noise is a counterexample. Unlike noise that is modeled by its moments, this case has a worst-case function that can
+ * be constructed.
+ *
+ * @param declared - The declared noise level. If it is missing, the assumptions stay as they are.
+ * @throws {@link UnsupportedError} if the theorem has no noise, or exact gradients violate its assumptions.
+ */
+export function withoutNoise({ library, needs, assumptionOf }: ReadClaim, declared?: Declared): NoiselessAssumptions {
+  if (declared === undefined) return { needs, constants: {} };
+  const isNoise = (need: Requirement): boolean => assumptionOf(need).axis === 'noise';
+  const ofNoise = needs.filter(isNoise);
+  if (ofNoise.length === 0) throw new UnsupportedError('the theorem has no noise');
+  const none = library.scenarios[NO_NOISE];
+  const other = ofNoise.find(({ fact }) => !none || !satisfiesAll(library, none, [fact]));
+  if (other) throw new UnsupportedError(`it assumes ${other.fact}, which exact gradients do not satisfy`);
+  // A bound on the norm of the stochastic gradients becomes a Lipschitz constant.
+  const lengths = ofNoise.filter(({ property }) => GRADIENT_LENGTHS.includes(property));
+  const own = ofNoise.filter((need) => !lengths.includes(need)).flatMap(({ symbols }) => symbols);
+  return {
+    needs: [
+      ...needs.filter((need) => !ofNoise.includes(need)),
+      ...lengths.filter(({ symbols }) => symbols.length > 0).map(({ symbols: [G] }) => requirement(`lipschitz(${G})`)),
+    ],
+    constants: Object.fromEntries(own.map((symbol) => [symbol, declared])),
+  };
+}

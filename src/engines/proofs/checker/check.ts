@@ -1,0 +1,297 @@
+/**
+ * Checks a proof. There is one rule: if the invariants hold at the start, are kept by every step, and imply the claim,
+ * then the claim holds for every k.
+ *
+ * Each of these obligations is checked in the same way. A positive multiple of the goal, minus known inequalities with
+ * nonnegative multipliers, must be a sum of squares with nonnegative weights plus a nonnegative number.
+ */
+
+import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
+import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.js';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
+import { symbolFor } from '../../../language/ir/symbols.js';
+import { isOfRun } from '../../../language/ir/time.js';
+import * as IR from '../../../language/ir/traverse.js';
+import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../../model/definitions/proof.js';
+import { TooLargeError } from '../../../numerics/exact/polynomial.js';
+import { symbolNamed } from './assumptions.js';
+import { Facts, type Invariant, type Invariants } from './facts.js';
+import { type Fraction, negate, ONE, reject, ZERO } from './field.js';
+import { isDeterministic, MAX_ITERATIONS } from './history.js';
+import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type Stage } from './obligation.js';
+import type { SymbolicRun } from './oracles.js';
+import { EmptyRegion } from './region.js';
+import { CONSTANT, type Form, type Vector } from './space.js';
+import { canonicalKey, type ProofStatement } from './statement.js';
+
+export interface Square {
+  readonly weight: Fraction;
+  readonly vector: Vector;
+}
+
+/** The choices that a proof leaves open. The code that makes them is not trusted: the checker verifies each one. */
+export interface Hints<S extends Square = Square> {
+  /** Chooses the coordinates of an obligation. */
+  parametrize(obligation: Obligation): void;
+  /** Proposes squares that add up to a form, apart from a number. The proof may have blocks of such squares. */
+  completeSquares(form: Form, obligation: Obligation, blocks: readonly Squares[]): readonly S[];
+}
+
+/** One inequality of a proof. */
+export interface Goal {
+  /** For messages: 'the step of the invariant'. */
+  readonly label: string;
+  readonly stage: Stage;
+  readonly expr: Expr;
+  readonly invariants: Invariants;
+  readonly multipliers: Multipliers;
+}
+
+export type Verdict =
+  /** `uncovered` has the conditions of each part of the region that has no case. */
+  | { readonly isValid: true; readonly assuming: readonly Expr[]; readonly uncovered: readonly (readonly Expr[])[] }
+  | { readonly isValid: false; readonly reason: string };
+
+/**
+ * Checks a proof of a statement in exact arithmetic. The claim holds for all parameter values that satisfy the
+ * hypotheses and `assuming`, apart from those in `uncovered`.
+ */
+export function checkProof(statement: ProofStatement, proof: Proof, hints: Hints): Verdict {
+  try {
+    const { cases, uncovered } = casesOf(statement, proof);
+    let isVacuous = true;
+    for (const { setting, part } of cases) {
+      explained('the state', () => checkState(setting, hints));
+      for (const goal of goalsOf(statement, part))
+        explained(goal.label, () => {
+          discharge(new Obligation(setting, goal.stage, hints.parametrize), goal, hints);
+          if (goal.expr === statement.claim) isVacuous = false;
+        });
+    }
+    if (isVacuous) reject(cases.length > 0 ? 'the hypotheses contradict each other' : 'there is no proof');
+    return { isValid: true, assuming: cases.flatMap(({ setting }) => setting.assuming), uncovered };
+  } catch (error) {
+    return { isValid: false, reason: reasonOf(error) };
+  }
+}
+
+export function reasonOf(error: unknown): string {
+  if (error instanceof UnsupportedError) return error.reason;
+  if (error instanceof BoundlabError) return `${error.problem}${error.source ? ` in "${error.source}"` : ''}`;
+  if (error instanceof TooLargeError) return error.message;
+  throw error;
+}
+
+function explained(label: string, check: () => unknown): void {
+  try {
+    check();
+  } catch (error) {
+    if (!(error instanceof EmptyRegion)) reject(`${label}: ${reasonOf(error)}`);
+  }
+}
+
+const OPPOSITES = { '<': '>=', '<=': '>', '>': '<=', '>=': '<' } as const;
+
+/** Returns the opposite of an inequality. */
+export const negated = ({ primitive, args }: ExprOf<'apply'>): Expr =>
+  apply(OPPOSITES[primitive as keyof typeof OPPOSITES], args);
+
+/** Lists the cases of a proof, each with all its conditions. */
+export function casesOf(
+  statement: ProofStatement,
+  proof: Proof,
+  outer: readonly Expr[] = [],
+  excluded: readonly Expr[] = [],
+) {
+  const cases: { setting: Setting; part: ProofCase }[] = [];
+  const uncovered: (readonly Expr[])[] = [];
+  let rest: readonly Expr[] | undefined = outer;
+  for (const part of proof) {
+    const before: readonly Expr[] = rest ?? reject('only the last case can have no `when`');
+    const [when, otherwise] = part.when === undefined ? [] : alternatives(statement, part.when);
+    const conditions = when ? [...before, when] : before;
+    rest = otherwise && [...before, otherwise];
+    const assuming = [...excluded, ...(part.assuming ?? []).map((text) => nondegenerate(statement, text))];
+    const inner = part.cases && casesOf(statement, part.cases, conditions, assuming);
+    uncovered.push(...(inner?.uncovered ?? []));
+    cases.push(
+      ...(inner?.cases ??
+        valuesOf(statement, part.each ?? []).map((values) => ({
+          setting: settingOf(statement, part, assuming, [...conditions, ...values]),
+          part,
+        }))),
+    );
+  }
+  return { cases, uncovered: rest ? [...uncovered, rest] : uncovered };
+}
+
+function nondegenerate(statement: ProofStatement, text: string): Expr {
+  const key = canonicalKey(parseIn(statement, text));
+  return (
+    statement.assumptions.exclusions.find(({ condition }) => canonicalKey(condition) === key)?.condition ??
+    reject(`"${text}" excludes more than a degenerate case`)
+  );
+}
+
+/** Returns an inequality between parameters, and its negation. */
+function alternatives(statement: ProofStatement, text: string): Expr[] {
+  const expr = parseIn(statement, text);
+  if (!IR.isApply(expr, '<', '<=', '>', '>=') || IR.mentions(expr, COUNTER) || IR.references(expr).some(isOfRun))
+    return reject(`"${text}" is neither an inequality between parameters nor a parameter with finitely many values`);
+  return [expr, negated(expr)];
+}
+
+/** Returns the conditions for every combination of the values of some parameters and inequalities. */
+const valuesOf = (statement: ProofStatement, texts: readonly string[]): Expr[][] =>
+  texts.reduce<Expr[][]>(
+    (all, text) => {
+      const values = statement.choices
+        .get(symbolFor(text))
+        ?.map((value) => apply('=', [symbolNamed(symbolFor(text)), literal(value)]));
+      return all.flatMap((others) => (values ?? outcomesOf(statement, text)).map((outcome) => [...others, outcome]));
+    },
+    [[]],
+  );
+
+/** The cases of `each` share their invariants, so they may depend on k: mod(k, H) is H - 1, or at most H - 2. */
+function outcomesOf(statement: ProofStatement, text: string): Expr[] {
+  const expr = parseIn(statement, text);
+  if (!IR.isApply(expr, 'mod')) return alternatives(statement, text);
+  return [apply('=', [expr, IR.plus(expr.args[1], -1)]), apply('<=', [expr, IR.plus(expr.args[1], -2)])];
+}
+
+function settingOf(
+  statement: ProofStatement,
+  part: ProofCase,
+  assuming: readonly Expr[],
+  conditions: readonly Expr[],
+): Setting {
+  const { from = 0, history = 0, horizon = false } = part;
+  if (history > from || from >= MAX_ITERATIONS)
+    reject(`\`history\` must be at most \`from\`, and \`from\` less than ${MAX_ITERATIONS}`);
+  const stateVariable = (expr: Expr): Variable => {
+    const isCurrent = expr.op === 'variable' && expr.variable.role === 'state' && IR.isSame(IR.timeOf(expr)!, NOW);
+    const isEntireVariable = isCurrent && IR.indicesOf(expr).every((index) => IR.isVariable(index, COMPONENT));
+    return isEntireVariable
+      ? expr.variable
+      : reject('`feasible`, and the left side of an equation in `state`, must be a variable of the method');
+  };
+  const state = (part.state ?? []).map((text) => parseIn(statement, text, [COMPONENT]));
+  for (const { args } of state.filter(isVectorEquation))
+    if (stateVariable(args[0]).axes.length === 1 && IR.freeVariables(args[1]).has(COMPONENT))
+      reject('a vector in `state` equals a table');
+  const feasible = (part.feasible ?? []).map((text) => stateVariable(parseIn(statement, text)));
+  const secondMoments = part.secondMoments?.map((text) => stateVariable(parseIn(statement, text)));
+  const read = part.norms || secondMoments ? { ...statement, norms: part.norms, secondMoments } : statement;
+  return { statement: read, assuming, conditions, from, history, horizon, state, feasible };
+}
+
+/** Shows the invariants that need no multipliers, by induction. */
+export function checkState(setting: Setting, { parametrize }: Hints): void {
+  const { statement, state, feasible, from, history } = setting;
+  const { secondMoments = [] } = statement;
+  if (state.length + feasible.length + secondMoments.length === 0) return;
+  const stages: Stage[] = [
+    { kind: 'start', k: from - history },
+    { kind: 'step', first: from - history, history: 0 },
+  ];
+  for (const stage of stages)
+    explained(stage.kind === 'start' ? 'at the start' : 'after a step', () => {
+      const obligation = new Obligation(setting, stage, parametrize);
+      const { region, space, problem } = obligation;
+      const env = obligation.environment(region.add(obligation.k, stage.kind === 'step' ? ONE : ZERO));
+      const holdsIn = (run: SymbolicRun, expr: Expr): boolean =>
+        isVectorEquation(expr)
+          ? space.equals(run.vector(expr.args[0], env), run.vector(expr.args[1], env))
+          : isDeterministic(statement, expr) && run.holds(expr, env);
+      const checkIn = (run: SymbolicRun): void => {
+        for (const condition of state)
+          if (!holdsIn(run, condition)) reject(`${run.text(condition)} is not seen to hold`);
+        for (const variable of secondMoments) run.secondMoment(reference(variable, [NOW]), env);
+        for (const variable of feasible)
+          if (!problem.isFeasible(run.vector(reference(variable, [NOW]), env)))
+            reject(`${variable.name} is not seen to be feasible`);
+      };
+      obligation.withCoins(() => obligation.runs.forEach(checkIn));
+    });
+}
+
+/** Lists the inequalities that together prove the claim in one case. */
+export function goalsOf(statement: ProofStatement, part: ProofCase): Goal[] {
+  const { from = 0, history = 0, invariant, lemmas = {}, conclusion, early = [] } = part;
+  if (Object.keys(lemmas).some((name) => name === 'invariant' || name.endsWith('+')))
+    reject('a lemma has a reserved name');
+  const inductions = Object.entries<Partial<Induction>>(
+    invariant === undefined ? lemmas : { ...lemmas, invariant: part },
+  );
+  if ((inductions.length > 0 || from > 1) && statement.isConditional)
+    reject('a claim about one step in expectation cannot use invariants or earlier steps');
+  // A step may use all invariants at k, and the earlier ones at k + 1.
+  const now: [string, Invariant][] = [];
+  const next: [string, Invariant][] = [];
+  const goals: Goal[] = [];
+  const add = (label: string, stage: Stage, expr: Expr, usable: typeof now, multipliers: Multipliers = {}): unknown =>
+    goals.push({ label, stage, expr, invariants: new Map(usable), multipliers });
+  for (const [name, { invariant: text }] of inductions)
+    now.push([name, { expr: parseIn(statement, text ?? reject(`the lemma ${name} has no invariant`)), isNext: false }]);
+  for (const [i, [name, { start, step }]] of inductions.entries()) {
+    const { expr } = now[i][1];
+    const title = name === 'invariant' ? 'the invariant' : `the lemma ${name}`;
+    add(`the start of ${title}`, { kind: 'start', k: from }, expr, now.slice(0, i), start);
+    add(`the step of ${title}`, { kind: 'step', first: from, history }, expr, [...now, ...next], {
+      [name]: '1',
+      ...step,
+    });
+    next.push([`${name}+`, { expr, isNext: true }]);
+  }
+  const multipliers = invariant === undefined ? conclusion : { invariant: '1', ...conclusion };
+  add('the conclusion', { kind: 'conclusion', first: from, history }, statement.claim, now, multipliers);
+  for (let k = 0; k < from; k++)
+    add(`the claim after ${k} iterations`, { kind: 'early', k }, statement.claim, [], early[k]);
+  return goals;
+}
+
+/** Returns the terms of the identity that shows a goal. The remainder is the scaled goal minus the weighted facts. */
+export function identityOf(obligation: Obligation, { stage, expr, invariants, multipliers }: Goal) {
+  const { space } = obligation;
+  const { scale: factor = '1', squares: _, ...weights } = multipliers;
+  const available = new Facts(obligation, invariants);
+  return obligation.withCoins(() => {
+    const goal = available.comparison(expr, stage.kind === 'step');
+    const scale = obligation.multiplier(factor);
+    if (scale.sign !== 'positive') reject(`the scale "${factor}" is not seen to be positive`);
+    const facts = Object.entries(weights).flatMap(([key, text]) => {
+      if (text === '0') return [];
+      const relation = available.named(key);
+      const weight = obligation.multiplier(String(text));
+      if (!relation.isEquation && goal.isEquation) reject(`an equation cannot follow from the inequality ${key}`);
+      if (!relation.isEquation && !weight.sign) reject(`the multiplier of ${key} is not seen to be nonnegative`);
+      return [{ key, weight: weight.value, relation }];
+    });
+    const remainder = facts.reduce(
+      (sum, { weight, relation }) => space.add(sum, relation.form, negate(weight)),
+      space.scale(goal.form, scale.value),
+    );
+    return { goal, scale: scale.value, facts, remainder };
+  });
+}
+
+/** Checks one goal, and returns the terms of its identity. */
+export function discharge<S extends Square>(obligation: Obligation, goal: Goal, hints: Hints<S>) {
+  const { region, space } = obligation;
+  const identity = identityOf(obligation, goal);
+  const { isEquation } = identity.goal;
+  let rest = identity.remainder;
+  const squares = isEquation ? [] : hints.completeSquares(rest, obligation, goal.multipliers.squares ?? []);
+  for (const { weight, vector } of squares) {
+    if (!region.sign(weight)) reject('the weight of a square is not seen to be nonnegative');
+    rest = space.add(rest, space.inner(vector, vector), negate(weight));
+  }
+  const constant = rest.get(CONSTANT) ?? ZERO;
+  const left = [...rest.keys()].filter((atom) => atom !== CONSTANT);
+  if (left.some(({ pair }) => !pair)) reject('the function values, sums and minima do not cancel');
+  if (left.length > 0) reject(isEquation ? 'the two sides differ' : 'the remainder is not seen to be a sum of squares');
+  if (isEquation ? rest.size > 0 : !region.sign(constant))
+    reject('a number remains that is not seen to be nonnegative');
+  return { ...identity, squares, constant };
+}

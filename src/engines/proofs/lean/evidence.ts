@@ -1,0 +1,204 @@
+/**
+ * Derives the conditions that a proof uses, such as an interpolation inequality, from the hypotheses of the Lean
+ * theorem.
+ *
+ * The methods return Lean proof terms, which apply the lemmas of the prelude in `Boundlab/`. A fact is the name of an
+ * assumption, such as 'smooth', or 'smooth@each' for every component of a finite sum. `name` is the function that is
+ * meant: 'f', its components 'each', the regularizer 'h', or one of the operators 'A', 'B' and 'T'.
+ */
+
+import { COUNT, reference } from '../../../language/ir/build.js';
+import type { Expr } from '../../../language/ir/nodes.js';
+import * as IR from '../../../language/ir/traverse.js';
+import type { Numbers } from './numbers.js';
+import type { Printer } from './printer.js';
+import { applied, atom, decline } from './script.js';
+
+/** Prints that a point is feasible. In least squares, this means that it lies in x* plus the range of the Hessian. */
+export function feasibleText({ problem, model }: Printer, point: string): string {
+  if (!model.statement.assumptions.conditions.has('range-interpolation')) return applied(problem.set, point);
+  return `Across ${problem.gradient('f')} ${problem.center} (${point} - ${problem.center})`;
+}
+
+/** Prints proofs of the consequences of a theorem's assumptions. */
+export class Evidence {
+  readonly size = reference(COUNT);
+
+  constructor(private readonly numbers: Numbers) {}
+
+  private get printer(): Printer {
+    return this.numbers.printer;
+  }
+
+  private stated(fact: string): string {
+    return this.printer.model.hypothesis(fact);
+  }
+
+  constant(fact: string): Expr {
+    return this.printer.model.statement.assumptions.constantsOf(fact)![0];
+  }
+
+  sign(fact: string, sign: 'weak' | 'strict' = 'weak'): string {
+    return this.numbers.prove(this.constant(fact), {}, sign);
+  }
+
+  /** Returns a proof of an assumption, which is a hypothesis or follows from one. */
+  of(fact: string, component?: string): string {
+    const { model, problem } = this.printer;
+    const stated = (property: string) => this.stated(property);
+    const has = problem.has;
+    const implied: Readonly<Record<string, () => string | false>> = {
+      'strongly-convex': () => `StronglyConvex.of_each ${stated('mean_value')} ${this.of('strongly-convex@each')}`,
+      'convex@each': () =>
+        `fun i' => (${this.of('strongly-convex@each')} i').convex ${this.sign('strongly-convex@each')}`,
+      convex: () =>
+        has('strongly-convex')
+          ? `${this.of('strongly-convex')}.convex ${this.sign('strongly-convex')}`
+          : `StronglyConvex.of_each ${stated('mean_value')} ${this.of('convex@each')}`,
+      'mean-squared-smooth': () => `Lipschitz.mean_squared ${this.of('smooth@each')}`,
+      smooth: () => `Lipschitz.of_mean_squared ${stated('mean_gradient')} ${this.of('mean-squared-smooth')}`,
+      lipschitz: () =>
+        `bounded_of_each ${stated('mean_gradient')} ${this.sign('lipschitz')} ${this.of('lipschitz@each')}`,
+    };
+    const isStated = model.isDeclared(`assumed ${fact}`) || (fact === 'convex@h' && model.isDeclared('value h'));
+    const proof = isStated
+      ? stated(fact)
+      : `(${implied[fact]?.() ?? decline(`the condition ${fact} is not exported`)})`;
+    return component ? `(${proof} ${component})` : proof;
+  }
+
+  private gradient(name: string, component?: string): string {
+    const fact = this.stated(this.printer.problem.about('gradient', name));
+    return component ? `(${fact} ${component})` : fact;
+  }
+
+  /**
+   * Returns a proof that a function lies between two parabolas at each point (`Between`). The lower curvature is the
+   * largest one that is assumed, or 0 with `isConvex`.
+   */
+  between(name: string, component?: string, isConvex = false): string {
+    const { problem } = this.printer;
+    const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((property) =>
+      problem.about(property, name),
+    );
+    const gradient = this.gradient(name, component);
+    const proof = `(between_of_lipschitz ${this.sign(smooth)} ${gradient} ${this.of(smooth, component)})`;
+    if (problem.has(strong) && !isConvex)
+      return `(${proof}.strong ${gradient} ${this.of(strong, component)} ${this.sign(strong)})`;
+    if (problem.has(convex)) return `(${proof}.strong ${gradient} ${this.of(convex, component)} (le_refl 0))`;
+    return problem.has(weak) ? `(${proof}.weak ${this.of(weak, component)})` : proof;
+  }
+
+  /** Proves that the gradient, or the chosen subgradient, is a subgradient. */
+  subgradient(name: string, point: string, component?: string): string {
+    const { problem } = this.printer;
+    if (!problem.isDifferentiable(name))
+      return applied(this.stated(problem.about('subgradient', name)), ...(component ? [component] : []), point);
+    return `${this.gradient(name, component)}.subgradient ${this.of(problem.about('convex', name), component)} ${atom(point)}`;
+  }
+
+  /** Proves that 0 is a subgradient of f at x*, or that -∇f(x*) is one of h. */
+  optimality(name: string): string {
+    const minimizer = this.stated('minimizer');
+    if (name === 'f') return `Subgradient.zero ${minimizer}`;
+    if (!this.printer.problem.has('smooth'))
+      decline(
+        'the optimality condition for a nonsmooth f needs the sum rule for subgradients, which the prelude lacks',
+      );
+    const proof = this.between('f');
+    return this.printer.problem.isSum
+      ? `${proof}.optimal ${this.of('convex@h')} ${minimizer}`
+      : `${proof}.constrained ${this.stated('convex_set')} ${this.stated('solution_feasible')} ${minimizer}`;
+  }
+
+  /** Returns an equation for the gradient or an operator at x*, if the assumptions give one. */
+  atSolution(name: string, component: string): string | undefined {
+    const { problem, model } = this.printer;
+    if (name === 'each')
+      return model.isDeclared('assumed interpolation') ? `${this.stated('interpolation')} ${component}` : undefined;
+    if (name === 'T') return model.statement.assumptions.hasFixedPoint ? this.stated('fixed_point') : undefined;
+    if (name === 'B') return problem.hasZero ? `opposite ${this.stated('zero')}` : undefined;
+    if (name === 'A') return problem.hasZero && !model.statement.hasSecondOperator ? this.stated('zero') : undefined;
+    const isStationary = name === 'f' && problem.has('smooth') && problem.has('minimizer') && !problem.has('composite');
+    return isStationary
+      ? `${this.between('f')}.stationary ${this.sign('smooth', 'strict')} ${this.stated('minimizer')}`
+      : undefined;
+  }
+
+  /** Returns a proof that a stochastic gradient or a compressor is unbiased at a point, if the theorem assumes that. */
+  unbiased(call: Expr, point: string, worker: string): string | undefined {
+    const { problem, model } = this.printer;
+    const isSample = IR.isQuery(call, 'sample');
+    if (isSample && problem.isUniformSampling)
+      return `(Unbiased.of_mean (${this.stated('mean_gradient')} ${point}).symm)`;
+    const fact = isSample ? 'unbiased' : 'compressor_mean';
+    if (!model.isDeclared(`assumed ${fact}`) || IR.isQuery(call, 'inexactGradient')) return undefined;
+    return `(${this.stated(fact)} ${problem.isOfWorker(isSample ? 'sample' : 'compress') ? `${worker} ` : ''}${point})`;
+  }
+
+  get isLeastSquares(): boolean {
+    return this.printer.model.statement.assumptions.conditions.has('range-interpolation');
+  }
+
+  /** Proves that x_0 and all gradients are in the range of the Hessian, and the interpolation condition there. */
+  get leastSquares(): string {
+    const { numbers, printer } = this;
+    const L = this.constant('smooth');
+    const mu = this.constant('pl');
+    const width = numbers.coordinates.region.subtract(numbers.value(L, {}), numbers.value(mu, {}));
+    const wide = numbers.coordinates.prove(width, 'strict', `${printer.text(L)} - ${printer.text(mu)}`);
+    const facts = ['quadratic', 'minimizer', 'pl', 'nearest-minimizer']
+      .map((property) => this.stated(property))
+      .join(' ');
+    const signs = `${this.sign('pl', 'strict')} ${this.sign('smooth', 'strict')} ${wide}`;
+    return `(least_squares ${this.stated('complete')} ${this.between('f', undefined, true)} ${signs} rfl ${facts})`;
+  }
+
+  /**
+   * Proves an instance of a condition.
+   *
+   * @param args - The values of its free variables, and then the proofs of its premises.
+   * @param positive - Proves that the last divisor of the condition is positive.
+   */
+  condition(
+    key: string,
+    name: string,
+    component: string | undefined,
+    args: readonly string[],
+    positive: () => string,
+  ): string {
+    const { problem, model } = this.printer;
+    const [property] = key.split('@');
+    const [x, y, ...rest] = args;
+    const least = this.stated('minimizer');
+    const all = args.join(' ');
+    const sublevel = (): string => `${this.stated('gradient')} ${this.sign('sublevel-smooth', 'strict')}`;
+    switch (property) {
+      case 'interpolation':
+      case 'convex-interpolation':
+        return `${this.between(name, component, property !== 'interpolation')}.interpolation ${positive()} ${all}`;
+      case 'range-interpolation':
+        return `of_above ${positive()} (${this.leastSquares}.2.2 ${y} ${x} ${rest[1]} ${rest[0]})`;
+      case 'nonexpansive-step':
+        model.modules.add('Norms');
+        return `${this.between(name, component, true)}.nonexpansive ${this.sign(problem.about('smooth', name), 'strict')} ${all}`;
+      case 'descent':
+        return `${this.between(name, component)}.high ${all}`;
+      case 'smooth':
+        return `Lipschitz.norm ${this.of(key, component)} ${this.sign(key)} ${all}`;
+      case 'gradient-bound':
+        return `${this.between(name)}.gradient_bound ${this.sign('smooth', 'strict')} ${least} ${x}`;
+      case 'sublevel-descent':
+        return `${this.of('sublevel-smooth')}.step ${sublevel()} ${rest[1]} ${rest[0]} ${positive()}`;
+      case 'sublevel-gradient-bound':
+        return `${this.of('sublevel-smooth')}.gradient_bound ${sublevel()} ${least} ${y}`;
+      case 'growth':
+        return `(${this.subgradient('f', x)}).growth ${this.sign('quadratic-growth')} (${this.of('quadratic-growth')} ${all})`;
+      case 'bounded-below':
+      case 'optimality':
+        return problem.has('feasible-set') ? `le_trans (${least} ${all}) (le_of_eq (by algebra))` : `${least} ${x}`;
+      default:
+        return `${this.of(key, component)} ${all}`;
+    }
+  }
+}

@@ -1,0 +1,246 @@
+/** Writes functions of a region's coordinates as formulas in the symbols of the theorem. */
+
+import { COUNTER, HORIZON, reference } from '../../language/ir/build.js';
+import type { Expr, Notation } from '../../language/ir/nodes.js';
+import * as IR from '../../language/ir/traverse.js';
+import { TextPrinter } from '../../language/print/text.js';
+import { findQuotient } from '../../numerics/exact/factoring.js';
+import * as P from '../../numerics/exact/polynomial.js';
+import { attempt } from './attempt.js';
+import {
+  coordinate,
+  coordinatesOf,
+  Field,
+  type Fraction,
+  fraction,
+  isZero,
+  negate,
+  ONE,
+  polynomial,
+  reject,
+  ZERO,
+} from './checker/field.js';
+import { keyOfTerms } from './checker/history.js';
+import { parseIn, STEP_SIZE } from './checker/obligation.js';
+import type { Region } from './checker/region.js';
+import { canonicalKey, type ProofStatement } from './checker/statement.js';
+import type { NamedChange } from './parametrization.js';
+
+/** Puts parentheses around a formula unless it is a name or a number. */
+export const grouped = (text: string): string => (/^[\p{L}\d_']+$/u.test(text) ? text : `(${text})`);
+
+/** Returns a printer whose text the checker reads back. It renames the index of a sum that is called like the counter. */
+export function printerOf({ rule, symbols }: ProofStatement): (expr: Expr) => string {
+  const printer = new TextPrinter(rule.notation);
+  const { counter, horizon } = rule.notation;
+  const usedNames = [counter, horizon, ...symbols, ...rule.variables.map(({ name }) => name)];
+  const name = ['j', 's', 'r', 'l'].find((letter) => !usedNames.includes(letter)) ?? counter;
+  const renamed = (expr: Expr): Expr =>
+    IR.rewrite(expr, (part) => {
+      if (part.op !== 'reduce' || part.index.name !== counter) return undefined;
+      const index = { ...part.index, name };
+      return { ...part, index, args: part.args.map((arg) => IR.substitute(arg, part.index, reference(index))) };
+    });
+  return (expr) => printer.expression(renamed(expr));
+}
+
+/** Prints a polynomial, with its terms of highest degree first. */
+export function polynomialText(p: P.Polynomial, nameOf: (variable: number) => string): string {
+  const variables = P.variablesOf(p);
+  const terms = [...p].map(([powers, coefficient]) => {
+    const exponents = variables.map((i) => P.exponentOf(powers, i));
+    const factors = variables.flatMap((i, j) =>
+      exponents[j] === 0 ? [] : exponents[j] === 1 ? nameOf(i) : `${nameOf(i)}^${exponents[j]}`,
+    );
+    const size = coefficient < 0n ? -coefficient : coefficient;
+    const text = [...(size === 1n && factors.length > 0 ? [] : [String(size)]), ...factors].join('*');
+    return { text, isNegative: coefficient < 0n, degree: exponents.reduce((a, b) => a + b, 0) };
+  });
+  terms.sort((a, b) => Number(a.isNegative) - Number(b.isNegative) || b.degree - a.degree);
+  return (
+    terms
+      .map(({ text, isNegative }, i) => `${isNegative ? (i > 0 ? ' - ' : '-') : i > 0 ? ' + ' : ''}${text}`)
+      .join('') || '0'
+  );
+}
+
+/** Prints a rational function, with the common monomial of its numerator in front. */
+export function fractionText({ numerator, integer, factors }: Fraction, nameOf: (variable: number) => string): string {
+  if (numerator.size === 0) return '0';
+  const lowest = P.variablesOf(numerator).reduce(
+    (sum, i) => sum + P.monomial(i, Math.min(...[...numerator.keys()].map((powers) => P.exponentOf(powers, i)))),
+    0n,
+  );
+  const common = P.term(lowest, P.content(numerator) * ([...numerator.values()].every((c) => c < 0n) ? -1n : 1n));
+  const [front, rest] = [common, findQuotient(numerator, common)!].map((factor) => polynomialText(factor, nameOf));
+  const below = [
+    ...(integer === 1n ? [] : [String(integer)]),
+    ...[...factors].map(
+      ([factor, exponent]) =>
+        `${factor.size === 1 && exponent === 1 ? polynomialText(factor, nameOf) : grouped(polynomialText(factor, nameOf))}${exponent > 1 ? `^${exponent}` : ''}`,
+    ),
+  ];
+  const top =
+    rest === '1'
+      ? front
+      : front === '1'
+        ? below.length > 0
+          ? `(${rest})`
+          : rest
+        : `${front === '-1' ? '-' : `${front}*`}(${rest})`;
+  const isSimple =
+    below.length === 1 && [...factors.keys()].every((factor) => factor.size > 1 || P.variablesOf(factor).length === 1);
+  return below.length === 0 ? top : `${top}/${isSimple ? below[0] : `(${below.join('*')})`}`;
+}
+
+/** Follows the changes of a region's coordinates, and inverts them. */
+export class CoordinateNames {
+  /** The rational functions of the theorem's symbols, and of roots and powers as further symbols. */
+  readonly field = new Field();
+  private readonly labels: string[] = [];
+  private readonly inverses = new Map<number, Fraction>();
+  private readonly notation: Notation;
+
+  constructor(
+    private readonly region: Region,
+    private readonly statement: ProofStatement,
+  ) {
+    this.notation = statement.rule.notation;
+  }
+
+  /** Takes note of a change that the region is about to make. */
+  follow(change: NamedChange): void {
+    this.inverses.set(change.index, this.invert(change));
+  }
+
+  private named(label: string): Fraction {
+    if (!this.labels.includes(label)) this.field.newCoordinate({ kind: 'ray', has0: false }) && this.labels.push(label);
+    return coordinate(this.labels.indexOf(label));
+  }
+
+  private divide(a: Fraction, b: Fraction): Fraction {
+    if (isZero(b)) return ZERO;
+    const isNegative =
+      b.numerator.get(P.leading(b.numerator))! < 0n && (b.numerator.size === 1 || !b.numerator.has(0n));
+    try {
+      return this.field.multiply(isNegative ? negate(a) : a, this.field.inverseOfPositive(isNegative ? negate(b) : b));
+    } catch {
+      return this.field.multiply(isNegative ? a : negate(a), this.field.inverseOfPositive(isNegative ? b : negate(b)));
+    }
+  }
+
+  private root(a: Fraction): Fraction {
+    return this.named(`sqrt(${this.print(a)})`);
+  }
+
+  private invert({ index, kind, operand }: NamedChange): Fraction {
+    const { field } = this;
+    const u = this.inverseOf(index);
+    const t = this.inSymbols(operand);
+    switch (kind) {
+      case 'above':
+        return field.subtract(u, t);
+      case 'multiple':
+        return field.subtract(this.divide(u, t), ONE);
+      case 'between':
+        return this.divide(field.subtract(u, t), field.subtract(ONE, t));
+      case 'below':
+      case 'flipped':
+        return field.subtract(t, u);
+      case 'scaled':
+        return this.divide(u, t);
+      case 'squared':
+        return this.root(this.divide(u, t));
+      case 'shiftedSquare':
+        return field.subtract(this.root(field.add(u, field.power(t, 2))), t);
+      case 'fixed':
+        return u;
+    }
+  }
+
+  /** Returns the name of the symbol that created a coordinate and has not been changed since. */
+  kindOf(index: number): string | undefined {
+    return this.inverses.has(index) ? undefined : this.symbolOf(index)?.name.split(' ')[0];
+  }
+
+  private symbolOf(index: number) {
+    return this.region.symbols.find(({ value }) => P.degree(value.numerator, index) > 0);
+  }
+
+  /** Returns the term of a sequence in an iteration, or the sum of a number of terms, if a symbol stands for one. */
+  private formulaInTime(name: string, time: string): Expr | undefined {
+    const { statement } = this;
+    const sequence = statement.sequences.find(({ term }) => name === `term ${canonicalKey(term)}`);
+    const sum = statement.expressions
+      .flatMap((expr) => IR.subexpressions(expr))
+      .find((part) => part.op === 'reduce' && name === `sum ${keyOfTerms(part)}`);
+    if (sequence) return IR.substitute(sequence.term, COUNTER, IR.plus(parseIn(statement, time), 0));
+    if (sum?.op !== 'reduce') return undefined;
+    const last = IR.plus(parseIn(statement, time), IR.constantIndex(sum.args[0])! - 1);
+    return { ...sum, by: 'sum', args: sum.args.with(1, last) };
+  }
+
+  private inverseOf(index: number): Fraction {
+    const cached = this.inverses.get(index);
+    if (cached) return cached;
+    const square = this.region.roots.get(index);
+    if (square) return this.root(this.inSymbols(polynomial(square)));
+    const { name, operands, value } = this.symbolOf(index)!;
+    const label = (): Fraction => {
+      if (name === 'the iteration')
+        return this.field.subtract(this.named(this.notation.counter), fraction(this.notation.first));
+      if (name === HORIZON.symbol) return this.named(this.notation.horizon);
+      const [a, b] = operands.map((operand) => this.text(operand));
+      if (name === 'power' || name === 'real power') return this.named(`(${grouped(a)}^${grouped(b)})`);
+      if (name === 'max' || name === 'min') return this.named(`${name}(${a}, ${b})`);
+      if (['sin', 'cos', 'log'].includes(name)) return this.named(`${name}(${a})`);
+      const inTime = attempt(() => this.formulaInTime(name, a));
+      if (inTime) return this.named(grouped(printerOf(this.statement)(inTime)));
+      if (name.startsWith('step size')) return this.named(STEP_SIZE.name);
+      const use = this.statement.expressions.flatMap(IR.references).find(({ variable }) => variable.symbol === name);
+      return this.named(use?.variable.name ?? name);
+    };
+    // A symbol is an affine function of the coordinate that it created.
+    const [offset, slope] = P.coefficientsIn(value.numerator, index).map((numerator) =>
+      this.inSymbols({ ...value, numerator }),
+    );
+    return this.divide(this.field.subtract(label(), offset), slope ?? reject('a symbol has no formula'));
+  }
+
+  /** Rewrites a function of the coordinates in terms of the symbols. */
+  inSymbols(a: Fraction): Fraction {
+    const { field } = this;
+    if (coordinatesOf(a).length === 0) return a;
+    const evaluate = (p: P.Polynomial): Fraction => {
+      const index = P.variablesOf(p).at(-1);
+      if (index === undefined) return polynomial(p);
+      const value = this.inverseOf(index);
+      return P.coefficientsIn(p, index)
+        .map(evaluate)
+        .reduceRight((sum, c) => field.add(field.multiply(sum, value), c));
+    };
+    let result = field.multiply(evaluate(a.numerator), fraction(1n, a.integer));
+    for (const [factor, exponent] of a.factors)
+      for (let i = 0; i < exponent; i++) result = this.divide(result, evaluate(factor));
+    return result;
+  }
+
+  /** Returns the two sides of the condition that a coordinate is at most a number. The first is its symbol, if possible. */
+  boundSides(index: number, bound: Fraction): [string, string] {
+    const { value } = this.symbolOf(index)!;
+    const [offset, slope, ...higher] = P.coefficientsIn(value.numerator, index).map((numerator) => ({
+      ...value,
+      numerator,
+    }));
+    if (higher.length > 0 || !this.region.sign(slope)) return [this.text(coordinate(index)), this.text(bound)];
+    return [this.text(value), this.text(this.region.add(offset, this.region.multiply(slope, bound)))];
+  }
+
+  private print(a: Fraction): string {
+    return fractionText(a, (i) => this.labels[i]);
+  }
+
+  text(a: Fraction): string {
+    return this.print(this.inSymbols(a));
+  }
+}

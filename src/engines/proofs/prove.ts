@@ -1,0 +1,175 @@
+/** The two entry points of the prover: check the proof that a claim has, or search for one. */
+
+import { apply, COUNTER, HORIZON } from '../../language/ir/build.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { constantIndex, isApply, isSame, isVariable, mentions, references } from '../../language/ir/traverse.js';
+import { leavesOf, type Proof } from '../../model/definitions/proof.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
+import { openCases } from './checker/excludedCases.js';
+import { canonicalKey, type ProofStatement, readStatement } from './checker/statement.js';
+import { HINTS } from './hints.js';
+import { printerOf } from './notation.js';
+import { type FailureKind, type SearchOptions, searchProof } from './search/search.js';
+
+export interface ProofOutcome {
+  readonly status: 'proved' | 'proved in part' | 'not found';
+  readonly why?: string;
+  readonly failure?: FailureKind;
+  readonly region?: readonly string[];
+  readonly proof?: Proof;
+  readonly invariants?: readonly string[];
+  readonly fromTheorem?: true;
+  readonly solves: number;
+}
+
+/** Checks the proof that a claim has. It is only `proved` if its cases cover all parameter values. */
+export function checkClaim(
+  theorem: Theorem,
+  claim: Claim,
+): { status: 'proved'; region: readonly string[] } | { status: 'refused'; why: string } {
+  const { status, region, why } = outcomeOf(theorem, claim, (statement) =>
+    checkedOutcome(theorem, statement, claim.proof ?? []),
+  );
+  return status === 'proved' ? { status, region: region! } : { status: 'refused', why: why! };
+}
+
+/**
+ * Proves a claim: checks its proof if it has one, and otherwise searches for one within a budget.
+ *
+ * Never throws because a theorem is not supported. A proof in the theorem that is rejected is not replaced by a search.
+ *
+ * @example
+ * proveClaim(theorem, theorem.claims[0], { simplify: false, partial: false }).status; // 'proved'
+ */
+export function proveClaim(theorem: Theorem, claim: Claim, options: SearchOptions): ProofOutcome {
+  return outcomeOf(theorem, claim, (statement) => {
+    if (claim.proof) {
+      const outcome = checkedOutcome(theorem, statement, claim.proof);
+      return outcome.proof
+        ? { ...outcome, fromTheorem: true }
+        : { ...outcome, why: `the proof in the file was rejected: ${outcome.why}` };
+    }
+    const { proof, failure, solves } = searchProof(statement, options);
+    const reason = failure && { why: failure.reason, failure: failure.kind };
+    return {
+      ...(proof ? checkedOutcome(theorem, statement, proof) : { status: 'not found' }),
+      ...reason,
+      solves,
+    };
+  });
+}
+
+function outcomeOf(theorem: Theorem, claim: Claim, decide: (statement: ProofStatement) => ProofOutcome): ProofOutcome {
+  let statement: ProofStatement;
+  try {
+    statement = readStatement(theorem, claim);
+  } catch (error) {
+    return { status: 'not found', why: reasonOf(error), failure: 'unsupported', solves: 0 };
+  }
+  return decide(statement);
+}
+
+/** Every `proved` comes from here. */
+function checkedOutcome({ isLemma }: Theorem, statement: ProofStatement, proof: Proof): ProofOutcome {
+  const verdict = checkProof(statement, proof, HINTS);
+  if (!verdict.isValid) return { status: 'not found', why: verdict.reason, solves: 0 };
+  const print = printerOf(statement);
+  const excluded = openCases(statement, verdict.assuming, HINTS);
+  const open = [...verdict.uncovered, ...excluded.map((condition) => [condition])];
+  const gaps = open.map((conditions) => conditions.map(print).join(' and '));
+  const found = {
+    region: regionOf(statement, verdict, { isUpToHorizon: leavesOf(proof).some(({ horizon }) => horizon), isLemma }),
+    proof,
+    invariants: [...new Set(invariantsOf(proof))],
+    solves: 0,
+  };
+  return gaps.length === 0
+    ? { status: 'proved', ...found }
+    : { status: 'proved in part', ...found, why: `no case covers ${gaps.join(', or ')}` };
+}
+
+const invariantsOf = (proof: Proof): string[] =>
+  leavesOf(proof).flatMap(({ state = [], lemmas = {}, invariant = [] }) =>
+    state.concat(
+      Object.values(lemmas).map((lemma) => lemma.invariant),
+      invariant,
+    ),
+  );
+
+/** Replaces both of `a <= b` and `a >= b` by `a = b`. */
+const withEqualities = (conditions: readonly Expr[]): Expr[] =>
+  conditions.map((condition) => {
+    const has = (relation: '<=' | '>='): boolean =>
+      conditions.some((other) => isSame(other, apply(relation, condition.args)));
+    return isApply(condition, '<=', '>=') && has('<=') && has('>=') ? apply('=', condition.args) : condition;
+  });
+
+/** Lists the hypotheses under which a claim is proved: 'every k >= 1', 'L > 0', '0 < h <= 1'. */
+function regionOf(
+  statement: ProofStatement,
+  { assuming, uncovered }: Extract<Verdict, { isValid: true }>,
+  { isUpToHorizon, isLemma }: { readonly isUpToHorizon: boolean; readonly isLemma?: boolean },
+): string[] {
+  const { assumptions, hypotheses, choices, rule, usesHorizon } = statement;
+  const last = `${rule.notation.horizon}${rule.notation.first ? ' + 1' : ''}`;
+  const print = printerOf(statement);
+  const firstOf = (hypothesis: Expr): number | undefined =>
+    isApply(hypothesis, '>=') && isVariable(hypothesis.args[0], COUNTER)
+      ? constantIndex(hypothesis.args[1])
+      : undefined;
+  const first = Math.max(0, ...hypotheses.map((hypothesis) => firstOf(hypothesis) ?? 0)) + rule.notation.first;
+  const timed = hypotheses.filter((hypothesis) => mentions(hypothesis, COUNTER) && firstOf(hypothesis) === undefined);
+  const isFixed = timed.some((hypothesis) => isApply(hypothesis, '='));
+  const isNamed = (hypothesis: Expr): boolean =>
+    references(hypothesis).every(({ variable }) => !variable.name.includes(' '));
+  const isChoice = (hypothesis: Expr): boolean =>
+    hypothesis.args.some((side) => side.op === 'variable' && choices.has(side.variable.symbol)) &&
+    hypothesis.args.some((side) => side.op === 'literal');
+  const covered = uncovered.flatMap((conditions) =>
+    conditions.length === 1 && conditions[0].op === 'apply' ? negated(conditions[0]) : [],
+  );
+  const all = [
+    ...assumptions.domain.filter(isNamed),
+    ...assuming,
+    ...hypotheses.filter((hypothesis) => !mentions(hypothesis, COUNTER)),
+    ...covered,
+    // A lemma has no iterations. Its horizon only belongs to the placeholder method.
+  ].filter((condition) => !(isLemma && mentions(condition, HORIZON)));
+  const distinct = withEqualities(all).filter(
+    (condition, i, list) => list.findIndex((other) => canonicalKey(other) === canonicalKey(condition)) === i,
+  );
+  // A lower and an upper bound of one symbol that follow each other are joined.
+  const texts = distinct.flatMap((condition, i) => {
+    const isChained = (a?: Expr, b?: Expr): boolean =>
+      !!a &&
+      !!b &&
+      [a, b].every((part) => isApply(part, '<', '<=')) &&
+      a.args[1].op === 'variable' &&
+      canonicalKey(a.args[1]) === canonicalKey(b.args[0]);
+    if (isChained(distinct[i - 1], condition)) return [];
+    if (!isChained(condition, distinct[i + 1])) return [print(condition)];
+    const symbol = print(condition.args[1]);
+    return [
+      isChoice(condition) && choices.has(symbol)
+        ? `${symbol} in {${choices.get(symbol)!.join(', ')}}`
+        : print(condition) + print(distinct[i + 1]).slice(symbol.length),
+    ];
+  });
+  const exceptions = uncovered
+    .filter(({ length }) => length > 1)
+    .map((conditions) => `unless ${conditions.map(print).join(' and ')}`);
+  const sequences = statement.sequences.filter(({ isAuxiliary }) => !isAuxiliary);
+  return [
+    ...(isFixed || isLemma ? [] : [`every ${rule.notation.counter} >= ${first}`]),
+    ...timed.map(print),
+    ...(usesHorizon && !isFixed && isUpToHorizon ? [`${rule.notation.counter} <= ${last}`] : []),
+    ...texts,
+    ...sequences.map(({ term, lower, upper }) => {
+      const from = lower ? `${print(lower.value)} ${lower.isStrict ? '<' : '<='} ` : '';
+      const to = upper ? ` ${upper.isStrict ? '<' : '<='} ${print(upper.value)}` : '';
+      return from + print(term) + to;
+    }),
+    ...exceptions,
+  ];
+}

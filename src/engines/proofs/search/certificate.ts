@@ -1,0 +1,318 @@
+/**
+ * Writes the solution of the search's semidefinite program (`program.ts`) as a proof, in the symbols of the theorem.
+ *
+ * The proof consists of an invariant (the Lyapunov function), and for each inequality of the induction the multipliers
+ * of the known inequalities and the squares that remain. A `Part` (`forms.ts`) is one such inequality, and its `Layout`
+ * holds its equations in the program. All coefficients are polynomials in the Bernstein basis u^a*(1 - u)^(d - a),
+ * where u is a coordinate of the parameter region.
+ */
+
+import { isApply } from '../../../language/ir/traverse.js';
+import type { Multipliers, ProofCase, Squares } from '../../../model/definitions/proof.js';
+import { greatestCommonDivisor } from '../../../numerics/exact/factoring.js';
+import { commonDivisor } from '../../../numerics/exact/integer.js';
+import * as P from '../../../numerics/exact/polynomial.js';
+import * as Q from '../../../numerics/exact/rational.js';
+import { pow } from '../../../numerics/pow.js';
+import type { Block, ConeProblem } from '../../../numerics/sdp/blocks/feasibility.js';
+import { attempt } from '../attempt.js';
+import { discharge, type Goal, goalsOf, identityOf } from '../checker/check.js';
+import { coordinatesOf, type Fraction, fraction, isZero, negate, ONE, polynomial, ZERO } from '../checker/field.js';
+import { Obligation } from '../checker/obligation.js';
+import type { Basis, Space } from '../checker/space.js';
+import { HINTS } from '../hints.js';
+import { grouped } from '../notation.js';
+import type { Factor, Part } from './forms.js';
+import type { Coefficient, Layout, Program } from './program.js';
+
+const asFraction = ({ numerator, denominator }: Q.Rational): Fraction => fraction(numerator, denominator);
+
+/** Puts parentheses around a sum. */
+function asFactor(text: string): string {
+  let depth = 0;
+  for (const [i, char] of [...text].entries()) {
+    if ('({<'.includes(char) || (char === '|' && i === 0)) depth++;
+    else if (')}>'.includes(char) || (char === '|' && depth > 0 && text[0] === '|')) depth--;
+    else if (depth === 0 && char === ' ') return `(${text})`;
+  }
+  return text;
+}
+
+/** Joins terms, each a coefficient and a formula, to a sum. */
+export function sumText(terms: readonly (readonly [coefficient: string, formula: string])[]): string {
+  const texts = terms.map(([coefficient, formula]) =>
+    formula === '1' ? coefficient : coefficient === '1' ? formula : `${asFactor(coefficient)}*${asFactor(formula)}`,
+  );
+  return texts.join(' + ') || '0';
+}
+
+/** Converts one exactly solved program to one case of a proof. */
+export class CertificateWriter {
+  /** The common factor that makes the coefficients of the Lyapunov function coprime integers. */
+  private readonly unit: Q.Rational;
+
+  /** The positive factor that all coefficients of the Lyapunov function have in common, and that is divided out. */
+  private readonly common: Factor['powers'] = [];
+
+  constructor(
+    private readonly program: Program,
+    private readonly problem: ConeProblem,
+  ) {
+    this.unit = Q.ONE;
+    const [step] = program.layouts;
+    if (program.lyapunov.length > 0) this.common = this.commonFactor(step);
+    const goal = program.layouts.flatMap(({ part }) => part.inequalities).find(({ isGoal }) => isGoal);
+    const leading =
+      program.lyapunov.length > 0
+        ? program.lyapunov.map((_, i) => this.lyapunovCoefficient(step, i))
+        : goal
+          ? [this.polynomialOf(step, program.multipliers.get(goal)!)]
+          : [];
+    const values = leading
+      .map((value) => step.part.names.inSymbols(value))
+      .flatMap(({ numerator, integer }) => (numerator.size > 0 ? [Q.ratio(P.content(numerator), integer)] : []));
+    const common = Q.commonDenominator(values);
+    this.unit = Q.ratio(
+      common,
+      values.reduce((all, value) => commonDivisor(all, Q.wholeTimes(value, common)), 0n) || 1n,
+    );
+  }
+
+  private valueOf({ unknown, weight }: Coefficient): Q.Rational {
+    const value =
+      typeof unknown === 'number' ? this.problem.values[unknown] : unknown.order > 0 ? unknown.valueAt(0, 0) : Q.ZERO;
+    return Q.times(Q.times(value, weight), this.unit);
+  }
+
+  /** Returns `number` times the Bernstein basis polynomial with the given exponents and degrees, in factored form. */
+  private basisFactor(layout: Layout, exponents: readonly number[], degrees: readonly number[], number = ONE): Factor {
+    const powers = exponents.flatMap((exponent, i): Factor['powers'] => {
+      const u = P.term(P.monomial(layout.variables[i]));
+      return [
+        [u, exponent],
+        [P.add(P.constant(1n), u, -1n), layout.isUnit(i) ? degrees[i] - exponent : 0],
+      ];
+    });
+    return { number, powers };
+  }
+
+  private summands(layout: Layout, coefficients: readonly Coefficient[]): Factor[] {
+    return coefficients.flatMap((coefficient) =>
+      Q.isZero(this.valueOf(coefficient))
+        ? []
+        : this.basisFactor(layout, coefficient.exponents, coefficient.degrees, asFraction(this.valueOf(coefficient))),
+    );
+  }
+
+  private polynomialOf(layout: Layout, coefficients: readonly Coefficient[]): Fraction {
+    return this.summands(layout, coefficients).reduce(
+      (sum, summand) => layout.part.obligation.region.add(sum, layout.part.valueOf(summand)),
+      ZERO,
+    );
+  }
+
+  lyapunovCoefficient(step: Layout, term: number): Fraction {
+    const { region, k, setting } = step.part.obligation;
+    const time = region.subtract(k, fraction(setting.from));
+    const sum = this.program.lyapunov[term].reduceRight(
+      (all, coefficients) => region.add(region.multiply(all, time), this.polynomialOf(step, coefficients)),
+      ZERO,
+    );
+    const { number, powers } = this.program.forms.terms[term].factor;
+    return region.multiply(
+      sum,
+      step.part.valueOf({
+        number,
+        powers: [...powers, ...this.common.map(([p, exponent]) => [p, -exponent] as const)],
+      }),
+    );
+  }
+
+  private commonFactor(step: Layout): Factor['powers'] {
+    const { region, k } = step.part.obligation;
+    const values = this.program.lyapunov
+      .map((_, i) => this.lyapunovCoefficient(step, i))
+      .filter((coefficient) => !isZero(coefficient));
+    if (values.length === 0) return [];
+    const divisor = values.map(({ numerator }) => numerator).reduce(greatestCommonDivisor);
+    const primitive = polynomial(P.primitive(divisor));
+    const positive = [primitive, negate(primitive)].find(
+      (candidate) =>
+        region.sign(candidate) === 'positive' && !coordinatesOf(candidate).some((i) => coordinatesOf(k).includes(i)),
+    );
+    const denominators = [...values[0].factors.keys()].map(
+      (p) => [p, -Math.min(...values.map(({ factors }) => factors.get(p) ?? 0))] as const,
+    );
+    return [...(positive ? [[positive.numerator, 1] as const] : []), ...denominators];
+  }
+
+  /** Prints the Lyapunov function as an inequality. Terms with negative coefficients go to the right side. */
+  private invariant(): string {
+    const [step] = this.program.layouts;
+    const { obligation, names } = step.part;
+    const { claim } = obligation.setting.statement;
+    const sides: [string, string][][] = [[], []];
+    for (const [i, { text }] of this.program.forms.terms.entries()) {
+      const value = this.lyapunovCoefficient(step, i);
+      const isNegative = obligation.region.sign(negate(value)) !== undefined;
+      if (!isZero(value)) sides[Number(isNegative)].push([names.text(isNegative ? negate(value) : value), text]);
+    }
+    return sides.map(sumText).join(isApply(claim, '=') ? ' = ' : ' <= ');
+  }
+
+  /**
+   * Prints a multiplier, which is a sum of products. It is expanded unless that hides its sign from the checker or is
+   * much longer.
+   */
+  private weightText(
+    part: Part,
+    summands: readonly Factor[],
+    factor: Factor,
+    sign?: 'positive' | 'nonnegative',
+  ): string {
+    const { obligation, names } = part;
+    const total = summands.reduce((sum, summand) => obligation.region.add(sum, part.valueOf(summand)), ZERO);
+    const short = names.text(obligation.region.multiply(total, part.valueOf(factor)));
+    const long = `(${summands.map((summand) => part.factorText(summand)).join(' + ')})*${part.factorText(factor)}`;
+    const seen = attempt(() => obligation.multiplier(short).sign);
+    return (!sign || seen === sign || seen === 'positive') && short.length <= 2 * long.length ? short : long;
+  }
+
+  private multipliers(layout: Layout): Multipliers {
+    const { part } = layout;
+    const result: Record<string, string> = {};
+    if (part.now.length > 0) {
+      const scale = this.weightText(part, [{ number: ONE, powers: this.common }], part.scale, 'positive');
+      const rate = part.names.text(part.rate);
+      if (part.kind !== 'conclusion' && scale !== '1') result.scale = scale;
+      const weight = rate === '1' ? scale : scale === '1' ? rate : `${grouped(scale)}*${grouped(rate)}`;
+      if (part.kind !== 'start' && weight !== '1') result.invariant = weight;
+    }
+    for (const { of } of layout.inequalities) {
+      const summands = this.summands(layout, this.program.multipliers.get(of)!);
+      if (of.name && summands.length > 0)
+        result[of.name] = this.weightText(
+          part,
+          summands,
+          of.factor,
+          of.isGoal ? 'positive' : of.isEquation ? undefined : 'nonnegative',
+        );
+    }
+    return result;
+  }
+
+  /**
+   * Returns the squares that remain in one inequality, as positive semidefinite matrices. Their rows refer to the
+   * vectors by their position in `target`, the space in which the checker evaluates the finished proof.
+   */
+  private squares(layout: Layout, target: Space): Squares[] {
+    const { part } = layout;
+    const units = (of: Basis | bigint): Factor['powers'] =>
+      part.units.map(({ index, exponentOf }) => [P.term(P.monomial(index)), -exponentOf(of)]);
+    const positions = new Map(target.basis.map((basis, i) => [signatureOf(basis), i]));
+    return (this.program.squares.get(layout) ?? []).flatMap(
+      ({ unknown, rows, monomial, exponents, degrees, weight }) => {
+        const block = unknown as Block;
+        const used = rows.flatMap((_, i) => (Q.isZero(block.valueAt(i, i)) ? [] : i));
+        if (used.length === 0) return [];
+        const entries = used.map((i, p) => used.slice(0, p + 1).map((j) => block.valueAt(i, j)));
+        const common = Q.commonDenominator(entries.flat());
+        const integers = entries.map((row) => row.map((entry) => Q.wholeTimes(entry, common)));
+        const divisor = integers.flat().reduce(commonDivisor, 0n);
+        const { number, powers } = this.basisFactor(
+          layout,
+          exponents,
+          degrees,
+          asFraction(Q.times(Q.times(weight, this.unit), Q.ratio(divisor, common))),
+        );
+        const rowOf = ([powersOfRow, vector]: (typeof rows)[number]): [string, number] => {
+          const factor = {
+            number: ONE,
+            powers: [...this.basisFactor(layout, powersOfRow, layout.half).powers, ...units(vector)],
+          };
+          return [part.names.text(part.valueOf(factor)), positions.get(signatureOf(vector)) ?? target.basis.length];
+        };
+        return {
+          weight: part.factorText({
+            number,
+            powers: [...powers, ...(monomial > 0n ? [[P.term(monomial), 1] as const] : []), ...units(monomial)],
+          }),
+          rows: used.map((i) => rowOf(rows[i])),
+          matrix: integers.map((row) => row.map((entry) => entry / divisor).join(' ')),
+        };
+      },
+    );
+  }
+
+  /** Returns the proof. Squares are written out only where the checker does not find them by elimination. */
+  write(): ProofCase {
+    const { layouts, forms } = this.program;
+    const all = new Map(layouts.map((layout) => [layout, this.multipliers(layout)]));
+    const assemble = (): ProofCase => {
+      const of = (kind: string): Multipliers[] =>
+        layouts.filter(({ part }) => part.kind === kind).map((layout) => all.get(layout)!);
+      const early = Array.from(
+        { length: forms.setting.from },
+        (_, k) =>
+          all.get(
+            layouts.find(
+              ({ part }) => part.kind === 'early' && 'k' in part.obligation.stage && part.obligation.stage.k === k,
+            )!,
+          ) ?? {},
+      );
+      const fields = { start: of('start')[0], step: of('step')[0], conclusion: of('conclusion')[0] };
+      return {
+        ...forms.template.part,
+        ...(forms.terms.length > 0 && { invariant: this.invariant() }),
+        ...Object.fromEntries(Object.entries(fields).filter(([, field]) => field && Object.keys(field).length > 0)),
+        ...(of('early').length > 0 && { early }),
+      };
+    };
+    const goals = goalsOf(forms.setting.statement, assemble());
+    for (const layout of layouts) {
+      const goal = goals.find(
+        ({ stage }) => JSON.stringify(stage) === JSON.stringify(layout.part.obligation.stage),
+      ) as Goal;
+      const obligation = new Obligation(forms.setting, goal.stage, HINTS.parametrize);
+      const { remainder } = identityOf(obligation, goal);
+      const squares = this.squares(layout, obligation.space);
+      const isSmall = [...remainder.values()].reduce((sum, { numerator }) => sum + numerator.size, 0) < 120;
+      if (!isSmall || !attempt(() => discharge(obligation, goal, HINTS)))
+        all.set(layout, { ...all.get(layout), squares });
+    }
+    return assemble();
+  }
+}
+
+const signatures = new WeakMap<Basis, string>();
+
+/**
+ * Returns a key that identifies a symbolic vector across separate evaluations of a proof. It consists of the vector's
+ * name and its arguments, whose coefficients are evaluated at one fixed point.
+ */
+function signatureOf(basis: Basis): string {
+  const evaluate = (p: P.Polynomial): number =>
+    [...p].reduce(
+      (sum, [powers, c]) =>
+        sum +
+        P.variablesOf(P.term(powers)).reduce(
+          (all, i) => all * pow(0.31 + 0.5 / (i + 1.7), P.exponentOf(powers, i)),
+          Number(c),
+        ),
+      0,
+    );
+  const numberOf = ({ numerator, integer, factors }: Fraction): string =>
+    [...factors]
+      .reduce(
+        (value, [factor, exponent]) => value / pow(evaluate(factor), exponent),
+        evaluate(numerator) / Number(integer),
+      )
+      .toPrecision(8);
+  if (!signatures.has(basis)) {
+    const operands = basis.operands.map((vector) =>
+      [...vector].map(([basis, weight]) => `${numberOf(weight)} ${signatureOf(basis)}`).sort(),
+    );
+    signatures.set(basis, `${basis.name}(${operands.join(';')})`);
+  }
+  return signatures.get(basis)!;
+}

@@ -1,0 +1,425 @@
+/**
+ * Evaluates a template (the possible terms of a Lyapunov function) with the checker, as input for `program.ts`.
+ *
+ * A proof by induction has several obligations: its start, its step, its conclusion, and the claim at early k. Each
+ * becomes a `Part`, whose goal and known inequalities are forms. A form is a linear combination of atoms, which are
+ * unknown numbers such as inner products and function values. Its coefficients are polynomials in coordinates, which
+ * parametrize k and the parameters (`checker/region.ts`). A coordinate such as sigma2 or rho^k is called linear if the
+ * multipliers need not depend on it.
+ */
+
+import { isApply } from '../../../language/ir/traverse.js';
+import { findQuotient } from '../../../numerics/exact/factoring.js';
+import { commonDivisor } from '../../../numerics/exact/integer.js';
+import * as P from '../../../numerics/exact/polynomial.js';
+import { attempt } from '../attempt.js';
+import { casesOf } from '../checker/check.js';
+import { Facts } from '../checker/facts.js';
+import {
+  coordinate,
+  coordinatesOf,
+  extended,
+  type Fraction,
+  fraction,
+  ONE,
+  polynomial,
+  reject,
+} from '../checker/field.js';
+import { Obligation, type Setting, type Stage } from '../checker/obligation.js';
+import { EmptyRegion } from '../checker/region.js';
+import { type Atom, type Basis, CONSTANT, type Form, single } from '../checker/space.js';
+import type { ProofStatement } from '../checker/statement.js';
+import { CoordinateNames, grouped } from '../notation.js';
+import { type Observer, parametrize } from '../parametrization.js';
+import { Candidates } from './candidates.js';
+import type { Template } from './templates.js';
+
+/** A product of positive polynomials with integer exponents, and a positive number. */
+export interface Factor {
+  readonly number: Fraction;
+  readonly powers: readonly (readonly [P.Polynomial, number])[];
+}
+
+/** A form whose coefficients are polynomials. It maps an index into `Part.keys` to the coefficient of that key. */
+export type PolynomialForm = ReadonlyMap<number, P.Polynomial>;
+
+/** The unknown of a {@link PolynomialForm}: an atom times a monomial in the linear coordinates. */
+export interface Key {
+  readonly atom: Atom;
+  readonly monomial: bigint;
+}
+
+/** The goal or a known inequality. `form` is `factor` times the inequality. */
+export interface Inequality {
+  /** The name under which a proof gives its multiplier. The equation that defines a known squared norm has no name. */
+  readonly name?: string;
+  form: PolynomialForm;
+  factor: Factor;
+  readonly isEquation: boolean;
+  readonly isGoal?: boolean;
+}
+
+/** Creates an obligation whose coordinates can be printed. Returns undefined if its region is empty. */
+export function namedObligation(setting: Setting, stage: Stage) {
+  let names!: CoordinateNames;
+  try {
+    const observer: Observer = {
+      region: (region) => void (names = new CoordinateNames(region, setting.statement)),
+      change: (change) => names.follow(change),
+    };
+    const obligation = new Obligation(setting, stage, (created) => parametrize(created, observer));
+    return { obligation, names };
+  } catch (error) {
+    if (error instanceof EmptyRegion) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * One obligation of a template, with its goal, its known inequalities and the terms of the Lyapunov function as forms.
+ */
+export class Part {
+  readonly keys: Key[] = [];
+  readonly inequalities: Inequality[] = [];
+  /** For each term of the Lyapunov function, its value at k times the rate, and its value at k + 1 in a step. */
+  now: PolynomialForm[] = [];
+  next: PolynomialForm[] = [];
+  /** The common denominator by which `now` and `next` were multiplied to make their coefficients polynomials. */
+  scale: Factor = { number: ONE, powers: [] };
+  /** `now` and `next` are to be divided by this integer. */
+  divisor = 1n;
+  rate = ONE;
+  /** The linear coordinates. Their powers are part of the keys, and not of the coefficients. */
+  linear: number[] = [];
+  /** For each constant that `units.ts` set to 1: the power of it that belongs to each vector and monomial. */
+  readonly units: { readonly index: number; exponentOf(part: Basis | bigint): number }[] = [];
+  raw!: { goal?: Form; now: Form[]; next: Form[]; facts: { name?: string; form: Form; isEquation: boolean }[] };
+  private readonly squareAtoms = new Map<Basis, Atom>();
+
+  constructor(
+    readonly obligation: Obligation,
+    readonly names: CoordinateNames,
+  ) {}
+
+  get kind(): Stage['kind'] {
+    return this.obligation.stage.kind;
+  }
+
+  formOf(text: string, steps = 0): Form {
+    const { obligation } = this;
+    const expr = obligation.parse(text);
+    const k = obligation.region.add(obligation.k, fraction(steps));
+    return obligation.expected((run) => run.form(expr, obligation.environment(k)));
+  }
+
+  /** Evaluates the goal, the terms of the Lyapunov function and the candidate inequalities into `raw`. */
+  evaluate(template: Template, terms: readonly string[]): void {
+    const { obligation, kind } = this;
+    const { region, space, setting } = obligation;
+    const available = new Facts(obligation, new Map());
+    obligation.withCoins(() => {
+      const goal =
+        kind === 'conclusion' || kind === 'early' ? available.comparison(setting.statement.claim).form : undefined;
+      if (kind === 'step' && template.power) {
+        const [now, next] = [obligation.k, region.add(obligation.k, ONE)].map((k) =>
+          obligation.runs[0].number(template.power!, obligation.environment(k)),
+        );
+        const ratio =
+          now.numerator.size > 0
+            ? findQuotient(
+                P.multiply(extended(next, next.integer, next.factors), extended(ONE, now.integer, now.factors)),
+                now.numerator,
+              )
+            : undefined;
+        this.rate = region.multiply(
+          { ...next, numerator: ratio ?? reject('the rate of the bound depends on k') },
+          fraction(1),
+        );
+      }
+      const own = kind === 'early' ? [] : terms;
+      const now = own.map((text) => space.scale(this.formOf(text), this.rate));
+      const next = kind === 'step' ? own.map((text) => this.formOf(text, 1)) : [];
+      const named = (name: string) => attempt(() => [{ name, ...available.named(name) }]) ?? [];
+      const facts: Part['raw']['facts'] = new Candidates(obligation, template).list().flatMap(named);
+      const used = new Set(
+        [goal ?? new Map(), ...now, ...next].flatMap((form) => [...form.values()].flatMap(coordinatesOf)),
+      );
+      for (const { name, value } of region.symbols)
+        if ((name === 'D' || name === 'Delta') && coordinatesOf(value).some((i) => used.has(i)))
+          facts.push(...named(name));
+      this.raw = { goal, now, next, facts };
+    });
+    // A vector with a known norm needs an unknown of its own in a Gram matrix.
+    for (const basis of new Set(this.forms.flatMap((form) => [...form.keys()].flatMap(({ pair }) => pair ?? []))))
+      if (basis.square) {
+        const atom: Atom = { name: 'square', operands: [], pair: [basis, basis] };
+        this.squareAtoms.set(basis, atom);
+        this.raw.facts.push({ form: space.subtract(single(atom), basis.square), isEquation: true });
+      }
+  }
+
+  get forms(): Form[] {
+    const { goal, now, next, facts } = this.raw;
+    return [...(goal ? [goal] : []), ...now, ...next, ...facts.map(({ form }) => form)];
+  }
+
+  /** Returns the unknown for an inner product, or undefined if the product is 0. */
+  productOf(u: Basis, v: Basis): Atom | undefined {
+    return (u === v && this.squareAtoms.get(u)) || [...this.obligation.space.product(u, v).keys()][0];
+  }
+
+  keyOf(atom: Atom, monomial: bigint): number {
+    const existing = this.keys.findIndex((key) => key.atom === atom && key.monomial === monomial);
+    return existing >= 0 ? existing : this.keys.push({ atom, monomial }) - 1;
+  }
+
+  /** Multiplies some forms by their common denominator, and moves the powers of linear coordinates into the keys. */
+  clear(forms: readonly Form[]): { cleared: PolynomialForm[]; factor: Factor } {
+    const values = forms.flatMap((form) => [...form.values()]);
+    const integer = values.reduce((all, value) => (all * value.integer) / commonDivisor(all, value.integer), 1n);
+    const factors = new Map<P.Polynomial, number>();
+    for (const [factor, exponent] of values.flatMap((value) => [...value.factors]))
+      factors.set(factor, Math.max(exponent, factors.get(factor) ?? 0));
+    const cleared = forms.map((form) => {
+      const result = new Map<number, Map<bigint, bigint>>();
+      for (const [atom, value] of form)
+        for (const [powers, coefficient] of extended(value, integer, factors)) {
+          const monomial = this.linear.reduce((sum, i) => sum + P.monomial(i, P.exponentOf(powers, i)), 0n);
+          const key = this.keyOf(atom, monomial);
+          result.set(key, (result.get(key) ?? new Map()).set(powers - monomial, coefficient));
+        }
+      return result;
+    });
+    return { cleared, factor: { number: fraction(integer), powers: [...factors] } };
+  }
+
+  /** Clears the denominators of one form, and divides it by its common factors that are positive. */
+  primitive(original: Form): { form: PolynomialForm; factor: Factor } {
+    const { region } = this.obligation;
+    const { cleared, factor } = this.clear([original]);
+    let form = cleared[0];
+    let powers = [...factor.powers];
+    const divided = (divisor: P.Polynomial): PolynomialForm | undefined => {
+      const entries = [...form].map(([key, p]) => [key, findQuotient(p, divisor)!] as const);
+      return entries.length > 0 && entries.every(([, p]) => p) ? new Map(entries) : undefined;
+    };
+    const [smallest] = [...form.values()].sort((a, b) => a.size - b.size);
+    const simple = smallest
+      ? P.variablesOf(smallest).flatMap((i) => [
+          coordinate(i),
+          region.subtract(ONE, coordinate(i)),
+          region.add(ONE, coordinate(i)),
+        ])
+      : [];
+    for (const { numerator } of simple.filter((factor) => region.sign(factor) === 'positive'))
+      for (let next = divided(numerator); next; next = divided(numerator))
+        [form, powers] = [next, [...powers, [numerator, -1]]];
+    const common = [...form.values()].reduce((all, p) => P.content(p, all), 0n) || 1n;
+    return {
+      form: divided(P.constant(common)) ?? form,
+      factor: { number: region.multiply(factor.number, fraction(1n, common)), powers },
+    };
+  }
+
+  valueOf({ number, powers }: Factor): Fraction {
+    const { region } = this.obligation;
+    return powers.reduce((product, [p, exponent]) => {
+      const base = exponent < 0 ? region.inverseOfPositive(polynomial(p)) : polynomial(p);
+      return region.multiply(product, region.power(base, Math.abs(exponent)));
+    }, number);
+  }
+
+  /** Prints a factor as a product, so that the checker sees its sign. */
+  factorText({ number, powers }: Factor): string {
+    const parts = powers
+      .filter(([, exponent]) => exponent !== 0)
+      .map(
+        ([p, exponent]) =>
+          `${exponent < 0 ? '/' : '*'}${grouped(this.names.text(polynomial(p)))}${Math.abs(exponent) > 1 ? `^${Math.abs(exponent)}` : ''}`,
+      );
+    return this.names.text(number) + parts.join('');
+  }
+
+  /** Converts the forms in `raw`, whose coefficients are fractions, to `now`, `next` and `inequalities`. */
+  toPolynomials(): void {
+    const { goal, now, next, facts } = this.raw;
+    const { cleared, factor } = this.clear([...now, ...next]);
+    [this.now, this.next, this.scale] = [
+      cleared.slice(0, now.length),
+      cleared.slice(now.length),
+      { ...factor, number: ONE },
+    ];
+    this.divisor = factor.number.numerator.get(0n)!;
+    const isEquation = isApply(this.obligation.setting.statement.claim, '=');
+    if (goal) this.inequalities.push({ name: 'scale', ...this.primitive(goal), isEquation: false, isGoal: true });
+    // Multipliers do not depend on linear coordinates, so a divisor such as rho^k must be cleared from every
+    // inequality.
+    const powers = factor.powers.filter(([p]) => P.variablesOf(p).some((i) => this.linear.includes(i)));
+    const divisor = this.valueOf({ number: ONE, powers });
+    const seen = new Set<string>();
+    for (const fact of facts.filter((fact) => fact.isEquation || !isEquation)) {
+      const { form, factor } = this.primitive(this.obligation.space.scale(fact.form, divisor));
+      const text = [...form]
+        .map(([key, p]) => `${key}:${[...p].sort().join()}`)
+        .sort()
+        .join();
+      if (form.size > 0 && !seen.has(text))
+        this.inequalities.push({
+          name: fact.name,
+          form,
+          factor: { ...factor, powers: [...factor.powers, ...powers] },
+          isEquation: fact.isEquation,
+        });
+      seen.add(text);
+    }
+    for (const [key, { atom, monomial }] of isEquation ? [] : [...this.keys.entries()])
+      if (atom === CONSTANT && this.isUsable(monomial))
+        this.inequalities.push({
+          name: `nonnegative(${this.names.text(polynomial(P.term(monomial)))})`,
+          form: new Map([[key, P.constant(1n)]]),
+          factor: { number: ONE, powers: [] },
+          isEquation: false,
+        });
+  }
+
+  /** Tests whether a monomial in the linear coordinates is nonnegative and can be printed as a formula. */
+  isUsable(monomial: bigint): boolean {
+    const hasFormula = P.variablesOf(P.term(monomial)).every(
+      (i) => !['product', 'sequence', 'state'].includes(this.names.kindOf(i) ?? ''),
+    );
+    return hasFormula && this.obligation.region.sign(polynomial(P.term(monomial))) !== undefined;
+  }
+
+  /** The coordinates that the polynomials depend on. */
+  get variables(): number[] {
+    const forms = [...this.now, ...this.next, ...this.inequalities.map(({ form }) => form)];
+    return [...new Set(forms.flatMap((form) => [...form.values()].flatMap(P.variablesOf)))].sort((a, b) => a - b);
+  }
+}
+
+/** Tests whether a coordinate stands for the same quantity in all obligations. */
+export const isShared = (parts: readonly Part[], index: number): boolean =>
+  parts.every(
+    ({ obligation, names }) =>
+      index < obligation.region.intervals.length &&
+      names.text(coordinate(index)) === parts[0].names.text(coordinate(index)),
+  );
+
+/** The evaluated obligations of a template. */
+export interface TemplateForms {
+  readonly template: Template;
+  readonly setting: Setting;
+  readonly parts: readonly Part[];
+  /** The terms of the Lyapunov function. Each is `factor` times `text`, in the coordinates of the step. */
+  readonly terms: readonly { readonly text: string; factor: Factor }[];
+}
+
+/**
+ * Evaluates all obligations of a template.
+ *
+ * @param withStart - If false, the start of the induction and the claim at early k are left out.
+ * @throws {@link UnsupportedError} if the checker does not model something in the template.
+ */
+export function evaluateTemplate(statement: ProofStatement, template: Template, withStart = true): TemplateForms {
+  const [{ setting }] = casesOf(statement, [template.within(template.part)]).cases;
+  const { from, history } = setting;
+  const stages: Stage[] = [
+    ...(template.terms.length > 0
+      ? [{ kind: 'step', first: from, history } as const, { kind: 'start', k: from } as const]
+      : []),
+    { kind: 'conclusion', first: from, history },
+    ...Array.from({ length: from }, (_, k) => ({ kind: 'early', k }) as const),
+  ];
+  const parts = stages
+    .filter((stage) => withStart || 'first' in stage)
+    .flatMap((stage) => {
+      const named = namedObligation(setting, stage);
+      return named ? new Part(named.obligation, named.names) : [];
+    });
+  const step = parts.find(({ kind }) => kind === 'step');
+  const isTerm = (text: string): boolean =>
+    parts.every(
+      (part) =>
+        part.kind === 'early' ||
+        attempt(() => part.obligation.withCoins(() => part.formOf(text, Number(part === step)) && part.formOf(text))),
+    );
+  // A step that cannot be executed is an error of the template, and not of each of its terms.
+  step?.obligation.withCoins(() => step.obligation.runs.forEach((run) => run.iteration(history)));
+  const texts = step ? template.terms.filter(isTerm) : [];
+  for (const part of parts) part.evaluate(template, texts);
+  findLinearSymbols(parts);
+  const terms = step ? normalizeTerms(parts, step, texts) : [];
+  // Without a usable term there is no invariant, so the proof has no induction.
+  if (terms.length === 0 && template.terms.length > 0)
+    return evaluateTemplate(statement, { ...template, terms: [] }, withStart);
+  for (const part of parts) part.toPolynomials();
+  for (const { variables, obligation, names } of parts)
+    for (const i of variables) {
+      const kind = names.kindOf(i);
+      if (obligation.region.roots.has(i)) reject(`the search cannot remove the root ${names.text(coordinate(i))}`);
+      if (kind === 'state' || kind === 'sequence')
+        reject('the search does not handle sequences of numbers that are defined by a recurrence');
+      if (obligation.region.intervals[i].kind === 'real')
+        reject(`the search needs a lower or upper bound on ${names.text(coordinate(i))}`);
+    }
+  return { template, setting, parts, terms };
+}
+
+/**
+ * Finds the linear coordinates, on which multipliers need not depend: powers, sums, and constants such as a variance.
+ */
+function findLinearSymbols(parts: readonly Part[]): void {
+  const elsewhere = (part: Part): number[] =>
+    part.forms.flatMap((form) =>
+      [...form].flatMap(([atom, value]) =>
+        atom === CONSTANT ? [...value.factors.keys()].flatMap(P.variablesOf) : coordinatesOf(value),
+      ),
+    );
+  const textOf = (part: Part, i: number): string => part.names.text(coordinate(i));
+  const nonlinear = new Set(
+    parts.flatMap((part) =>
+      [...new Set([...elsewhere(part), ...coordinatesOf(part.obligation.k)])].map((i) => textOf(part, i)),
+    ),
+  );
+  for (const part of parts) {
+    const used = new Set(part.forms.flatMap((form) => [...form.values()].flatMap(coordinatesOf)));
+    const { intervals, roots } = part.obligation.region;
+    part.linear = [...used].filter(
+      (i) =>
+        ['power', 'product', 'sequence'].includes(part.names.kindOf(i) ?? '') ||
+        ((intervals[i].kind === 'ray' || part.names.kindOf(i) === 'sum') &&
+          !roots.has(i) &&
+          !nonlinear.has(textOf(part, i))),
+    );
+  }
+}
+
+/** Scales each term so that its coefficients are polynomials without a common factor, and drops repeated terms. */
+function normalizeTerms(parts: readonly Part[], step: Part, texts: readonly string[]): TemplateForms['terms'] {
+  const time = coordinatesOf(step.obligation.k);
+  const seen: PolynomialForm[] = [];
+  const terms = texts.flatMap((text, i) => {
+    const { form, factor: termFactor } = step.primitive(step.obligation.withCoins(() => step.formOf(text)));
+    const isSame = (other: PolynomialForm): boolean =>
+      other.size === form.size && [...form].every(([key, p]) => other.has(key) && P.equals(p, other.get(key)!));
+    if (form.size === 0 || seen.some(isSame)) return [];
+    seen.push(form);
+    const isConstant = ([p]: Factor['powers'][number]): boolean =>
+      P.variablesOf(p).every((j) => !time.includes(j) && !step.linear.includes(j) && isShared(parts, j));
+    return {
+      text,
+      i,
+      factor: {
+        number: termFactor.number,
+        powers:
+          step.obligation.setting.history > 0 && step.raw.now[i].size > 2 ? [] : termFactor.powers.filter(isConstant),
+      },
+    };
+  });
+  for (const part of parts.filter(({ kind }) => kind !== 'early')) {
+    const scaled = (forms: readonly Form[]): Form[] =>
+      forms.length > 0 ? terms.map(({ i, factor }) => part.obligation.space.scale(forms[i], part.valueOf(factor))) : [];
+    part.raw = { ...part.raw, now: scaled(part.raw.now), next: scaled(part.raw.next) };
+  }
+  return terms;
+}

@@ -1,0 +1,95 @@
+/** Finds the number of iterations that a budget of gradients, passes or rounds pays for. */
+
+import { InstanceError } from '../../common/errors.js';
+import { formatNumber } from '../../common/layout.js';
+import { prepare } from '../../model/simulation/prepareTestCase.js';
+import { seededStreams } from '../../numerics/random.js';
+import { CostMeter, type CostUnit, type Prices } from './cost.js';
+import type { RunPlan } from './planRun.js';
+
+/** The length of a run. */
+export interface Budget {
+  readonly unit: CostUnit;
+  readonly amount: number;
+}
+
+/** The cost of a method grows by `increment` in every `period` iterations, and is `cost` after `iteration`. */
+export interface Pace {
+  readonly iteration: number;
+  readonly cost: number;
+  readonly increment: number;
+  readonly period: number;
+}
+
+/** The horizon with which a pace is first measured. */
+const PILOT_STEPS = 1000;
+/** A pilot run ends when its cost has grown this often. The first iteration may also pay for an initialization. */
+const INCREMENTS = 3;
+/** The parameters of a theorem depend on the horizon, and its pace on them, so the horizon is found by iteration. */
+const ROUNDS_OF_PLANNING = 4;
+
+/**
+ * Runs a few iterations without measures.
+ *
+ * @throws {@link InstanceError} if the cost does not grow in this unit.
+ */
+export function measurePace({ underTest, testCase, isGossip }: RunPlan, prices: Prices, unit: CostUnit): Pace {
+  const meter = new CostMeter(prices, isGossip);
+  const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [meter.clock] };
+  const T = underTest.mentioned.has('T') ? testCase.parameters.T : Math.max(PILOT_STEPS, testCase.parameters.T);
+  const prepared = prepare(
+    { ...underTest, theorem },
+    { ...testCase, parameters: { ...testCase.parameters, T } },
+    'float64',
+  );
+  const increases: { iteration: number; cost: number }[] = [];
+  const at = Array.from({ length: Math.min(T, 100 * PILOT_STEPS) }, (_, k) => k + 1);
+  prepared.run(seededStreams('pace'), at, true, ({ k }) => {
+    const cost = meter.read(k as number)[unit];
+    if (cost > (increases.at(-1)?.cost ?? 0)) increases.push({ iteration: k as number, cost });
+    return increases.length >= INCREMENTS;
+  });
+  const [first] = increases;
+  const last = increases.at(-1);
+  if (last && last !== first) {
+    const count = increases.length - 1;
+    return { ...last, increment: (last.cost - first.cost) / count, period: (last.iteration - first.iteration) / count };
+  }
+  if (last && T < PILOT_STEPS) return { ...last, increment: last.cost, period: T };
+  throw new InstanceError({
+    where: unit,
+    problem: `${theorem.method.title} ${unit === 'rounds' ? 'has no rounds after which its workers agree' : 'evaluates no gradients'}`,
+    advice: 'Count its iterations instead, with the option "steps".',
+  });
+}
+
+/** Returns the last iteration whose cost is within the budget. */
+function horizonFor({ iteration, cost, increment, period }: Pace, amount: number): number {
+  // A fraction of a pass has rounding errors.
+  const periods = Math.floor((amount - cost) / increment + 1e-9);
+  return Math.round(iteration + (periods + 1) * period) - 1;
+}
+
+/**
+ * Plans the longest run that a budget pays for.
+ *
+ * @throws {@link InstanceError} if it does not pay for one iteration.
+ */
+export function planWithin(planFor: (T: number) => RunPlan, prices: Prices, { unit, amount }: Budget): RunPlan {
+  if (unit === 'iterations') return planFor(amount);
+  let plan = planFor(PILOT_STEPS);
+  for (let round = 0; round < ROUNDS_OF_PLANNING; round++) {
+    const pace = measurePace(plan, prices, unit);
+    const T = horizonFor(pace, amount);
+    if (T < 1 && (round > 0 || !plan.isTuned))
+      throw new InstanceError({
+        where: unit,
+        problem: `one iteration of ${plan.underTest.id} costs about ${formatNumber(pace.increment, 3)} ${unit}`,
+        advice: `Allow more than ${formatNumber(amount, 3)}, or set the length of an inner loop with at(...).`,
+      });
+    if (T === plan.testCase.parameters.T) break;
+    plan = planFor(Math.max(1, T));
+    if (!plan.isTuned) break;
+  }
+  return plan;
+}

@@ -1,0 +1,78 @@
+/** Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size. */
+import { effortOf, LEVELS } from '../../model/simulation/effort.js';
+import {
+  buildSetup,
+  type ComposedInstance,
+  scenarioLabel,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { TestRunner } from '../../model/simulation/testRunner.js';
+import { ruledOut } from '../../model/simulation/userTestCase.js';
+import { attempt } from '../testing/perturbTestCase.js';
+import { confirmExcess } from '../testing/scaling/confirmExcess.js';
+import { RatioMeter } from '../testing/scaling/ratio.js';
+import { testClaim } from '../testing/testClaim.js';
+import { gradientsPerIteration } from './probes.js';
+
+/** The number of iterations that the statistical test of one excess may use. */
+const SAMPLED_STEPS = 1e6;
+/** The number of partial derivatives in the longest run that is repeated in high precision. */
+const PRECISE_WORK = 150_000;
+/** A smaller test case must exceed its bound by this factor, or a statistical test would need many runs. */
+const MARGIN = 1.2;
+const PILOT_RUNS = { target: 4, most: 4 };
+
+/** Whether the only claim of a theorem is violated on one of the suspected test cases, or on a smaller variant. */
+export function confirmViolation(underTest: TheoremUnderTest, suspects: readonly TestCase[], seed: number): boolean {
+  const { method, claims, observe } = underTest.theorem;
+  function runnerFor({ parameters: { T = 1 } }: TestCase): TestRunner {
+    const usual = effortOf({});
+    const most = Math.min(usual.cap, Math.max(64, Math.floor(SAMPLED_STEPS / T)));
+    // PRECISE_WORK already limits the run, and a user cannot raise the level here.
+    return new TestRunner(underTest, seed, {
+      ...usual,
+      work: LEVELS.full.work,
+      cap: most,
+      reserve: most,
+      utmost: most,
+    });
+  }
+  if (!method || observe)
+    return suspects.some((testCase) => {
+      const entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' } as const;
+      return testClaim(runnerFor(testCase), claims[0], [entry]).verdict === 'violated';
+    });
+  const gradients = gradientsPerIteration(underTest, suspects[0]);
+  const work = ({ instance, parameters }: TestCase): number =>
+    parameters.T * gradients * buildSetup(underTest, instance).objective!.dim;
+  const shrunk = suspects.flatMap(({ instance, parameters }) =>
+    variants(instance).flatMap(
+      (variant) => attempt(() => shorten(underTest, { instance: variant, parameters }, seed)) ?? [],
+    ),
+  );
+  return [...shrunk.sort((a, b) => work(a) - work(b)).slice(0, 2), ...suspects]
+    .filter((testCase) => work(testCase) <= PRECISE_WORK)
+    .some((testCase) => confirmExcess(runnerFor(testCase), claims[0], testCase).outcome === 'violated');
+}
+
+/** Returns an instance in fewer dimensions, without and with its noise, and the instance itself. */
+function variants(instance: ComposedInstance): ComposedInstance[] {
+  const { objective, noise } = instance;
+  const fields = Object(objective?.instance);
+  const dimensions = 'd' in fields ? [1, 2] : [];
+  const small = dimensions.map((d) => ({ ...instance, objective: { ...objective!, instance: { ...fields, d } } }));
+  const noNoise = { scenario: 'noise/no-noise', instance: { sigma2: 0 } };
+  return [...(noise ? small.map((variant) => ({ ...variant, noise: noNoise })) : []), ...small, instance];
+}
+
+/** Finds a short horizon at which a test case satisfies the hypotheses and clearly exceeds the bound. */
+function shorten(underTest: TheoremUnderTest, { instance, parameters }: TestCase, seed: number): TestCase | undefined {
+  const meter = new RatioMeter(underTest, { claim: underTest.theorem.claims[0] }, seed);
+  for (let divisor = 64; divisor >= 1; divisor /= 2) {
+    const testCase = { instance, parameters: { ...parameters, T: Math.ceil(parameters.T / divisor) } };
+    if (ruledOut(underTest, testCase) !== undefined) continue;
+    if ((meter.measure(testCase, 'shrink', PILOT_RUNS)?.low ?? 0) > MARGIN) return testCase;
+  }
+  return undefined;
+}

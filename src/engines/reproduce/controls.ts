@@ -1,0 +1,330 @@
+/**
+ * The controls of a demonstration: the same sweep with a part of the method removed. If a control has the same slope,
+ * the figure shows nothing about that part.
+ */
+
+import { DefinitionError, FormulaError, UnsupportedError } from '../../common/errors.js';
+import { formatNumber } from '../../common/layout.js';
+import { suggestKnown } from '../../common/suggestions.js';
+import { literal } from '../../language/ir/build.js';
+import type { Method } from '../../model/definitions/method.js';
+import type { Step, Views } from '../../model/definitions/methodContext.js';
+import { type Ablation, applyChange, type Theorem } from '../../model/definitions/theorem.js';
+import type { ProblemSetup } from '../../model/problems/problemSetup.js';
+import {
+  buildSetup,
+  factsOf,
+  floatField,
+  type Prepared,
+  prepare,
+  type TestCase,
+} from '../../model/simulation/prepareTestCase.js';
+import { methodParameters } from '../../model/simulation/trajectory.js';
+import { fitSlope, toleranceOf } from './decay.js';
+import {
+  DEFAULT_RUNS,
+  type Demo,
+  hasExplicitBound,
+  isStepSize,
+  showsLinearRate,
+  sweepsIterations,
+} from './definition.js';
+import { type Point, summarize } from './fit.js';
+import { gradientsPerIteration, isPlainDescent } from './probes.js';
+import { assumesGrowth } from './problems.js';
+import { type Fit, lagBehind } from './rules.js';
+import { Sweep } from './sweep.js';
+import { WorkExceeded } from './work.js';
+
+interface Control {
+  readonly name: string;
+  readonly prepare: (testCase: TestCase) => Prepared;
+  /** Whether the control lacks a part of the method, differs only in its step size, or stops early. */
+  readonly kind: 'part' | 'step size' | 'stopped';
+}
+
+export interface ControlResult extends Pick<Control, 'name' | 'kind'> {
+  /** They end where the control diverges or misses the target. */
+  readonly points: readonly Point[];
+  readonly fitted: number;
+  readonly runs: number;
+  /** Whether the points end at the limit on work, which is not a failure of the control. */
+  readonly isCutShort: boolean;
+}
+
+/** The number of ablations that a figure has room for. */
+const MAX_ABLATIONS = 2;
+const CLEAR_FACTOR = 2;
+/** A control below this share of the method's floor does not have that floor. */
+const NEGLIGIBLE_SHARE = 0.01;
+
+/** Runs the controls of a finished sweep, and says whether they show that its slope does not come from the method. */
+export function runControls(sweep: Sweep, fit: Fit): { controls: ControlResult[]; caveat?: string } {
+  const { demo } = sweep;
+  const { method, observe, system } = demo.underTest.theorem;
+  if (!method || observe || method.outside || system?.hasIterate === false)
+    return { controls: [], caveat: 'no control could be run' };
+  const run = (all: readonly Control[]): ControlResult[] => all.flatMap((control) => measure(sweep, control) ?? []);
+  const testCase = sweep.lastTestCase();
+  const isPlain = isPlainDescent(demo.underTest, testCase);
+  const removed = run([
+    ...ablations(demo),
+    ...withFirstStepSize(demo),
+    ...(testCase.instance.network ? [withoutCommunication(demo)] : []),
+  ]);
+  // Centralized gradient descent is not a fair control for a distributed method that has one of its own.
+  const isDistributed = removed.length > 0 && buildSetup(demo.underTest, testCase.instance).objective?.components;
+  const plain = isDistributed ? [] : run(baseline(sweep, isPlain, fit.boundSlope));
+  const isNew = ({ fitted }: ControlResult): boolean =>
+    !removed.some((other) => Math.abs(other.fitted - fitted) < toleranceOf(demo, fitted) / 100);
+  const controls = [
+    ...removed,
+    // Another step size is of interest only if it is faster.
+    ...plain.filter((control) => (isPlain ? caveatOf(control, fit, demo) : isNew(control))),
+    ...(sweepsIterations(demo) && fit.boundSlope < 0 ? run([stoppedEarly(demo)]) : []),
+  ];
+  const exceedsBound = ({ points }: ControlResult): boolean =>
+    hasExplicitBound(demo) && points.slice(-2).every(({ measured, bound }) => measured > CLEAR_FACTOR * bound);
+  // An ablation that breaks the bound has failed, whatever its slope.
+  const surviving = controls.filter(
+    (control) => control.isCutShort || !(removed.includes(control) && exceedsBound(control)),
+  );
+  const caveats = surviving.flatMap((control) => caveatOf(control, fit, demo) ?? []);
+  const isControlled = isPlain || controls.some(({ kind }) => kind === 'part');
+  return { controls, caveat: caveats.at(-1) ?? (isControlled ? undefined : 'no control removes a part of the method') };
+}
+
+/** Runs an ablation on the problem of a sweep. Returns undefined if it lacks a variable that the claim measures. */
+export const runAblation = (sweep: Sweep, ablation: Ablation): ControlResult | undefined =>
+  measure(sweep, ablationControl(sweep.demo, ablation));
+
+/** Runs an ablation with each tuning of a demonstration. */
+export function runRetuned(sweep: Sweep, ablation: Ablation): ControlResult[] {
+  const { demo } = sweep;
+  const { method, with: formulas } = applyChange(demo.original.theorem, ablation);
+  const known = Object.keys(method?.parameters ?? {});
+  return Object.entries(demo.tunings ?? {}).flatMap(([name, tuning]) => {
+    const tuned = { ...formulas };
+    for (const [parameter, value] of Object.entries(tuning)) {
+      if (!known.includes(parameter)) {
+        const problem = `the ablation has no parameter "${parameter}"`;
+        throw new DefinitionError({ where: demo.where, problem, advice: suggestKnown(parameter, known) });
+      }
+      tuned[parameter] = literal(value);
+    }
+    const prepareTuned = (testCase: TestCase) => prepareWith(demo, testCase, { method, with: tuned });
+    return measure(sweep, { name, kind: 'part', prepare: prepareTuned }) ?? [];
+  });
+}
+
+/** A control fails only if its slope is worse and it ends clearly higher. A slope alone may reflect a transient. */
+function caveatOf({ name, kind, fitted, points, isCutShort }: ControlResult, fit: Fit, demo: Demo): string | undefined {
+  if (isCutShort) return `the control "${name}" reached the limit on work`;
+  if (points.length < fit.points.length) return undefined;
+  const lag = lagBehind(points, fitted, fit.fitted);
+  const tolerance = toleranceOf(demo, fit.fitted);
+  if (kind === 'step size') {
+    const isAtBound = Math.abs(fit.fitted - fit.boundSlope) <= tolerance;
+    const isFaster = lag < -tolerance || (isAtBound && lagBehind(points, fitted, fit.boundSlope) < -tolerance);
+    return isFaster ? 'the step size dictates the slope' : undefined;
+  }
+  if (Math.abs(lag) <= tolerance) return `the control "${name}" has the same slope`;
+  // If the control has no such floor, the method's own part causes it.
+  const isFloor = demo.swept in demo.underTest.theorem.parameters && !sweepsIterations(demo) && !demo.spec.stepsTo;
+  const isNegligible = points.every(({ measured }, i) => measured < NEGLIGIBLE_SHARE * fit.points[i].measured);
+  if (demo.settles || (isFloor && isNegligible)) return undefined;
+  const endsHigher = points.at(-1)!.measured > CLEAR_FACTOR * fit.points.at(-1)!.measured;
+  return lag < 0 || !endsHigher ? `the control "${name}" does as well` : undefined;
+}
+
+/** Returns undefined if the claim measures a variable that the control does not have. */
+function measure({ demo, options }: Sweep, { name, kind, prepare }: Control): ControlResult | undefined {
+  const report = (message: string): void => options.report(`${name}, ${message}`, 1);
+  const runs = kind === 'stopped' ? 1 : Math.min(options.runs, DEFAULT_RUNS);
+  const sweep = new Sweep(demo, { ...options, runs, report, control: prepare });
+  const points: Point[] = [];
+  let isCutShort = false;
+  try {
+    for (const i of demo.values.keys()) {
+      const point = summarize(sweep.first(i + 1)[i], sweep.statistic());
+      if (!Number.isFinite(point.measured)) break;
+      points.push(point);
+    }
+  } catch (error) {
+    if (error instanceof WorkExceeded) isCutShort = true;
+    else if (error instanceof UnsupportedError || error instanceof FormulaError) return undefined;
+    else throw error;
+  }
+  return {
+    name,
+    kind,
+    points,
+    runs: sweep.isRandom ? runs : 1,
+    isCutShort,
+    fitted: points.length < 3 ? Number.NaN : fitSlope(demo, points),
+  };
+}
+
+/** Prepares a run of another method, whose step may be changed further. */
+function prepareWith(
+  { underTest }: Demo,
+  testCase: TestCase,
+  changes: Partial<Theorem>,
+  change = (step: Step): Step => step,
+): Prepared {
+  const theorem = { ...underTest.theorem, ...changes };
+  const { title, latex, parameters, init } = theorem.method!;
+  const changedInit: Method['init'] = (context, values) => {
+    const started = init(context, values);
+    const { step, views = {} } = typeof started === 'function' ? { step: started } : started;
+    return { step: change(step), views: changes.method ? strictViews(views) : views };
+  };
+  const method = { title, latex, parameters, init: changedInit };
+  return prepare({ ...underTest, theorem: { ...theorem, method } }, testCase, 'float64');
+}
+
+const strictViews = (views: Views): Views =>
+  new Proxy(views, {
+    get(target, name: string) {
+      if (name in target) return target[name];
+      throw new UnsupportedError(`the control has no variable ${name}`);
+    },
+  });
+
+/** The entries of the theorem's field `without` that change the method. */
+function ablations(demo: Demo): Control[] {
+  const changes = demo.original.theorem.ablations.filter((ablation) => ablation.method ?? ablation.with);
+  return changes.slice(-MAX_ABLATIONS).map((ablation) => ablationControl(demo, ablation));
+}
+
+function ablationControl(demo: Demo, ablation: Ablation): Control {
+  const { underTest, original } = demo;
+  const { method, with: formulas, observe } = applyChange(original.theorem, ablation);
+  const experiment = { ...underTest, theorem: { ...underTest.theorem, observe, checked: undefined } };
+  return {
+    name: `without ${ablation.drops}`,
+    kind: 'part',
+    prepare: (testCase) =>
+      observe ? prepare(experiment, testCase, 'float64') : prepareWith(demo, testCase, { method, with: formulas }),
+  };
+}
+
+/** If the step size is adapted to a swept parameter of the method, such as the delay, this shows whether it has to be. */
+function withFirstStepSize(demo: Demo): Control[] {
+  const { underTest, swept, values } = demo;
+  const { theorem } = underTest;
+  const method = theorem.method!;
+  if (sweepsIterations(demo) || !(swept in method.parameters) || isStepSize(theorem, swept)) return [];
+  const [first, last] = [values[0], values.at(-1)!].map(
+    (value) => prepare(underTest, demo.casesAt(value)[0], 'float64').scope,
+  );
+  const name = Object.keys(method.parameters).find(
+    (symbol) => isStepSize(theorem, symbol) && first[symbol] !== last[symbol],
+  );
+  if (name === undefined) return [];
+  const stepSize = methodParameters(method, theorem.with, first, floatField)[name];
+  const init: Method['init'] = (context, parameters) =>
+    method.init(context, { ...parameters, [name]: stepSize } as typeof parameters);
+  return [
+    {
+      name: `with the step size of ${swept} = ${formatNumber(values[0], 3)}`,
+      kind: 'part',
+      prepare: (testCase) => prepareWith(demo, testCase, { method: { ...method, init } }),
+    },
+  ];
+}
+
+function withoutCommunication({ underTest }: Demo): Control {
+  const isolate = (setup: ProblemSetup): ProblemSetup => {
+    const weights = setup.network!.weights.map((row, i) => row.map((_, j) => Number(i === j)));
+    return { ...setup, network: { ...setup.network!, weights } };
+  };
+  return {
+    name: 'without communication',
+    kind: 'part',
+    prepare: (testCase) => prepare(underTest, testCase, 'float64', isolate),
+  };
+}
+
+/** If the method has converged by then, a mean over the iterations still falls like 1/k. */
+function stoppedEarly(demo: Demo): Control {
+  const [last] = demo.values;
+  const stop =
+    (step: Step): Step =>
+    (x, k) =>
+      k < last ? step(x, k) : undefined;
+  return {
+    name: `stopped at k = ${last}`,
+    kind: 'stopped',
+    prepare: (testCase) => prepareWith(demo, testCase, {}, stop),
+  };
+}
+
+interface StepSizeRule {
+  readonly text: string;
+  readonly at: (values: Readonly<Record<string, number>>, k: number) => number;
+}
+
+/** The textbook step size for the class of the problem. A sweep over a parameter, or a run to a noise floor, keeps the method's own step size. */
+function baselineStepSize(sweep: Sweep, isStochastic: boolean, boundSlope: number): StepSizeRule | undefined {
+  const { demo } = sweep;
+  const { theorem, library } = demo.underTest;
+  const hasFloor = showsLinearRate(demo) && isStochastic;
+  if (hasFloor || (!sweepsIterations(demo) && !demo.spec.stepsTo)) {
+    const name = Object.keys(theorem.parameters).find((parameter) => isStepSize(theorem, parameter));
+    return name === undefined ? undefined : { text: name, at: (values) => values[name] };
+  }
+  const facts = factsOf(library, buildSetup(demo.underTest, sweep.lastTestCase().instance));
+  if (!facts.smooth) return { text: '1/√T', at: ({ T }) => 1 / Math.sqrt(T) };
+  if (!isStochastic || facts['bounded-variance']?.[0] < Number.EPSILON) return { text: '1/L', at: ({ L }) => 1 / L };
+  if (!demo.spec.stepsTo && assumesGrowth(demo.underTest))
+    return { text: '2/(mu*k + 4L)', at: ({ L, mu }, k) => 2 / (mu * k + 4 * L) };
+  // A rate beyond 1/sqrt(T) needs a step size that does not vanish.
+  if (demo.spec.stepsTo || (boundSlope < -0.75 && !facts['additive-noise']))
+    return { text: '1/(2L)', at: ({ L }) => 1 / (2 * L) };
+  return { text: '1/(L√T)', at: ({ L, T }) => 1 / (L * Math.sqrt(T)) };
+}
+
+/** Gradient descent, or SGD if the method has noisy gradients or samples components. */
+function baseline(sweep: Sweep, isPlain: boolean, boundSlope: number): Control[] {
+  const { demo } = sweep;
+  const { underTest } = demo;
+  const { objective, noise, compressor } = buildSetup(underTest, sweep.lastTestCase().instance);
+  const hasNoise = noise !== undefined && !noise.inexact;
+  const components = !noise && !compressor && sweep.isRandom ? objective?.components?.length : undefined;
+  const isStochastic = hasNoise || components !== undefined;
+  const rule = objective?.objective && baselineStepSize(sweep, isStochastic, boundSlope);
+  if (!rule || (isPlain && !sweepsIterations(demo) && !demo.spec.stepsTo)) return [];
+  function prepareBaseline(testCase: TestCase): Prepared {
+    const { instance } = testCase;
+    const facts = factsOf(underTest.library, buildSetup(underTest, instance));
+    // The control must not know more than the method, which gets overestimated constants on flat problems.
+    const slack = Object.entries(instance.slack ?? {}).find(([fact]) => fact.includes('smooth'))?.[1] ?? 1;
+    const { scope } = prepare(underTest, testCase, 'float64');
+    const values = {
+      ...(scope as object),
+      L: slack * facts.smooth?.[0],
+      mu: (facts['strongly-convex'] ?? facts.pl)?.[0],
+    };
+    // If gradients are counted, an iteration of the control has as many as one of the method.
+    const epoch = demo.countsGradients ? Math.round(gradientsPerIteration(underTest, testCase)) : 1;
+    const init: Method['init'] = ({ space, oracle, streams }) => {
+      const gradient = space.zeros();
+      const random = streams.of('control');
+      const step: Step = (x, k) => {
+        if (hasNoise) oracle.sample(x, gradient, random);
+        else if (components) oracle.component(random.index(components), x, gradient);
+        else oracle.gradient(x, gradient);
+        const eta = rule!.at(values, k);
+        space.addScaled(x, floatField.of(-eta), gradient);
+        if (!facts.minimizer && facts.composite) oracle.prox(x, floatField.of(eta), x);
+      };
+      return (x, k) => {
+        for (let i = 0; i < epoch; i++) step(x, epoch * k + i);
+      };
+    };
+    return prepareWith(demo, testCase, { method: { ...underTest.theorem.method!, init } });
+  }
+  const name = `${isStochastic ? 'SGD' : 'gradient descent'} with step ${rule.text}`;
+  return [{ name, kind: isPlain ? 'step size' : 'part', prepare: prepareBaseline }];
+}

@@ -1,0 +1,334 @@
+/**
+ * Validates the description of a demonstration, and builds its test cases.
+ *
+ * A demonstration shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
+ * over several decades, and compares the slope on log-log axes with the slope of the bound.
+ */
+
+import { DefinitionError, formatValue, UnsupportedError } from '../../common/errors.js';
+import { suggestKnown } from '../../common/suggestions.js';
+import { type Check, checkFields, code, flag, text } from '../../common/validateFields.js';
+import { dimension, sameDimension } from '../../language/ir/dimension.js';
+import { keysOfMeasure } from '../../language/ir/formula.js';
+import { standardSymbol } from '../../language/ir/symbolTable.js';
+import { type CaseInput, on } from '../../model/definitions/caseSpec.js';
+import type { Ablation, Claim, DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
+import type { DemoSpec, Tuning } from '../../model/reader/demoSpec.js';
+import {
+  resolveDeclaredCase,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { pow } from '../../numerics/pow.js';
+
+/** The objective of tuning, and the parameters that it leaves unchanged. */
+export interface Goal {
+  /** Default: the bound at the horizon. */
+  readonly cost?: (bound: (k: number) => number, scope: Readonly<Record<string, number>>) => number;
+  readonly fixed?: Readonly<Record<string, number>>;
+}
+
+/** No demonstration fits a claim. The message is the reason. */
+export class NoExperiment extends UnsupportedError {}
+
+/** A demonstration that a theorem declares, or that was planned from its statement. */
+export interface Demo {
+  readonly spec: Omit<DemoSpec, 'on' | 'sweep'>;
+  /** The complete theorem, and the demonstrated claim as it is stated there. */
+  readonly original: TheoremUnderTest;
+  readonly stated: Claim;
+  /** The ablation that the field `without` names. */
+  readonly ablation?: Ablation;
+  /** Further parameters with which the ablation runs, by the name of the resulting control. */
+  readonly tunings?: Readonly<Record<string, Tuning>>;
+  /** The location for error messages. */
+  readonly where: string;
+  /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
+  readonly underTest: TheoremUnderTest;
+  readonly claim: Claim;
+  /** The name of the swept variable, and its values. */
+  readonly swept: string;
+  readonly values: readonly number[];
+  /** A further value, for the case that lower-order terms of the bound still matter at the last one. */
+  readonly next?: number;
+  /**
+   * Set for an experiment of the survey. The tests of the repository validate its constants, and show that the method
+   * keeps up with the bound on its problem. So a slower decay is a failure.
+   */
+  readonly isTrusted?: boolean;
+  /** The test cases at one value, of which the hardest counts. In a sweep over k, the value is the horizon. */
+  readonly casesAt: (value: number) => readonly TestCase[];
+  /** Set if the demonstration is declared, so that its formulas can be evaluated on another problem. */
+  readonly declaredAt?: (value: number) => DeclaredCase;
+  /** Whether `stepsTo` counts gradients instead of iterations, because the length of an epoch is tuned. */
+  readonly countsGradients?: boolean;
+  /** Set if the parameters are tuned, so that they can be tuned on another problem. */
+  readonly goal?: Goal;
+  /** The limit on the work of each sweep. A declared demonstration has none. */
+  readonly workLimit?: number;
+  /** Whether a run has settled in its second half, over which the measured value is then averaged. */
+  readonly settles?: boolean;
+}
+
+/** The number of runs at each point, unless a demonstration declares another. */
+export const DEFAULT_RUNS = 4;
+
+const numberThat =
+  (expected: string, test: (value: number) => boolean): Check =>
+  (value) =>
+    typeof value === 'number' && test(value) ? undefined : expected;
+const atLeast = (least: number): Check =>
+  numberThat(`an integer >= ${least}`, (n) => Number.isInteger(n) && n >= least);
+
+function sweepAbove(limit: number, ends: string): Check {
+  return (value) => {
+    const [range, ...others] = Object.values(Object(value));
+    const isRange =
+      Array.isArray(range) &&
+      range.length === 2 &&
+      range[0] !== range[1] &&
+      range.every((end) => Number.isFinite(end) && end > limit);
+    return isRange && others.length === 0 ? undefined : `one variable with ${ends}, such as { T: [100, 1e5] }`;
+  };
+}
+
+export const isSweep = sweepAbove(0, 'two positive ends');
+const isLinearSweep = sweepAbove(Number.NEGATIVE_INFINITY, 'two ends');
+const isScale: Check = (value) => (value === 'log' || value === 'linear' ? undefined : "'log' or 'linear'");
+
+const FIELDS: Readonly<Record<keyof DemoSpec, Check>> = {
+  on: (value) =>
+    code(value) === undefined && !Array.isArray(value)
+      ? undefined
+      : 'on(scenario({ ... }), { ... }), or a function that returns this',
+  observe: (value) => (typeof value === 'function' ? undefined : 'a function that returns named curves'),
+  sweep: isSweep,
+  claim: text,
+  without: (value) =>
+    typeof value === 'string' && /^\w+$/.test(value)
+      ? undefined
+      : 'an identifier: the key or the "name" of an ablation',
+  stepsTo: numberThat('a number between 0 and 1', (factor) => factor > 0 && factor < 1),
+  settles: flag,
+  against: text,
+  runs: atLeast(2),
+  points: atLeast(4),
+  model: (value) => (value === 'logistic' || value === 'mlp' ? undefined : "'logistic' or 'mlp'"),
+  note: text,
+  xLabel: text,
+  yLabel: text,
+  xScale: isScale,
+  yScale: isScale,
+};
+
+/** Whether the swept variable counts iterations. */
+export const sweepsIterations = ({ swept }: Pick<Demo, 'swept'>): boolean => swept === 'k' || swept === 'T';
+
+/** Whether all points come from one run. In a theorem about data, k is an input, so each point has its own test case. */
+export const observesOneRun = ({ checked }: Theorem, swept: string): boolean => swept === 'k' && !checked?.isAboutData;
+
+/** Iterations on a linear axis show a linear rate as a straight line. */
+export const showsLinearRate = ({ spec, swept }: Pick<Demo, 'spec' | 'swept'>): boolean =>
+  swept === 'k' && spec.xScale === 'linear' && spec.yScale !== 'linear';
+
+/**
+ * Validates a demonstration that a user has written.
+ *
+ * @throws {@link DefinitionError} if a field is invalid.
+ */
+export function parseDemo(underTest: TheoremUnderTest, spec: DemoSpec, field: string): Demo {
+  const where = `theorem ${underTest.id}, ${field}`;
+  const isLinear = Object(spec).xScale === 'linear';
+  checkFields(
+    spec,
+    { ...FIELDS, ...(isLinear && { sweep: isLinearSweep }), ...(Object(spec).observe && { runs: atLeast(1) }) },
+    where,
+  );
+  return readDemo(underTest, spec, where);
+}
+
+/**
+ * Reads a demonstration whose fields have the right types.
+ *
+ * @throws {@link DefinitionError} if the fields do not fit together, or do not fit the theorem.
+ */
+export function readDemo(underTest: TheoremUnderTest, spec: DemoSpec, where: string): Demo {
+  const missing = ([spec.observe ? 'observe' : 'on', 'sweep'] as const).find((field) => spec[field] === undefined);
+  if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
+  expectCompatibleFields(underTest.theorem, spec, where);
+  if (!spec.observe) expectEffectiveSweep(underTest.theorem, spec, where);
+
+  const [[swept, [first, last]]] = Object.entries(spec.sweep);
+  const spaced = spec.xScale === 'linear' ? evenlySpaced : logSpaced;
+  const values = spaced(first, last, spec.points ?? (swept === 'k' ? 13 : 7));
+  if (values.length < 4)
+    throw new DefinitionError({
+      where,
+      problem: `the sweep has only ${values.length} different values`,
+      advice: 'Widen its range.',
+    });
+  const stated = demonstratedClaim(underTest.theorem, spec, where);
+  const reduced = reduceToClaim(underTest, stated);
+  const declaredAt = (value: number): DeclaredCase => declaredCaseAt(spec, { underTest: reduced, swept, where }, value);
+  return {
+    spec,
+    where,
+    swept,
+    values,
+    settles: spec.settles,
+    original: underTest,
+    stated,
+    underTest: reduced,
+    claim: reduced.theorem.claims[0],
+    ...(spec.without !== undefined && { ablation: findAblation(underTest.theorem, spec.without, where) }),
+    declaredAt,
+    casesAt: (value) => [resolveDeclaredCase(reduced, declaredAt(value))],
+  };
+}
+
+/** The fields that describe runs of the theorem's method, which an observation replaces. */
+const OF_RUNS = ['on', 'without', 'stepsTo', 'settles', 'against', 'model'] as const;
+
+function expectCompatibleFields({ training }: Theorem, spec: DemoSpec, where: string): void {
+  const other = spec.observe && OF_RUNS.find((name) => spec[name] !== undefined);
+  if (other) throw new DefinitionError({ where, problem: `"observe" cannot be combined with "${other}"` });
+  if (spec.without && spec.model && !(training && spec.model === 'logistic'))
+    throw new DefinitionError({
+      where,
+      problem: '"without" cannot be combined with "model", except for the generalization of logistic regression',
+    });
+  const isLinearRate = spec.yScale !== 'linear' && 'k' in spec.sweep;
+  if ([spec.xScale, spec.yScale].includes('linear') && !isLinearRate && !spec.observe && spec.without === undefined)
+    throw new DefinitionError({
+      where,
+      problem: 'a slope is compared on logarithmic axes',
+      advice: 'Remove xScale and yScale, or name an ablation in the field "without".',
+    });
+}
+
+/** Rejects a sweep that does not change the test case, or that the theorem cannot run. */
+function expectEffectiveSweep(theorem: Theorem, spec: DemoSpec, where: string): void {
+  const [[swept, [first, last]]] = Object.entries(spec.sweep);
+  const reject = (problem: string, advice = ''): never => {
+    throw new DefinitionError({ where, problem, advice });
+  };
+  if (sweepsIterations({ swept })) {
+    if (spec.stepsTo)
+      reject(`stepsTo counts iterations, so ${swept} cannot be swept`, 'Sweep a constant such as kappa.');
+    if (!(Number.isInteger(first) && Number.isInteger(last) && 0 <= first && first < last))
+      reject(`the ends of ${swept} must be increasing integers`);
+  } else if (typeof spec.on !== 'function' || 'scenario' in spec.on) {
+    if (!Object.hasOwn(theorem.parameters, swept))
+      reject(`the sweep changes nothing, because ${swept} is not a parameter`, `Write on: ({ ${swept} }) => on(...).`);
+  }
+  if (spec.settles && (swept === 'k' || spec.stepsTo || !theorem.method))
+    reject('settles needs one complete run of a method for each point', 'Sweep T or a parameter, without stepsTo.');
+  if (!theorem.method && (observesOneRun(theorem, swept) || spec.stepsTo))
+    reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
+}
+
+/** Only an ablation that changes the method has a run of its own on the same problem. */
+function findAblation({ ablations }: Theorem, name: string, where: string): Ablation {
+  const changes = ablations.filter((ablation) => ablation.method ?? ablation.with ?? ablation.observe);
+  const found = changes.find((ablation) => ablation.name === name);
+  if (found?.parameters)
+    throw new DefinitionError({
+      where,
+      problem: `the ablation ${formatValue(name)} changes parameters, but it must run on the method's test case`,
+      advice: 'Write the other values into its method.',
+    });
+  if (found) return found;
+  const names = changes.flatMap((ablation) => ablation.name ?? []);
+  throw new DefinitionError({
+    where,
+    problem: `the theorem has no ablation ${formatValue(name)} that changes its method or a definition`,
+    advice:
+      names.length > 0
+        ? suggestKnown(name, names)
+        : `Add without: { ${formatValue(name)}: { method, counterexample, reason } } to the theorem.`,
+  });
+}
+
+const isOfRuns = ({ quantifier }: Claim): boolean =>
+  ['every-run', 'in-expectation', 'with-probability'].includes(quantifier.kind);
+
+export const isUpperBound = (claim: Claim): boolean => claim.is === '<=' && isOfRuns(claim);
+
+/** A claim with O(...) has a slope, but no value that could be exceeded. */
+export const hasExplicitBound = ({ original, stated }: Demo): boolean => original.theorem.claims.includes(stated);
+
+/** Whether a symbol has the unit of 1/L. */
+export const isStepSize = ({ symbolInfo }: Theorem, name: string): boolean =>
+  sameDimension(dimension(standardSymbol(name, symbolInfo)?.unit ?? '1'), dimension('X^2/F'));
+
+function demonstratedClaim({ claims }: Theorem, spec: DemoSpec, where: string): Claim {
+  const stated = claims.filter(({ expected }) => expected === 'holds');
+  const claim = spec.claim === undefined ? stated[0] : stated.find(({ name }) => name === spec.claim);
+  if (!claim) {
+    const names = stated.flatMap(({ name }) => name ?? []);
+    const advice = names.length > 0 ? suggestKnown(spec.claim ?? '', names) : 'Remove the field "claim".';
+    throw new DefinitionError({ where, problem: `the theorem has no claim ${formatValue(spec.claim)}`, advice });
+  }
+  const canRun = isUpperBound(claim) || (spec.without !== undefined && claim.is === '=' && isOfRuns(claim));
+  if (!spec.observe && !canRun)
+    throw new DefinitionError({
+      where,
+      problem: 'only an upper bound can be demonstrated: in every run, in expectation or with high probability',
+      advice: 'Name such a claim in the field "claim".',
+    });
+  return claim;
+}
+
+/**
+ * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
+ * iteration can dominate the cost.
+ */
+export function reduceToClaim({ id, theorem, library }: TheoremUnderTest, claim: Claim): TheoremUnderTest {
+  const single: Theorem = {
+    ...theorem,
+    assumptions: [...theorem.assumptions, ...claim.assumes],
+    claims: [claim],
+  };
+  const { mentioned } = theoremUnderTest(id, single, library);
+  const measures = theorem.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((key) => mentioned.has(key)));
+  return theoremUnderTest(id, { ...single, measures }, library);
+}
+
+/** Values from `first` to `last` in geometric progression. If both are integers, the values are distinct integers. */
+export function logSpaced(first: number, last: number, count: number): number[] {
+  const values = Array.from({ length: count }, (_, i) =>
+    i === count - 1 ? last : first * pow(last / first, i / (count - 1)),
+  );
+  return Number.isInteger(first) && Number.isInteger(last) ? [...new Set(values.map(Math.round))] : values;
+}
+
+/** Like {@link logSpaced}, in arithmetic progression. A range such as [0, 1] is not rounded. */
+function evenlySpaced(first: number, last: number, count: number): number[] {
+  const values = Array.from({ length: count }, (_, i) => first + ((last - first) * i) / (count - 1));
+  const isCount = Number.isInteger(first) && Number.isInteger(last) && Math.abs(last - first) > 1;
+  return isCount ? [...new Set(values.map(Math.round))] : values;
+}
+
+/** Returns one point of a declared demonstration. */
+function declaredCaseAt(
+  spec: DemoSpec,
+  { underTest, swept, where }: Pick<Demo, 'underTest' | 'swept' | 'where'>,
+  value: number,
+): DeclaredCase {
+  const parameters = [...Object.keys(underTest.theorem.parameters), 'T'];
+  const name = observesOneRun(underTest.theorem, swept) ? 'T' : swept;
+  const isFunction = typeof spec.on === 'function' && !('scenario' in spec.on);
+  const input = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
+  const given = on(input as CaseInput, name === 'k' || parameters.includes(name) ? { [name]: value } : {});
+  const declaredCase = underTest.theorem.readCase(given, where);
+  // A test case may override a constant, but the constants of a demonstration must be the certified ones.
+  const [unknown] = Object.keys(declaredCase.overrides ?? {}).filter((key) => !parameters.includes(key));
+  if (unknown !== undefined)
+    throw new DefinitionError({
+      where,
+      problem: `"${unknown}" is not a parameter`,
+      advice: suggestKnown(unknown, parameters),
+    });
+  return declaredCase;
+}

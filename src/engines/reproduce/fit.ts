@@ -1,0 +1,119 @@
+/**
+ * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
+ * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
+ */
+
+import { evaluate } from '../../language/ir/formula.js';
+import type { Claim } from '../../model/definitions/theorem.js';
+import { fitLine } from '../../numerics/fitLine.js';
+import { clopperPearsonUpper } from '../testing/statistics/limits.js';
+
+/** One run at one point of a sweep. */
+export interface Sample {
+  readonly x: number;
+  /**
+   * The left side of the claim. With the option `stepsTo`, it is the number of iterations to reach a target, or NaN.
+   */
+  readonly value: number;
+  readonly bound: number;
+  /** The left side minus the right side, at the iteration at which the claim is tested. */
+  readonly excess: number;
+  /** Whether the excess is more than rounding error. For an equality it may be negative. */
+  readonly exceeds: boolean;
+  /** The iteration at which the claim is tested, if it is not the horizon. */
+  readonly iteration?: number;
+}
+
+/** The independent runs at one point. */
+export type Samples = readonly Sample[];
+
+/** How the runs at one point are combined, which follows from the claim's quantifier. */
+export type Statistic =
+  | { readonly kind: 'every-run' | 'mean' }
+  | { readonly kind: 'quantile'; readonly failureProbability: number };
+
+export interface Point {
+  readonly x: number;
+  readonly measured: number;
+  readonly bound: number;
+}
+
+/** Runs are pooled into at most this many groups. A jackknife that deletes single runs is inconsistent for a quantile. */
+const GROUPS = 10;
+/** Quantiles of Student's t distribution with 1 to 9 degrees of freedom. */
+const T_975 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262];
+const T_999 = [318.31, 22.327, 10.215, 7.173, 5.893, 5.208, 4.785, 4.501, 4.297];
+/** The probability of a false alarm in the test of the bound at one point. It matches `T_999`. */
+const ALPHA = 1e-3;
+
+const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+function variance(values: readonly number[]): number {
+  const center = mean(values);
+  return mean(values.map((value) => (value - center) ** 2));
+}
+
+export function summarize(samples: Samples, statistic: Statistic): Point {
+  const values = samples.map(({ value }) => value);
+  const measured =
+    statistic.kind === 'quantile'
+      ? values.sort((a, b) => a - b)[Math.max(0, Math.ceil((1 - statistic.failureProbability) * values.length) - 1)]
+      : mean(values);
+  return { x: mean(samples.map(({ x }) => x)), measured, bound: mean(samples.map(({ bound }) => bound)) };
+}
+
+export function statisticOf({ quantifier }: Claim, scope: Readonly<Record<string, number>>): Statistic {
+  if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
+  return { kind: 'quantile', failureProbability: evaluate(quantifier.delta, scope) };
+}
+
+/** Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
+export function meanInterval(samples: Samples): { low: number; high: number } | undefined {
+  const values = samples.map(({ value }) => value);
+  const radius = T_975[Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
+  return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
+}
+
+/** The least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
+export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
+  fitLine(
+    points.map(({ x }) => Math.log(x)),
+    points.map((point) => Math.log(point[side])),
+  ).slope;
+
+/** The half-width of the exponent's 95% interval, by a grouped jackknife over independent runs. */
+export function jackknife(
+  points: readonly Samples[],
+  statistic: Statistic,
+  slopeOf: (points: readonly Point[]) => number = exponentOf,
+): number {
+  const groups = Math.min(GROUPS, points[0].length);
+  const without = (group: number): Point[] =>
+    points.map((samples) =>
+      summarize(
+        samples.filter((_, run) => run % groups !== group),
+        statistic,
+      ),
+    );
+  const exponents = Array.from({ length: groups }, (_, group) => slopeOf(without(group)));
+  return T_975[groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
+}
+
+/** The standard error of the mean excess. It is 0 for a single run. */
+export function standardError(samples: Samples): number {
+  const excesses = samples.map(({ excess }) => excess);
+  return samples.length > 1 ? Math.sqrt(variance(excesses) / (samples.length - 1)) : 0;
+}
+
+/** Whether the left side exceeds the bound at one point, by more than rounding and sampling error. */
+export function exceedsBound(samples: Samples, statistic: Statistic): boolean {
+  const failures = samples.filter(({ exceeds }) => exceeds).length;
+  if (failures === 0 || statistic.kind === 'every-run' || samples.length === 1) return failures > 0;
+  if (statistic.kind === 'quantile')
+    return clopperPearsonUpper(samples.length - failures, samples.length, ALPHA) < 1 - statistic.failureProbability;
+  const groups = Math.min(GROUPS, samples.length);
+  const means = Array.from({ length: groups }, (_, group) =>
+    mean(samples.filter((_, run) => run % groups === group).map(({ excess }) => excess)),
+  );
+  return mean(means) > T_999[groups - 2] * Math.sqrt(variance(means) / (groups - 1));
+}

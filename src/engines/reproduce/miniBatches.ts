@@ -1,0 +1,68 @@
+/** The noise of mini-batches, whose examples are drawn uniformly and with replacement. */
+
+import type { Noise, Objective, Problem } from '../../model/problems/problem.js';
+import type { Kernels } from '../../numerics/kernels.js';
+import type { Stream } from '../../numerics/random.js';
+
+export const drawBatch = (examples: number, size: number, random: Stream): number[] =>
+  Array.from({ length: size }, () => random.index(examples));
+
+export const drawFrom = (rows: readonly number[], size: number, random: Stream): number[] =>
+  Array.from({ length: size }, () => rows[random.index(rows.length)]);
+
+/** These bounds on a single gradient also hold for a mean of gradients, by convexity. */
+const INHERITED = ['unbiased', 'bounded-second-moment', 'bounded-noise', 'surely-bounded-gradient'];
+
+/** Averages the gradients of sampled components. `single` is the noise of sampling one of them. */
+export function miniBatches({ components = [], dim }: Problem, single: Noise, size: number): Noise {
+  if (size === 1) return single;
+  const variance = single.facts['bounded-variance'];
+  return {
+    facts: {
+      ...Object.fromEntries(Object.entries(single.facts).filter(([fact]) => INHERITED.includes(fact))),
+      ...(variance && { 'bounded-variance': [variance[0] / size] }),
+    },
+    constants: single.constants,
+    batch: size,
+    float64(kernels) {
+      const average = meanGradient(components, dim, kernels);
+      return (x, out, random) => average(drawBatch(components.length, size, random), 1, x, out);
+    },
+  };
+}
+
+/**
+ * Samples mini-batches of rows: from all of them for g(x), and from the shard of worker i for the stochastic gradient of f_i.
+ *
+ * @param byRow - The problem with one component for each row.
+ * @param weights - For each worker, the factor of its mean loss.
+ */
+export function workerBatches(
+  { components = [], dim }: Problem,
+  shards: readonly (readonly number[])[],
+  weights: readonly number[],
+  size: number,
+): Required<Pick<Noise, 'float64' | 'ofComponent'>> {
+  return {
+    float64(kernels) {
+      const average = meanGradient(components, dim, kernels);
+      return (x, out, random) => average(drawBatch(components.length, size, random), 1, x, out);
+    },
+    ofComponent(kernels) {
+      const average = meanGradient(components, dim, kernels);
+      return (i, x, out, random) => average(drawFrom(shards[i], size, random), weights[i], x, out);
+    },
+  };
+}
+
+function meanGradient(components: readonly Objective[], dim: number, kernels: Kernels) {
+  const functions = components.map((component) => component.float64(kernels));
+  const gradient = kernels.floats(dim);
+  return (batch: readonly number[], factor: number, x: Float64Array, out: Float64Array): void => {
+    out.fill(0);
+    for (const i of batch) {
+      functions[i].gradient(x, gradient);
+      kernels.addScaled(out, factor / batch.length, gradient);
+    }
+  };
+}

@@ -1,0 +1,122 @@
+/** Runs an observation: a demonstration whose own code measures the curves, for example on a trained network. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { evaluate, leavesOf, valueKey } from '../../language/ir/formula.js';
+import { formulaText } from '../../language/print/formula.js';
+import type { ObservationContext } from '../../model/reader/demoSpec.js';
+import { FLOAT_SLACK } from '../../model/simulation/tolerances.js';
+import { sharedArena } from '../../numerics/arena.js';
+import { type Stream, seededStreams } from '../../numerics/random.js';
+import type { LabeledData } from './classifiers.js';
+import { type Demo, NoExperiment } from './definition.js';
+import { type Point, type Sample, type Samples, type Statistic, summarize } from './fit.js';
+import { type BoundComparison, compareWithBound } from './separation.js';
+import type { SweepOptions } from './sweep.js';
+
+export interface ObservedCurve {
+  readonly name: string;
+  readonly samples: readonly Samples[];
+  /** The means of the runs. */
+  readonly points: readonly Point[];
+}
+
+export interface Observation {
+  readonly method: ObservedCurve;
+  /** The first is the ablation. Each ends before its first value that is not finite. */
+  readonly controls: readonly ObservedCurve[];
+  /** Set if the code returns a bound. */
+  readonly comparison?: BoundComparison;
+}
+
+type Curves = Readonly<Record<string, readonly number[]>>;
+
+const MEAN: Statistic = { kind: 'mean' };
+
+/** Averages each curve over the runs. The images are loaded only if the code reads them. */
+export function observeCurves(demo: Demo, loadData: () => LabeledData, options: SweepOptions): Observation {
+  const byRun = runCode(demo, loadData, options);
+  const [method, ...controls] = curveNames(demo, byRun).map((name): ObservedCurve => {
+    const samples = demo.values.map((x, i) => byRun.map((curves) => sampleOf(x, curves[name][i], curves.bound?.[i])));
+    return { name, samples, points: samples.map((runs) => summarize(runs, MEAN)) };
+  });
+  const observation = { method, controls: controls.map(finitePart) };
+  if (!byRun[0].bound) return observation;
+  const { is, quantifier } = demo.claim;
+  if (is !== '<=' && is !== '=')
+    throw new DefinitionError({
+      where: demo.where,
+      problem: 'the curve "bound" needs a claim with <= or =',
+      advice: 'Name such a claim in the field "claim".',
+    });
+  const statistic: Statistic = quantifier.kind === 'every-run' ? { kind: 'every-run' } : MEAN;
+  return { ...observation, comparison: compareWithBound(demo, method.samples, statistic) };
+}
+
+function runCode(demo: Demo, loadData: () => LabeledData, { seed, runs, report }: SweepOptions): Curves[] {
+  return Array.from({ length: runs }, (_, run) => {
+    report(`run ${run + 1}`, run / runs);
+    const context: ObservationContext = {
+      get data() {
+        return loadData();
+      },
+      random: seededStreams(seed, 'demo', run).of('observation'),
+      kernels: sharedArena(),
+      bound: (values) => evaluateBound(demo, values),
+      assume(holds, hypothesis) {
+        if (!holds) throw new NoExperiment(`a hypothesis does not hold: ${hypothesis}`);
+      },
+      shared: (name, compute) => sharedValue(seed, run, name, compute),
+      retuned: (measure) =>
+        Object.fromEntries(Object.entries(demo.tunings ?? {}).map(([name, tuning]) => [name, measure(tuning)])),
+    };
+    return sharedArena().during(() => demo.spec.observe?.(demo.values, context) ?? {});
+  });
+}
+
+/** The shared values of the latest seed. */
+let latest: { readonly seed: number; readonly values: Map<string, unknown> } | undefined;
+
+/** The value has its own random numbers, so no result depends on which observation computed it. */
+function sharedValue<Value>(seed: number, run: number, name: string, compute: (random: Stream) => Value): Value {
+  if (latest?.seed !== seed) latest = { seed, values: new Map() };
+  const { values } = latest;
+  const key = `${run} ${name}`;
+  if (!values.has(key)) values.set(key, compute(seededStreams(seed, 'shared', run).of(name)));
+  return values.get(key) as Value;
+}
+
+/** Returns the names of the curves other than the bound, with the method first and the ablation second. */
+function curveNames({ values, where }: Demo, byRun: readonly Curves[]): string[] {
+  const all = Object.keys(byRun[0]);
+  const others = all.filter((name) => !['bound', 'method', 'ablation'].includes(name));
+  const method = all.includes('method') ? 'method' : others.shift();
+  if (method === undefined || byRun.some((curves) => all.some((name) => curves[name]?.length !== values.length)))
+    throw new DefinitionError({
+      where,
+      problem: `"observe" must return named curves of ${values.length} numbers each`,
+      advice: 'Return { method, bound, ablation }, of which the last two are optional.',
+    });
+  return [method, ...all.filter((name) => name === 'ablation'), ...others];
+}
+
+function sampleOf(x: number, value: number, bound = Number.NaN): Sample {
+  const excess = value - bound;
+  return { x, value, bound, excess, exceeds: Math.abs(excess) > FLOAT_SLACK * Math.abs(bound) };
+}
+
+function finitePart(curve: ObservedCurve): ObservedCurve {
+  const end = curve.points.findIndex(({ measured }) => !Number.isFinite(measured));
+  return end < 0 ? curve : { ...curve, points: curve.points.slice(0, end) };
+}
+
+function evaluateBound({ claim, where }: Demo, values: Readonly<Record<string, number>>): number {
+  const keys = new Map(leavesOf(claim.right).map((symbol) => [formulaText(symbol, claim.notation), valueKey(symbol)]));
+  const missing = [...keys.keys()].find((name) => !Object.hasOwn(values, name));
+  if (missing !== undefined)
+    throw new DefinitionError({
+      where,
+      problem: `bound(...) has no value for "${missing}"`,
+      advice: `Give a number for each of: ${[...keys.keys()].map((name) => `"${name}"`).join(', ')}.`,
+    });
+  return evaluate(claim.right, Object.fromEntries([...keys].map(([name, key]) => [key, values[name]])));
+}

@@ -1,0 +1,240 @@
+/**
+ * Plans the demonstration of a rate from the statement of a theorem. The assumptions select the problems, the values of
+ * the bound select the swept variable, and the parameters minimize the bound.
+ */
+
+import { freeSymbols, initialKey } from '../../language/ir/formula.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { hypothesisOf, isOfFamily } from '../../model/simulation/hypotheses.js';
+import {
+  type ComposedInstance,
+  measuredSymbols,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { pow } from '../../numerics/pow.js';
+import { type Demo, type Goal, isUpperBound, logSpaced, NoExperiment, reduceToClaim } from './definition.js';
+import { gradientModel, gradientsPerIteration, hasGrowingEpochs } from './probes.js';
+import { chooseProblems, type Problems, withConstantsOf } from './problems.js';
+import { expectTuned, HORIZON, iterationsTo, type TunedTestCase, tune } from './tuning.js';
+import { WORK_LIMIT } from './work.js';
+
+type Plan = Pick<Demo, 'spec' | 'swept' | 'values' | 'casesAt' | 'goal' | 'settles' | 'next' | 'countsGradients'>;
+
+const POINTS = 6;
+/** The number of gradients in one run. Budgets in seconds would make the result depend on the machine. */
+const BUDGET = 300_000;
+/** A sweep may exceed the budget by this factor to cover the required range. */
+const OVERDRAFT = 100;
+/** An iteration at which every geometric term has vanished. */
+const LATE = 2 ** 26;
+/** Noise in this many coordinates makes the value of a single iterate concentrate. */
+const MANY_COORDINATES = 64;
+/** The size of the noise if no parameter lowers the floor that it causes. */
+const NEGLIGIBLE = 1e-30;
+const LARGE_TILT = 1000;
+/** The gradients of components do not vanish at the minimizer, so they cancel with a rounding error. */
+const ACCURACY = { usual: 1e-20, ofSums: 1e-12 };
+
+/** Returns the claims that bound a measured quantity by a formula in the number of iterations. */
+export function rateClaims(theorem: Theorem): Claim[] {
+  if (!theorem.method || theorem.isLemma || theorem.problem || theorem.observe) return [];
+  const measured = measuredSymbols({ theorem } as TheoremUnderTest);
+  const initial = new Set(theorem.measures.map(({ symbol }) => initialKey(symbol)));
+  const varies = (symbol: string): boolean => measured.has(symbol) && !initial.has(symbol);
+  const orders = theorem.asymptoticClaims.flatMap(({ claim, accuracy }) => (accuracy ? [] : claim));
+  return [...theorem.claims, ...orders].filter((claim) => {
+    const symbols = freeSymbols(claim.right);
+    const isRate = !symbols.some(varies) && symbols.some((symbol) => symbol === 'k' || symbol === 'T');
+    return claim.expected === 'holds' && isUpperBound(claim) && isRate && freeSymbols(claim.left).some(varies);
+  });
+}
+
+/**
+ * Plans a demonstration of one of the {@link rateClaims}.
+ *
+ * @throws {@link NoExperiment} with the reason if no problem or no sweep fits.
+ */
+export function planDemo(original: TheoremUnderTest, stated: Claim): Demo {
+  const underTest = reduceToClaim(original, stated);
+  const problems = chooseProblems(underTest);
+  const noiseless: Problems = { ...problems, at: (sizes) => problems.at({ ...sizes, noise: NEGLIGIBLE }) };
+  const noisy = chooseSweep(underTest, problems);
+  const plan = noisy ?? chooseSweep(underTest, noiseless);
+  if (!plan) throw new NoExperiment('the bound hardly changes with the number of iterations');
+  const where = `theorem ${original.id}`;
+  const spec = noisy
+    ? plan.spec
+    : { ...plan.spec, note: 'Noise and heterogeneity are turned off, because tuning does not lower their floor.' };
+  return {
+    ...plan,
+    spec,
+    where,
+    original,
+    stated,
+    underTest,
+    claim: stated,
+    workLimit: WORK_LIMIT,
+  };
+}
+
+function chooseSweep(underTest: TheoremUnderTest, problems: Problems): Plan | undefined {
+  const typical = expectTuned(underTest, problems.at(), HORIZON, { cost: () => 1 });
+  if (hasGrowingEpochs(underTest, typical.testCase))
+    throw new NoExperiment('each iteration uses more gradients than the one before, so long runs take too long');
+  const steps = BUDGET / gradientsPerIteration(underTest, typical.testCase);
+  const [late, later] = [LATE, 2 * LATE].map(typical.bound);
+  if (!underTest.mentioned.has('T')) {
+    if (late < pow(NEGLIGIBLE, 0.75) && later === late) return sweepLinearRate(underTest, problems, steps);
+    const epochs = late > typical.bound(1) ? sweepEpochs(underTest, problems, typical.testCase) : undefined;
+    if (epochs) return epochs;
+    const floor = later === late ? sweepFloor(underTest, problems, steps) : undefined;
+    if (floor) return floor;
+  }
+  // A bound that does not depend on the heterogeneity is tested where a method without that property fails.
+  const heterogeneous: Problems = { ...problems, at: (sizes) => problems.at({ ...sizes, tilt: LARGE_TILT }) };
+  const tilted = tune(underTest, heterogeneous.at(), HORIZON, { fixed: typical.testCase.parameters });
+  return sweepIterations(underTest, tilted?.bound(LATE) === late ? heterogeneous : problems, steps);
+}
+
+/** Counts the iterations to a fixed accuracy, against the condition number or the spectral gap of a ring. */
+function sweepLinearRate(underTest: TheoremUnderTest, problems: Problems, steps: number): Plan {
+  const stepsTo = problems.hasComponents ? ACCURACY.ofSums : ACCURACY.usual;
+  const goal: Goal = { cost: (bound) => iterationsTo(bound, stepsTo) };
+  const tuneOn = (instance: ComposedInstance): TunedTestCase => expectTuned(underTest, instance, HORIZON, goal);
+  if (!problems.hasSpectrum && problems.at().network)
+    return {
+      spec: { stepsTo: 1e-6, against: 'spectralGap', xLabel: 'spectral gap of rings with 6 to 64 nodes' },
+      swept: 'n',
+      values: logSpaced(6, 64, POINTS),
+      casesAt: (n) => [tuneOn(problems.at({ n })).testCase],
+    };
+  if (!problems.hasSpectrum || !problems.hasConditionNumber)
+    throw new NoExperiment('the rate is linear, but the problems have no condition number to sweep');
+  const tuneAt = (spread: number): TunedTestCase => tuneOn(problems.at({ d: 16, flattest: 1 / spread }));
+  const last = [10_000, 3000, 1000, 300].find((spread) => tuneAt(spread).cost <= 3 * steps) ?? 100;
+  const { cost, scope } = tuneAt(last);
+  expectAffordable(cost / 10, steps);
+  return {
+    spec: { stepsTo, ...conditionAxis(scope) },
+    swept: 'kappa',
+    values: logSpaced(Math.min(10, last / 100), last, POINTS),
+    casesAt: (spread) => [tuneAt(spread).testCase],
+    goal,
+  };
+}
+
+/**
+ * Counts the gradients to a fixed accuracy, if the rate is linear only for long enough epochs. Counting iterations would
+ * make the epochs infinitely long.
+ *
+ * @param typical - A test case on which the bound grows.
+ */
+function sweepEpochs(underTest: TheoremUnderTest, problems: Problems, typical: TestCase): Plan | undefined {
+  if (!problems.hasSpectrum || !problems.hasConditionNumber) return undefined;
+  const gradients = gradientModel(underTest, typical);
+  if (!gradients) return undefined;
+  const cost: Goal['cost'] = (bound, scope) => {
+    const iterations = iterationsTo(bound, ACCURACY.ofSums);
+    // Where the bound grows, its growth over some iterations leads the search toward longer epochs.
+    return Number.isFinite(iterations) ? iterations * gradients(scope) : bound(9) / bound(1) / NEGLIGIBLE;
+  };
+  const goal: Goal = { cost };
+  const instanceAt = (spread: number): ComposedInstance => problems.at({ d: 16, flattest: 1 / spread });
+  const costAt = (spread: number): number => tune(underTest, instanceAt(spread), HORIZON, goal)?.cost ?? Infinity;
+  const last = [3000, 1000, 300].find((spread) => costAt(spread) <= 3 * BUDGET) ?? 100;
+  if (!(costAt(last) <= OVERDRAFT * BUDGET)) return undefined;
+  const { scope } = expectTuned(underTest, instanceAt(last), HORIZON, goal);
+  const yLabel = `gradients to relative accuracy ${ACCURACY.ofSums.toExponential()}`;
+  return {
+    spec: { stepsTo: ACCURACY.ofSums, yLabel, ...conditionAxis(scope) },
+    swept: 'kappa',
+    values: logSpaced(last / 100, last, POINTS),
+    casesAt: (spread) => [expectTuned(underTest, instanceAt(spread), HORIZON, goal).testCase],
+    goal,
+    countsGradients: true,
+  };
+}
+
+const conditionAxis = (scope: TunedTestCase['scope']): Plan['spec'] =>
+  'kappa' in scope ? { against: 'kappa' } : { xLabel: 'ratio of the extreme curvatures' };
+
+function expectAffordable(needed: number, steps: number): void {
+  if (needed > OVERDRAFT * steps) throw new NoExperiment('the bound falls too slowly for a sweep over two decades');
+}
+
+/** Measures the level at which a run settles, against the parameter that lowers the limit of the bound most. */
+function sweepFloor(underTest: TheoremUnderTest, problems: Problems, steps: number): Plan | undefined {
+  const instance = problems.at(problems.hasComponents ? {} : { d: MANY_COORDINATES });
+  const { parameters } = expectTuned(underTest, instance, HORIZON, { cost: () => 1 }).testCase;
+  const changed = (name: string, value: number, T = HORIZON): TunedTestCase | undefined =>
+    tune(underTest, instance, T, { fixed: { ...parameters, [name]: value } });
+  const gains = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
+    const hypothesis = hypothesisOf(rule);
+    if (hypothesis.kind !== 'range' || hypothesis.isInteger || isOfFamily(underTest.theorem, name)) return [];
+    const [before, after] = [10, 1000].map((by) => changed(name, parameters[name] / by)?.bound(2 ** 40) ?? Number.NaN);
+    return before / after > 5 ? [{ name, gain: before / after }] : [];
+  });
+  if (gains.length === 0) return undefined;
+  const { name } = gains.reduce((a, b) => (b.gain > a.gain ? b : a));
+  const settlingTime = (value: number): number => {
+    const bound = changed(name, value)?.bound ?? (() => Number.NaN);
+    return pow(2, Math.ceil(Math.log2(Math.max(1024, 2 * iterationsTo(bound, 1.1 * bound(2 ** 40))))));
+  };
+  const first = parameters[name];
+  const last = [first / 1000, first / 300].find((value) => settlingTime(value) <= steps / 4) ?? first / 100;
+  expectAffordable(10 * settlingTime(last), steps);
+  return {
+    spec: { note: 'Each value is a mean over the second half of a run, where the bound is within 10% of its limit.' },
+    settles: true,
+    next: last / 4,
+    swept: name,
+    values: logSpaced(first, last, POINTS),
+    casesAt: (value) => [
+      expectTuned(underTest, instance, settlingTime(value), { fixed: { ...parameters, [name]: value } }).testCase,
+    ],
+  };
+}
+
+/** Sweeps T if the bound or its best parameters depend on the horizon, and otherwise k. */
+function sweepIterations(underTest: TheoremUnderTest, problems: Problems, steps: number): Plan | undefined {
+  const isSingle = problems.hasConditionNumber || !problems.hasSpectrum;
+  const base = problems.at(isSingle ? { d: MANY_COORDINATES } : {});
+  const last = [65_536, 16_384].find((T) => T <= steps / (isSingle ? 3 : 1)) ?? HORIZON;
+  const [early, late] = [last / 16, last].map((T) => expectTuned(underTest, base, T));
+  if (!(Math.abs(Math.log(late.cost / early.cost)) > 0.1 * Math.log(16))) return undefined;
+  const { T, ...free } = late.testCase.parameters;
+  const values = logSpaced(last / pow(4, POINTS - 1), last, POINTS);
+  const isRetuned =
+    underTest.mentioned.has('T') ||
+    Object.keys(free).some((name) => Math.abs(Math.log(early.scope[name] / late.scope[name])) > 0.25) ||
+    !tune(underTest, base, values[0], { fixed: free });
+  const flatter = isSingle ? [] : flatterProblems(underTest, problems, late);
+  function casesAt(horizon: number): TestCase[] {
+    const { testCase } = expectTuned(underTest, base, horizon, isRetuned ? {} : { fixed: free });
+    // No first-order method makes progress on a curvature far below 1/T^2.
+    const reachable = flatter.slice(0, Math.log2(horizon) + 1);
+    const fixed = testCase.parameters;
+    return [testCase, ...reachable.flatMap((flat) => tune(underTest, flat, fixed.T, { fixed })?.testCase ?? [])];
+  }
+  return { spec: {}, swept: isRetuned ? 'T' : 'k', values, next: 4 * last, casesAt, goal: {} };
+}
+
+/**
+ * Returns one problem with a wide spectrum, and problems with narrow spectra at 1/4, 1/16, ... A sublinear rate is a
+ * statement about the hardest of them at each horizon, since any single one is eventually solved faster.
+ */
+function flatterProblems(underTest: TheoremUnderTest, problems: Problems, steep: TunedTestCase): ComposedInstance[] {
+  const { instance, parameters } = steep.testCase;
+  const flatten = (i: number, growth: number): ComposedInstance =>
+    withConstantsOf(underTest, instance, problems.at({ scale: pow(4, -i), D: pow(growth, i) }));
+  // The initial distance or the initial gap stays fixed, whichever the bound depends on.
+  const [atDistance, atGap] = [1, 2].map((growth) => {
+    const flat = tune(underTest, flatten(6, growth), parameters.T, { fixed: parameters });
+    return flat ? Math.abs(Math.log(flat.cost / steep.cost)) : Number.POSITIVE_INFINITY;
+  });
+  const keepsGap = atGap < atDistance - 0.01;
+  const narrow = Array.from({ length: 16 }, (_, i) => flatten(i + 1, keepsGap ? 2 : 1));
+  const wide = withConstantsOf(underTest, instance, problems.at({ d: 32, flattest: 1e-10 }));
+  return keepsGap ? narrow : [wide, ...narrow];
+}

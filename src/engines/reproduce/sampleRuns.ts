@@ -1,0 +1,175 @@
+/** Runs a planned method several times, and records the measure and its bound at chosen iterations. */
+
+import { freeSymbols } from '../../language/ir/formula.js';
+import { isMeasured, type Measure } from '../../model/definitions/measure.js';
+import { comparer, rowScope } from '../../model/simulation/compare.js';
+import { floatField, measuredSymbols, type Observed, prepare } from '../../model/simulation/prepareTestCase.js';
+import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
+import { seededStreams, watchedStreams } from '../../numerics/random.js';
+import { floatsOf } from '../../numerics/spaces/float64.js';
+import { type Cost, CostMeter, meanCost, type Prices } from './cost.js';
+import { logSpaced } from './definition.js';
+import { type Sample, type Samples, type Statistic, statisticOf } from './fit.js';
+import type { RunPlan } from './planRun.js';
+import type { SharedMeasure } from './sharedMeasure.js';
+import { withSparseGradients } from './sparseMeasure.js';
+import type { SweepOptions } from './sweep.js';
+
+export interface SampledRuns {
+  readonly plan: RunPlan;
+  /** The runs at each recorded iteration. The bound is NaN where the claim does not apply. */
+  readonly points: readonly Samples[];
+  /** The statistic that the claim bounds. */
+  readonly statistic: Statistic;
+  /** The constants and the parameters. */
+  readonly scope: Readonly<Record<string, number>>;
+  /** Some pairs of consecutive iterates of the first run. */
+  readonly visited: readonly Float64Array[];
+  /** For each run, the iterate at each recorded iteration. The maps are empty without `keepsIterates`. */
+  readonly iterates: readonly ReadonlyMap<number, Float64Array>[];
+  /** The mean cost at each recorded iteration. */
+  readonly costs: ReadonlyMap<number, Cost>;
+  readonly calls: CostMeter['calls'];
+  readonly isRandom: boolean;
+}
+
+/** Half of the iterations suit a logarithmic axis, and half a linear one. All but the last are multiples of the period. */
+function recordedIterations(T: number, period: number, maxPoints: number): number[] {
+  const count = Math.floor(T / period);
+  const half = Math.floor(maxPoints / 2);
+  const even = Array.from({ length: Math.min(count + 1, maxPoints) }, (_, i) => i);
+  const spread = () => [
+    ...even.slice(0, half).map((i) => Math.round((i * count) / half)),
+    ...logSpaced(1, count, half),
+  ];
+  const periods = count < maxPoints ? even : spread();
+  return [...new Set([...periods.map((i) => i * period), T])].sort((a, b) => a - b);
+}
+
+/** A run on a training set has at most this many points, since each costs a pass over the examples. */
+const TRAINING_POINTS = 24;
+
+export interface SamplingOptions extends SweepOptions {
+  readonly prices: Prices;
+  /** The number of iterations in a round, if only the ends of the rounds are to be recorded. */
+  readonly period: number;
+  /** Whether full gradients and losses in the measure are evaluated at log-spaced iterations only. */
+  readonly isApproximate: boolean;
+  /** The largest number of recorded iterations, apart from the end of an incomplete period. */
+  readonly maxPoints: number;
+  readonly keepsIterates: boolean;
+}
+
+/** The random numbers depend only on the seed and the number of the run, so all methods get the same mini-batches. */
+export function sampleRuns(plan: RunPlan, shared: SharedMeasure, options: SamplingOptions): SampledRuns {
+  const { seed, runs, report, prices, period, isApproximate, maxPoints, keepsIterates } = options;
+  const { underTest, testCase, claim } = plan;
+  const { T } = testCase.parameters;
+  const visited = new Map<number, Float64Array>();
+  const meter = new CostMeter(prices, plan.isGossip);
+  const needed = neededMeasures(plan, shared).map((measure) =>
+    isApproximate ? withSparseGradients(measure) : measure,
+  );
+  let progress = (_: number): void => {};
+  const iterates: Map<number, Float64Array>[] = [];
+  const keep = (x: Float64Array, k: number): void => {
+    if (keepsIterates) iterates.at(-1)!.set(k, x.slice());
+  };
+  const measures = [...needed, meter.clock, iterateRecorder(T, visited, keep, (k) => progress(k))];
+  const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures };
+  const prepared = prepare({ ...underTest, theorem }, testCase, 'float64');
+  const at = recordedIterations(T, period, theorem.training ? Math.min(maxPoints, TRAINING_POINTS) : maxPoints);
+  const costs = new Map<number, Cost[]>(at.map((k) => [k, []]));
+  const byRun: Sample[][] = [];
+  let isRandom = false;
+  for (let run = 0; run < (isRandom ? runs : 1); run++) {
+    const streams = watchedStreams(seededStreams(seed, 'run', run), () => (isRandom = true));
+    progress = (k) => report(`run ${run + 1}`, (run + k / T) / (isRandom ? runs : 1));
+    iterates.push(new Map());
+    const observed = prepared.run(streams, at, false, ({ k }) => {
+      costs.get(k as number)!.push(meter.read(k as number));
+      return void progress(k as number);
+    });
+    byRun.push(readSamples(plan, shared, observed));
+  }
+  const points = byRun[0].map((_, i) => byRun.map((samples) => samples[i]));
+  const scope = prepared.scope as unknown as SampledRuns['scope'];
+  // A quantity that is divided by k has no value at k = 0.
+  const isDefined = ([{ x, value }]: Samples): boolean => x > 0 || Number.isFinite(value);
+  return {
+    plan,
+    points: points.filter(isDefined),
+    statistic: claim ? statisticOf(claim, scope) : { kind: 'mean' },
+    scope,
+    visited: [...visited.values()],
+    iterates,
+    costs: new Map([...costs].map(([k, all]) => [k, meanCost(all)])),
+    calls: meter.calls,
+    isRandom,
+  };
+}
+
+function neededMeasures({ underTest, claim, toGap }: RunPlan, shared: SharedMeasure): readonly Measure[] {
+  const { measures } = underTest.theorem;
+  if (!claim && !shared.claim) return [shared.measure];
+  return toGap ? [...measures, { ...shared.measure!, symbol: CONVERTED }] : measures;
+}
+
+/** The symbol of the gap next to a claim about the distance. */
+const CONVERTED = '@gap';
+
+/** Progress is also reported after this many iterations, so that a long run can be interrupted between its points. */
+const REPORT_EVERY = 4096;
+
+function iterateRecorder(
+  T: number,
+  visited: Map<number, Float64Array>,
+  keep: (x: Float64Array, k: number) => void,
+  progress: (k: number) => void,
+): Measure {
+  const pending = new Set(logSpaced(1, T, 6).flatMap((k) => [k - 1, k]));
+  const start: Measure['start'] = () => ({
+    each(x, k) {
+      if (pending.delete(k)) visited.set(k, floatsOf(x).slice());
+      if (k % REPORT_EVERY === REPORT_EVERY - 1) progress(k);
+    },
+    read(x, k) {
+      keep(floatsOf(x), k);
+      return floatField.of(0);
+    },
+  });
+  return { title: 'iterates', symbol: '@iterates', dimension: '1', latex: '', start };
+}
+
+/** If an iteration has a row for each worker, the largest value counts. */
+function readSamples(plan: RunPlan, shared: SharedMeasure, observed: Observed): Sample[] {
+  const { underTest, testCase, claim, toGap } = plan;
+  const options = { measured: measuredSymbols(underTest) };
+  const stated = claim ?? shared.claim;
+  const test = stated && comparer(stated, floatField, `theorem ${underTest.id}`, options);
+  const needed = stated ? freeSymbols(stated.left) : [];
+  const hasValue = (symbol: string, k: number): boolean =>
+    isMeasured(underTest.theorem, symbol, k, testCase.parameters.T);
+  const byIteration = new Map<number, Sample>();
+  let first = 0;
+  for (const [i, row] of observed.rows.entries()) {
+    const scope = rowScope(observed.scope, row, floatField);
+    if (!needed.every((symbol) => symbol in scope && hasValue(symbol, row.k as number))) continue;
+    const left = test ? test.left(scope) : scope[shared.measure!.symbol];
+    const x = row.k as number;
+    const value = floatField.toNumber(left);
+    if (Number.isFinite(value)) first ||= Math.abs(value);
+    let sample: Sample = { x, value, bound: Number.NaN, excess: Number.NaN, exceeds: false };
+    if (claim && test?.applies(scope)) {
+      const errors = observed.roundingErrors[i];
+      const rounding = (): number => test.rounding(scope, errors);
+      const { right: bound, outcome } = test.compare(left, test.right(scope), scope, test.floor(errors), rounding);
+      const excess = value - bound;
+      sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= CURVE_RESOLUTION * first) };
+    }
+    if (toGap) sample = { ...sample, value: floatField.toNumber(scope[CONVERTED]), bound: toGap(sample.bound) };
+    const other = byIteration.get(x);
+    if (!other || value > other.value) byIteration.set(x, sample);
+  }
+  return [...byIteration.values()];
+}

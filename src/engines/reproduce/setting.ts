@@ -1,0 +1,112 @@
+/** Describes the problem, the noise and the parameters of a sweep, so that its figure can be read alone. */
+
+import { formatNumber } from '../../common/layout.js';
+import { freeSymbols } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { formulaText } from '../../language/print/formula.js';
+import { parameterFormula } from '../../model/definitions/method.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import type { Axis } from '../../model/problems/assumption.js';
+import { statedValues, symbolText } from '../../model/simulation/describe.js';
+import { isOfFamily } from '../../model/simulation/hypotheses.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { seededStreams } from '../../numerics/random.js';
+import { arbitraryValues } from '../testing/arbitraryChoices.js';
+import { isStepSize } from './definition.js';
+import type { Sweep } from './sweep.js';
+
+/** Rounds to three digits, or to as many as six where that would give 1, which is the excluded limit of many parameters. */
+export function shortValue(value: number): string {
+  if (Number.isInteger(value)) return formatNumber(value);
+  let digits = 3;
+  while (digits < 6 && Number(value.toPrecision(digits)) === 1) digits++;
+  return formatNumber(value, digits);
+}
+
+export function describeSetting(sweep: Sweep): string[] {
+  const { underTest, casesAt, values } = sweep.demo;
+  const { instance } = sweep.lastTestCase();
+  const { objective } = buildSetup(underTest, instance);
+  const title = (axis: Axis) => instance[axis] && underTest.library.scenarios[instance[axis].scenario].title;
+  const lines = {
+    Problem: [
+      title('objective'),
+      objective && `d = ${objective.dim}`,
+      objective?.components && `${underTest.theorem.training ? 'population of' : 'n ='} ${objective.components.length}`,
+      casesAt(values[0]).length > 1 && 'hardest scale at each point',
+    ],
+    Network: [title('network')],
+    Compressor: [title('compressor')],
+    Noise: [describeNoise(sweep)],
+    Steps: describeParameters(sweep),
+    'Arbitrary values': [describeArbitraryValues(underTest, sweep.lastTestCase())],
+  };
+  return Object.entries(lines).flatMap(([label, parts]) =>
+    parts.some(Boolean) ? `${label}: ${parts.filter(Boolean).join(', ')}` : [],
+  );
+}
+
+/** The number of iterations whose arbitrary values are listed, and the largest number of values. */
+const LISTED = { steps: 8, values: 8 };
+
+/** Lists the first values that a run of a system takes for its arbitrary variables, such as delays. */
+export function describeArbitraryValues(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
+  const { system, instance } = underTest.theorem;
+  if (!system || !instance) return undefined;
+  const steps = Math.min(LISTED.steps, testCase.parameters.T);
+  const values = Object.entries(arbitraryValues(underTest, testCase, seededStreams(0), steps));
+  const texts = values.map(([name, [first, ...others]]) =>
+    others.length > 0 ? `${name} = (${shortValue(first)}, ...)` : `${name} = ${shortValue(first)}`,
+  );
+  return [...texts.slice(0, LISTED.values), '... (a periodic pattern, not the worst case)'].join(', ');
+}
+
+export function describeNoise(sweep: Sweep): string {
+  const { underTest } = sweep.demo;
+  const { instance } = sweep.lastTestCase();
+  const { noise } = buildSetup(underTest, instance);
+  const title = instance.noise && underTest.library.scenarios[instance.noise.scenario].title;
+  const variance = noise?.facts['bounded-variance']?.[0];
+  const error = noise?.facts['absolute-error']?.[0];
+  const parts = [
+    title ?? (sweep.isRandom ? 'only random sampling' : 'none'),
+    variance !== undefined && `variance ${shortValue(variance)}`,
+    error !== undefined && `norm ${shortValue(error)}`,
+  ];
+  return parts.filter(Boolean).join(', ');
+}
+
+/** Selects the values of the author's parameters from a scope, with some terms of each sequence. */
+export function parameterValues(theorem: Theorem, scope: Readonly<Record<string, number>>): Record<string, number> {
+  const isParameter = (name: string): boolean => name in theorem.parameters || !(name in scope);
+  const entries = Object.entries(statedValues(theorem, scope));
+  return Object.fromEntries(entries.filter(([name, value]) => isParameter(name) && Number.isFinite(value)));
+}
+
+/** Lists the formulas of the parameters, and the values of the free ones from the first to the last point. */
+function describeParameters({ demo }: Sweep): string[] {
+  const { theorem } = demo.underTest;
+  const { method, notation } = theorem;
+  const [first, last] = [demo.values[0], demo.values.at(-1)!].map((value) => demo.casesAt(value)[0].parameters);
+  const print = (formula: Expr): string =>
+    freeSymbols(formula).some((name) => isOfFamily(theorem, name))
+      ? 'an admissible choice'
+      : formulaText(formula, notation);
+  const ofMethod = Object.keys(method?.parameters ?? {}).flatMap((name) => {
+    const text = print(parameterFormula({ method: method!, with: theorem.with }, name));
+    return text === symbolText(theorem, name) ? [] : `${symbolText(theorem, name)} = ${text}`;
+  });
+  const ofTheorem = Object.entries(theorem.parameters).flatMap(([name, rule]) => {
+    if (isOfFamily(theorem, name)) return [];
+    const symbol = symbolText(theorem, name);
+    const given = theorem.fixedValues?.[name];
+    if (given !== undefined) return `${symbol} = ${given}`;
+    if (rule.kind === 'formula') return `${symbol} = ${print(rule.formula)}`;
+    const [from, to] = [first[name], last[name]].map(shortValue);
+    return from === to ? `${symbol} = ${to}` : `${symbol} = ${from} to ${to}${demo.goal ? ' (tuned)' : ''}`;
+  });
+  const all = [...ofMethod, ...ofTheorem];
+  // Without a parameter for the step size, only the update rule shows it.
+  const hasStepSize = Object.keys(method?.parameters ?? {}).some((name) => isStepSize(theorem, name));
+  return hasStepSize || !method ? all : [method.rule ?? method.title, ...all];
+}

@@ -1,0 +1,416 @@
+/**
+ * Runs the demonstration of a rate, and records the measured value and the bound at each value of the swept variable.
+ *
+ * Each such value is a point of the sweep. With the option `stepsTo`, the measured value is the number of iterations
+ * until the left side of the claim has fallen by that factor.
+ */
+
+import { DefinitionError } from '../../common/errors.js';
+import { suggestKnown } from '../../common/suggestions.js';
+import { AXES } from '../../model/problems/assumption.js';
+import { type Comparer, comparer, rowScope } from '../../model/simulation/compare.js';
+import { isOfFamily } from '../../model/simulation/hypotheses.js';
+import {
+  buildSetup,
+  floatField,
+  measuredSymbols,
+  type Prepared,
+  prepare,
+  scopeOf,
+  type TestCase,
+} from '../../model/simulation/prepareTestCase.js';
+import { exactTestCase, ruledOut } from '../../model/simulation/userTestCase.js';
+import { type Streams, seededStreams, watchedStreams } from '../../numerics/random.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import { type Demo, logSpaced, NoExperiment, observesOneRun } from './definition.js';
+import { type Sample, type Samples, type Statistic, statisticOf, summarize } from './fit.js';
+import { gradientsPerIteration } from './probes.js';
+import { WorkCounter, WorkExceeded, workPerIteration } from './work.js';
+
+export interface SweepOptions {
+  readonly seed: number;
+  /** The number of runs, if the method turns out to be random. */
+  readonly runs: number;
+  /** The most work that the sweep may use, in partial derivatives. Default: no limit. */
+  readonly workLimit?: number;
+  /** Prepares the runs of a control instead of those of the method. */
+  readonly control?: (testCase: TestCase) => Prepared;
+  /** Called before each run and during long ones, with the fraction of the runs that are finished. */
+  readonly report: (message: string, fraction: number) => void;
+}
+
+/** The cap on iterations for `stepsTo`: this multiple of what the bound needs, and at most `MAX_STEPS`. */
+const PATIENCE = 4;
+const MAX_STEPS = 3_000_000;
+/** A control may take this many iterations even if the bound needs far fewer. */
+const CONTROL_STEPS = 300_000;
+/** Up to this horizon, all problems of a point are tried. */
+const SHORT_RUN = 1024;
+/** A run that ends in NaN is searched for an overflow in this many iterations. */
+const OVERFLOW_STEPS = 10_000;
+/** The iterations at which `stepsTo` is tested, about 1% apart. A bound may need many more than a run is allowed. */
+const GRID = [0, ...logSpaced(1, 1e12, 2800)];
+
+type Scope = Readonly<Record<string, Scalar>>;
+const toNumber = floatField.toNumber;
+
+/** Allows sizes beyond the ranges of the scenarios. */
+const unchecked = (instance: TestCase['instance']): TestCase['instance'] => ({
+  ...instance,
+  ...Object.fromEntries(AXES.flatMap((axis) => (instance[axis] ? [[axis, { ...instance[axis], beyond: true }]] : []))),
+});
+
+/** The points of a demonstration, computed on demand and at most once. */
+export class Sweep {
+  /** Whether a run has drawn a random number so far. */
+  isRandom = false;
+  readonly work: WorkCounter;
+  private readonly test: Comparer;
+  private readonly points: Samples[] = [];
+  /** The hardest test case at each point, with its position among the alternatives. */
+  private readonly chosen: { readonly testCase: TestCase; readonly index: number }[] = [];
+  /** The gradients in one iteration at each point. */
+  private readonly gradients: number[] = [];
+  private readonly instances = new Map<string, TestCase['instance']>();
+
+  constructor(
+    readonly demo: Demo,
+    readonly options: SweepOptions,
+  ) {
+    this.work = new WorkCounter(options.workLimit ?? Number.POSITIVE_INFINITY);
+    this.test = comparer(demo.claim, floatField, demo.where, { measured: measuredSymbols(demo.underTest) });
+  }
+
+  /** Returns the first `count` points. */
+  first(count: number): readonly Samples[] {
+    const { underTest, swept, values, goal } = this.demo;
+    // A control that reaches the limit on work keeps its earlier points, so it needs a run for each.
+    const mayBeCutShort = this.options.control && this.options.workLimit !== undefined;
+    if (observesOneRun(underTest.theorem, swept) && !goal && !mayBeCutShort && this.points.length === 0)
+      this.points.push(
+        ...this.sample(values.at(-1)!, 0, (prepared, streams, progress) =>
+          this.observe(prepared, streams, values, progress),
+        ),
+      );
+    for (let i = this.points.length; i < count; i++) {
+      // The first point shows whether the method is random.
+      if (i === 1 && this.demo.settles) this.work.expectRoomFor(this.workOf(values.slice(i, count)));
+      this.points.push(
+        ...this.sample(values[i], i, (prepared, streams, progress) => [
+          this.demo.spec.stepsTo === undefined
+            ? this.observeEnd(prepared, streams, values[i], progress)
+            : this.inUnitsOfPlot(this.countSteps(prepared, streams, values[i], progress), i),
+        ]),
+      );
+    }
+    return this.points.slice(0, count);
+  }
+
+  /** Converts numbers of iterations to numbers of gradients, if the plan counts those. */
+  private inUnitsOfPlot(sample: Sample, point: number): Sample {
+    if (!this.demo.countsGradients) return sample;
+    const gradients = (this.gradients[point] ??= gradientsPerIteration(
+      this.demo.underTest,
+      this.chosen[point].testCase,
+    ));
+    return { ...sample, value: gradients * sample.value, bound: gradients * sample.bound };
+  }
+
+  /** The work of points that have one test case each, whose runs all reach the horizon. */
+  private workOf(values: readonly number[]): number {
+    const runs = this.isRandom && !this.options.control ? this.options.runs : 1;
+    return values
+      .map((value) => this.testCases(value)[0])
+      .reduce(
+        (sum, testCase) => sum + runs * testCase.parameters.T * workPerIteration(this.demo.underTest, testCase),
+        0,
+      );
+  }
+
+  /** The constants and parameters at the last point. */
+  constants(): Record<string, number> {
+    const { T, ...scope } = this.prepare(this.lastTestCase()).scope;
+    // With stepsTo, the horizon is only the cap on the iterations.
+    const horizon = this.demo.spec.stepsTo || T === undefined ? {} : { T };
+    const entries = Object.entries({ ...scope, ...horizon } as Scope);
+    const numbers = entries.map(([name, value]) => [name, toNumber(value)] as const);
+    const isInternal = (name: string): boolean => name.startsWith('@') || name.startsWith('#');
+    const isShown = (name: string): boolean => !isInternal(name) && !isOfFamily(this.demo.underTest.theorem, name);
+    return Object.fromEntries(numbers.filter(([name, value]) => isShown(name) && Number.isFinite(value)));
+  }
+
+  /**
+   * The left side at the initial point: at k = 0, or at k = T = 1 for an average over the previous iterates.
+   * It is undefined if a declared sweep changes the problem. Of several alternatives, it describes the steepest.
+   */
+  initialValue(): number | undefined {
+    if (this.instances.size > 1) return undefined;
+    const [testCase] = this.testCases(this.demo.values.at(-1)!);
+    const prepared = this.prepare({ ...testCase, parameters: { ...testCase.parameters, T: 1 } });
+    const { scope, rows } = prepared.run(seededStreams(this.options.seed), [0, 1], true);
+    const scopes = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.hasSymbols(all));
+    return scopes.map((all) => toNumber(this.test.left(all))).find((left) => left > 0 && Number.isFinite(left));
+  }
+
+  /** How the runs at one point are combined. */
+  statistic(): Statistic {
+    return statisticOf(this.demo.claim, this.scopeAt(this.chosen.length - 1));
+  }
+
+  /** The constants and parameters at one point. */
+  scopeAt(point: number): Readonly<Record<string, number>> {
+    const { underTest } = this.demo;
+    const testCase = this.chosen[point]?.testCase ?? this.lastTestCase();
+    const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+    return scope as unknown as Record<string, number>;
+  }
+
+  lastTestCase(): TestCase {
+    return this.chosen.at(-1)!.testCase;
+  }
+
+  /** The test case of a sample at a point. It ends at the iteration at which the claim was tested. */
+  testCaseOf(point: number, { iteration }: Sample): TestCase {
+    const { instance, parameters } = this.chosen[point]?.testCase ?? this.lastTestCase();
+    const isShortened = iteration !== undefined && !this.demo.underTest.mentioned.has('T');
+    return { instance, parameters: isShortened ? { ...parameters, T: iteration } : parameters };
+  }
+
+  /**
+   * Tests whether a scope has all measured values that the claim uses. Those of the previous iteration are missing at k
+   * = 0.
+   */
+  private hasSymbols(scope: Scope): boolean {
+    const measured = measuredSymbols(this.demo.underTest);
+    return [...this.demo.underTest.mentioned].every((symbol) => !measured.has(symbol) || symbol in scope);
+  }
+
+  /**
+   * Returns the test cases at one point. Equal instances are the same object, so that each problem is built only once.
+   */
+  private testCases(value: number): TestCase[] {
+    const { underTest, spec, swept, where } = this.demo;
+    return this.demo.casesAt(value).map(({ instance, parameters }) => {
+      const key = JSON.stringify(instance);
+      const params = spec.stepsTo === undefined ? parameters : { ...parameters, T: MAX_STEPS };
+      // Tuning has tested the hypotheses, and the constants are audited before an excess is reported.
+      if (this.demo.goal) return { instance, parameters: params };
+      if (underTest.theorem.method && params.T === undefined)
+        throw new DefinitionError({
+          where,
+          problem: 'the horizon T is missing',
+          advice: 'Add { T: 1000 } to on(...).',
+        });
+      // `exactTestCase` validates the constants of an instance that is larger than its scenario's range.
+      if (!this.instances.has(key))
+        this.instances.set(
+          key,
+          this.demo.isTrusted && !underTest.theorem.problem
+            ? unchecked(instance)
+            : exactTestCase(underTest, { instance, params, outside: true }).instance,
+        );
+      const testCase = { instance: this.instances.get(key)!, parameters: params };
+      const reason = ruledOut(underTest, testCase);
+      if (reason !== undefined)
+        throw new DefinitionError({ where, problem: `the hypotheses do not hold at ${swept} = ${value}: ${reason}` });
+      return testCase;
+    });
+  }
+
+  private prepare(testCase: TestCase): Prepared {
+    return this.options.control?.(testCase) ?? prepare(this.demo.underTest, testCase, 'float64');
+  }
+
+  private prepareCounted(testCase: TestCase): Prepared {
+    return this.work.watch(this.demo.underTest, testCase, this.prepare(testCase));
+  }
+
+  /**
+   * Finds the test case that ends closest to its bound. The pilot runs have their own random numbers, so that the choice
+   * does not bias the measurement. Long runs try only the first two cases, and the previous choice with its successors.
+   */
+  private chooseHardest(value: number, progress: () => void): { testCase: TestCase; index: number } {
+    const all = this.testCases(value).map((testCase, index) => ({ testCase, index }));
+    if (all.length === 1) return all[0];
+    const previous = this.chosen.at(-1)?.index ?? 0;
+    const pilots = all
+      .filter(({ index }) => value <= SHORT_RUN || index < 2 || (index >= previous && index <= previous + 2))
+      .map((choice) => {
+        const streams = seededStreams(this.options.seed, 'pilot', value);
+        const sample = this.observeEnd(this.prepareCounted(choice.testCase), streams, value, progress);
+        return { choice, ratio: Number.isNaN(sample.value) ? Number.POSITIVE_INFINITY : sample.value / sample.bound };
+      });
+    return pilots.reduce((a, b) => (b.ratio > a.ratio ? b : a)).choice;
+  }
+
+  /** Repeats a measurement for each run, and returns the samples by point. */
+  private sample(
+    value: number,
+    position: number,
+    measure: (prepared: Prepared, streams: Streams, progress: () => void) => Sample[],
+  ): Samples[] {
+    const { swept, values } = this.demo;
+    const { seed, runs, report } = this.options;
+    const label = `${swept} = ${Number(value.toPrecision(3))}`;
+    const parts = position === 0 && value === values.at(-1) ? 1 : values.length;
+    this.chosen[position] = this.chooseHardest(value, () => report(label, position / parts));
+    const prepared = this.prepareCounted(this.chosen[position].testCase);
+    const byRun: Sample[][] = [];
+    for (let run = 0; run < (this.isRandom ? runs : 1); run++) {
+      const progress = (): void => report(`${label}, run ${run + 1}`, (position + run / runs) / parts);
+      progress();
+      const streams = (): Streams => seededStreams(seed, 'demo', position, run, 0);
+      const watched = this.isRandom ? streams() : watchedStreams(streams(), () => (this.isRandom = true));
+      byRun.push(this.withOverflows(measure(prepared, watched, progress), this.chosen[position].testCase, streams));
+      if (this.options.control && Number.isNaN(byRun[run][0].value)) break;
+    }
+    return byRun[0].map((_, point) => byRun.map((samples) => samples[point]));
+  }
+
+  /**
+   * Replaces NaN by infinity if the method has diverged. An overflow soon turns into NaN, but so does 0/0 at a minimizer.
+   * To tell them apart, the run is repeated up to its first value that is not finite.
+   */
+  private withOverflows(samples: Sample[], testCase: TestCase, streams: () => Streams): Sample[] {
+    const isUndefined = ({ value, iteration }: Sample): boolean => Number.isNaN(value) && iteration !== 0;
+    if (this.options.control || !this.demo.underTest.theorem.method || !samples.some(isUndefined)) return samples;
+    const prepared = this.prepare(testCase);
+    const at = Array.from({ length: Math.min(testCase.parameters.T, OVERFLOW_STEPS) }, (_, i) => i + 1);
+    const start = prepared.run(streams(), [0], true);
+    let left = 0;
+    prepared.run(streams(), at, true, (measurements) => {
+      const scope = rowScope(start.scope, measurements, floatField);
+      if (this.hasSymbols(scope) && this.test.applies(scope)) left = toNumber(this.test.left(scope));
+      return !Number.isFinite(left);
+    });
+    if (left !== Number.POSITIVE_INFINITY) return samples;
+    return samples.map((sample) => (isUndefined(sample) ? { ...sample, value: left, excess: left } : sample));
+  }
+
+  private observe(prepared: Prepared, streams: Streams, at: readonly number[], progress: () => void): Sample[] {
+    const { scope, rows } = prepared.run(streams, at, true, () => void progress());
+    const rowsAt = (k: number) => rows.filter((measurements) => measurements.k === k);
+    return at.map((k) => ({ ...this.worstOf(scope, rowsAt(k), k), iteration: k }));
+  }
+
+  private observeEnd(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
+    const horizon = prepared.scope.T === undefined ? 0 : toNumber(prepared.scope.T);
+    if (this.demo.settles) return this.observeFloor(prepared, streams, value, progress);
+    // The earlier rows only give the caller a chance to cancel.
+    const at = [...new Set([0.25, 0.5, 0.75, 1].map((fraction) => Math.ceil(fraction * horizon)))];
+    const { scope, rows } = prepared.run(streams, at, true, () => void progress());
+    // In a theorem about data, k is an input.
+    const last = this.demo.underTest.theorem.checked?.isAboutData
+      ? rows
+      : rows.filter(({ k = horizon }) => k === horizon);
+    return this.worstOf(scope, last, value);
+  }
+
+  private observeFloor(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
+    const horizon = toNumber(prepared.scope.T);
+    const at = Array.from({ length: 33 }, (_, i) => Math.ceil((horizon * (32 + i)) / 64));
+    const { scope, rows } = prepared.run(streams, at, true, () => void progress());
+    const samples = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.test.applies(all))
+      .map((all) => this.compare(all, value));
+    if (samples.length === 0) this.rejectInapplicable(value);
+    const { measured, bound } = summarize(samples, { kind: 'mean' });
+    const exceeds = samples.some((sample) => sample.exceeds);
+    return { x: samples[0].x, value: measured, bound, excess: measured - bound, exceeds };
+  }
+
+  /**
+   * Returns the comparison with the largest excess. An iteration has several if the claim is about each worker, for
+   * example.
+   */
+  private worstOf(scope: Scope, rows: readonly Readonly<Record<string, number | Scalar>>[], value: number): Sample {
+    const scopes = rows
+      .map((measurements) => rowScope(scope, measurements, floatField))
+      .filter((all) => this.test.applies(all));
+    if (scopes.length === 0) this.rejectInapplicable(value);
+    return scopes.map((all) => this.compare(all, value)).reduce((a, b) => (b.excess > a.excess ? b : a));
+  }
+
+  private rejectInapplicable(value: number): never {
+    throw new NoExperiment(`the condition of the claim fails at ${this.demo.swept} = ${value}`);
+  }
+
+  private compare(scope: Scope, swept: number): Sample {
+    const left = this.test.left(scope);
+    const right = this.test.right(scope);
+    const value = toNumber(left);
+    const bound = toNumber(right);
+    const exceeds = this.test.compare(left, right, scope, 0).outcome === 'violated';
+    return { x: this.abscissa(scope, swept), value, bound, excess: value - bound, exceeds };
+  }
+
+  private abscissa(scope: Scope, swept: number): number {
+    const { spec, where } = this.demo;
+    if (spec.against === undefined) return swept;
+    if (Object.hasOwn(scope, spec.against)) return toNumber(scope[spec.against]);
+    const advice = suggestKnown(
+      spec.against,
+      Object.keys(scope).filter((name) => !name.startsWith('@')),
+    );
+    throw new DefinitionError({ where, problem: `against names the unknown symbol "${spec.against}"`, advice });
+  }
+
+  /** Counts the iterations that the run and the bound need to reach the same target. */
+  private countSteps(prepared: Prepared, streams: Streams, value: number, progress: () => void): Sample {
+    const { test, demo } = this;
+    const start = prepared.run(streams, [0, 1], true);
+    const initial = start.rows
+      .map((measurements) => rowScope(start.scope, measurements, floatField))
+      .find((scope) => this.hasSymbols(scope) && toNumber(test.left(scope)) > 0);
+    if (!initial) throw new NoExperiment('the left side is not positive at the start');
+    const target = demo.spec.stepsTo! * toNumber(test.left(initial));
+    const later = { ...initial };
+    const bound = GRID.find((k) => {
+      later.k = floatField.of(k);
+      return k > 0 && toNumber(test.right(later)) <= target && test.applies(later);
+    });
+    if (bound === undefined)
+      throw new NoExperiment(`the bound does not fall to ${target.toPrecision(3)} where it applies`);
+    // A run that stops before the bound's iteration counts with the left side 0 there, which cannot overstate the mean.
+    let sample: Sample = {
+      x: this.abscissa(initial, value),
+      value: Number.NaN,
+      bound,
+      excess: -target,
+      exceeds: false,
+      iteration: bound,
+    };
+    const cap = Math.max(PATIENCE * bound, this.options.control ? Math.min(CONTROL_STEPS, bound ** 2) : 0);
+    const at = GRID.filter((k) => k > 0 && k <= Math.min(MAX_STEPS, cap));
+    prepared.run(streams, at, true, (measurements) => {
+      progress();
+      const scope = rowScope(start.scope, measurements, floatField);
+      const left = toNumber(test.left(scope));
+      // A bound on every run is tested up to its first excess, and a mean at one iteration that is common to all runs.
+      const isTested =
+        demo.claim.quantifier.kind === 'every-run' ? !sample.exceeds && left > target : measurements.k === bound;
+      if (isTested && test.applies(scope)) {
+        const { excess, exceeds } = this.compare(scope, value);
+        sample = { ...sample, excess, exceeds, iteration: measurements.k as number };
+      }
+      if (left <= target) sample = { ...sample, value: measurements.k as number };
+      return left <= target || !Number.isFinite(left);
+    });
+    return sample;
+  }
+}
+
+/** Replaces a finished sweep by one that is three to four times as long, unless that exceeds the limit on work. */
+export function refineIfAffordable(finished: Sweep, longer: Sweep): Sweep {
+  if (3 * finished.work.used > longer.work.limit) return finished;
+  try {
+    longer.first(longer.demo.values.length);
+    return longer;
+  } catch (error) {
+    if (error instanceof WorkExceeded) return finished;
+    throw error;
+  }
+}

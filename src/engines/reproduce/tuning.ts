@@ -1,0 +1,113 @@
+/** Evaluates and tunes the bound of a theorem with a single claim, without running the method. */
+
+import { compile, freeSymbols } from '../../language/ir/formula.js';
+import { conjuncts } from '../../language/ir/traverse.js';
+import { evaluateGiven, solveDefinitions } from '../../model/simulation/givenValues.js';
+import {
+  buildSetup,
+  type ComposedInstance,
+  constantsOf,
+  floatField,
+  measuredSymbols,
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { fewestIterations, minimizeBound } from '../../model/simulation/tuneBound.js';
+import { ruledOut } from '../../model/simulation/userTestCase.js';
+import { float64 } from '../../numerics/arithmetic.js';
+import { seededStreams } from '../../numerics/random.js';
+import { type Goal, NoExperiment } from './definition.js';
+
+type Values = Record<string, number>;
+type Bound = (k: number) => number;
+
+/** The horizon at which conditions are tested if the parameters do not depend on it. */
+export const HORIZON = 4096;
+
+export interface TunedTestCase {
+  readonly testCase: TestCase;
+  readonly scope: Readonly<Values>;
+  readonly bound: Bound;
+  /** The value of the cost that was minimized. */
+  readonly cost: number;
+}
+
+/** The number of iterations after which a bound is at most a target. It may be infinite. */
+export const iterationsTo = (bound: Bound, target: number): number =>
+  fewestIterations((k) => bound(k) <= target, 1e12) ?? Number.POSITIVE_INFINITY;
+
+/**
+ * Chooses admissible parameters for which the claim applies at the horizon. If there are none, it tries one iteration
+ * less, since some schedules have the length 2^m - 1.
+ */
+export function tune(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  horizon: number,
+  { cost, fixed: usual }: Goal = {},
+): TunedTestCase | undefined {
+  const { parameters: rules, claims } = underTest.theorem;
+  const [{ right, when }] = claims;
+  const measured = measuredSymbols(underTest);
+  const conditions = (when ? conjuncts(when) : [])
+    .filter((condition) => !freeSymbols(condition).some((symbol) => measured.has(symbol)))
+    .map((condition) => compile(condition, float64));
+  const constants = constantsOf(underTest, instance, buildSetup(underTest, instance), floatField) as unknown as Values;
+  const isKnown = (name: string) => name in constants || name in rules || measured.has(name) || /^[kTi]$/.test(name);
+  const unknown = [...underTest.mentioned].filter((name) => !isKnown(name));
+  if (unknown.length > 0) throw new NoExperiment(`the problems have no constant ${unknown.join(', ')}`);
+  const usesInitialValues = freeSymbols(right).some((symbol) => measured.has(symbol));
+  const evaluate = compile(right, float64);
+
+  for (const T of [horizon, horizon - 1]) {
+    const fixed = { ...usual, ...fixedParameters(underTest, instance, T) };
+    const caseOf = (free: Values): TestCase => ({ instance, parameters: { ...free, T } });
+    const isAdmissible = (free: Values): boolean => ruledOut(underTest, caseOf(free)) === undefined;
+    const boundIn =
+      (scope: Values): Bound =>
+      (k) =>
+        evaluate(Object.assign(scope, { k }));
+    const score = (scope: Values, free: Values): number => {
+      if (!conditions.every((holds) => holds(scope))) return Number.NaN;
+      if (usesInitialValues) {
+        if (!isAdmissible(free)) return Number.NaN;
+        Object.assign(scope, prepare(underTest, caseOf(free), 'float64').run(seededStreams(0), [0], true).scope);
+      }
+      return cost ? cost(boundIn(scope), scope) : evaluate(scope);
+    };
+    const best = minimizeBound(rules, { ...constants, T, k: T }, score, { fixed, isAdmissible, staysTypical: true });
+    if (best) return { testCase: caseOf(best.free), scope: best.scope, bound: boundIn(best.scope), cost: best.value };
+  }
+  return undefined;
+}
+
+export function expectTuned(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  T: number,
+  goal?: Goal,
+): TunedTestCase {
+  const tuned = tune(underTest, instance, T, goal);
+  if (tuned) return tuned;
+  const given = Object.entries(underTest.theorem.fixedValues ?? {}).map(([name, value]) => `${name} = ${value}`);
+  const parameters = given.length > 0 ? `parameters with ${given.join(', ')}` : 'parameters';
+  throw new NoExperiment(`no ${parameters} were found for which the claim applies after ${T} iterations`);
+}
+
+/** The constants of a problem and the horizon, with D and Delta even if the theorem does not use them. */
+export function allConstants(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values {
+  const mentioning = { ...underTest, mentioned: new Set(['D', 'Delta']) };
+  return { ...constantsOf(mentioning, instance, buildSetup(underTest, instance), floatField), T };
+}
+
+/** Evaluates the values that the user gave, on one problem. */
+export const givenNumbers = (underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values =>
+  evaluateGiven(underTest.theorem, underTest.theorem.fixedValues ?? {}, () => allConstants(underTest, instance, T));
+
+/** The free parameters that the user's values determine. A value that contradicts its definition is kept. */
+export function fixedParameters(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Values {
+  const { parameters, fixedValues } = underTest.theorem;
+  if (!fixedValues) return {};
+  return solveDefinitions(parameters, givenNumbers(underTest, instance, T), allConstants(underTest, instance, T));
+}

@@ -1,0 +1,423 @@
+/**
+ * Decides whether an excess over a bound in float64 is a counterexample or an effect of rounding.
+ *
+ * Suspicious comparisons are repeated in several arithmetics with more digits. A snapping arithmetic treats a value
+ * within rounding of a jump, as in floor or in a comparison, as being exactly at the jump. A closed formula of numbers
+ * must also fail in interval arithmetic, which is rigorous.
+ */
+
+import { UnsupportedError } from '../../common/errors.js';
+import { abortingAfter, noteCutShort } from '../../common/work.js';
+import { conjunction } from '../../language/ir/build.js';
+import { freeSymbols } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { conjuncts, isApply } from '../../language/ir/traverse.js';
+import { iterationText } from '../../language/print/notation.js';
+import type { Claim } from '../../model/definitions/theorem.js';
+import type { Comparison } from '../../model/simulation/compare.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonKey,
+  comparisonRecords,
+  usesRowIndex,
+} from '../../model/simulation/comparisonRecords.js';
+import { failureEvents } from '../../model/simulation/exactProbability.js';
+import { measuredSymbols, type Precision } from '../../model/simulation/prepareTestCase.js';
+import { catchUnsupported, type TestRunner } from '../../model/simulation/testRunner.js';
+import {
+  ACCUMULATED_ERROR,
+  COMPUTATION_ERROR,
+  EXTERNAL_ULPS,
+  FLOAT_MARGIN,
+  ROUNDING_DECAY,
+  STRICT_TOLERANCE,
+} from '../../model/simulation/tolerances.js';
+import { confirmationLimit } from './budget.js';
+import { FLOAT_DIGITS, type Violation } from './claimResult.js';
+import { probabilityText, survivesRounding } from './confirmProbability.js';
+import { haveSameExcess, isAtLeast } from './excess.js';
+import { testHypotheses } from './hypothesisGate.js';
+import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
+import { instanceScale } from './instanceScale.js';
+import { decideWithIntervals } from './intervalDecision.js';
+import { survivesJitter } from './jitter.js';
+
+/** Digits of the first high-precision run. */
+export const PRECISE_DIGITS = 60;
+
+/**
+ * The arithmetics in which a comparison is repeated. Any three consecutive ones round up, round down, and snap, and the
+ * first two kinds are stochastic. A value within rounding of a jump, or a lost term, therefore changes one of the results.
+ */
+const ARITHMETICS = [
+  { precision: '60 digits, snapped', digits: PRECISE_DIGITS, snaps: true },
+  { precision: '90 digits, rounded up', digits: 90, snaps: false },
+  { precision: '120 digits, rounded down', digits: 120, snaps: false },
+  { precision: '180 digits, snapped', digits: 180, snaps: true },
+  { precision: '240 digits, rounded up', digits: 240, snaps: false },
+] as const satisfies readonly { precision: Precision; digits: number; snaps: boolean }[];
+type Arithmetic = (typeof ARITHMETICS)[number];
+
+/** An excess must be the same in this many consecutive arithmetics, up to the relative difference `AGREEMENT_TOLERANCE`. */
+const REQUIRED_AGREEMENTS = 3;
+
+export type Decision =
+  | { outcome: 'holds' }
+  | { outcome: 'violated'; violation: Violation }
+  | { outcome: 'unknown'; reason: string };
+
+/** A comparison that may violate the claim, with its result in each arithmetic so far. The result is missing if the condition was false. */
+interface Suspect {
+  readonly record: ComparisonRecord;
+  readonly history: { readonly arithmetic: Arithmetic; readonly comparison?: Comparison }[];
+}
+
+/** Decides whether some comparisons of one run refute a claim. A counterexample must satisfy the written hypotheses. */
+export function decide(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
+  const isClear = records.some(({ comparison }) => comparison.ratio > 1 + FLOAT_MARGIN);
+  const finished = abortingAfter(confirmationLimit(runner.effort, isClear), () =>
+    mode === 'probability' ? decideProbability(runner, claim, records) : decideExcess(runner, claim, records, mode),
+  );
+  const decision = finished?.value ?? decideTooLarge(runner, claim, records, mode);
+  return (decision.outcome !== 'holds' && testHypotheses(runner, records[0])) || decision;
+}
+
+const TOO_LARGE = 'repeating the run in high precision needs more work than the budget has; a higher --level has more';
+
+/** Float64 can still show that an excess is rounding. It does not refute a claim that more work could decide. */
+function decideTooLarge(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
+  noteCutShort();
+  if (mode === 'probability') return { outcome: 'unknown', reason: TOO_LARGE };
+  const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(TOO_LARGE));
+  return decision.outcome === 'violated' ? { outcome: 'unknown', reason: TOO_LARGE } : decision;
+}
+
+/**
+ * Repeats comparisons of one run with more and more digits, until one is confirmed or none is left. A counterexample has finite
+ * sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too, since these
+ * arithmetics have exponents up to 9e15.
+ */
+function decideExcess(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): Decision {
+  const [{ entry, run }] = records;
+  // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
+  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
+  const isClosedForm = runner.underTest.theorem.checked?.isClosedForm;
+  const decideConfirmed = (confirmed: readonly Suspect[]): Decision =>
+    isClosedForm
+      ? decideClosedForm(runner, claim, confirmed[0], mode)
+      : decideWithInexactData(runner, claim, unconditional, confirmed, mode);
+  let suspects = records.map((record): Suspect => ({ record, history: [] }));
+  let reason: string | undefined;
+  for (const arithmetic of ARITHMETICS) {
+    const options = { run, mode, precision: arithmetic.precision, only: suspects.map(({ record }) => record) };
+    const tested = { ...(arithmetic.snaps ? claim : unconditional), nonNegative: false };
+    const repeated = catchUnsupported(() => comparisonRecords(runner, tested, entry, options));
+    if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, mode, repeated);
+    const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
+    if (arithmetic.snaps && suspects.some(({ record }) => !comparisons.has(comparisonKey(record)))) {
+      if (dependsOnRounding(runner, tested, entry, options, comparisons))
+        reason ??= 'the condition of the claim is true in float64 and false with more digits';
+      suspects = suspects.filter(({ record }) => comparisons.has(comparisonKey(record)));
+    }
+    for (const { record, history } of suspects)
+      extendHistory(history, arithmetic, comparisons.get(comparisonKey(record)));
+    const confirmed = suspects.filter(isConfirmed);
+    const decision = confirmed.length > 0 ? decideConfirmed(confirmed) : undefined;
+    if (decision?.outcome === 'violated') return decision;
+    if (decision?.outcome === 'unknown') reason ??= decision.reason;
+    suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRounding(suspect));
+    if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
+  }
+  return decideUnconfirmed(runner, claim, suspects[0], mode);
+}
+
+/** A probability within rounding of its bound holds, because the weights of the paths may be float64 values. */
+function decideProbability(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): Decision {
+  let result: Decision = { outcome: 'holds' };
+  for (const record of records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome))) {
+    const decision = catchUnsupported(() => decideEvent(runner, claim, record));
+    if (decision instanceof UnsupportedError) return { outcome: 'unknown', reason: decision.message };
+    if (decision.outcome === 'violated') return decision;
+    if (decision.outcome === 'unknown') result = decision;
+  }
+  return result;
+}
+
+function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord): Decision {
+  const mode = 'probability';
+  const eventIn = (precision: Precision, tested: Claim) =>
+    failureEvents(runner, tested, record.entry.testCase, precision).find(({ index }) => index === record.index);
+  const [{ precision, digits }, ...directed] = ARITHMETICS.slice(0, REQUIRED_AGREEMENTS);
+  const undecided: Decision = {
+    outcome: 'unknown',
+    reason: `rounding decides whether the probability ${locationOf(record, claim)} exceeds its bound`,
+  };
+  const snapped = eventIn(precision, claim);
+  if (!snapped) return undecided;
+  const comparison = snapped.compare();
+  if (comparison.outcome === 'undefined') return { outcome: 'unknown', reason: undefinedReason(record, claim) };
+  if (comparison.outcome !== 'violated') return { outcome: 'holds' };
+  // Conditions on the indices remain, because they select the rows of an event about all of them.
+  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition) || usesRowIndex(condition));
+  const float = eventIn('float64', claim);
+  const others = directed.flatMap((arithmetic) => eventIn(arithmetic.precision, unconditional) ?? []);
+  if (!float || others.length < directed.length || !survivesRounding(float, [snapped, ...others])) return undecided;
+  if (!survivesLooserConstants(runner, unconditional, [record], { mode, precision })(record, comparison))
+    return undecided;
+  const sides = { measured: probabilityText(comparison), bound: comparison.rightText };
+  return { outcome: 'violated', violation: { mode, record, ...sides, digits, arithmetic: 'stochastic' } };
+}
+
+/** Intervals with more digits may still show that a closed formula holds. */
+function decideUnconfirmed(runner: TestRunner, claim: Claim, suspect: Suspect, mode: ComparisonMode): Decision {
+  const outcome =
+    runner.underTest.theorem.checked?.isClosedForm && decideWithIntervals(runner, claim, suspect.record, mode);
+  return outcome === 'holds' ? { outcome } : { outcome: 'unknown', reason: unconfirmedReason(suspect, claim) };
+}
+
+/** Decides the only comparison of a closed formula, after high precision has confirmed its excess. */
+function decideClosedForm(
+  runner: TestRunner,
+  claim: Claim,
+  { record, history }: Suspect,
+  mode: ComparisonMode,
+): Decision {
+  const outcome = decideWithIntervals(runner, claim, record, mode);
+  if (outcome === 'holds') return { outcome };
+  if (!outcome)
+    return {
+      outcome: 'unknown',
+      reason: 'interval arithmetic cannot confirm the excess, so it is not a counterexample',
+    };
+  const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
+  return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'interval' });
+}
+
+function unconfirmedReason({ record, history }: Suspect, claim: Claim): string {
+  const comparison = history.findLast(({ arithmetic }) => arithmetic.snaps)!.comparison!;
+  return comparison.outcome === 'undefined'
+    ? undefinedReason({ ...record, comparison }, claim)
+    : `the excess ${locationOf(record, claim)} changes with the precision, so it is not a counterexample`;
+}
+
+/**
+ * Tests whether a strict condition, or a condition on measured values, held only because of rounding. Other conditions
+ * are left out: `c = 0.1` is false in high precision only because 0.1 has no exact float64 value.
+ */
+function dependsOnRounding(
+  runner: TestRunner,
+  claim: Claim,
+  entry: ComparisonRecord['entry'],
+  options: Parameters<typeof comparisonRecords>[3],
+  applicable: ReadonlyMap<string, unknown>,
+): boolean {
+  const sensitive = withConditions(claim, (condition) => isStrict(condition) || isMeasured(runner, condition));
+  return comparisonRecords(runner, sensitive, entry, options).some((record) => !applicable.has(comparisonKey(record)));
+}
+
+function extendHistory(
+  history: Suspect['history'],
+  arithmetic: (typeof ARITHMETICS)[number],
+  comparison?: ComparisonRecord['comparison'],
+): void {
+  // Directed rounding may leave the domain of a function, as in sqrt(1 - eta*L): the next arithmetic is used instead.
+  if (arithmetic.snaps || comparison?.outcome !== 'undefined') history.push({ arithmetic, comparison });
+}
+
+/**
+ * Repeats some comparisons of a random run in three high-precision arithmetics. The excess need not be the same: it is a
+ * sample, and rounding may break a tie at a nonsmooth point in either direction. If high precision is not available or
+ * too expensive, float64 decides.
+ *
+ * @returns Whether any comparison fails, and whether high precision has decided that.
+ */
+export function repeatRandomRun(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+): { readonly fails: boolean; readonly isPrecise: boolean } {
+  const finished = abortingAfter(confirmationLimit(runner.effort, false), () =>
+    catchUnsupported(() => failsPrecisely(runner, claim, records)),
+  );
+  const result = finished?.value ?? new UnsupportedError(TOO_LARGE);
+  if (typeof result === 'boolean') return { fails: result, isPrecise: true };
+  return {
+    fails: decideInFloat64(runner, claim, records, 'every-run', result).outcome === 'violated',
+    isPrecise: false,
+  };
+}
+
+function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
+  const [{ entry, run }] = records;
+  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
+  let failing = records;
+  for (const { precision, snaps } of ARITHMETICS.slice(0, REQUIRED_AGREEMENTS)) {
+    const options = { run, mode: 'every-run', precision, only: failing } as const;
+    const repeated = comparisonRecords(runner, snaps ? claim : unconditional, entry, options);
+    failing = repeated.filter(({ comparison }) => comparison.outcome === 'violated');
+    if (failing.length === 0) return false;
+  }
+  return true;
+}
+
+function isConfirmed({ history }: Suspect): boolean {
+  const last = history.slice(-REQUIRED_AGREEMENTS).map(({ comparison }) => comparison);
+  return last.length === REQUIRED_AGREEMENTS && haveSameExcess(last);
+}
+
+function isRounding({ history }: Suspect): boolean {
+  const first = history[0].comparison!;
+  const { arithmetic, comparison } = history.at(-1)!;
+  if (!comparison || comparison.outcome === 'undefined') return false;
+  if (comparison.outcome !== 'violated') return arithmetic.snaps;
+  return first.outcome === 'violated' && !isAtLeast(ROUNDING_DECAY, comparison, first);
+}
+
+/**
+ * Decides comparisons that high precision has confirmed. More digits do not remove the errors of a minimizer or of constants
+ * that were computed in float64, so the excess must survive those errors too.
+ */
+function decideWithInexactData(
+  runner: TestRunner,
+  claim: Claim,
+  unconditional: Claim,
+  confirmed: readonly Suspect[],
+  mode: ComparisonMode,
+): Decision {
+  const records = confirmed.map(({ record }) => record);
+  if (!hasExactSolution(runner.underTest, records[0].entry.testCase))
+    return decideInFloat64(
+      runner,
+      claim,
+      records,
+      mode,
+      new UnsupportedError('the minimizer is known to float64 accuracy only'),
+    );
+  const { precision } = confirmed[0].history.at(-REQUIRED_AGREEMENTS)!.arithmetic;
+  const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, records, {
+    mode,
+    precision,
+  });
+  for (const { record, history } of confirmed) {
+    const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
+    if (survives(record, comparison!))
+      return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'stochastic' });
+  }
+  return { outcome: 'holds' };
+}
+
+const locationOf = ({ entry, at }: ComparisonRecord, { notation }: Claim): string =>
+  `on ${entry.scenario}${at.k === undefined ? '' : ` at ${iterationText(at.k, notation)}`}`;
+
+/** The reason for `inconclusive` if a side of the claim is NaN or infinite. */
+function undefinedReason(record: ComparisonRecord, claim: Claim): string {
+  const sides = [record.comparison.left, record.comparison.right].map((side) => Number(side.toPrecision(6)));
+  return `the sides of the claim are ${sides.join(' and ')} ${locationOf(record, claim)}, which is not a counterexample; exclude such cases with \`when\``;
+}
+
+const conditionsOf = (claim: Claim): readonly Expr[] => (claim.when ? conjuncts(claim.when) : []);
+
+/** The claim with only some conjuncts of its condition. */
+function withConditions(claim: Claim, keep: (condition: Expr) => boolean): Claim {
+  const conditions = conditionsOf(claim).filter(keep);
+  return { ...claim, when: conjunction(conditions) };
+}
+
+const isStrict = (condition: Expr): boolean => isApply(condition, '<', '>');
+
+const isMeasured = ({ underTest }: TestRunner, condition: Expr): boolean =>
+  freeSymbols(condition).some((symbol) => measuredSymbols(underTest).has(symbol));
+
+/**
+ * Returns the keys of the comparisons that meet the condition of a claim only within rounding, such as `gradSquared > 0` after
+ * convergence. There, rounding also decides the comparisons inside the method.
+ */
+function barelyApplicable(
+  runner: TestRunner,
+  claim: Claim,
+  { entry, run }: ComparisonRecord,
+  mode: ComparisonMode,
+): Set<string> {
+  const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
+  const names = strict.flatMap((inequality) => {
+    const [left, right] = isApply(inequality, '>') ? inequality.args : inequality.args.toReversed();
+    const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
+    const records = comparisonRecords(runner, condition, entry, { run, mode });
+    const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
+    const magnitude = Math.max(instanceScale(runner.underTest, condition, entry.testCase), ...sizes);
+    return records
+      .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
+      .map(comparisonKey);
+  });
+  return new Set(names);
+}
+
+/**
+ * Decides a comparison that is available in float64 only. The excess must be large relative to the bound, the initial values and
+ * the scale of the problem, since minimizers of real data are a few digits less accurate than float64.
+ */
+function decideInFloat64(
+  runner: TestRunner,
+  claim: Claim,
+  suspects: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+  cause: UnsupportedError,
+): Decision {
+  const { entry, run } = suspects[0];
+  const sizes = comparisonRecords(runner, claim, entry, { run, mode }).map(({ comparison: { left } }) =>
+    Math.abs(left),
+  );
+  const size = Math.max(0, ...sizes.filter(Number.isFinite));
+  const magnitude = Math.max(size, instanceScale(runner.underTest, claim, entry.testCase));
+  const computationError = COMPUTATION_ERROR * Math.max(0, ...numbersIn(entry.testCase.instance.own).map(Math.abs));
+  const externalError = EXTERNAL_ULPS * (runner.underTest.theorem.method?.outside?.spacing() ?? 0);
+  const isClear = ({ ratio }: Comparison): boolean => ratio > 1 + FLOAT_MARGIN || claim.is === '=';
+  // A large ratio is rounding if the excess is negligible on the scale of the problem.
+  const isNegligible = ({ left, right, ratio }: Comparison): boolean =>
+    Math.abs(left - right) < externalError * magnitude ||
+    (claim.is !== '=' &&
+      Math.abs(left - right) <=
+        Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR) * magnitude, computationError));
+  const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
+  const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
+  const applicable = exceeding.filter((record) => !borderline!.has(comparisonKey(record)));
+  const remaining = survivesUncertainty(runner, claim, applicable, mode);
+  const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
+  const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
+  if (excess && !survivesJitter(runner, claim, excess, mode)) return { outcome: 'holds' };
+  if (decisive) return violated(decisive, decisive.comparison, mode, { digits: FLOAT_DIGITS });
+  const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
+  if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };
+  if (remaining.length === 0) return { outcome: 'holds' };
+  return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };
+}
+
+function numbersIn(data: unknown): number[] {
+  if (typeof data === 'number') return [data];
+  return typeof data === 'object' && data !== null ? Object.values(data).flatMap(numbersIn) : [];
+}
+
+function violated(
+  record: ComparisonRecord,
+  { leftText, rightText }: Comparison,
+  mode: ComparisonMode,
+  confirmation: Pick<Violation, 'digits' | 'arithmetic'>,
+): Decision {
+  return { outcome: 'violated', violation: { mode, record, measured: leftText, bound: rightText, ...confirmation } };
+}

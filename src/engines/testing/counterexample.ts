@@ -1,0 +1,90 @@
+/** Converts a confirmed violation into the counterexample of a verdict. */
+
+import { shellWord } from '../../common/shell.js';
+import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { ruledOut } from '../../model/simulation/userTestCase.js';
+import type { Violation } from './claimResult.js';
+import { describeCase } from './describeTestCase.js';
+import { recompute } from './reference/recompute.js';
+import type { Counterexample, Verdict } from './verdict.js';
+
+/** The options of a check that a replay must repeat. */
+export interface ReplaySettings {
+  readonly seed: number;
+  readonly level: string;
+  /** The cap on sampled runs, if the user gave one. */
+  readonly runs?: number;
+  /** The name of the theorem on the command line: its id, or the path of its file. */
+  readonly displayName: string;
+}
+
+/** Recomputes a violation with the reference evaluator, and returns it with a command that reproduces it. */
+export function buildCounterexample(
+  underTest: TheoremUnderTest,
+  violation: Violation & { claim: number },
+  { seed, level, runs, displayName }: ReplaySettings,
+): Counterexample {
+  const { claim, record, measured, bound, digits, arithmetic } = violation;
+  const { entry, run, at } = record;
+  const { instance, parameters: params } = entry.testCase;
+  const outside = ruledOut(underTest, entry.testCase) !== undefined;
+  return {
+    claim,
+    scenario: entry.scenario,
+    instance,
+    params,
+    run,
+    at,
+    measured,
+    bound,
+    digits,
+    ...(arithmetic && { arithmetic }),
+    ...recompute(underTest, underTest.theorem.claims[claim], violation),
+    relation: underTest.theorem.claims[claim].is,
+    description: describeCase(
+      underTest,
+      entry.testCase,
+      violation.mode === 'every-run' ? { seed, index: run } : undefined,
+    ),
+    seed,
+    level,
+    ...(runs === undefined ? {} : { runs }),
+    ...(outside ? { outside } : {}),
+    replay: runLine(displayName, { instance, params, run, seed, outside }),
+  };
+}
+
+/** Returns the fields of a verdict that hold some counterexamples. */
+export const counterexampleFields = ([first, ...others]: readonly Counterexample[]): Pick<
+  Verdict,
+  'counterexample' | 'otherCounterexamples'
+> => ({
+  ...(first && { counterexample: first }),
+  ...(others.length > 0 && { otherCounterexamples: others }),
+});
+
+export const counterexamplesOf = ({ counterexample, otherCounterexamples = [] }: Verdict): Counterexample[] =>
+  counterexample ? [counterexample, ...otherCounterexamples] : [];
+
+/** The command that simulates a theorem on one test case, up to and including the random run number `run`. */
+export function runLine(
+  displayName: string,
+  {
+    instance,
+    params,
+    run = 0,
+    seed = 1,
+    outside,
+  }: Pick<Counterexample, 'instance' | 'params'> & Partial<Counterexample>,
+): string {
+  const values = Object.entries(params).map(([name, value]) => `${name}=${value}`);
+  return [
+    `boundlab run ${displayName} --instance ${quoted(instance)}`,
+    ...(values.length > 0 ? ['--set', ...values] : []),
+    ...(run > 0 ? [`--runs ${run + 1}`] : []),
+    ...(seed === 1 ? [] : [`--seed ${seed}`]),
+    ...(outside ? ['--ignore-assumptions'] : []),
+  ].join(' ');
+}
+
+const quoted = (value: unknown): string => shellWord(JSON.stringify(value));

@@ -1,0 +1,146 @@
+/**
+ * Tests whether a violation depends on the last digits of data that was computed in float64, such as a minimizer or a
+ * smoothness constant.
+ *
+ * A measure is a quantity that the run computes, such as the gap. It is negligible if it is tiny relative to its
+ * natural scale.
+ */
+
+import type { Claim, Measurements } from '../../model/definitions/theorem.js';
+import { AXES } from '../../model/problems/assumption.js';
+import type { ProblemSetup } from '../../model/problems/problemSetup.js';
+import type { Comparison } from '../../model/simulation/compare.js';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonKey,
+  comparisonRecords,
+} from '../../model/simulation/comparisonRecords.js';
+import { variableFor } from '../../model/simulation/describe.js';
+import {
+  buildSetup,
+  measuredSymbols,
+  type Observed,
+  type Precision,
+  preciseField,
+  roughField,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { TestRunner } from '../../model/simulation/testRunner.js';
+import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../../model/simulation/tolerances.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
+import { instanceScale } from './instanceScale.js';
+
+/** Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60 digits. */
+export function hasExactSolution(underTest: TheoremUnderTest, { instance }: TestCase): boolean {
+  const { objective, proximal, minimizer, minimum, start, facts } = buildSetup(underTest, instance).objective ?? {};
+  const A = preciseField;
+  const f = objective?.over?.(A);
+  if (!f || !minimizer || minimum === undefined) return true;
+  const norm = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
+  const x = minimizer.map(A.of);
+  const x0 = start!.map(A.of);
+  const value = A.add(f.value(x), proximal?.value(A, x) ?? A.of(0));
+  if (!(norm([A.sub(value, A.of(minimum))]) <= EXACT_RESIDUAL * norm([value, f.value(x0), A.of(1)]))) return false;
+  if (!Number.isFinite(A.toNumber(value))) return false;
+  if (!facts!.smooth?.[0]) return true;
+  const step = A.of(1 / facts!.smooth[0]);
+  const gradient = x.map(() => A.of(0));
+  f.gradient(x, gradient);
+  const next = x.map((xi, i) => A.sub(xi, A.mul(step, gradient[i])));
+  proximal?.prox(A, [...next], step, next);
+  return norm(next.map((yi, i) => A.sub(yi, x[i]))) <= EXACT_RESIDUAL * norm([...x, ...x0, A.of(1)]);
+}
+
+/**
+ * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in which it
+ * remains valid. Returns a test of whether the excess of a comparison changes by less than a factor of two.
+ */
+export function survivesLooserConstants(
+  { underTest, seed, effort }: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  options: { readonly mode: ComparisonMode; readonly precision: Precision },
+): (record: ComparisonRecord, before: Comparison) => boolean {
+  const [{ entry, run }] = records;
+  if (!AXES.some((axis) => entry.testCase.instance[axis])) return () => true;
+  const runner = new TestRunner(underTest, seed, effort, (setup) => withLooserConstants(underTest, setup));
+  const repeated = comparisonRecords(runner, claim, entry, { ...options, run, only: records });
+  const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
+  return (record, before) => {
+    const after = comparisons.get(comparisonKey(record));
+    // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
+    if (after?.outcome === 'undefined') return true;
+    if (after?.outcome !== 'violated') return false;
+    const [a, b] = [after, before].map(({ excess }) => preciseField.literal(String(excess)));
+    return Math.abs(Math.log2(preciseField.toNumber(preciseField.div(a, b)))) < 1;
+  };
+}
+
+function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup): ProblemSetup {
+  const loosen = (value: number, direction?: string): number =>
+    Number.isInteger(value) ? value : value * (direction === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
+  const components = AXES.flatMap((axis) => {
+    const component = setup[axis];
+    if (!component) return [];
+    const facts = Object.entries(component.facts).map(([fact, values]) => {
+      const constants = library.assumptions[fact.split('@')[0]]?.constants;
+      return [fact, values.map((value, i) => loosen(value, constants?.[i]?.is))];
+    });
+    const constants = Object.entries(component.constants ?? {}).map(([symbol, value]) => [symbol, loosen(value)]);
+    return [[axis, { ...component, facts: Object.fromEntries(facts), constants: Object.fromEntries(constants) }]];
+  });
+  return { ...setup, ...Object.fromEntries(components) };
+}
+
+/**
+ * Filters comparisons of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
+ * largest negligible value, and when arguments within rounding of a jump are moved onto it. Near ties are always retained.
+ */
+export function survivesUncertainty(
+  runner: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): ComparisonRecord[] {
+  const only = records.filter(({ comparison }) => comparison.outcome === 'violated');
+  if (only.length === 0) return records.filter(({ comparison }) => comparison.outcome === 'close');
+  const { underTest } = runner;
+  const [{ entry, run }] = only;
+  const scales = new Map(
+    [...measuredSymbols(underTest)]
+      .filter((symbol) => underTest.mentioned.has(symbol))
+      .map((symbol) => [
+        symbol,
+        instanceScale(underTest, { ...claim, left: variableFor(underTest.theorem, symbol) }, entry.testCase),
+      ]),
+  );
+  const violations = [0, NEGLIGIBLE].map((fraction) => {
+    const adjust = (observed: Observed): Observed => withNegligibleValues(observed, scales, fraction);
+    const repeated = comparisonRecords(runner, { ...claim, nonNegative: false }, entry, { run, mode, only, adjust });
+    return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(comparisonKey));
+  });
+  return records.filter(
+    (record) => record.comparison.outcome === 'close' || violations.every((names) => names.has(comparisonKey(record))),
+  );
+}
+
+/**
+ * Replaces each negligible measure of a run by a fraction of its scale. The result is in `roughField`, an
+ * arithmetic that trusts only 12 digits of its inputs.
+ */
+function withNegligibleValues(observed: Observed, scales: ReadonlyMap<string, number>, fraction: number): Observed {
+  const largest = new Map(scales);
+  const convert = (measurements: Measurements): Record<string, Scalar> =>
+    Object.fromEntries(
+      Object.entries(measurements as Record<string, number>).map(([symbol, value]) => {
+        const scale = largest.get(symbol);
+        if (scale === undefined || !Number.isFinite(value)) return [symbol, roughField.of(value)];
+        // Rows without k are not a sequence, and may differ in scale.
+        if ('k' in measurements) largest.set(symbol, Math.max(scale, Math.abs(value)));
+        return [symbol, roughField.of(Math.abs(value) < NEGLIGIBLE * scale ? fraction * scale : value)];
+      }),
+    );
+  return { A: roughField, scope: convert(observed.scope), rows: observed.rows.map(convert), roundingErrors: [] };
+}

@@ -1,0 +1,279 @@
+/**
+ * Tiny problems at the corners of a theorem's hypotheses. Its `testRanges` are ignored.
+ *
+ * A bound is a sum of terms, and each can hide an error in another. So the initial distance, the noise and each
+ * parameter are often switched off, independently of each other. A constant factor can hide a wrong exponent of a size,
+ * so the larger sizes grow with the horizon.
+ */
+import { countWork } from '../../../common/work.js';
+import { freeSymbols } from '../../../language/ir/formula.js';
+import { parameterFormula } from '../../../model/definitions/method.js';
+import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import { sample } from '../../../model/problems/generators.js';
+import type { Scale, Scenario } from '../../../model/problems/scenario.js';
+import { leastOf } from '../../../model/simulation/comparisonRecords.js';
+import { chooseParameters } from '../../../model/simulation/generateTestCase.js';
+import { withHypothesesAsRanges } from '../../../model/simulation/hypotheses.js';
+import {
+  buildSetup,
+  type NamedInstance,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../../model/simulation/prepareTestCase.js';
+import { type NumericRange, valueAt } from '../../../model/simulation/rangePositions.js';
+import { candidates, satisfiesAll } from '../../../model/simulation/registry.js';
+import { plainKernels } from '../../../numerics/kernels.js';
+import { pow } from '../../../numerics/pow.js';
+import { itemAt, type Positions, type TestCaseSource } from './source.js';
+import type { Trial } from './trial.js';
+
+type NamedScenario = readonly [name: string, scenario: Scenario];
+type Parts = Record<string, NamedInstance>;
+
+export const HORIZONS = [256, 1024, 4096, 16384, 65536];
+
+const PROBABILITY = { scalable: 0.4, noNoise: 0.3, scalableNoise: 0.9, leastInteger: 0.35, lowerEnd: 0.3, early: 0.5 };
+/** The probability of starting at the minimizer. With exact gradients of one function, most methods just stay there. */
+const AT_MINIMIZER = { plain: 0.15, otherwise: 0.7 };
+const NEAR_MINIMIZER = [1e-4, 1e-2] as const;
+/** The properties of objectives whose parts pull against each other at the minimizer. */
+const WITH_PARTS = ['finite-sum', 'composite', 'constrained'];
+/** Powers of two divide the horizons, so a claim about the ends of rounds applies. */
+const INTEGERS = [2, 2, 3, 4, 4, 8, 16, 32];
+/** An integer that is only a coefficient, such as a sample size N in a weight 1/N, costs no work. */
+const COEFFICIENTS = [2, 3, 4, 8, 32, 1024, 32_768, 1_048_576];
+const COMPONENTS = [2, 2, 2, 2, 2, 2, 3, 3, 4, 8];
+/** The sizes that grow with the horizon start at these values. */
+const LARGE = { integer: 16, components: 8, inverseGap: 5 };
+/** Runs separate exponentially only until they have left a local maximum. This fraction of the horizon shows that phase. */
+const EARLY = 1 / 16;
+/** The problems have lengths near 1, so a slope below this fraction of the gap is a rounding error. */
+const FLAT = 1e-12;
+/** The shape of a scenario varies by powers of this number. */
+const SHAPE_RANGE = 30;
+/** An ordinary objective may solve for its minimizer, which is not counted otherwise. */
+const WORK_PER_OBJECTIVE = 1e5;
+
+/** Interpolates on a logarithmic scale, and keeps two digits. */
+const between = (low: number, high: number, u: number): number => Number((low * pow(high / low, u)).toPrecision(2));
+const towardEnds = (u: number): number => (1 - Math.cos(Math.PI * u)) / 2;
+/** Maps [from, to] to [0, 1], and clips the rest. */
+const stretch = (from: number, to: number, u: number): number => Math.min(1, Math.max(0, (u - from) / (to - from)));
+export const seedAt = (u: number): number => Math.floor(2 ** 30 * u);
+
+/** The factor on the large sizes at a horizon, a power of two. The exponent is smaller for sizes that cost more work. */
+function growthAt(T: number, exponent = 1): number {
+  const doublings = Math.floor(exponent * Math.log2(T / HORIZONS[0]));
+  return pow(2, Math.max(0, doublings));
+}
+
+const grown = (size: number, large: number, growth: number): number => (size >= large ? growth * size : size);
+
+/** Names the sizes of a test case that grow with its horizon. */
+export function listLargeSizes({ parameters }: Theorem, { testCase, workers = 0, inverseGap = 0 }: Trial): string[] {
+  const integers = Object.keys(parameters).filter((name) => {
+    const rule = parameters[name];
+    return rule.kind === 'range' && rule.isInteger && testCase.parameters[name] >= LARGE.integer;
+  });
+  if (inverseGap >= LARGE.inverseGap) return [...integers, 'the inverse gap'];
+  return integers.length === 0 && workers >= LARGE.components ? ['the components'] : integers;
+}
+
+/** Lists the symbols that the method computes with, but that count none of its workers, examples or iterations. */
+function listCoefficients({ method, with: formulas, parameters, system, training }: Theorem): string[] {
+  if (!method || system || training) return [];
+  const expand = (symbol: string): string[] => {
+    const rule = parameters[symbol];
+    return rule?.kind === 'formula' ? freeSymbols(rule.formula).flatMap(expand) : [symbol];
+  };
+  const symbolsOf = (name: string): string[] =>
+    freeSymbols(parameterFormula({ method, with: formulas }, name)).flatMap(expand);
+  const names = Object.keys(method.parameters);
+  const counts = names.filter((name) => method.parameters[name][0] === 'integer').flatMap(symbolsOf);
+  return names.flatMap(symbolsOf).filter((symbol) => !counts.includes(symbol));
+}
+
+function integerAt({ low, high }: NumericRange, u: number, sizes: readonly number[]): number {
+  const least = Math.ceil(low);
+  if (u < PROBABILITY.leastInteger) return least;
+  const count = itemAt(sizes, stretch(PROBABILITY.leastInteger, 1, u));
+  return Math.min(Math.floor(high), count > least ? count : count * least);
+}
+
+/** Maps a position monotonically to a range, with much weight at its ends and in the decades next to them. */
+function realAt(range: NumericRange, u: number): number {
+  const { low, high, open } = range;
+  if (!Number.isFinite(low)) return Math.min(high, 10) - between(100, 0.01, u);
+  const v = open?.low ? u : stretch(PROBABILITY.lowerEnd, 1, u);
+  if (v === 0) return low;
+  if (!Number.isFinite(high)) return low + between(1e-4, 30, pow(v, 0.6));
+  const fraction = open?.high ? fractionBelowOne(v) : between(1, 3e-3, pow(stretch(0.85, 0, v), 1.5));
+  return fraction === 1 ? valueAt(range, 1) : rounded(low + (high - low) * fraction, range);
+}
+
+/** Keeps as few digits as preserve the distance to the nearer end of the range. */
+function rounded(value: number, { low, high }: NumericRange): number {
+  const tolerance = 0.05 * Math.min(value - low, high - value);
+  const roundings = [2, 3, 4, 5, 6, 7].map((digits) => Number(value.toPrecision(digits)));
+  return roundings.find((rounding) => Math.abs(rounding - value) <= tolerance) ?? value;
+}
+
+function fractionBelowOne(u: number): number {
+  const fromMiddle = pow(Math.abs(2 * u - 1), 3);
+  return u < 0.5 ? between(0.5, 3e-3, fromMiddle) : 1 - between(0.5, 1e-5, fromMiddle);
+}
+
+const SCALES: Partial<Record<Scale, (u: number, T: number) => number>> = {
+  horizon: (_, T) => T,
+  dimension: (u) => itemAt([1, 1, 1, 2], u),
+  components: (u, T) => grown(itemAt(COMPONENTS, u), LARGE.components, growthAt(T, 1 / 2)),
+  'condition number': (u) => between(3, 100, u),
+  variance: (u) => between(1e-3, 1e3, u),
+  rarity: (u) => itemAt([2, 2, 4, 16], u),
+};
+
+const isUsable = ([, { scaling, demoOnly }]: NamedScenario): boolean =>
+  scaling ? !Object.values(scaling).includes('step sizes') : !demoOnly;
+
+export const freeParameters = ({ parameters }: Theorem): string[] =>
+  Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula');
+
+/** Completes an instance by the parameters at the given positions of their ranges. */
+export function withCornerParameters(
+  underTest: TheoremUnderTest,
+  instance: TestCase['instance'],
+  positions: Positions,
+  T: number,
+): TestCase | undefined {
+  const { theorem } = underTest;
+  const sizesOf = (name: string): number[] =>
+    listCoefficients(theorem).includes(name)
+      ? COEFFICIENTS
+      : INTEGERS.map((size) => grown(size, LARGE.integer, growthAt(T)));
+  const choices = freeParameters(theorem).map((name) => {
+    const u = positions[name];
+    const valueIn = (range: NumericRange) => (range.isInteger ? integerAt(range, u, sizesOf(name)) : realAt(range, u));
+    return [name, theorem.parameters[name].kind === 'choice' ? u : valueIn];
+  });
+  const parameters = chooseParameters(underTest, instance, Object.fromEntries(choices), { T });
+  return parameters && { instance, parameters };
+}
+
+export class Corners implements TestCaseSource {
+  readonly horizons = HORIZONS;
+  readonly names: readonly string[];
+  private readonly underTest: TheoremUnderTest;
+  /** A claim may have assumptions of its own. */
+  private readonly axesByClaim: readonly ReturnType<typeof candidates>[];
+  private readonly hasOnlyMinima: boolean;
+
+  constructor(underTest: TheoremUnderTest, claims: readonly Claim[]) {
+    this.hasOnlyMinima = claims.every(leastOf);
+    this.underTest = withHypothesesAsRanges(underTest);
+    const { library, theorem, id } = this.underTest;
+    this.axesByClaim = claims.map(({ assumes }) => {
+      const assuming = { ...theorem, assumptions: [...theorem.assumptions, ...assumes] };
+      const axes = candidates(library, assuming, `theorem ${id}`, 'all');
+      return axes.map(({ axis, scenarios }) => ({ axis, scenarios: scenarios.filter(isUsable) }));
+    });
+    const ofAxes = this.axesByClaim.flat().flatMap(({ axis, scenarios }) => {
+      const fields = scenarios.flatMap(([, { scaling = {} }]) => Object.keys(scaling));
+      return ['scenario', 'data', ...fields].map((name) => `${axis} ${name}`);
+    });
+    this.names = [
+      'the claim',
+      ...new Set(ofAxes),
+      ...freeParameters(theorem),
+      ...(theorem.instance ? ['own data'] : []),
+    ];
+  }
+
+  build(positions: Positions, T: number): TestCase | undefined {
+    const { theorem } = this.underTest;
+    const parts: Parts = {};
+    for (const { axis, scenarios } of itemAt(this.axesByClaim, positions['the claim'])) {
+      const positionOf = (name: string): number => positions[`${axis} ${name}`];
+      const part = this.buildPart(this.fitting(scenarios, parts), parts, positionOf, T);
+      if (!part) return undefined;
+      parts[axis] = part;
+    }
+    const own = theorem.instance && { own: sample(theorem.instance, seedAt(positions['own data'])) };
+    const instance = { ...parts, ...own };
+    const isEarly = positions['objective data'] < PROBABILITY.early && this.startsAtMaximum(instance);
+    return withCornerParameters(this.underTest, instance, positions, isEarly ? Math.ceil(EARLY * T) : T);
+  }
+
+  /** Tests whether the initial point is stationary, but above the minimum. */
+  private startsAtMaximum(instance: TestCase['instance']): boolean {
+    const problem = buildSetup(this.underTest, instance).objective;
+    if (!problem?.objective || problem.minimum === undefined) return false;
+    const { value, gradient } = problem.objective.float64(plainKernels);
+    const start = Float64Array.from(problem.start);
+    const slope = new Float64Array(problem.dim);
+    gradient(start, slope);
+    return slope.every((partial) => Math.abs(partial) < FLAT * (value(start) - problem.minimum!));
+  }
+
+  /** A minimum over the iterations is 0 in a run from the minimizer, so a floor shows only from a point next to it. */
+  private leastDistance(u: number): number {
+    return this.hasOnlyMinima ? between(...NEAR_MINIMIZER, u) : 0;
+  }
+
+  /** Keeps the scenarios that can be combined with the objective. */
+  private fitting(scenarios: readonly NamedScenario[], { objective }: Parts): NamedScenario[] {
+    const { library } = this.underTest;
+    const host = objective && library.scenarios[objective.scenario];
+    return scenarios.filter(([, { needs }]) => needs.length === 0 || (host && satisfiesAll(library, host, needs)));
+  }
+
+  private buildPart(
+    scenarios: readonly NamedScenario[],
+    earlier: Parts,
+    positionOf: (name: string) => number,
+    T: number,
+  ): NamedInstance | undefined {
+    const chosen = chooseScenario(scenarios, positionOf('scenario'));
+    if (!chosen) return undefined;
+    const [scenario, { axis, idle, scaling, instance, satisfies }] = chosen;
+    if (idle && axis === 'noise') return { scenario, instance: { sigma2: 0 } };
+    if (idle && axis === 'network') {
+      const nodes = buildSetup(this.underTest, { ...earlier }).objective?.components?.length ?? 2;
+      const inverseGap = 1 / between(1, 0.1, stretch(0.5, 1, positionOf('data')));
+      const spectralGap = 1 / grown(inverseGap, LARGE.inverseGap, growthAt(T));
+      return { scenario, instance: { nodes, self: 1 - spectralGap * (1 - 1 / nodes) }, beyond: true };
+    }
+    if (!scaling) {
+      if (axis === 'objective') countWork(WORK_PER_OBJECTIVE);
+      return { scenario, instance: sample(instance, seedAt(positionOf('data'))) };
+    }
+    const isPlain = this.axesByClaim[0].length === 1 && !satisfies.some((fact) => WITH_PARTS.includes(fact));
+    const atMinimizer = isPlain ? AT_MINIMIZER.plain : AT_MINIMIZER.otherwise;
+    const fields = Object.entries(scaling).map(([field, rule]) => {
+      const u = positionOf(field);
+      if (rule === 'distance') return [field, u < atMinimizer ? this.leastDistance(u / atMinimizer) : 1];
+      if (typeof rule === 'string') return [field, SCALES[rule]?.(u, T) ?? 1];
+      return [field, between(pow(SHAPE_RANGE, rule[0]), pow(SHAPE_RANGE, rule[1]), towardEnds(u))];
+    });
+    return { scenario, instance: Object.fromEntries(fields), beyond: true };
+  }
+}
+
+function chooseScenario(all: readonly NamedScenario[], position: number): NamedScenario | undefined {
+  const idle = all.find(([, scenario]) => scenario.idle);
+  // The idle network is the complete graph, which has every spectral gap with any number of nodes.
+  if (idle?.[1].axis === 'network') return idle;
+  const scalable = all.filter(([, scenario]) => scenario.scaling && !scenario.idle);
+  const others = all.filter(([, scenario]) => !scenario.scaling);
+  // On a symmetric function, the errors of the workers cancel in their mean.
+  const asymmetric = scalable.filter(([, scenario]) => scenario.scaling?.asymmetry);
+  if (asymmetric.length > 0) return itemAt(asymmetric, position);
+  if (idle?.[1].axis !== 'noise') return mixtureAt(scalable, others, PROBABILITY.scalable, position) ?? idle;
+  if (position < PROBABILITY.noNoise) return idle;
+  return mixtureAt(scalable, others, PROBABILITY.scalableNoise, stretch(PROBABILITY.noNoise, 1, position)) ?? idle;
+}
+
+/** Takes an item of the first list with the given probability, unless one of the lists is empty. */
+function mixtureAt<T>(first: readonly T[], second: readonly T[], probability: number, u: number): T | undefined {
+  if (first.length === 0 || second.length === 0) return itemAt([...first, ...second], u);
+  return u < probability ? itemAt(first, u / probability) : itemAt(second, stretch(probability, 1, u));
+}

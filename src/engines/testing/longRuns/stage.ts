@@ -1,0 +1,106 @@
+/**
+ * Tests claims on long runs of tiny problems, at every level of effort. This stage can only refute.
+ *
+ * The screening has its own random streams. So a suspect is tested on new runs, which is valid however it was chosen,
+ * and `replay` finds those runs from the seed of the check.
+ */
+
+import { withBudget } from '../../../common/work.js';
+import { userName } from '../../../language/ir/symbols.js';
+import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import { writtenText } from '../../../model/simulation/describe.js';
+import { isOfFamily } from '../../../model/simulation/hypotheses.js';
+import type { TestCase } from '../../../model/simulation/prepareTestCase.js';
+import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.js';
+import { type Entry, TestRunner } from '../../../model/simulation/testRunner.js';
+import { hash } from '../../../numerics/random.js';
+import { confirmationLimit } from '../budget.js';
+import type { Violation } from '../claimResult.js';
+import { attemptFarOut } from '../perturbTestCase.js';
+import { confirmExcess } from '../scaling/confirmExcess.js';
+import type { Target } from '../searchObjective.js';
+import { BrokenMeasurement } from '../statistics/sampledMean.js';
+import type { TestedSizes } from '../verdict.js';
+import { extendedLengths } from './computations.js';
+import { hasLongRuns, race } from './race.js';
+import type { Trial } from './trial.js';
+
+/** The largest sample of a test. An excess that needs more is not clear. */
+const MAX_RUNS = 2048;
+/** The race has shortened its suspects already. Shrinking a longer one again would mostly repeat its confirmation. */
+const MAX_SHRINKING_HORIZON = 32;
+
+export interface LongRuns {
+  /** The violations, by the index of the claim. */
+  readonly refuted: ReadonlyMap<number, Violation>;
+  /** Why a suspect could not be tested, by the index of the claim. */
+  readonly open: ReadonlyMap<number, string>;
+  /** The sizes of each test case. */
+  readonly sizes: readonly TestedSizes[];
+}
+
+interface LongRunOptions {
+  /** The work of the screening. Testing a suspect comes on top. */
+  readonly work?: number;
+  /** The number of this search among several with one seed. Each draws other test cases. */
+  readonly round?: number;
+}
+
+export function testLongRuns(
+  runner: TestRunner,
+  allTargets: readonly Target[],
+  pool: readonly Entry[],
+  { work = runner.effort.longRuns, round = 0 }: LongRunOptions = {},
+): LongRuns {
+  const { underTest, seed } = runner;
+  const targets = allTargets.filter(({ claim }) => hasLongRuns(underTest, claim));
+  const refuted = new Map<number, Violation>();
+  const open = new Map<number, string>();
+  if (targets.length === 0) return { refuted, open, sizes: [] };
+  const testCounts = targets.map(() => 0);
+  const onSuspect = (position: number, testCase: TestCase): boolean => {
+    const { index, claim } = targets[position];
+    testCounts[position]++;
+    let violation: Violation | undefined;
+    try {
+      violation = confirmLongRun(runner, claim, testCase);
+    } catch (error) {
+      // A broken method may also break a sampling bound, which must not hide the violations of other claims.
+      if (!(error instanceof BrokenMeasurement)) throw error;
+      open.set(index, `the sampling bound fails in a run of ${testCase.parameters.T} iterations: ${error.problem}`);
+      return true;
+    }
+    if (violation) refuted.set(index, violation);
+    return violation !== undefined || testCounts[position] === MAX_TESTS.longRuns;
+  };
+  const claims = targets.map(({ claim }) => claim);
+  const trials = race(underTest, claims, { seed: hash(seed, round), work, pool, onSuspect });
+  return { refuted, open, sizes: trials.map((trial) => sizesOf(underTest.theorem, trial)) };
+}
+
+/** Returns a violation if high precision or a statistical test confirms one. */
+function confirmLongRun(
+  { underTest, seed, effort }: TestRunner,
+  claim: Claim,
+  testCase: TestCase,
+): Violation | undefined {
+  const runs = Math.min(MAX_RUNS, effort.utmost);
+  const runner = new TestRunner(underTest, seed, { ...effort, cap: runs, reserve: runs, utmost: runs });
+  const confirm = () => attemptFarOut(() => confirmExcess(runner, claim, testCase));
+  const decision = withBudget(confirmationLimit(effort, true), confirm).value;
+  if (decision?.outcome !== 'violated') return undefined;
+  return { ...decision.violation, isShrunk: testCase.parameters.T > MAX_SHRINKING_HORIZON };
+}
+
+function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers, inverseGap }: Trial): TestedSizes {
+  const integers = Object.entries(theorem.parameters)
+    .filter(([name, rule]) => rule.kind === 'range' && rule.isInteger && !isOfFamily(theorem, name))
+    .filter(([name]) => name in parameters)
+    .map(([name]) => [writtenText(theorem, userName(name)), parameters[name]]);
+  const maxIntegers = {
+    ...theorem.counts?.(instance.own),
+    ...extendedLengths(theorem, instance.own),
+    ...Object.fromEntries(integers),
+  };
+  return { maxIterations: parameters.T, maxWorkers: workers, maxInverseSpectralGap: inverseGap, maxIntegers };
+}

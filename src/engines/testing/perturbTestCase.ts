@@ -1,0 +1,177 @@
+/**
+ * The moves of the local search for counterexamples: random perturbations of a test case, and degenerate variants.
+ *
+ * A theorem about data has its `own` instance instead of scenario instances.
+ */
+
+import {
+  DefinitionError,
+  FormulaError,
+  InstanceError,
+  MissingSamplingBound,
+  RecursionDepthError,
+  ScenarioError,
+  UnsupportedError,
+} from '../../common/errors.js';
+import { compile } from '../../language/ir/formula.js';
+import type { ParameterRule } from '../../model/definitions/theorem.js';
+import { AXES } from '../../model/problems/assumption.js';
+import { edgeCaseNear } from '../../model/problems/edgeCases.js';
+import { admissible, NeverFits } from '../../model/simulation/generateTestCase.js';
+import {
+  buildSetup,
+  type ComposedInstance,
+  constantsOf,
+  floatField,
+  type NamedInstance,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { scenarioNamed } from '../../model/simulation/registry.js';
+import { pow } from '../../numerics/pow.js';
+import type { Stream } from '../../numerics/random.js';
+
+/** Returns an admissible test case near another, or undefined if the perturbation violates a hypothesis. */
+export function perturbTestCase(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  random: Stream,
+  radius: number,
+): TestCase | undefined {
+  const { library, theorem } = underTest;
+  const moved: Record<string, NamedInstance> = {};
+  for (const axis of AXES) {
+    const located = testCase.instance[axis];
+    if (!located) continue;
+    const generator = scenarioNamed(library, located.scenario, axis).instance;
+    moved[axis] = { ...located, instance: generator.perturb(located.instance, random, radius) };
+  }
+  const own = theorem.instance ? { own: theorem.instance.perturb(testCase.instance.own, random, radius) } : {};
+  // `slack` makes the declared constants looser than the true ones. Half of the moves drop it, since a bound is
+  // usually tightest with the true constants.
+  const slack = testCase.instance.slack && random.index(2) === 0 ? { slack: undefined } : {};
+  return withParameters(underTest, { ...testCase.instance, ...moved, ...own, ...slack }, testCase, random, radius);
+}
+
+/** Makes one component of a test case degenerate. False claims often fail there, and random numbers never get there. */
+export function degenerateTestCase(
+  underTest: TheoremUnderTest,
+  testCase: TestCase,
+  random: Stream,
+): TestCase | undefined {
+  const { library, theorem } = underTest;
+  const { instance } = testCase;
+  const parts = AXES.filter((axis) => instance[axis]);
+  const chosen = parts[random.index(parts.length + (theorem.instance ? 1 : 0))];
+  // `beyond` marks a variant outside the range that its generator produces. Only a scenario can validate such data.
+  if (chosen === undefined) {
+    if (!theorem.instance) return undefined;
+    const { value, beyond } = edgeCaseNear(theorem.instance, instance.own as never, random);
+    return beyond ? undefined : withParameters(underTest, { ...instance, own: value }, testCase, random, 0);
+  }
+  const { scenario, instance: data, beyond: before } = instance[chosen]!;
+  const { value, beyond = before } = edgeCaseNear(scenarioNamed(library, scenario, chosen).instance, data, random);
+  const located: NamedInstance = { scenario, instance: value, ...(beyond ? { beyond } : {}) };
+  return withParameters(underTest, { ...instance, [chosen]: located }, testCase, random, 0);
+}
+
+const SKIPPED_ERRORS = [
+  UnsupportedError,
+  InstanceError,
+  NeverFits,
+  ScenarioError,
+  RecursionDepthError,
+  MissingSamplingBound,
+];
+
+/**
+ * Returns undefined if a test case turns out to be unsupported or invalid, so that a search can skip it. Other errors
+ * propagate.
+ */
+export function attempt<T>(make: () => T | undefined): T | undefined {
+  try {
+    return make();
+  } catch (error) {
+    if (SKIPPED_ERRORS.some((kind) => error instanceof kind)) return undefined;
+    throw error;
+  }
+}
+
+/** The same far from the test ranges, where a bound, a function or a subscript that overflows is no error in the theorem. */
+export function attemptFarOut<T>(make: () => T | undefined): T | undefined {
+  try {
+    return attempt(make);
+  } catch (error) {
+    if (error instanceof DefinitionError || error instanceof FormulaError) return undefined;
+    throw error;
+  }
+}
+
+/** Combines an instance with parameters near those of a test case, if they are admissible. */
+function withParameters(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  { parameters: old }: TestCase,
+  random: Stream,
+  radius: number,
+): TestCase | undefined {
+  return attempt(() => {
+    // An ablation may override the true constants of its problem. Such values need not be valid for a changed problem.
+    const { overrides: _, ...free } = instance;
+    const next = { instance: free, parameters: perturbParameters(underTest, free, old, random, radius) };
+    return admissible(underTest, next) ? next : undefined;
+  });
+}
+
+function perturbParameters(
+  underTest: TheoremUnderTest,
+  instance: ComposedInstance,
+  old: Readonly<Record<string, number>>,
+  random: Stream,
+  radius: number,
+): Record<string, number> {
+  const { theorem } = underTest;
+  const parameters: Record<string, number> = { ...old };
+  const scope = constantsOf(underTest, instance, buildSetup(underTest, instance), floatField);
+  if (old.T !== undefined) {
+    const [low, high] = theorem.horizon;
+    const factor = pow(high / Math.max(1, low), radius * random.normal());
+    if (random.index(3) === 0) parameters.T = clamp(Math.round(old.T * factor), low, high);
+    scope.T = floatField.of(parameters.T);
+  }
+  for (const [name, rule] of Object.entries(theorem.parameters)) {
+    if (rule.kind === 'formula') {
+      // Drop an override of a computed parameter.
+      delete parameters[name];
+      scope[name] = compile(rule.formula, floatField)(scope);
+      continue;
+    }
+    if (rule.kind === 'range') {
+      const [low, high] = [rule.low, rule.high].map((end) => floatField.toNumber(compile(end, floatField)(scope)));
+      parameters[name] = nearby(old[name], { ...rule, low, high }, random, radius);
+    } else if (random.index(4) === 0) parameters[name] = rule.values[random.index(rule.values.length)];
+    scope[name] = floatField.of(parameters[name]);
+  }
+  return parameters;
+}
+
+/** An open end of a range is approached to this fraction of the range. */
+const INSIDE = 1e-3;
+
+type Range = Omit<Extract<ParameterRule, { kind: 'range' }>, 'low' | 'high'> & { low: number; high: number };
+
+/** Perturbs a value on the scale of its range, and sometimes jumps to an end. */
+function nearby(value: number, { low, high, open, scale, isInteger }: Range, random: Stream, radius: number): number {
+  const isLog = scale === 'log' && low > 0;
+  const first = open.low ? INSIDE : 0;
+  const last = open.high ? 1 - INSIDE : 1;
+  const at = (u: number): number => (isLog ? low * pow(high / low, u) : low + u * (high - low));
+  const position = isLog ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
+  const u = random.index(10) === 0 ? (random.sign() > 0 ? last : first) : position + random.normal() * radius;
+  const moved = clamp(at(clamp(Number.isFinite(u) ? u : first, first, last)), low, high);
+  return isInteger ? clamp(Math.round(moved), low, high) : moved;
+}
+
+function clamp(x: number, low: number, high: number): number {
+  return Math.min(high, Math.max(low, x));
+}

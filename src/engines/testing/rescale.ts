@@ -1,0 +1,161 @@
+/** The stage `units`: dimensional analysis, and a metamorphic test that rescales f and x. */
+
+import { UnitError } from '../../language/check/units.js';
+import { dimension, scaleOf } from '../../language/ir/dimension.js';
+import { conditionAssumption } from '../../model/problems/assumption.js';
+import type { Problem } from '../../model/problems/problem.js';
+import type { ProblemSetup } from '../../model/problems/problemSetup.js';
+import type { Similarity } from '../../model/problems/rescaling.js';
+import { transformedNoise, transformedProblem } from '../../model/problems/transformedProblem.js';
+import { comparer, rowScope } from '../../model/simulation/compare.js';
+import {
+  measuredSymbols,
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { catchUnsupported } from '../../model/simulation/testRunner.js';
+import { FLOAT_SLACK, UNDERFLOW } from '../../model/simulation/tolerances.js';
+import { seededStreams } from '../../numerics/random.js';
+import { checkDimensions, hasNumericConstant, symbolDimensions } from './units.js';
+
+/** Powers of four, so that products, quotients and square roots stay exact in float64. */
+const RESCALING: Similarity = { value: 16, length: 4 };
+
+/**
+ * Checks the units of the formulas, and runs the rescaling test if they fit. A bound whose units do not fit is true at most
+ * for some scales of f and x. That is only a warning: the other stages try many scales.
+ */
+export function testUnits(
+  underTest: TheoremUnderTest,
+  testCases: readonly TestCase[],
+): { outcome: 'holds' | 'not-applicable'; why?: string; warning?: string } {
+  const { system } = underTest.theorem;
+  if (system) return { outcome: 'not-applicable', why: `the method has ${system.feature}` };
+  try {
+    checkDimensions(underTest);
+    return { outcome: 'holds', why: checkRescaling(underTest, testCases) };
+  } catch (error) {
+    if (!(error instanceof UnitError)) throw error;
+    if (hasNumericConstant(underTest))
+      return { outcome: 'not-applicable', why: 'a constant is given as a number, which fixes the units' };
+    return {
+      outcome: 'not-applicable',
+      why: 'the units do not fit',
+      warning: `${error.problem}. ${error.advice ?? ''}`.trim(),
+    };
+  }
+}
+
+/**
+ * Replaces f by 16 f(x/4), and scales every constant and parameter by its unit. The ratio measured/bound must not
+ * change. This finds constants, methods and measures with a wrong unit.
+ *
+ * @returns The reason why the test does not apply, or undefined if it passes.
+ * @throws UnitError if the ratio changes.
+ */
+export function checkRescaling(underTest: TheoremUnderTest, testCases: readonly TestCase[]): string | undefined {
+  const { theorem, id } = underTest;
+  if (theorem.observe) return 'the rescaling test needs an objective; the units of the formulas were checked';
+  if (theorem.problem) return 'the theorem is about one explicit function, which has no units';
+  if (theorem.method?.outside)
+    return 'an external program may have its own constants; the units of the formulas were checked';
+  const symbols = symbolDimensions(underTest);
+  for (const testCase of testCases) {
+    const { instance, parameters } = testCase;
+    const scaledTestCase: TestCase = {
+      instance: { ...instance, overrides: instance.overrides && scaledValues(instance.overrides, symbols) },
+      parameters: scaledValues(parameters, symbols),
+    };
+    const modes = theorem.claims.some(({ quantifier }) => quantifier.kind === 'in-expectation')
+      ? (['float64 moments', 'float64'] as const)
+      : (['float64'] as const);
+    for (const mode of modes) {
+      const streams = () => seededStreams('rescale', id);
+      const plain = catchUnsupported(() => prepare(underTest, testCase, mode).run(streams()));
+      const scaled = catchUnsupported(() =>
+        prepare(underTest, scaledTestCase, mode, (setup) => scaledSetup(underTest, setup, symbols)).run(streams()),
+      );
+      if (plain instanceof Error || scaled instanceof Error) continue;
+      compareRatios(underTest, plain, scaled);
+      break;
+    }
+  }
+  return undefined;
+}
+
+function factor(text: string): number {
+  return scaleOf(dimension(text), RESCALING.value, RESCALING.length);
+}
+
+/** Values of symbols, each scaled by its dimension. */
+function scaledValues(
+  values: Readonly<Record<string, number>>,
+  dimensions: Readonly<Record<string, string>>,
+): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(values).map(([symbol, value]) => [symbol, value * factor(dimensions[symbol] ?? '1')]),
+  );
+}
+
+type Run = ReturnType<ReturnType<typeof prepare>['run']>;
+
+function compareRatios(underTest: TheoremUnderTest, plain: Run, scaled: Run): void {
+  const { theorem, id } = underTest;
+  for (const claim of theorem.claims) {
+    if (claim.is === '<=>') continue;
+    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(underTest) });
+    plain.rows.forEach((measurements, index) => {
+      const here = rowScope(plain.scope, measurements, plain.A);
+      const there = rowScope(scaled.scope, scaled.rows[index], scaled.A);
+      if (!test.applies(here)) return;
+      const [a, b] = [here, there].map((scope, i) => {
+        const roundingErrors = [plain, scaled][i].roundingErrors[index] ?? {};
+        return test.compare(test.left(scope), test.right(scope), scope, test.floor(roundingErrors));
+      });
+      if (claim.is === '=' || [a, b].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined')) return;
+      if (
+        a.ratio === b.ratio ||
+        Math.abs(a.ratio - b.ratio) <= FLOAT_SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW)
+      )
+        return;
+      throw new UnitError({
+        where: `theorem ${id}, dimensions`,
+        problem: `measured/bound changes from ${a.ratio} to ${b.ratio} when f and x are rescaled, at ${JSON.stringify(measurements.k ?? index)}`,
+        advice: 'The method or the claim depends on the scale of f or x, or a symbol does not have its declared unit.',
+      });
+    });
+  }
+}
+
+/** Rescales a problem setup with its constants. */
+function scaledSetup(
+  { library }: TheoremUnderTest,
+  setup: ProblemSetup,
+  symbols: Readonly<Record<string, string>>,
+): ProblemSetup {
+  const definitionOf = (fact: string) =>
+    setup.written?.[fact] ? conditionAssumption(fact) : library.assumptions[fact.split('@')[0]];
+  const facts = (old: Problem['facts']): Problem['facts'] =>
+    Object.fromEntries(
+      Object.entries(old).map(([fact, values]) => [
+        fact,
+        values.map((value, i) => value * factor(definitionOf(fact)?.constants?.[i]?.dimension ?? '1')),
+      ]),
+    );
+  const { objective, noise } = setup;
+  return {
+    ...setup,
+    written: setup.written && facts(setup.written),
+    objective: objective && {
+      ...transformedProblem(objective, RESCALING),
+      facts: facts(objective.facts),
+      constants: scaledValues(objective.constants ?? {}, symbols),
+    },
+    noise: noise && {
+      ...transformedNoise(noise, RESCALING),
+      facts: facts(noise.facts),
+      constants: scaledValues(noise.constants ?? {}, symbols),
+    },
+  };
+}

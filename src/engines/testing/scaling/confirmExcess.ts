@@ -1,0 +1,63 @@
+/**
+ * Decides whether a ratio measured/bound above 1, found on a large problem or in a long run, is a counterexample. As in
+ * every other stage, it must be confirmed in high precision or by a statistical test.
+ */
+import { UnsupportedError } from '../../../common/errors.js';
+import { averagedIn, type Claim } from '../../../model/definitions/theorem.js';
+import { comparisonRecords } from '../../../model/simulation/comparisonRecords.js';
+import { buildSetup, scenarioLabel, type TestCase } from '../../../model/simulation/prepareTestCase.js';
+import { type Entry, TestRunner } from '../../../model/simulation/testRunner.js';
+import { auditTestCase } from '../../../model/simulation/validateScenario.js';
+import { type Decision, decide } from '../confirm.js';
+import { attempt } from '../perturbTestCase.js';
+import { testBySampling } from '../sampled.js';
+
+/** The largest product of iterations and coordinates that is repeated in high precision, or sampled at every iteration. */
+const MAX_SIZE = 300_000;
+/**
+ * The longest horizon for which the expectation of a random run is computed exactly, which takes time quadratic in it.
+ */
+const MAX_EXACT_HORIZON = 64;
+
+/**
+ * Tests whether a claim is violated in the last iteration of a test case. If the problem turns out to lack the
+ * properties that its scenario declares, the result is `holds`.
+ */
+export function confirmExcess({ underTest, seed, effort }: TestRunner, claim: Claim, testCase: TestCase): Decision {
+  const { T } = testCase.parameters;
+  const entry: Entry = { testCase: testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
+  if (T * (buildSetup(underTest, testCase.instance).objective?.dim ?? 1) > MAX_SIZE)
+    return {
+      outcome: 'unknown',
+      reason: `the run of ${T} iterations on ${entry.scenario} is too long to be confirmed`,
+    };
+  const decision = attempt(() => {
+    const found = confirm(new TestRunner(underTest, seed, effort), claim, entry);
+    if (found.outcome !== 'holds') auditTestCase(underTest, testCase);
+    return found;
+  });
+  return decision ?? { outcome: 'holds' };
+}
+
+function confirm(runner: TestRunner, claim: Claim, entry: Entry): Decision {
+  const { kind } = claim.quantifier;
+  const { T } = entry.testCase.parameters;
+  // The rows of a custom computation need not have an iteration.
+  const step = runner.underTest.theorem.observe ? undefined : T;
+  const isRandom = runner.isRandom(entry.testCase);
+  const isExact = (): boolean =>
+    (!isRandom || T <= MAX_EXACT_HORIZON) &&
+    !(runner.exact(entry.testCase, averagedIn(claim)) instanceof UnsupportedError);
+  if (kind === 'with-probability' || (kind === 'in-expectation' && !isExact())) {
+    const result = testBySampling(runner, claim, [entry], 1, true);
+    if (result?.violation) return { outcome: 'violated', violation: result.violation };
+    return result?.isOff ? { outcome: 'unknown', reason: result.reason! } : { outcome: 'holds' };
+  }
+  const mode = kind === 'in-expectation' ? 'expectation' : 'every-run';
+  for (let run = 0; run < (isRandom && mode === 'every-run' ? 4 * runner.effort.runs : 1); run++) {
+    const records = comparisonRecords(runner, claim, entry, { run, mode, step });
+    const suspects = records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome));
+    if (suspects.length > 0) return decide(runner, claim, suspects, mode);
+  }
+  return { outcome: 'holds' };
+}

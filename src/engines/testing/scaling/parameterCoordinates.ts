@@ -1,0 +1,120 @@
+/**
+ * Maps the parameters of a theorem to coordinates of the search on large problems (`coordinates.ts`).
+ *
+ * A coordinate is a number u > 0 whose range grows with the level of the search, for example as [4^-level, 4^level]. As
+ * u goes to 0 or to infinity, the parameter approaches an open or infinite end of its own range.
+ */
+
+import { numeralValue } from '../../../language/ir/formula.js';
+import type { Expr } from '../../../language/ir/nodes.js';
+import type { ParameterRule } from '../../../model/definitions/theorem.js';
+import type { ParameterChoices } from '../../../model/simulation/generateTestCase.js';
+import type { TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { type NumericRange, valueAt } from '../../../model/simulation/rangePositions.js';
+import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.js';
+
+type Logs = Readonly<Record<string, number>>;
+
+/** A parameter as a function of a coordinate u > 0. */
+interface MappedParameter {
+  readonly coordinate: Coordinate;
+  choose(u: number): ParameterChoices[string];
+  readonly isCount?: boolean;
+}
+
+/**
+ * Returns the coordinates of all parameters that are not computed, and the conversion from their logarithms to values.
+ *
+ * @param isHidden - Whether a parameter keeps the range of the first level.
+ */
+export function parameterCoordinates({ theorem }: TheoremUnderTest, isHidden: (name: string) => boolean) {
+  const free = Object.entries(theorem.parameters).flatMap(([name, rule]) =>
+    rule.kind === 'formula' ? [] : [{ name, ...mapParameter(name, rule, isHidden(name)) }],
+  );
+  const valueIn = (logs: Logs, { coordinate: { key } }: MappedParameter): number => Math.exp(logs[key]);
+  return {
+    names: free.map(({ name }) => name),
+    coordinates: free.map((parameter) => parameter.coordinate),
+    choices: (logs: Logs): ParameterChoices =>
+      Object.fromEntries(free.map((parameter) => [parameter.name, parameter.choose(valueIn(logs, parameter))])),
+    /** An integer parameter may be a batch size or a number of workers, which multiplies the work. */
+    largestCount: (logs: Logs): number =>
+      Math.max(1, ...free.map((parameter) => (parameter.isCount ? valueIn(logs, parameter) : 1))),
+  };
+}
+
+const isInfinite = (end: Expr): boolean => Math.abs(numeralValue(end)) === Number.POSITIVE_INFINITY;
+
+const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
+
+function mapParameter(
+  name: string,
+  rule: Exclude<ParameterRule, { kind: 'formula' }>,
+  isHidden: boolean,
+): MappedParameter {
+  const key = `parameter ${name}`;
+  if (rule.kind === 'choice')
+    return { coordinate: coordinate(key, [0, 1], { isHidden: true }), choose: (u) => Math.log(u) / LEVEL_STEP };
+  if (rule.isInteger)
+    return {
+      coordinate: coordinate(key, [0, 0.5], { label: name, isHidden }),
+      choose:
+        (u) =>
+        ({ low, high }) =>
+          Math.min(Math.floor(high), Math.ceil(low) - 1 + Math.round(u)),
+      isCount: true,
+    };
+  if (rule.scale === 'log' && !isInfinite(rule.high))
+    return {
+      coordinate: coordinate(key, [-1, 1], { label: name, isHidden }),
+      choose: (u) => (range) => clamp(u * clamp(1, range.low, range.high), valueAt(range, 0), valueAt(range, 1)),
+    };
+  return mapInterval(
+    name,
+    key,
+    rule.open.low || isInfinite(rule.low),
+    rule.open.high || isInfinite(rule.high),
+    isHidden,
+  );
+}
+
+/**
+ * Maps a real interval. Its coordinate is about the ratio of the distances to the lower and to the upper end. A closed
+ * end is reached already at the first level.
+ */
+function mapInterval(
+  name: string,
+  key: string,
+  isLowOpen: boolean,
+  isHighOpen: boolean,
+  isHidden: boolean,
+): MappedParameter {
+  let ends = { low: 0, high: Number.POSITIVE_INFINITY };
+  const rounded = (end: number): number => Number(end.toPrecision(6));
+  const labels = {
+    '-1': () =>
+      ends.low === 0 ? `1/${name}` : Number.isFinite(ends.low) ? `1/(${name} - ${rounded(ends.low)})` : `-${name}`,
+    '1': () => (Number.isFinite(ends.high) ? `1/(${rounded(ends.high)} - ${name})` : name),
+  };
+  const grows = { '-1': isLowOpen && !isHidden, '1': isHighOpen && !isHidden };
+  const value = (u: number, range: NumericRange): number => {
+    const { low, high } = range;
+    ends = range;
+    const [above, below] = [isLowOpen ? u : u - 1 / 4, isHighOpen ? 1 / u : 1 / u - 1 / 4].map((x) => Math.max(0, x));
+    if (!Number.isFinite(high)) return Number.isFinite(low) ? low + above : u - 1 / u;
+    if (!Number.isFinite(low)) return high - below;
+    const first = isLowOpen ? 0 : 1 / 5;
+    const last = isHighOpen ? 1 : 4 / 5;
+    const position = (u / (1 + u) - first) / (last - first);
+    return position > 0 && position < 1 ? low + (high - low) * position : valueAt(range, position);
+  };
+  return {
+    coordinate: {
+      key,
+      isOptional: false,
+      limits: (level) => [-LEVEL_STEP * (grows[-1] ? level : 1), LEVEL_STEP * (grows[1] ? level : 1)],
+      directions: ([-1, 1] as const).filter((sign) => grows[sign]).map((sign) => ({ key, sign, label: labels[sign] })),
+    },
+    choose: (u) => (range) => value(u, range),
+  };
+}

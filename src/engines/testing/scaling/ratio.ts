@@ -1,0 +1,169 @@
+/**
+ * Measures the ratio of the two sides of a claim in the last iteration of a run, for the search on large problems.
+ *
+ * For a random method, several runs are combined into a mean, a quantile or a maximum. For an iteration complexity, the
+ * ratio is the number of iterations over the number that the bound allows for the accuracy that was reached.
+ */
+
+import type { Claim } from '../../../model/definitions/theorem.js';
+import { type Comparer, comparer, rowScope } from '../../../model/simulation/compare.js';
+import {
+  buildSetup,
+  floatField,
+  prepare,
+  type TestCase,
+  type TheoremUnderTest,
+} from '../../../model/simulation/prepareTestCase.js';
+import { seededStreams, watchedStreams } from '../../../numerics/random.js';
+
+/** The smallest constant C for which a measurement satisfies left <= C*right. */
+export interface Ratio {
+  readonly value: number;
+  /** Two standard errors below and above a sampled mean. Both equal `value` if nothing is sampled. */
+  readonly low: number;
+  readonly high: number;
+  /** The same as `low`, for the entire right side instead of one of its terms. */
+  readonly overall: number;
+  /** Whether the right side is exactly 0. */
+  readonly isBoundZero: boolean;
+}
+
+export interface RatioDefinition {
+  readonly claim: Claim;
+  /** The summands of the right side. */
+  readonly terms?: readonly Claim[];
+  /** For an iteration complexity: the symbol of the accuracy. */
+  readonly accuracy?: string;
+}
+
+type Scope = ReturnType<typeof rowScope>;
+
+/**
+ * A left side below this value may be a rounding error. The problems have constants near 1, and cancellation occurs
+ * unless x* = 0 and f* = 0.
+ */
+const FLOOR = { atOrigin: 1e-24, elsewhere: 1e-11 };
+const LARGEST = 1e300;
+/** While the search concentrates on one term of a sum, the other terms are multiplied by this weight. */
+const OTHER_TERMS = 3;
+/**
+ * A claim with the failure probability delta is measured by the ratio that a fraction `TAIL*delta` of the runs exceeds.
+ */
+const TAIL = 1.5;
+/** The number of runs is chosen so that this many exceed that ratio. */
+const TAIL_RUNS = 6;
+
+export class RatioMeter {
+  /** Whether a run has drawn a random number so far. */
+  isRandom = false;
+  private readonly sides: Comparer;
+  private readonly terms: readonly Comparer[];
+
+  constructor(
+    private readonly underTest: TheoremUnderTest,
+    private readonly definition: RatioDefinition,
+    private readonly seed: number,
+  ) {
+    const compile = (claim: Claim): Comparer => comparer(claim, floatField, `theorem ${underTest.id}`);
+    this.sides = compile(definition.claim);
+    this.terms = (definition.terms ?? []).map(compile);
+  }
+
+  /**
+   * Returns the ratio on a test case and the number of runs made, or undefined if the claim does not apply to it.
+   *
+   * @param purpose - Names the random numbers. Measurements with the same purpose share them.
+   * @param runs - The target number of runs of a random method, and the largest that a quantile may use.
+   * @param term - If given, a sum in the bound is replaced by the largest of its terms, where the other terms get more
+   * weight than this one. That changes only the constant. The ratio to the sum itself converges so slowly that it seems
+   * to grow.
+   */
+  measure(
+    testCase: TestCase,
+    purpose: string,
+    runs: { readonly target: number; readonly most: number },
+    term?: number,
+  ): (Ratio & { readonly runs: number }) | undefined {
+    const prepared = prepare(this.underTest, testCase, 'float64');
+    const { T } = testCase.parameters;
+    const run = (index: number): Scope[] => {
+      const streams = seededStreams(this.seed, 'scaling', purpose, index);
+      const watched = this.isRandom ? streams : watchedStreams(streams, () => (this.isRandom = true));
+      const { scope, rows } = prepared.run(watched, [T], true);
+      return rows.map((measurements) => rowScope(scope, measurements, floatField));
+    };
+    const first = run(0);
+    const applicable = [...first.keys()].filter((row) => this.sides.applies(first[row]));
+    if (applicable.length === 0) return undefined;
+    const tail = this.tailProbability(first[applicable[0]]);
+    const count = !this.isRandom ? 1 : tail === undefined ? runs.target : Math.ceil(TAIL_RUNS / tail);
+    if (count > Math.max(runs.target, runs.most)) return undefined;
+    const all = [first, ...Array.from({ length: count - 1 }, (_, i) => run(i + 1))];
+    const { minimizer = [], minimum = 0 } = buildSetup(this.underTest, testCase.instance).objective ?? {};
+    const floor = minimum === 0 && minimizer.every((entry) => entry === 0) ? FLOOR.atOrigin : FLOOR.elsewhere;
+    const ratios = applicable.map((row) =>
+      this.combine(
+        all.map((rows) => rows[row]),
+        { floor, term, tail, T },
+      ),
+    );
+    return { ...ratios.reduce((a, b) => (b.value > a.value ? b : a)), runs: count };
+  }
+
+  private tailProbability(scope: Scope): number | undefined {
+    const { claim } = this.definition;
+    if (claim.quantifier.kind !== 'with-probability') return undefined;
+    const delta = comparer({ ...claim, left: claim.quantifier.delta }, floatField, this.underTest.id).left(scope);
+    return Math.min(1, TAIL * floatField.toNumber(delta));
+  }
+
+  /** Combines the runs: by their mean for an expectation, by a quantile for a probability, and otherwise by the largest ratio. */
+  private combine(scopes: readonly Scope[], context: Context): Ratio {
+    const lefts = scopes.map((scope) => floatField.toNumber(this.sides.left(scope)));
+    if (this.definition.claim.quantifier.kind !== 'in-expectation') {
+      const ratios = scopes.map((scope, i) =>
+        this.sides.applies(scope) ? this.ratio(lefts[i], 0, [scope], context) : NONE,
+      );
+      const rank = context.tail === undefined ? 0 : Math.max(0, Math.floor(context.tail * scopes.length) - 1);
+      return ratios.sort((a, b) => b.value - a.value)[rank];
+    }
+    const mean = average(lefts);
+    const variance = lefts.length < 2 ? 0 : average(lefts.map((left) => (left - mean) ** 2)) / (lefts.length - 1);
+    return this.ratio(mean, 2 * Math.sqrt(variance) || 0, scopes, context);
+  }
+
+  private ratio(left: number, error: number, scopes: readonly Scope[], { floor, term, T }: Context): Ratio {
+    const { accuracy } = this.definition;
+    const meanOf = ({ right }: Comparer): number => average(scopes.map((scope) => floatField.toNumber(right(scope))));
+    const total = accuracy ? 1 : meanOf(this.sides);
+    const weighted =
+      term === undefined
+        ? total
+        : Math.max(...this.terms.map((summand, i) => meanOf(summand) * (i === term ? 1 : OTHER_TERMS)));
+    const stepsFor = (eps: number): number =>
+      floatField.toNumber(this.sides.right({ ...scopes[0], [accuracy!]: floatField.of(eps) }));
+    const constant = (value: number, bound: number): number =>
+      value > floor ? Math.min(LARGEST, Math.max(0, accuracy ? T / (1 + stepsFor(value)) : value / bound)) || 0 : 0;
+    // A mean that a few runs dominate has a large error. A complexity depends on its logarithm, so the error is applied
+    // to that.
+    const least = accuracy ? left / (1 + error / left) ** 2 : left - error;
+    return {
+      value: constant(left, weighted),
+      low: constant(least, weighted),
+      high: constant(left + error, weighted),
+      overall: constant(least, total),
+      isBoundZero: total === 0,
+    };
+  }
+}
+
+interface Context {
+  readonly floor: number;
+  readonly term?: number;
+  readonly tail?: number;
+  readonly T: number;
+}
+
+const NONE: Ratio = { value: 0, low: 0, high: 0, overall: 0, isBoundZero: false };
+
+const average = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;

@@ -1,0 +1,96 @@
+/**
+ * Searches for violations in the unbounded ranges of the hypotheses. This search can only refute.
+ *
+ * Each round allows more decades, so the first counterexample has moderate numbers. Overflow and cancellation are normal
+ * far out: a test case that high precision cannot decide is skipped, and does not make the claim inconclusive.
+ */
+
+import { isOutOfWork } from '../../../common/work.js';
+import type { Claim } from '../../../model/definitions/theorem.js';
+import type { TestCase } from '../../../model/simulation/prepareTestCase.js';
+import type { Entry, TestRunner } from '../../../model/simulation/testRunner.js';
+import { hash, type Stream, stream } from '../../../numerics/random.js';
+import { FLOAT_DIGITS, type Violation } from '../claimResult.js';
+import { testHypotheses } from '../hypothesisGate.js';
+import { attemptFarOut } from '../perturbTestCase.js';
+import { routeOf, SearchObjective } from '../searchObjective.js';
+import { type Proposal, proposeUnbounded } from './unboundedMoves.js';
+
+const DECADES = [1, 2, 3, 4, 6, 9, 12];
+/** The limits of one round, with the work in typical test cases. One run in high precision may use all of it. */
+const ROUND = { leastMoves: 12, moves: 80, work: 200 };
+
+export interface UnboundedResult {
+  violation?: Violation;
+  /** The largest measured/bound that is not a violation. */
+  maxRatio?: number;
+  /** The smallest and the largest value of each symbol among the test cases that were decided. */
+  readonly extents: Map<string, readonly [number, number]>;
+  decided: number;
+  skipped: number;
+}
+
+/** Searches from those random test cases that need no sampling. */
+export function searchUnboundedRanges(runner: TestRunner, claim: Claim, pool: readonly Entry[]): UnboundedResult {
+  const { testRanges = {}, precision, method } = runner.underTest.theorem;
+  const search = new UnboundedSearch(runner, claim);
+  const hasNarrowRange = Object.keys(testRanges).some((name) => name !== 'T');
+  if (!hasNarrowRange || precision === 'float64' || method?.outside) return search.result;
+  const starts = pool
+    .map(({ testCase }) => testCase)
+    .filter((testCase) => routeOf(runner, claim, testCase) !== 'sampled');
+  if (starts.length > 0) for (const decades of DECADES) search.runRound(starts, decades);
+  return search.result;
+}
+
+class UnboundedSearch {
+  readonly result: UnboundedResult = { extents: new Map(), decided: 0, skipped: 0 };
+  private readonly random: Stream;
+  private best?: TestCase;
+
+  constructor(
+    private readonly runner: TestRunner,
+    private readonly claim: Claim,
+  ) {
+    this.random = stream(hash(runner.seed, 'unbounded ranges'), runner.underTest.id);
+  }
+
+  /** Alternates between moves from a random start and moves from the best test case so far. */
+  runRound(starts: readonly TestCase[], decades: number): void {
+    const { runner, claim, random, result } = this;
+    const options = { work: ROUND.work, limit: ROUND.work, middle: Infinity, samples: false, random };
+    const objective = new SearchObjective(runner, [{ index: 0, claim }], options);
+    for (let move = 0; move < ROUND.moves && !result.violation; move++) {
+      if ((objective.spent >= ROUND.work && move >= ROUND.leastMoves) || isOutOfWork()) return;
+      const from = this.best && move % 2 === 1 ? this.best : starts[random.index(starts.length)];
+      const proposal = attemptFarOut(() => proposeUnbounded(runner.underTest, from, decades, random));
+      if (!proposal) continue;
+      if (proposal.values.size === 0) return;
+      this.test(proposal, objective);
+    }
+  }
+
+  private test({ testCase, values }: Proposal, objective: SearchObjective): void {
+    const { result } = this;
+    objective.refuted.clear();
+    objective.open.clear();
+    const [reached] = attemptFarOut(() => objective.measure(testCase)) ?? [];
+    const violation = objective.refuted.get(0);
+    if (violation && violation.digits > FLOAT_DIGITS && !testHypotheses(this.runner, violation.record, true)) {
+      result.violation = violation;
+      return;
+    }
+    if (!reached || violation || objective.open.size > 0) {
+      result.skipped++;
+      return;
+    }
+    result.decided++;
+    for (const [name, entries] of values) {
+      const all = [...entries, ...(result.extents.get(name) ?? [])];
+      result.extents.set(name, [Math.min(...all), Math.max(...all)]);
+    }
+    if (reached.ratio < (result.maxRatio ?? 0)) return;
+    result.maxRatio = reached.ratio;
+    this.best = testCase;
+  }
+}

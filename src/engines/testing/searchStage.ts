@@ -1,0 +1,295 @@
+/**
+ * The stage `search` of a check, which maximizes measured/bound: on long runs of tiny problems (`longRuns/`), on large
+ * problems (`scaling/`), and by the longer adversarial search on all scenarios of the theorem (`search.ts`).
+ *
+ * A suspicion comes from the earlier stage of exact worst cases. It means that these stay below the bound, but still
+ * rise toward it at the longest horizon that could be solved.
+ */
+
+import { plural } from '../../common/layout.js';
+import { mapWithinBudget, WORK_PER_SECOND, withBudget } from '../../common/work.js';
+import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
+import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
+import { type Budget, shareOf } from './budget.js';
+import type { Violation } from './claimResult.js';
+import { testLongRuns } from './longRuns/stage.js';
+import { searchUnboundedRanges, type UnboundedResult } from './scaling/unboundedRanges.js';
+import { MIN_WIDE_WORK, type Searched, search, targets, whyNoSearch } from './search.js';
+import type { Target } from './searchObjective.js';
+import {
+  type FarTask,
+  type HalfTask,
+  runSearchTask,
+  type SearchHelper,
+  type SearchTask,
+  type TaskResult,
+} from './searchTasks.js';
+import { finite } from './summary.js';
+import type { SearchRecord, StageOutcome, TestedSizes } from './verdict.js';
+import type { Suspicion } from './worstCaseStage.js';
+
+/** The results are indexed by claim. */
+export interface SearchStage {
+  readonly outcome: StageOutcome;
+  readonly why?: string;
+  /** The comparison with the largest ratio. */
+  readonly highest: ReadonlyMap<number, ComparisonRecord>;
+  readonly refuted: ReadonlyMap<number, Violation>;
+  /** Why a claim is inconclusive. */
+  readonly open: ReadonlyMap<number, string>;
+  readonly record?: SearchRecord;
+  /** The largest ratio at large sizes and in unbounded ranges. */
+  readonly farRatios?: ReadonlyMap<number, number>;
+  /** The search of the unbounded ranges, for each claim that needed it. */
+  readonly unbounded?: readonly UnboundedResult[];
+}
+
+/** The results of the earlier stages. */
+export interface EarlierResults {
+  isRefuted(claim: number): boolean;
+  isProved(claim: number): boolean;
+  readonly hasWorstCase: boolean;
+  readonly suspicions: ReadonlyMap<number, Suspicion>;
+}
+
+export interface SearchStageOptions {
+  readonly budget: Budget;
+  readonly helper?: SearchHelper;
+  /** Receives the current step, and the finished fraction of the planned tasks. */
+  readonly onProgress?: (step: string, fraction?: number) => void;
+  /** Receives the result of each part of a long search, in a few words. */
+  readonly onResult?: (result: string) => void;
+}
+
+/** The fraction of the work at large sizes that is kept for the unbounded ranges. */
+const UNBOUNDED_FRACTION = 0.2;
+
+/**
+ * Long runs settle a suspicion only if their ratio reaches this fraction of that of the last exact worst case.
+ * Otherwise the scenarios are too easy.
+ */
+const COMPETENT = 0.98;
+
+/** A run of an external optimizer costs about ten typical test cases, so a shorter search could hardly move. */
+const MIN_WORK_IF_EXTERNAL = 3000;
+
+/** A lemma has no long runs and no worst case, so even its quick search is wide. */
+const QUICK_WORK_OF_LEMMA = 1.5 * MIN_WIDE_WORK;
+
+/** The work of the long runs if all claims are proved. They then only guard against a bug in the prover. */
+const LONG_RUNS_IF_PROVED = 0.015 * WORK_PER_SECOND;
+
+/** Searches for violations of the claims that are not refuted yet, starting from the random test cases. */
+export function searchStage(
+  runner: TestRunner,
+  pool: readonly Entry[],
+  earlier: EarlierResults,
+  options: SearchStageOptions,
+): SearchStage {
+  const { underTest, effort } = runner;
+  const { theorem } = underTest;
+  const minWork = theorem.method?.outside ? MIN_WORK_IF_EXTERNAL : 0;
+  const sharedWork = Math.max(minWork, effort.search * (earlier.hasWorstCase ? 1 : effort.alone));
+  const all = targets(theorem.claims, effort.isOfUser || sharedWork >= MIN_WIDE_WORK);
+  // A short search cannot be divided among several claims.
+  const workPerClaim = theorem.method ? effort.search : QUICK_WORK_OF_LEMMA;
+  const isQuick = effort.isOfUser && !effort.isThorough;
+  const fullWork = isQuick ? Math.max(sharedWork, all.length * workPerClaim) : sharedWork;
+  const left = all.filter(({ index }) => !earlier.isRefuted(index));
+  if (left.length === 0) {
+    const why = all.length > 0 ? 'it is refuted already' : whyNoSearch(theorem);
+    return { outcome: 'not-applicable', why, highest: new Map(), refuted: new Map(), open: new Map() };
+  }
+  const unproved = left.filter(({ index }) => !earlier.isProved(index));
+  const { longRuns, far, found } = runSearches(runner, { left, unproved, fullWork, pool }, options);
+  const { refuted, open, sizes, lateRatios, farRatios, unbounded } = far;
+  for (const [index, violation] of [...longRuns.refuted, ...found.refuted]) refuted.set(index, violation);
+  for (const [index, whyUndecided] of [...longRuns.open, ...found.open]) open.set(index, whyUndecided);
+  for (const { index } of unproved) {
+    const suspicion = earlier.suspicions.get(index);
+    const reached = Math.max(lateRatios.get(index) ?? 0, found.lateRatios.get(index) ?? 0);
+    if (suspicion && !refuted.has(index) && !open.has(index) && reached < COMPETENT * suspicion.ratio)
+      open.set(
+        index,
+        `worst case (PEP): ${suspicion.reason}; no scenario is as hard, so longer runs cannot settle this`,
+      );
+  }
+  sizes.push(found.sizes, largestSizes(longRuns.sizes));
+  const testCaseCount = longRuns.sizes.length + far.testCaseCount + found.testCaseCount;
+  const highest = found.highest;
+  const families = found.families.size;
+  const ratios = [...highest.values()].map(({ comparison }) => comparison.ratio).concat(...farRatios.values());
+  const maxRatio = ratios.length > 0 ? finite(Math.max(...ratios)) : null;
+  const skipped = unbounded.reduce((sum, result) => sum + result.skipped, 0);
+  const record = { families, trials: testCaseCount, ...largestSizes(sizes), maxRatio, ...(skipped > 0 && { skipped }) };
+  const result = { highest, refuted, open, record, farRatios, unbounded };
+  if (refuted.size > 0) return { outcome: 'violated', ...result };
+  const [why] = open.values();
+  if (why !== undefined) return { outcome: 'inconclusive', why, ...result };
+  if (testCaseCount > 0) return { outcome: 'holds', ...result };
+  return { outcome: 'not-applicable', why: 'no test case could be evaluated without sampling', ...result };
+}
+
+/** The claims that are not refuted yet, those of them that are not proved, and the planned work for the latter. */
+interface Goals {
+  readonly left: readonly Target[];
+  readonly unproved: readonly Target[];
+  readonly fullWork: number;
+  readonly pool: readonly Entry[];
+}
+
+/** Runs the long runs, the search at large sizes and the adversarial search, each on the claims that remain. */
+function runSearches(runner: TestRunner, goals: Goals, options: SearchStageOptions) {
+  const { underTest, seed, effort } = runner;
+  const { budget, helper, onProgress, onResult } = options;
+  const { pool } = goals;
+  // The plan assumes that nothing is refuted. Other threads start on it while this one does the long runs.
+  const planned = { far: farTasks(runner, goals), halves: halfTasks(runner, goals) };
+  const tasks: readonly SearchTask[] = [...planned.far, ...planned.halves];
+  const isLong = planned.halves.length > 0;
+  // Another thread would start an external optimizer again.
+  const helping = isLong && !underTest.theorem.method?.outside ? helper?.({ seed, effort, tasks }) : undefined;
+  const report = (part: string, count: number, isRefuted: boolean): void => {
+    if (isLong && count > 0)
+      onResult?.(`${part}: ${isRefuted ? 'a' : 'no'} counterexample in ${plural(count, 'test case')}`);
+  };
+  let finished = 0;
+  const run: TaskRunner = (task) => {
+    const part = task.kind === 'far' ? 'search at large sizes' : `adversarial search, part ${task.half + 1} of 2`;
+    const fraction = ++finished / (tasks.length + 1);
+    onProgress?.(part, fraction);
+    const shared = tasks.includes(task) ? helping?.take(tasks.indexOf(task)) : undefined;
+    const result: TaskResult =
+      shared ?? runSearchTask(runner, task, (count) => onProgress?.(`${part}: ${count} test cases`, fraction));
+    const { value } = result;
+    if (value && 'evaluations' in value) report(part, value.evaluations, value.violation !== undefined);
+    else if (value) report(part, value.testCaseCount, value.refuted.size > 0);
+    return result as TaskResult<typeof task>;
+  };
+  try {
+    const longRuns = budget.run('long runs', () =>
+      goals.unproved.length > 0
+        ? testLongRuns(runner, goals.unproved, pool)
+        : testLongRuns(runner, goals.left, pool, { work: LONG_RUNS_IF_PROVED }),
+    );
+    report('long runs', longRuns.sizes.length, longRuns.refuted.size > 0);
+    const farGoals = withoutRefuted(goals, longRuns.refuted);
+    const far = searchFar(runner, farGoals === goals ? planned.far : farTasks(runner, farGoals), pool, { budget, run });
+    const lastGoals = withoutRefuted(farGoals, far.refuted);
+    const halves = lastGoals === goals ? planned.halves : halfTasks(runner, lastGoals);
+    const shortSearch = () => search(runner, lastGoals.left, { work: searchWork(runner, lastGoals), seen: pool });
+    const found =
+      halves.length > 0 ? searchHalves(halves, { budget, run }) : budget.run('adversarial search', shortSearch);
+    return { longRuns, far, found };
+  } finally {
+    helping?.stop();
+  }
+}
+
+/** Returns the same object if nothing is refuted. */
+function withoutRefuted(goals: Goals, refuted: ReadonlyMap<number, Violation>): Goals {
+  const isLeft = ({ index }: Target): boolean => !refuted.has(index);
+  return refuted.size === 0
+    ? goals
+    : { ...goals, left: goals.left.filter(isLeft), unproved: goals.unproved.filter(isLeft) };
+}
+
+const searchWork = ({ effort }: TestRunner, { unproved, fullWork }: Goals): number =>
+  unproved.length > 0 ? fullWork : effort.crossCheck;
+
+function farTasks({ effort }: TestRunner, { unproved }: Goals): FarTask[] {
+  const budget = ((1 - UNBOUNDED_FRACTION) * shareOf(effort, 'search at large sizes')) / unproved.length;
+  return effort.isThorough ? unproved.map(({ index }) => ({ kind: 'far', claim: index, budget })) : [];
+}
+
+type TaskRunner = <Task extends SearchTask>(task: Task) => TaskResult<Task>;
+
+interface Execution {
+  readonly budget: Budget;
+  readonly run: TaskRunner;
+}
+
+/** Splits a long search into two tasks, also if there is only one thread. A short search is not split. */
+function halfTasks(runner: TestRunner, goals: Goals): HalfTask[] {
+  const { left: claims, pool: seen } = goals;
+  const work = searchWork(runner, goals);
+  if (claims.length === 0 || work / 2 < MIN_WIDE_WORK) return [];
+  const budget = shareOf(runner.effort, 'adversarial search') / 2;
+  const shared = { kind: 'half', claims: claims.map(({ index }) => index), work: work / 2, seen, budget } as const;
+  return [
+    { ...shared, half: 0 },
+    { ...shared, half: 1 },
+  ];
+}
+
+/** The second half is not needed if the first refutes all claims. */
+function searchHalves(tasks: readonly HalfTask[], { budget, run }: Execution): Searched {
+  const first = budget.record('adversarial search', run(tasks[0]));
+  if (first.refuted.size === tasks[0].claims.length) return first;
+  const second = budget.record('adversarial search', run(tasks[1]));
+  const byRatio = <T>(a: ReadonlyMap<number, T>, b: ReadonlyMap<number, T>, ratioOf: (value: T) => number) =>
+    new Map([...b, ...a].sort(([, x], [, y]) => ratioOf(x) - ratioOf(y) || 0));
+  return {
+    highest: byRatio(first.highest, second.highest, ({ comparison }) => comparison.ratio),
+    lateRatios: byRatio(first.lateRatios, second.lateRatios, (ratio) => ratio),
+    refuted: new Map([...second.refuted, ...first.refuted]),
+    open: new Map([...second.open, ...first.open]),
+    families: new Set([...first.families, ...second.families]),
+    testCaseCount: first.testCaseCount + second.testCaseCount,
+    sizes: largestSizes([first.sizes, second.sizes]),
+  };
+}
+
+/** Searches at long horizons, at large sizes and in unbounded ranges. The results are by claim index. */
+function searchFar(runner: TestRunner, tasks: readonly FarTask[], pool: readonly Entry[], { budget, run }: Execution) {
+  const { underTest, effort } = runner;
+  const refuted = new Map<number, Violation>();
+  const open = new Map<number, string>();
+  const sizes: TestedSizes[] = [];
+  const lateRatios = new Map<number, number>();
+  const farRatios = new Map<number, number>();
+  const recordRatio = (index: number, ratio?: number): void => {
+    if (ratio !== undefined) farRatios.set(index, Math.max(ratio, farRatios.get(index) ?? 0));
+  };
+  let testCaseCount = 0;
+  for (const task of tasks) {
+    const index = task.claim;
+    const far = budget.record('search at large sizes', run(task));
+    if (!far) continue;
+    if (far.violation) refuted.set(index, far.violation);
+    if (far.whyUndecided) open.set(index, far.whyUndecided);
+    lateRatios.set(index, far.lateRatio);
+    recordRatio(index, far.maxRatio);
+    sizes.push(far.sizes);
+    testCaseCount += far.evaluations;
+  }
+  const unrefuted = tasks.map(({ claim }) => claim).filter((index) => !refuted.has(index));
+  const unbounded = budget.record(
+    'search at large sizes',
+    withBudget(UNBOUNDED_FRACTION * shareOf(effort, 'search at large sizes'), () =>
+      mapWithinBudget(unrefuted, (index) => searchUnboundedRanges(runner, underTest.theorem.claims[index], pool)),
+    ),
+  );
+  for (const [i, result] of unbounded.entries()) {
+    if (result.violation) refuted.set(unrefuted[i], result.violation);
+    recordRatio(unrefuted[i], result.maxRatio);
+    testCaseCount += result.decided;
+  }
+  return { refuted, open, sizes, lateRatios, farRatios, unbounded, testCaseCount };
+}
+
+export function largestSizes(all: readonly TestedSizes[]): TestedSizes {
+  const largest = (size: Exclude<keyof TestedSizes, 'maxIntegers'>): number =>
+    all.reduce((most, sizes) => Math.max(most, sizes[size] ?? 0), 0);
+  const integers: Record<string, number> = {};
+  for (const [name, value] of all.flatMap(({ maxIntegers = {} }) => Object.entries(maxIntegers)))
+    integers[name] = Math.max(value, integers[name] ?? value);
+  return {
+    maxIterations: largest('maxIterations'),
+    ...(largest('maxDimension') > 0 && { maxDimension: largest('maxDimension') }),
+    ...(largest('maxConditionNumber') > 0 && { maxConditionNumber: largest('maxConditionNumber') }),
+    ...(largest('maxWorkers') > 0 && { maxWorkers: largest('maxWorkers') }),
+    ...(largest('maxInverseSpectralGap') > 0 && { maxInverseSpectralGap: largest('maxInverseSpectralGap') }),
+    ...(Object.keys(integers).length > 0 && { maxIntegers: integers }),
+  };
+}

@@ -1,0 +1,36 @@
+/** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
+
+import { userName } from '../../language/ir/symbols.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { writtenText } from '../../model/simulation/describe.js';
+import { describeParameter } from '../../model/simulation/hypotheses.js';
+import type { UnboundedResult } from './scaling/unboundedRanges.js';
+import type { SearchStage } from './searchStage.js';
+import type { TestedRange } from './verdict.js';
+
+/** Leaves out the horizon and the sizes that the record of the search already gives. */
+export function listTestedRanges(theorem: Theorem, { record, unbounded = [] }: SearchStage): TestedRange[] {
+  const isReported = (name: string): boolean =>
+    Object.hasOwn(record?.maxIntegers ?? {}, writtenText(theorem, name)) ||
+    (name === 'T' && (record?.maxIterations ?? 0) > 1);
+  return Object.entries(theorem.testRanges ?? {})
+    .filter(([name, { range, hypothesis }]) => range !== hypothesis && !isReported(name))
+    .map(([name, { range, hypothesis }]) => {
+      const searched = commonExtent(name, unbounded);
+      return {
+        name: writtenText(theorem, describeParameter(theorem, name)),
+        hypothesis: writtenText(theorem, hypothesis),
+        tested: writtenText(theorem, range),
+        ...(searched && { searched }),
+      };
+    });
+}
+
+/** Returns the interval that the searches of all claims have reached. */
+function commonExtent(name: string, results: readonly UnboundedResult[]): TestedRange['searched'] {
+  const extents = results.flatMap(({ extents }) => [...extents].filter(([symbol]) => userName(symbol) === name));
+  if (extents.length === 0 || extents.length < results.length) return undefined;
+  const min = Math.max(...extents.map(([, [low]]) => low));
+  const max = Math.min(...extents.map(([, [, high]]) => high));
+  return min < max ? { min, max } : undefined;
+}

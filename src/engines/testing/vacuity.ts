@@ -1,0 +1,143 @@
+/** Detects convergence claims whose tests cannot fail, because they also pass for a method that makes no progress. */
+
+import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { isOutOfWork } from '../../common/work.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { constantIndex, isApply } from '../../language/ir/traverse.js';
+import { spanText } from '../../language/syntax/source.js';
+import type { Method } from '../../model/definitions/method.js';
+import type { MethodContext, Step } from '../../model/definitions/methodContext.js';
+import type { Claim } from '../../model/definitions/theorem.js';
+import { type ComparisonRecord, comparisonRecords } from '../../model/simulation/comparisonRecords.js';
+import type { Effort } from '../../model/simulation/effort.js';
+import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
+import { FLOAT_MARGIN } from '../../model/simulation/tolerances.js';
+import { findSuspect } from './longRuns/race.js';
+import { attemptFarOut } from './perturbTestCase.js';
+import { decreasesWithSteps } from './rates.js';
+import { DIRECT_COMPARISON } from './reject.js';
+import { estimateRatios } from './sampled.js';
+
+/** The two deliberately broken variants (mutants) of a method: one does not move, and one reverses each step. */
+const MUTANTS: Readonly<Record<'still' | 'uphill', (step: Step, context: MethodContext) => Step>> = {
+  still: () => () => {},
+  uphill(step, { space }) {
+    const previous = space.zeros();
+    return (x, k) => {
+      space.copy(previous, x);
+      step(x, k);
+      space.mix(x, space.scalar.of(-1), previous, space.scalar.of(2));
+    };
+  },
+};
+
+/** A sampled claim kills a mutant if this many runs put its mean this many standard errors above the bound. */
+const SAMPLING = { runs: 16, errors: 3 };
+/** The number of test cases on which the bound is examined for a decrease. */
+const EXAMINED = 6;
+/** A term below this fraction of the largest term of a run may be a rounding error. */
+const NEGLIGIBLE = 1e-14;
+const ONE_RUN = { run: 0, mode: 'every-run', outside: true } as const;
+
+/**
+ * Returns whether a claim with a decreasing bound also passes the random tests and the long runs if the method does
+ * not move. A quantity that is then 0, such as the length of a step, is tested with reversed steps instead.
+ */
+export function isVacuous(runner: TestRunner, claim: Claim, pool: readonly Entry[]): boolean {
+  const { underTest, seed, effort } = runner;
+  const { method, system } = underTest.theorem;
+  if (system?.hasIterate === false) return false;
+  if (!method || method.outside || claim.is !== '<=' || claim.expected !== 'holds') return false;
+  // A method that makes no progress falls behind a bound late.
+  const entries = pool.toSorted((a, b) => b.testCase.parameters.T - a.testCase.parameters.T);
+  const longest = entries.slice(0, EXAMINED);
+  if (!longest.some(({ testCase }) => decreasesWithSteps(underTest, claim, testCase))) return false;
+  const [still, uphill] = mutantRunners(underTest, seed, effort);
+  const mutant = entries.every((entry) => vanishes(still, claim, entry)) ? uphill : still;
+  if (entries.some((entry) => isOutOfWork() || fails(mutant, claim, entry))) return false;
+  return findSuspect(mutant.underTest, [claim], { seed, work: effort.longRuns, pool }) === undefined;
+}
+
+/**
+ * Tests whether an upper bound was compared only with 0. A bound that is 0 itself states just that.
+ *
+ * @param highest - The comparison with the largest ratio.
+ */
+export function isLeftSideZero(
+  runner: TestRunner,
+  claim: Claim,
+  highest: ComparisonRecord | undefined,
+  pool: readonly Entry[],
+): boolean {
+  if (claim.is !== '<=' || highest?.comparison.left !== 0 || constantIndex(claim.right) === 0) return false;
+  return pool.every((entry) => !isOutOfWork() && vanishes(runner, claim, entry));
+}
+
+/** Returns the terms of the two sides that are 0, up to rounding, in the first run of every test case. */
+export function findZeroTerms(runner: TestRunner, claim: Claim, pool: readonly Entry[]): string[] {
+  if (!DIRECT_COMPARISON[claim.quantifier.kind] || claim.is === '<=>') return [];
+  const sizesOf = (left: Expr, entry: Entry): number[] => {
+    const records = attemptFarOut(() =>
+      comparisonRecords(runner, { ...claim, left, nonNegative: false }, entry, ONE_RUN),
+    );
+    return (records ?? []).map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
+  };
+  const sides = [claim.left, claim.right].map(termsOf);
+  const isVisible = (term: Expr, entry: Entry): boolean => {
+    const sizes = sides.flat().flatMap((other) => sizesOf(other, entry));
+    const largest = sizes.reduce((a, b) => Math.max(a, b), 0);
+    return sizesOf(term, entry).some((size) => size > NEGLIGIBLE * largest);
+  };
+  return sides
+    .flatMap((terms) => (terms.length > 1 ? terms : []))
+    .filter((term) => term.op !== 'literal' && !pool.some((entry) => isOutOfWork() || isVisible(term, entry)))
+    .filter((term) => pool.some((entry) => sizesOf(term, entry).length > 0))
+    .map(({ span }) => spanText(span).trim());
+}
+
+const termsOf = (side: Expr): Expr[] => (isApply(side, 'add', 'subtract') ? side.args.flatMap(termsOf) : [side]);
+
+function vanishes(runner: TestRunner, claim: Claim, entry: Entry): boolean {
+  const records = attemptFarOut(() => comparisonRecords(runner, claim, entry, ONE_RUN));
+  return records?.every(({ comparison }) => comparison.left === 0) ?? false;
+}
+
+/** Returns runners for the method that does not move and for the reversed method, in this order. */
+export function mutantRunners(underTest: TheoremUnderTest, seed: number, effort: Effort): TestRunner[] {
+  return Object.values(MUTANTS).map((mutate) => {
+    const theorem = { ...underTest.theorem, method: withStep(underTest.theorem.method!, mutate) };
+    return new TestRunner({ ...underTest, theorem }, seed, effort);
+  });
+}
+
+function withStep({ title, latex, parameters, init }: Method, mutate: (typeof MUTANTS)['still']): Method {
+  return {
+    title,
+    latex,
+    parameters,
+    init(context, values) {
+      const started = init(context, values);
+      return typeof started === 'function'
+        ? mutate(started, context)
+        : { ...started, step: mutate(started.step, context) };
+    },
+  };
+}
+
+/**
+ * Tests whether a mutant violates the claim on a test case. Diverging or leaving the domain of the problem counts too.
+ */
+export function fails(runner: TestRunner, claim: Claim, entry: Entry): boolean {
+  try {
+    if (claim.quantifier.kind !== 'every-run' && runner.isRandom(entry.testCase))
+      return estimateRatios(runner, claim, entry, SAMPLING.runs, SAMPLING.errors).some(({ ratio }) => ratio > 1);
+    return comparisonRecords(runner, claim, entry, ONE_RUN).some(
+      ({ comparison: { outcome, ratio } }) =>
+        outcome === 'undefined' || (outcome === 'violated' && ratio > 1 + FLOAT_MARGIN),
+    );
+  } catch (error) {
+    if (error instanceof BoundlabError || error instanceof UnsupportedError) return true;
+    throw error;
+  }
+}

@@ -1,0 +1,64 @@
+/** The stage `validation`: every symbol has a value, and every assumption is used. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { compile } from '../../language/ir/formula.js';
+import { formulaText } from '../../language/print/formula.js';
+import type { Claim, Measurements } from '../../model/definitions/theorem.js';
+import { effortOf } from '../../model/simulation/effort.js';
+import { NoTestCase } from '../../model/simulation/generateTestCase.js';
+import {
+  assumedName,
+  buildSetup,
+  claimFormulas,
+  floatField,
+  scopeOf,
+  type TheoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
+import { checkOraclesAreUsed } from './unusedOracles.js';
+
+/** @throws DefinitionError if a formula uses a symbol that has no value, or a measure has the name of a constant. */
+export function checkWellFormed(underTest: TheoremUnderTest, pool: readonly Entry[]): void {
+  const { theorem, id } = underTest;
+  const where = `theorem ${id}`;
+  const runner = new TestRunner(underTest, 0, effortOf({}));
+  const constants = ({ testCase }: Entry): Measurements =>
+    scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const everything = (entry: Entry): Measurements => {
+    const observed = runner.direct(entry.testCase, 0);
+    return { ...constants(entry), ...observed.scope, ...observed.rows.at(-1) };
+  };
+  const supplied = theorem.measures.map(({ symbol }) => symbol);
+  for (const symbol of supplied) if (symbol in constants(pool[0])) throw duplicate(where, symbol);
+  for (const claim of theorem.claims) {
+    const assumed = claim.assumes.map(assumedName);
+    const entry = pool.find(
+      (candidate, i) => (i === 0 && assumed.length === 0) || holds(assumed, constants(candidate)),
+    );
+    if (!entry) throw noScenarioError(where, claim);
+    for (const formula of claimFormulas(claim)) compile(formula, floatField)(everything(entry) as never);
+  }
+  for (const condition of theorem.where) compile(condition, floatField)(everything(pool[0]) as never);
+  checkOraclesAreUsed(underTest, pool);
+}
+
+function holds(assumed: readonly string[], scope: Measurements): boolean {
+  return assumed.every((name) => name in scope);
+}
+
+function noScenarioError(where: string, claim: Claim): NoTestCase {
+  return new NoTestCase({
+    where,
+    problem: `no scenario of the theorem satisfies the assumptions of the claim on "${formulaText(claim.left, claim.notation)}": ${claim.assumes.join(', ')}`,
+
+    advice: 'Add one, or check the spelling of the assumptions.',
+  });
+}
+
+function duplicate(where: string, symbol: string): DefinitionError {
+  return new DefinitionError({
+    where,
+    problem: `"${symbol}" is both a measure and a constant or parameter`,
+    advice: 'Rename one of them.',
+  });
+}

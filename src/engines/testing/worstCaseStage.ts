@@ -1,0 +1,189 @@
+/**
+ * The stages `worstCase` and `certificate` of a check. They compare claims with their exact worst cases from
+ * performance estimation (PEP), and verify these in rational arithmetic. A violation counts only if a run on a
+ * worst-case function confirms it.
+ */
+
+import { UnsupportedError } from '../../common/errors.js';
+import { type ComparisonMode, comparisonRecords } from '../../model/simulation/comparisonRecords.js';
+import type { Level } from '../../model/simulation/effort.js';
+import { scenarioLabel, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { catchUnsupported, type TestRunner } from '../../model/simulation/testRunner.js';
+import type { Violation } from './claimResult.js';
+import { decide } from './confirm.js';
+import type { CertifiedRecord, ExactRecord, Outcome, StageOutcome } from './verdict.js';
+
+/** The result of comparing one claim with its exact worst cases. */
+export interface WorstCaseResult {
+  readonly verdict: Outcome;
+  readonly worst: readonly ExactRecord[];
+  readonly reason?: string;
+  /**
+   * Set if the verdict is inconclusive only because the worst case is unknown: the solver did not converge, or the PEP is
+   * a relaxation. An estimate beyond the bound is a sign of a violation.
+   */
+  readonly unresolved?: { readonly hasSignOfViolation: boolean };
+  /** A worst-case function that exceeds the bound in the last iteration. Without one, the claim is not refuted. */
+  readonly witness?: TestCase;
+  /** The certificates in exact arithmetic, if they were requested. */
+  readonly certified?: CertificateResult;
+  /**
+   * Evidence that the PEP does not model the theorem, or that its value is wrong. The worst cases are then not used.
+   */
+  readonly modelError?: string;
+  readonly suspicion?: Suspicion;
+}
+
+/** Worst cases that stay below the bound, but still rise toward it at the longest horizon that could be solved. */
+export interface Suspicion {
+  /** The last value of worst/bound. */
+  readonly ratio: number;
+  readonly reason: string;
+}
+
+export interface CertificateResult {
+  readonly attempts: number;
+  /** Verified upper bounds that are not above the claim's bound. */
+  readonly records: readonly CertifiedRecord[];
+  /** Why a certificate is missing. */
+  readonly reason?: string;
+}
+
+/**
+ * Computes the worst cases of each claim, or the reason why it has none. It is passed in, so that this folder does not
+ * depend on the solver.
+ */
+export type ExactEngine = (
+  underTest: TheoremUnderTest,
+  level: Level,
+  isThorough?: boolean,
+) => readonly (WorstCaseResult | { readonly why: string })[];
+
+/** The results of the two stages, with the refuted claims. */
+export interface WorstCaseStage {
+  readonly outcome: StageOutcome;
+  readonly why?: string;
+  readonly refuted: ReadonlyMap<number, { readonly reason: string; readonly violation: Violation }>;
+  /**
+   * Why a claim that should hold is inconclusive: its worst case is not below the bound, but no function confirms a
+   * violation.
+   */
+  readonly open: ReadonlyMap<number, string>;
+  /** The results that the search must follow up, by claim. */
+  readonly suspicions: ReadonlyMap<number, Suspicion>;
+  readonly worst: readonly ExactRecord[];
+  readonly certified: {
+    readonly outcome: StageOutcome;
+    readonly why: string;
+    readonly records: readonly CertifiedRecord[];
+  };
+}
+
+/** Joins the distinct reasons why claims have no worst case. */
+export function noPepReason(reasons: readonly string[]): string {
+  return `no PEP formulation: ${[...new Set(reasons)].join('; ')}`;
+}
+
+/**
+ * Runs both stages. A known false claim may hold at the points that were solved.
+ *
+ * @param isProved - Whether a claim has a complete proof, which outranks an unresolved worst case.
+ */
+export function worstCaseStage(
+  runner: TestRunner,
+  level: Level,
+  engine: ExactEngine | undefined,
+  isProved: (claim: number) => boolean = () => false,
+): WorstCaseStage {
+  const none = {
+    refuted: new Map(),
+    open: new Map(),
+    suspicions: new Map(),
+    worst: [],
+    certified: nothingCertified('no worst case was computed'),
+  };
+  if (!engine) return { outcome: 'not-applicable', why: 'no PEP solver was provided', ...none };
+  const { claims } = runner.underTest.theorem;
+  if (claims.length === 0)
+    return { outcome: 'not-applicable', why: 'the theorem has no claim about runs with an explicit bound', ...none };
+  const answers = engine(runner.underTest, level, runner.effort.isThorough);
+  const found = answers.flatMap((answer, claim) =>
+    'verdict' in answer ? [confirmed(runner, { ...answer, claim })] : [],
+  );
+  if (found.length === 0) {
+    const reasons = answers.flatMap((answer) => ('why' in answer ? [answer.why] : []));
+    const ofAsserted = reasons.filter((_, index) => claims[index].expected === 'holds');
+    return { outcome: 'not-applicable', why: noPepReason(ofAsserted.length > 0 ? ofAsserted : reasons), ...none };
+  }
+  const modelErrors = found.flatMap(({ claim, modelError }) => (modelError ? [`claim ${claim}: ${modelError}`] : []));
+  if (modelErrors.length > 0)
+    return {
+      outcome: 'violated',
+      why: `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${modelErrors.join('; ')}`,
+      ...none,
+    };
+  const unsupported = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
+  const withoutResult = unsupported.filter(
+    ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || isProved(claim)),
+  );
+  const failing = unsupported.filter((result) => !withoutResult.includes(result));
+  const remarks = found.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);
+  const reported = failing.length > 0 ? failing : [...withoutResult, ...remarks];
+  return {
+    outcome: stageOutcome(failing, withoutResult),
+    why: reported.length > 0 ? reported.map(({ claim, reason }) => `claim ${claim}: ${reason}`).join('; ') : undefined,
+    refuted: new Map(
+      found.flatMap(({ claim, reason, violation }) =>
+        violation ? [[claim, { reason: `worst case (PEP): ${reason}`, violation }] as const] : [],
+      ),
+    ),
+    open: new Map(
+      failing.flatMap(({ claim, verdict, reason }) =>
+        verdict === 'inconclusive' && reason !== undefined ? [[claim, `worst case (PEP): ${reason}`] as const] : [],
+      ),
+    ),
+    suspicions: new Map(found.flatMap(({ claim, suspicion }) => (suspicion ? [[claim, suspicion] as const] : []))),
+    worst: found.flatMap(({ worst }) => worst),
+    certified: certifiedStage(found.filter(({ claim }) => claims[claim].expected === 'holds')),
+  };
+}
+
+type Confirmed = WorstCaseResult & { readonly claim: number; readonly violation?: Violation };
+
+function stageOutcome(failing: readonly Confirmed[], withoutResult: readonly Confirmed[]): StageOutcome {
+  if (failing.some(({ verdict }) => verdict === 'violated')) return 'violated';
+  if (failing.length > 0) return 'inconclusive';
+  return withoutResult.length > 0 ? 'not-applicable' : 'holds';
+}
+
+/** Confirms a violation by running the method on the worst-case function, in high precision if possible. */
+function confirmed(runner: TestRunner, result: WorstCaseResult & { claim: number }): Confirmed {
+  const { verdict, witness, claim: index } = result;
+  if (verdict !== 'violated') return result;
+  const claim = runner.underTest.theorem.claims[index];
+  const decision = catchUnsupported(() => {
+    if (!witness) return undefined;
+    const entry = { testCase: witness, scenario: scenarioLabel(witness.instance), origin: 'worst' as const };
+    const mode: ComparisonMode = claim.quantifier.kind === 'in-expectation' ? 'expectation' : 'every-run';
+    const [record] = comparisonRecords(runner, claim, entry, { run: 0, mode, step: witness.parameters.T });
+    return record && decide(runner, claim, [record], mode);
+  });
+  if (decision && !(decision instanceof UnsupportedError) && decision.outcome === 'violated')
+    return { ...result, violation: decision.violation };
+  const unconfirmed = 'a run on the worst-case function did not confirm the violation';
+  return { ...result, verdict: 'inconclusive', reason: `${result.reason}; ${unconfirmed}` };
+}
+
+function nothingCertified(why: string): WorstCaseStage['certified'] {
+  return { outcome: 'not-applicable', why, records: [] };
+}
+
+function certifiedStage(found: readonly Confirmed[]): WorstCaseStage['certified'] {
+  const certificates = found.flatMap(({ certified }) => certified ?? []);
+  const attempts = certificates.reduce((sum, certificate) => sum + certificate.attempts, 0);
+  const records = certificates.flatMap((certificate) => certificate.records);
+  const reason = certificates.find((certificate) => certificate.reason)?.reason;
+  if (attempts === 0) return nothingCertified(reason ?? 'no worst case was found to stay below its bound');
+  const why = `verified in exact arithmetic at ${records.length} of ${attempts} points${reason ? `; elsewhere ${reason}` : ''}`;
+  return { outcome: records.length > 0 ? 'holds' : 'inconclusive', why, records };
+}

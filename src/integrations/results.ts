@@ -1,0 +1,52 @@
+/** The public `run` and `reproduce`, which add the figure to the table of their use case, and show progress in a notebook. */
+
+import type { Control } from '../api/control.js';
+import type { Curves } from '../api/curves.js';
+import { measureRates, type ReproduceOptions } from '../api/measureRates.js';
+import type { TableWithIterates } from '../api/resultTable.js';
+import { type RunOptions, runMethods } from '../api/runMethods.js';
+import type { Figure } from '../output/plots/figure.js';
+import { resultsFigure } from '../output/plots/results.js';
+import { withProgressBar } from './jupyter.js';
+
+/** The result of {@link run} and {@link reproduce}: one table and one figure. */
+export interface Results extends TableWithIterates {
+  /** Pass it to `Plotly.newPlot`, to `toSvg`, or to `show` in a notebook. */
+  readonly figure: Figure;
+}
+
+const withFigure = (table: TableWithIterates): Results => ({ ...table, figure: resultsFigure(table) });
+
+/**
+ * Runs methods with the same problem, noise and measure. A theorem gives its method together with its bound.
+ *
+ * The parameters of a theorem that `at` does not set minimize the bound at the last iteration, with a penalty on untypical
+ * values. Outside the hypotheses a curve has no bound, and its `note` says why.
+ *
+ * @param curves - Theorems or their ids, built-in methods or their names, update rules, and results of `at`. The keys of an
+ *   object name the curves.
+ * @returns One row for each curve and iteration. A run of more than 200 steps is recorded at up to 200 iterations.
+ * @throws {@link InstanceError} if the problem lacks what a method needs, or a parameter has no value and none can be chosen.
+ * @example
+ * const on = Problem.fromScenario('large/spectral-dented', { noise: { variance: 0.1 } });
+ * run({ SGD: theorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] }), Adam: 'adam' }, { on, steps: 100 }).curves;
+ */
+export function run(curves: Curves, options: RunOptions, control?: Control): Results {
+  return withFigure(withProgressBar((bar) => runMethods(curves, options, control ?? bar)));
+}
+
+/**
+ * Measures the rate of a theorem, and compares its slope on log-log axes with the slope of the bound.
+ *
+ * By default the assumptions select the problem, the bound selects the swept variable, and controls repeat the sweep
+ * without a part of the method. With `on`, it sweeps the length of the runs, a parameter or an option of your problem, for
+ * the curves of {@link run}.
+ *
+ * @returns The status `inconclusive` with a note if no problem or sweep fits.
+ * @throws {@link DefinitionError} if the theorem states no rate.
+ * @example
+ * const [{ status, fitted }] = reproduce('momentum/nesterov-convex').curves; // 'same rate', about -2
+ */
+export function reproduce(curves: Curves, options: ReproduceOptions = {}, control?: Control): Results {
+  return withFigure(withProgressBar((bar) => measureRates(curves, options, control ?? bar)));
+}

@@ -1,0 +1,35 @@
+/** A computation that compares two runs of a method, for contraction. */
+
+import type { ConfiguredMethod, Method } from '../../definitions/method.js';
+import { computation } from './computation.js';
+
+const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
+  'method' in method ? method : { method, with: {} };
+
+/**
+ * Builds a computation that runs a method twice on one function, from its initial point and from another point, and measures the
+ * distance between the runs at each iteration.
+ *
+ * @example
+ * coupledRuns(gradientDescent({ eta: '1/L' }));
+ */
+export function coupledRuns(of: Method | ConfiguredMethod) {
+  const { method, with: parameters } = tuned(of);
+  const runs = computation({
+    instance: { other: '[-3, 3]^m', m: '1..3' },
+    precision: 'any',
+    run({ other }, { setup, machine, path, A }) {
+      const { space } = machine();
+      const { start } = setup.objective!;
+      const one = path(method, parameters, { start });
+      const two = path(method, parameters, { start: start.map((_, i) => other[i % other.length]) });
+      const apart = one.map((x, k) => {
+        space.subtractScaled(x, A.of(1), two[k]);
+        return A.sqrt(space.dot(x, x));
+      });
+      return apart.map((distance, k) => ({ k, apart: distance, apart0: apart[0] }));
+    },
+  });
+  Object.assign(runs.observe, { twoRunsOf: tuned(of) });
+  return runs;
+}

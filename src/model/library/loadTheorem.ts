@@ -1,0 +1,39 @@
+/** Turns the modules of the handbook into a table of theorems, each of which is parsed when it is first used. */
+import { BoundlabError, DefinitionError } from '../../common/errors.js';
+import { lazyRecord } from '../../common/lazy.js';
+import type { Theorem } from '../definitions/theorem.js';
+
+/** The default export of a file of the handbook. It is already parsed under tsx, which ignores theorems/tsconfig.json. */
+export type DeferredTheorem = (() => Theorem) | Theorem;
+
+/** The core has the results of the surveys and the classical ones. All other theorems form the supplement. */
+export type Tier = 'core' | 'supplement';
+
+const ids = new WeakMap<Theorem, string>();
+
+/** Returns the id of a theorem of the handbook, or undefined for any other theorem. */
+export const idOf = (theorem: Theorem): string | undefined => ids.get(theorem);
+
+/**
+ * @param deferred - The default exports of the files in theorems/, by id.
+ * @returns A table whose entries throw a {@link DefinitionError} with the file's name if the theorem is invalid.
+ */
+export function loadTheorems(deferred: Readonly<Record<string, DeferredTheorem>>): Readonly<Record<string, Theorem>> {
+  const entries = Object.entries(deferred).map(([id, theorem]) => [id, () => load(id, theorem)] as const);
+  return lazyRecord(Object.fromEntries(entries));
+}
+
+function load(id: string, deferred: DeferredTheorem): Theorem {
+  try {
+    const theorem = typeof deferred === 'function' ? deferred() : deferred;
+    ids.set(theorem, id);
+    return theorem;
+  } catch (error) {
+    if (!(error instanceof BoundlabError)) throw error;
+    throw new DefinitionError({ ...error, location: `theorems/${id}.ts` });
+  }
+}
+
+/** Returns the tier of a theorem of the handbook, or undefined for any other theorem. */
+export const tierOf = (theorem: Theorem): Tier | undefined =>
+  theorem.tier ?? (ids.has(theorem) ? 'supplement' : undefined);

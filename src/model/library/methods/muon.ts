@@ -1,0 +1,134 @@
+/** Muon, which orthogonalizes the momentum of each weight matrix. */
+
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
+import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
+import { polarFactor } from '../../../numerics/spaces/singularValues.js';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
+import type { MethodContext } from '../../definitions/methodContext.js';
+import { method } from '../../simulation/defineMethod.js';
+import { directedParameters, directionalMethod } from './directed.js';
+
+/** Returns a function that overwrites each weight matrix M in a vector with -orthogonal(M), the descent direction. */
+function orthogonalized({ space, oracle }: MethodContext, orthogonal: (m: Matrix) => Matrix): (m: Vector) => void {
+  const shapes = oracle.matrixShapes;
+  const minus = space.scalar.of(-1);
+  return (m) => {
+    putMatrices(space, m, matricesIn(space, shapes, m).map(orthogonal));
+    space.scale(m, minus);
+  };
+}
+
+/**
+ * Muon with the exact polar factor: `X+ = (1 - eta*lambda)*X - eta*U*V^T` for each matrix X, where `U*S*V^T` is the SVD of its
+ * momentum.
+ * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`).
+ *
+ * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
+ */
+export const muon = method({
+  title: 'Muon, exact',
+  latex:
+    'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k U V^\\top,\\; U S V^\\top = M_k = \\beta M_{k-1} + (1 - \\beta) G_k',
+  parameters: directedParameters,
+
+  init(context, parameters) {
+    const { field } = context.space.coordinates;
+    const direct = orthogonalized(context, (m) => polarFactor(field, m));
+    return directionalMethod(context, parameters, 'zero', direct);
+  },
+});
+
+const newtonSchulzParameters = {
+  iterations: ['integer', '5'],
+  first: ['scalar', '3.4445'],
+  third: ['scalar', '-4.775'],
+  fifth: ['scalar', '2.0315'],
+} as const;
+
+/** Applies an odd polynomial of degree five repeatedly to the singular values of m / ||m||_F. */
+function newtonSchulz(
+  field: Field,
+  m: Matrix,
+  { iterations, first, third, fifth }: { iterations: number; first: Scalar; third: Scalar; fifth: Scalar },
+): Matrix {
+  const { add, multiply, norm, scale, transpose } = matrices(field);
+  const length = norm(m);
+  if (field.compare(length, field.of(0)) === 0) return m;
+  let Y = scale(field.div(field.of(1), length), m);
+  for (let i = 0; i < iterations; i++) {
+    const gram = multiply(transpose(Y), Y);
+    const cubic = multiply(Y, gram);
+    Y = add(scale(first, Y), add(scale(third, cubic), scale(fifth, multiply(cubic, gram))));
+  }
+  return Y;
+}
+
+/**
+ * Muon with Newton-Schulz steps `Y+ = first*Y + third*Y*Y^T*Y + fifth*Y*(Y^T*Y)^2`, from the momentum divided by its Frobenius
+ * norm. The default coefficients move all singular values near 1. With 1.5, -0.5 and 0, the steps converge to the polar factor.
+ * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`), `iterations` (number of
+ * Newton-Schulz steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient; default
+ * `-4.775`), `fifth` (quintic coefficient; default `2.0315`).
+ *
+ * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
+ */
+export const newtonSchulzMuon = method({
+  title: 'Muon, Newton-Schulz steps',
+  latex:
+    'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k Y_k,\\; Y \\leftarrow a Y + b Y Y^\\top Y + c Y (Y^\\top Y)^2\\;\\text{from}\\; M_k / \\|M_k\\|_F',
+  parameters: { ...directedParameters, ...newtonSchulzParameters },
+
+  init(context, parameters) {
+    const { field } = context.space.coordinates;
+    const direct = orthogonalized(context, (m) => newtonSchulz(field, m, parameters));
+    return directionalMethod(context, parameters, 'zero', direct);
+  },
+});
+
+/**
+ * Muon as PyTorch implements it. The Newton-Schulz steps are applied to `past*M + current*G`, which by default is Nesterov
+ * momentum, and the update of a tall matrix is multiplied by `sqrt(rows/columns)`.
+ * Parameters: `eta` (step size), `beta` (momentum), `lambda` (weight decay; default `0`), `iterations` (number of Newton-Schulz
+ * steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient; default `-4.775`), `fifth`
+ * (quintic coefficient; default `2.0315`), `past` (weight of the momentum M; default `beta`), `current` (weight of the gradient
+ * G; default `1 - beta`).
+ *
+ * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
+ */
+export const nesterovMuon = method({
+  title: 'Muon, Nesterov momentum',
+  latex:
+    'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k \\sqrt{\\max(1, m/n)}\\, \\mathrm{NS}(\\beta M_k + (1 - \\beta) G_k),\\; M_k = \\beta M_{k-1} + (1 - \\beta) G_k',
+  parameters: {
+    ...directedParameters,
+    ...newtonSchulzParameters,
+    beta: ['scalar', 'beta'],
+    past: ['schedule', 'beta'],
+    current: ['schedule', '1 - beta'],
+  },
+
+  init(context, { eta, beta, lambda, past, current, ...coefficients }) {
+    const { space, oracle, streams } = context;
+    const { field } = space.coordinates;
+    const { scale } = matrices(field);
+    const stream = streams.of('sample');
+    const gradient = space.zeros();
+    const momentum = space.zeros();
+    const direction = space.zeros();
+    const one = field.of(1);
+    const direct = orthogonalized(context, (m) => {
+      const rows = m.length;
+      const columns = m[0].length;
+      const aspect = field.div(field.of(Math.max(rows, columns)), field.of(columns));
+      return scale(field.sqrt(aspect), newtonSchulz(field, m, coefficients));
+    });
+    return (x, k) => {
+      oracle.sample(x, gradient, stream);
+      space.mix(momentum, beta, gradient, field.sub(one, beta));
+      space.copy(direction, momentum);
+      space.mix(direction, past(k), gradient, current(k));
+      direct(direction);
+      space.mix(x, field.sub(one, field.mul(eta(k), lambda)), direction, eta(k));
+    };
+  },
+});

@@ -1,0 +1,39 @@
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
+import { matrices } from '../../../numerics/spaces/matrices.js';
+import { symmetricPower } from '../../../numerics/spaces/singularValues.js';
+import { method } from '../../simulation/defineMethod.js';
+
+/**
+ * Shampoo: `X+ = X - eta*L^(-1/4)*G*R^(-1/4)` for each matrix X, with `L+ = beta*L + G*G^T` and `R+ = beta*R + G^T*G`. If
+ * `eps = 0`, the powers are taken on the range.
+ * Parameters: `eta` (step size), `beta` (decay of L and R, 1 in the source), `eps` (initial diagonal of L and R).
+ *
+ * @see Gupta, Koren and Singer (2018), arXiv:1802.09568.
+ */
+export const shampoo = method({
+  title: 'Shampoo',
+  latex:
+    'X_{k+1} = X_k - \\eta_k L_k^{-1/4} G_k R_k^{-1/4},\\; L_k = \\beta L_{k-1} + G_k G_k^\\top,\\; R_k = \\beta R_{k-1} + G_k^\\top G_k',
+  parameters: { eta: ['schedule', 'eta'], beta: ['scalar', 'beta'], eps: ['scalar', 'eps'] },
+
+  init({ space, oracle, streams }, { eta: stepSize, beta: decay, eps: epsilon }) {
+    const { field } = space.coordinates;
+    const { add, identity, multiply, scale, transpose } = matrices(field);
+    const root = field.div(field.of(-1), field.of(4));
+    const stream = streams.of('sample');
+    const grad = space.zeros();
+    const shapes = oracle.matrixShapes;
+    const left = shapes.map(([rows]) => scale(epsilon, identity(rows)));
+    const right = shapes.map(([, columns]) => scale(epsilon, identity(columns)));
+    return (x, k) => {
+      oracle.sample(x, grad, stream);
+      const steps = matricesIn(space, shapes, grad).map((G, i) => {
+        left[i] = add(scale(decay, left[i]), multiply(G, transpose(G)));
+        right[i] = add(scale(decay, right[i]), multiply(transpose(G), G));
+        return multiply(multiply(symmetricPower(field, left[i], root), G), symmetricPower(field, right[i], root));
+      });
+      putMatrices(space, grad, steps);
+      space.subtractScaled(x, stepSize(k), grad);
+    };
+  },
+});

@@ -1,0 +1,69 @@
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
+import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
+import { singularDecomposition } from '../../../numerics/spaces/singularValues.js';
+import type { Scalar } from '../../../numerics/spaces/space.js';
+import { method } from '../../simulation/defineMethod.js';
+
+/**
+ * SOAP: Adam with bias correction in the eigenbases of Shampoo's matrices `L+ = beta2*L + (1 - beta2)*G*G^T` and R. The bases
+ * are recomputed in every iteration, and sorted by their eigenvalues.
+ * Parameters: `alpha` (step size), `beta1` (decay of the first moment), `beta2` (decay of the second moment), `eps` (regularizer
+ * of the denominator).
+ *
+ * @see Vyas et al. (2024), "SOAP: improving and stabilizing Shampoo using Adam", Algorithm 3.
+ */
+export const soap = method({
+  title: 'SOAP',
+  latex:
+    'X_{k+1} = X_k - \\alpha_k Q_L \\bigl(Q_L^\\top \\hat M_k Q_R / (\\sqrt{\\hat V_k} + \\epsilon)\\bigr) Q_R^\\top',
+  parameters: {
+    alpha: ['schedule', 'alpha'],
+    beta1: ['scalar', 'beta1'],
+    beta2: ['scalar', 'beta2'],
+    eps: ['scalar', 'eps'],
+  },
+
+  init({ space, oracle, streams }, { alpha: stepSize, beta1: firstDecay, beta2: secondDecay, eps: epsilon }) {
+    const { field: A } = space.coordinates;
+    const { add, multiply, scale, transpose } = matrices(A);
+    const zero = A.of(0);
+    const one = A.of(1);
+    const stream = streams.of('sample');
+    const grad = space.zeros();
+    const shapes = oracle.matrixShapes;
+    const zeros = (rows: number, columns = rows): Matrix =>
+      Array.from({ length: rows }, () => new Array<Scalar>(columns).fill(zero));
+    const state = shapes.map(([rows, columns]) => ({
+      left: zeros(rows),
+      right: zeros(columns),
+      mean: zeros(rows, columns),
+      square: zeros(rows, columns),
+    }));
+    const average = (old: Matrix, decay: Scalar, latest: Matrix): Matrix =>
+      add(scale(decay, old), scale(A.sub(one, decay), latest));
+    const basis = (M: Matrix): Matrix => singularDecomposition(A, M).V;
+    return (x, k) => {
+      oracle.sample(x, grad, stream);
+      const correction = (decay: Scalar): Scalar => A.sub(one, A.pow(decay, A.of(k + 1)));
+      const first = correction(firstDecay);
+      const second = correction(secondDecay);
+      const steps = matricesIn(space, shapes, grad).map((G, i) => {
+        const of = state[i];
+        of.left = average(of.left, secondDecay, multiply(G, transpose(G)));
+        of.right = average(of.right, secondDecay, multiply(transpose(G), G));
+        of.mean = average(of.mean, firstDecay, G);
+        const left = basis(of.left);
+        const right = basis(of.right);
+        const inEigenbasis = (M: Matrix): Matrix => multiply(multiply(transpose(left), M), right);
+        const squares = inEigenbasis(G).map((row) => row.map((entry) => A.mul(entry, entry)));
+        of.square = average(of.square, secondDecay, squares);
+        const scaled = inEigenbasis(of.mean).map((row, r) =>
+          row.map((m, c) => A.div(A.div(m, first), A.add(A.sqrt(A.div(of.square[r][c], second)), epsilon))),
+        );
+        return multiply(multiply(left, scaled), transpose(right));
+      });
+      putMatrices(space, grad, steps);
+      space.subtractScaled(x, stepSize(k), grad);
+    };
+  },
+});

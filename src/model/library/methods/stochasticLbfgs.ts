@@ -1,0 +1,134 @@
+/** Variants of L-BFGS that take prescribed step sizes instead of a line search. */
+
+import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
+import { method } from '../../simulation/defineMethod.js';
+import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
+
+/** Builds the L-BFGS matrix of the last `memory` pairs. Without a pair, it is `I/L`. */
+function limitedMemoryMatrix(space: Space, memory: number, L: Scalar) {
+  const { of, div, compare } = space.scalar;
+  const pairs: CurvaturePair[] = [];
+  let initial = div(of(1), L);
+  return {
+    /** Multiplies a vector in place. */
+    multiply: (vector: Vector): void => applyInverseHessian(space, pairs, initial, vector),
+    /** Stores the difference of two points and the difference of their gradients. */
+    addPair(from: Vector, to: Vector, gradient: (x: Vector, out: Vector) => void): void {
+      const s = space.zeros();
+      const y = space.zeros();
+      gradient(to, y);
+      gradient(from, s);
+      space.subtractScaled(y, of(1), s);
+      space.copy(s, to);
+      space.subtractScaled(s, of(1), from);
+      const sy = space.dot(s, y);
+      const yy = space.dot(y, y);
+      if (compare(sy, of(0)) <= 0 || compare(yy, of(0)) === 0) return;
+      initial = div(sy, yy);
+      pairs.push({ s, y, sy });
+      if (pairs.length > memory) pairs.shift();
+    },
+  };
+}
+
+/**
+ * L-BFGS with a step size schedule: `x+ = x - eta*H*∇f(x)`. This is online L-BFGS with exact gradients. The first H is `I/L`.
+ * Parameters: `eta` (step size), `m` (memory), `L` (smoothness constant).
+ *
+ * @see Mokhtari and Ribeiro (2015), "Global convergence of online limited memory BFGS".
+ */
+export const scheduledLbfgs = method({
+  title: 'L-BFGS with a step size schedule',
+  latex: 'x_{k+1} = x_k - \\eta_k H_k \\nabla f(x_k)',
+  parameters: { eta: ['schedule', 'eta'], m: ['integer', 'm'], L: ['scalar', 'L'] },
+
+  init({ space, oracle }, { eta: stepSize, m: memory, L }) {
+    const matrix = limitedMemoryMatrix(space, memory, L);
+    const direction = space.zeros();
+    const previous = space.zeros();
+    return (x, k) => {
+      space.copy(previous, x);
+      oracle.gradient(x, direction);
+      matrix.multiply(direction);
+      space.subtractScaled(x, stepSize(k), direction);
+      matrix.addPair(previous, x, (point, out) => oracle.gradient(point, out));
+    };
+  },
+});
+
+/**
+ * L-BFGS with the gradients of SVRG. One iteration is an epoch of N steps `y = y - eta*H*(∇f_S(y) - ∇f_S(x) + ∇f(x))` with
+ * random batches S, and returns a random inner iterate. After every P steps, H receives a pair from the means of the last
+ * two blocks of P iterates and their gradients on a new batch. The first H is `I/L`.
+ * Parameters: `eta` (step size), `N` (epoch length), `m` (memory), `B` (batch size), `P` (steps between pairs), `L` (smoothness constant).
+ *
+ * @see Moritz, Nishihara and Jordan (2016), "A linearly-convergent stochastic L-BFGS algorithm".
+ */
+export const svrgLbfgs = method({
+  title: 'L-BFGS with SVRG gradients',
+  latex:
+    'y_{t+1} = y_t - \\eta H_t (\\nabla f_{S_t}(y_t) - \\nabla f_{S_t}(x_k) + \\nabla f(x_k)),\\; y_0 = x_k,\\; x_{k+1} = y_j,\\; j \\sim \\{0, \\dots, N - 1\\}',
+  parameters: {
+    eta: ['scalar', 'eta'],
+    N: ['integer', 'N'],
+    m: ['integer', 'm'],
+    B: ['integer', 'B'],
+    P: ['integer', 'P'],
+    L: ['scalar', 'L'],
+  },
+
+  init({ space, oracle, streams }, { eta: stepSize, N: epochLength, m: memory, B: batchSize, P: period, L }) {
+    const { of, div } = space.scalar;
+    const matrix = limitedMemoryMatrix(space, memory, L);
+    const stream = streams.of('sample');
+    const inner = space.zeros();
+    const snapshot = space.zeros();
+    const fullGradient = space.zeros();
+    const snapshotGradient = space.zeros();
+    const componentGradient = space.zeros();
+    const direction = space.zeros();
+    let mean = space.zeros();
+    let previousMean: Vector | undefined;
+    let steps = 0;
+
+    /** Draws a batch with replacement, and returns its gradient oracle. */
+    function drawBatch() {
+      const batch: number[] = [];
+      while (batch.length < batchSize) batch.push(stream.index(oracle.components));
+      return (point: Vector, out: Vector): void => {
+        space.scale(out, of(0));
+        for (const i of batch) {
+          oracle.component(i, point, componentGradient);
+          space.addScaled(out, div(of(1), of(batchSize)), componentGradient);
+        }
+      };
+    }
+
+    function updateMatrix(): void {
+      space.addScaled(mean, div(of(1), of(period)), inner);
+      steps++;
+      if (steps % period !== 0) return;
+      if (previousMean) matrix.addPair(previousMean, mean, drawBatch());
+      previousMean = mean;
+      mean = space.zeros();
+    }
+
+    return (x) => {
+      const chosen = stream.index(epochLength);
+      space.copy(snapshot, x);
+      space.copy(inner, x);
+      oracle.gradient(snapshot, fullGradient);
+      for (let t = 0; t < epochLength; t++) {
+        if (t === chosen) space.copy(x, inner);
+        const batchGradient = drawBatch();
+        batchGradient(inner, direction);
+        batchGradient(snapshot, snapshotGradient);
+        space.subtractScaled(direction, of(1), snapshotGradient);
+        space.addScaled(direction, of(1), fullGradient);
+        matrix.multiply(direction);
+        space.subtractScaled(inner, stepSize, direction);
+        updateMatrix();
+      }
+    };
+  },
+});

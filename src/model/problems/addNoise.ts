@@ -1,0 +1,18 @@
+/** Adds additive noise to a gradient in any arithmetic. */
+
+import { countWork } from '../../common/work.js';
+import type { Stream } from '../../numerics/random.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Noise } from './problemData.js';
+
+export function addNoise(A: Field, additive: NonNullable<Noise['additive']>, to: Scalar[], stream: Stream): void {
+  // The entries of a float64 vector are a Float64Array.
+  if (!Array.isArray(to)) {
+    countWork(3 * additive.variance.length);
+    additive.add(to, stream);
+    return;
+  }
+  const drawn = new Float64Array(to.length);
+  additive.add(drawn, stream);
+  for (let i = 0; i < to.length; i++) to[i] = A.add(to[i], A.of(drawn[i]));
+}

@@ -1,0 +1,234 @@
+/**
+ * Defines assumptions such as smooth(L), and parses references to them in theorems.
+ *
+ * A "fact" is an assumption that a concrete problem satisfies, with the values of its constants. The "target" of a
+ * reference is the text after the @, which says what the assumption is about: 'each' component, the feasible 'set', or
+ * a named function or operator. Without one, the target is f.
+ */
+
+import { DefinitionError } from '../../common/errors.js';
+import type { CheckedCondition } from '../../language/check/condition.js';
+import { checkCondition } from '../../language/check/condition.js';
+import { parseFormula } from '../../language/check/formula.js';
+import { apply, literal } from '../../language/ir/build.js';
+import { isPure, showDimension } from '../../language/ir/dimension.js';
+import { symbolic } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { symbolFor } from '../../language/ir/symbols.js';
+import { contains, isQuery } from '../../language/ir/traverse.js';
+import type { Stream } from '../../numerics/random.js';
+import type { BoundDirection } from './conditions/constants.js';
+import { directionOf, impliedUnit } from './conditions/constants.js';
+import { mapConditionIn, withoutMap } from './conditions/linearMaps.js';
+import { conditionsLatex, conditionText } from './conditions/print.js';
+import { aboutObjective } from './conditions/targets.js';
+import type { Rule } from './facts.js';
+import type { ProblemSetup } from './problemSetup.js';
+
+/** The components of a problem setup. Each has its own scenarios and assumptions. */
+export const AXES = ['objective', 'noise', 'network', 'compressor'] as const;
+export type Axis = (typeof AXES)[number];
+
+/** A property with constants, such as smooth(L): its definition, and how to test it on a concrete problem. */
+export interface Assumption {
+  /** The component of the problem that the assumption is about. */
+  readonly axis: Axis;
+  /** One sentence that uses the symbols of `constants`. */
+  readonly definition: string;
+  readonly latex: string;
+  readonly constants?: readonly {
+    readonly symbol: string;
+    readonly dimension: string;
+    readonly is: BoundDirection;
+  }[];
+  /** The values of a constant for which the class is defined, such as `{ sigma2: 'sigma2 >= 0' }`. Default: positive. */
+  readonly ranges?: Readonly<Record<string, string>>;
+  /** Facts that follow from this one. */
+  readonly implies?: readonly Rule[];
+  /** The interpolation conditions of the function class, from which worst cases are computed. */
+  readonly interpolation?: Interpolation;
+  /** The conditions that hold for all x and y, if they define the assumption completely. */
+  readonly holds?: readonly AssumedCondition[];
+  /**
+   * Tests an assumption that is not defined by conditions, on a problem that declares it. Returns a description of the
+   * violation, if it finds one. `target` is the text after the @, such as 'each'.
+   */
+  readonly audit?: (
+    setup: ProblemSetup,
+    constants: readonly number[],
+    stream: Stream,
+    target: string,
+  ) => string | undefined;
+}
+
+/** Returns the condition that the definition of a class puts on one of its constants. */
+export function rangeOfConstant({ ranges }: Assumption, symbol: string): Expr {
+  const range = ranges?.[symbol];
+  return range ? parseFormula(range) : apply('>', [symbolic(symbolFor(symbol)), literal(0)]);
+}
+
+/** A condition on all x and y, with its source text. */
+export interface AssumedCondition extends CheckedCondition {
+  readonly text: string;
+}
+
+export interface Interpolation {
+  /** One or several conditions such as 'f(x) >= f(y) + <∇f(y), x - y>'. Default: the conditions of the assumption. */
+  readonly holds?: string | readonly string[];
+  /** The source that proves these conditions sufficient. Without it, computed worst cases are only upper bounds. */
+  readonly source?: string;
+}
+
+/** An assumption that is given by inequalities. Its LaTeX, constants and test are derived from them. */
+export interface ConditionAssumption extends Omit<Assumption, 'latex' | 'constants' | 'holds' | 'audit'> {
+  /** One or several conditions for all x and y, such as '|∇f(x) - ∇f(y)| <= L*|x - y|'. */
+  readonly holds: string | readonly string[];
+  /** The constants in order, such as `{ L: 'upper' }`. Default: inferred from the conditions. */
+  readonly constants?: Readonly<Record<string, BoundDirection>>;
+}
+
+type AssumptionInCode = Assumption & Required<Pick<Assumption, 'audit'>>;
+
+/**
+ * Defines an assumption by an inequality that holds for all x and y. Export it from a theorem file, and refer to it with
+ * {@link custom}: its name is that of the export, in kebab case.
+ *
+ * @param definition - `holds` is the inequality, and `implies` relates it to other assumptions, which decides the scenarios that
+ *   test it.
+ * @throws {@link BoundlabError} if a field is unknown or the inequality cannot be read.
+ * @example
+ * assumption({
+ *   axis: 'objective',
+ *   definition: 'Restricted secant inequality.',
+ *   holds: '<∇f(x), x - x*> >= mu*|x - x*|^2',
+ *   implies: [implication(['strongly-convex', 'minimizer'], 'restricted-secant', ([mu]) => [mu])],
+ * });
+ */
+export function assumption(definition: ConditionAssumption): Assumption;
+/** Defines an assumption by a function that tests it. */
+export function assumption(definition: AssumptionInCode): AssumptionInCode;
+export function assumption(definition: Assumption | ConditionAssumption): Assumption {
+  return hasConditionText(definition) ? fromConditions(definition) : definition;
+}
+
+const hasConditionText = (definition: Assumption | ConditionAssumption): definition is ConditionAssumption =>
+  [definition.holds].flat().some((condition) => typeof condition === 'string');
+
+/**
+ * Parses and checks conditions.
+ *
+ * @param constants - By default, all names that are not points.
+ */
+export const conditionsOf = (
+  texts: string | readonly string[],
+  constants: readonly string[] | undefined,
+  where: string,
+): AssumedCondition[] => [texts].flat().map((text) => ({ text, ...checkCondition({ text, where }, constants) }));
+
+/** Parses the conditions lazily, because most assumptions of a library are only listed. */
+function fromConditions({ holds, constants, ...all }: ConditionAssumption, name = all.definition): Assumption {
+  let parsed: ParsedConditions | undefined;
+  const parse = (): ParsedConditions => (parsed ??= parseConditions([holds].flat(), constants, `assumption "${name}"`));
+  return {
+    ...all,
+    get holds() {
+      return parse().holds;
+    },
+    get latex() {
+      return parse().latex;
+    },
+    get constants() {
+      return parse().constants;
+    },
+  };
+}
+
+type ParsedConditions = Required<Pick<Assumption, 'holds' | 'latex' | 'constants'>>;
+
+function parseConditions(
+  texts: readonly string[],
+  directions: ConditionAssumption['constants'],
+  where: string,
+): ParsedConditions {
+  const holds = conditionsOf(texts, directions && Object.keys(directions), where);
+  const conditions = holds.map(withoutMap);
+  const names = directions
+    ? Object.keys(directions)
+    : conditions.flatMap((condition) => condition.constants.map(({ name }) => name));
+  const constants = [...new Set(names)].map((symbol) => {
+    const unit = impliedUnit(symbol, conditions);
+    if (!unit)
+      throw new DefinitionError({
+        where,
+        problem: `cannot infer the unit of ${symbol}`,
+        source: texts.join(', '),
+        advice: 'Both sides must have the same unit, and every constant must occur in the condition.',
+      });
+    return {
+      symbol,
+      dimension: isPure(unit) ? '1' : showDimension(unit),
+      is: directions?.[symbol] ?? directionOf(symbol, conditions),
+    };
+  });
+  return { holds, constants, latex: conditionsLatex(holds) };
+}
+
+/** A parsed reference to an assumption, such as 'smooth(L)@each'. */
+export interface Requirement {
+  readonly property: string;
+  readonly symbols: readonly string[];
+  readonly target: string;
+  /** The key of the corresponding fact, such as 'smooth@each'. */
+  readonly fact: string;
+}
+
+export function requirement(text: string): Requirement {
+  if (isCondition(text)) return conditionRequirement(text);
+  const match = /^([a-z][a-z0-9-]*)(?:\(([^)]*)\))?(?:@([a-z]\w*))?$/i.exec(text.trim());
+  if (!match)
+    throw new DefinitionError({
+      where: 'assumption',
+      expected: "a property such as smooth(L) or smooth(L)@each, or a condition such as '|∇f(x)| <= G'",
+      received: JSON.stringify(text),
+    });
+  const [, property, symbols, target = ''] = match;
+  return {
+    property: property!,
+    symbols: symbols ? symbols.split(',').map((name) => symbolFor(name.trim())) : [],
+    target,
+    fact: target ? `${property}@${target}` : property!,
+  };
+}
+
+/** Tests whether an assumption is written as a formula, such as '|∇f(x)| <= G', and not by name. */
+export const isCondition = (text: string): boolean => /[<>=≤≥]|\\[lg]eq?\b/.test(text);
+
+const conditions = new Map<string, Assumption>();
+
+/** Returns the assumption for a condition that a theorem states directly. */
+export function conditionAssumption(text: string): Assumption {
+  let cached = conditions.get(text);
+  if (!cached) {
+    const isOfNoise = contains(conditionsOf(text, undefined, `assumption "${text}"`)[0].holds, (part) =>
+      isQuery(part, 'sample'),
+    );
+    const axis = isOfNoise ? 'noise' : 'objective';
+    conditions.set(text, (cached = fromConditions({ axis, definition: 'At every x and y.', holds: text }, text)));
+  }
+  return cached;
+}
+
+/**
+ * Parses an assumption that is written as a formula. A condition on another function p is rewritten as the same
+ * condition on f, with the target p.
+ */
+function conditionRequirement(text: string): Requirement {
+  const { constants, holds } = conditionAssumption(text);
+  const symbols = constants!.map(({ symbol }) => symbolFor(symbol));
+  const map = mapConditionIn(holds![0])?.map.name;
+  if (map) return { property: text, symbols, target: map, fact: `${text}@${map}` };
+  const other = holds!.length === 1 ? aboutObjective(holds![0]) : undefined;
+  if (!other) return { property: text, symbols, target: '', fact: text };
+  const property = conditionText(other.plain);
+  return { property, symbols, target: other.target, fact: `${property}@${other.target}` };
+}

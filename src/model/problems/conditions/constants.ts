@@ -1,0 +1,61 @@
+/** Infers the unit of each constant of a condition, and whether it is an upper or a lower bound. */
+
+import type { CheckedCondition } from '../../../language/check/condition.js';
+import { partsOfCondition } from '../../../language/check/condition.js';
+import { UnitInference } from '../../../language/check/unitInference.js';
+import type { Dimension } from '../../../language/ir/dimension.js';
+import { symbolic } from '../../../language/ir/formula.js';
+import type { Expr } from '../../../language/ir/nodes.js';
+import { conjuncts, isApply, rewrite } from '../../../language/ir/traverse.js';
+
+/** A condition stays true if an upper bound grows or a lower bound shrinks. Any other constant is exact. */
+export type BoundDirection = 'upper' | 'lower' | 'exact';
+
+/** How a value changes when a constant grows. It is 0 if that is unclear, and undefined if the value does not depend on it. */
+type Trend = 1 | -1 | 0 | undefined;
+
+const opposite = (a: Trend): Trend => a && (-a as Trend);
+const combined = (a: Trend, b: Trend): Trend => (a === undefined || a === b ? b : b === undefined ? a : 0);
+
+export function directionOf(name: string, conditions: readonly CheckedCondition[]): BoundDirection {
+  const slack = conditions.flatMap(({ holds }) => conjuncts(holds)).map((comparison) => slackTrend(comparison, name));
+  const trend = slack.reduce(combined);
+  return trend ? (trend > 0 ? 'upper' : 'lower') : 'exact';
+}
+
+/** Returns how the slack of a comparison, its greater side minus its lesser side, changes when a constant grows. */
+function slackTrend(comparison: Expr, name: string): Trend {
+  const [left, right] = comparison.args.map((side) => trendOf(side, name));
+  const trend = isApply(comparison, '>', '>=') ? combined(left, opposite(right)) : combined(opposite(left), right);
+  return isApply(comparison, '=') && trend !== undefined ? 0 : trend;
+}
+
+/**
+ * Returns how an expression changes when a constant grows. It assumes that factors, divisors and bases are not
+ * negative.
+ */
+function trendOf(expr: Expr, name: string): Trend {
+  if (expr.op === 'variable') return expr.variable.role === 'parameter' && expr.variable.name === name ? 1 : undefined;
+  const trends = expr.args.map((arg) => trendOf(arg, name));
+  const [a, b] = trends;
+  if (isApply(expr, 'add', 'multiply')) return combined(a, b);
+  if (isApply(expr, 'subtract', 'divide', 'divideOrZero')) return combined(a, opposite(b));
+  if (isApply(expr, 'negate')) return opposite(a);
+  if (expr.op === 'reduce' || expr.op === 'statistic') return trends.at(-1);
+  if ((isApply(expr, 'power') && b === undefined) || isApply(expr, 'sqrt', 'exp', 'log')) return a;
+  return trends.every((trend) => trend === undefined) ? undefined : 0;
+}
+
+/** Returns the unit that a constant must have, such as F/X^2 for the L of |∇f(x) - ∇f(y)| <= L*|x - y|, if there is exactly one. */
+export function impliedUnit(name: string, conditions: readonly CheckedCondition[]): Dimension | undefined {
+  // Each condition has its own variable objects, so constants are unified by name.
+  const parts = conditions
+    .flatMap(partsOfCondition)
+    .map((expr) =>
+      rewrite(expr, (part) =>
+        part.op === 'variable' && part.variable.role === 'parameter' ? symbolic(part.variable.name) : undefined,
+      ),
+    );
+  const units = new UnitInference((of) => (of.type.kind === 'vector' ? { F: 0, X: 1 } : undefined));
+  return parts.every((expr) => units.dimensionOf(expr)) ? units.dimensionOf(symbolic(name)) : undefined;
+}

@@ -1,0 +1,20 @@
+/** Prints a condition as text and as LaTeX. */
+
+import type { CheckedCondition } from '../../../language/check/condition.js';
+import { partsOfCondition } from '../../../language/check/condition.js';
+import { formulaText } from '../../../language/print/formula.js';
+import { latexOf } from '../../../language/print/latex.js';
+
+export const conditionText = (condition: CheckedCondition): string =>
+  partsOfCondition(condition)
+    .map((expr) => formulaText(expr))
+    .join(' when ');
+
+export const conditionsLatex = (conditions: readonly CheckedCondition[]): string =>
+  conditions
+    .map((condition) =>
+      partsOfCondition(condition)
+        .map((expr) => latexOf(expr))
+        .join(' \\text{ when } '),
+    )
+    .join(',\\; ');

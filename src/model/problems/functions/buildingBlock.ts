@@ -1,0 +1,25 @@
+/** Helpers for writing a function once for all arithmetics. */
+
+import { floatField } from '../../../numerics/spaces/float64.js';
+import type { Field } from '../../../numerics/spaces/space.js';
+import type { FieldFunction, FloatFunction, Objective } from '../problem.js';
+
+/**
+ * Builds an objective on R^dim from one implementation for all arithmetics, including float64. It is slower than a dedicated
+ * float64 kernel.
+ */
+export function generic(dim: number, over: (A: Field) => FieldFunction): Objective {
+  return { dim, over, float64: () => over(floatField) as unknown as FloatFunction };
+}
+
+/** Caches a value that depends only on the arithmetic, such as data converted to its numbers. */
+export function perField<T>(make: (A: Field) => T): (A: Field) => T {
+  const cache = new WeakMap<Field, T>();
+  return (A) => {
+    const cached = cache.get(A);
+    if (cached !== undefined) return cached;
+    const created = make(A);
+    cache.set(A, created);
+    return created;
+  };
+}

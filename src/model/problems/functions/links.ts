@@ -1,0 +1,224 @@
+/** Functions of one variable, from which `ridges` and `separable` build objectives. */
+
+import type { EntrywiseLoop } from '../../../numerics/entrywise.js';
+import { pow } from '../../../numerics/pow.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+
+/** The SIMD loop for coefficient*slope(x), with its numbers. */
+export interface SlopeLoop {
+  readonly bind: EntrywiseLoop;
+  readonly numbers: readonly number[];
+}
+
+/** A function of one variable and its derivative, in float64 and in any arithmetic. */
+export interface Link {
+  value(t: number): number;
+  slope(t: number): number;
+  /**
+   * A faster form of `slope` for whole vectors.
+   * @internal
+   */
+  readonly loop?: SlopeLoop;
+  over(A: Field): { value(t: Scalar): Scalar; slope(t: Scalar): Scalar };
+}
+
+/** The link function `t^2/2`. */
+export const square: Link = {
+  value: (t) => (t * t) / 2,
+  slope: (t) => t,
+  over: (A) => ({ value: (t) => A.div(A.mul(t, t), A.of(2)), slope: (t) => t }),
+};
+
+/** Builds the link function `|t|`, with the subgradient `atZero` at 0. */
+export function absolute(atZero: -1 | 0 | 1 = 0): Link {
+  return {
+    value: Math.abs,
+    slope: (t) => Math.sign(t) || atZero,
+    over: (A) => ({ value: A.abs, slope: (t) => A.of(A.compare(t, A.of(0)) || atZero) }),
+  };
+}
+
+/**
+ * Builds the Huber function: `t^2/2` for `|t| <= kink`, and `kink*|t| - kink^2/2` otherwise. It is 1-smooth and
+ * `kink`-Lipschitz.
+ *
+ * @param left - For an asymmetric function, the distance from 0 at which the quadratic part ends on the negative side.
+ */
+export function huberLink(kink: number, left = kink): Link {
+  const inside = (t: number): number => Math.min(Math.max(t, -left), kink);
+  return {
+    value: (t) => t * inside(t) - inside(t) ** 2 / 2,
+    slope: inside,
+    over(A) {
+      const low = A.of(-left);
+      const high = A.of(kink);
+      const slope = (t: Scalar): Scalar => (A.compare(t, high) > 0 ? high : A.compare(t, low) < 0 ? low : t);
+      return {
+        value: (t) => A.sub(A.mul(t, slope(t)), A.div(A.mul(slope(t), slope(t)), A.of(2))),
+        slope,
+      };
+    },
+  };
+}
+
+/** The logistic loss `log(1 + exp(-t))` of a margin. It is 1/4-smooth and 1-Lipschitz. */
+export const logistic: Link = {
+  value: (t) => (t > 0 ? Math.log1p(Math.exp(-t)) : Math.log1p(Math.exp(t)) - t),
+  slope: (t) => -1 / (1 + Math.exp(t)),
+  over: (A) => ({
+    value: (t) => A.log(A.add(A.of(1), A.exp(A.neg(t)))),
+    slope: (t) => A.neg(A.div(A.of(1), A.add(A.of(1), A.exp(t)))),
+  }),
+};
+
+/** The link function `1 - cos(t)`, computed as `2*sin(t/2)^2` to avoid cancellation. It is 1-smooth and nonconvex. */
+export const cosine: Link = {
+  value: (t) => 2 * Math.sin(t / 2) ** 2,
+  slope: Math.sin,
+  over(A) {
+    const half = (t: Scalar): Scalar => A.sin(A.div(t, A.of(2)));
+    return { value: (t) => A.mul(A.of(2), A.mul(half(t), half(t))), slope: A.sin };
+  },
+};
+
+/**
+ * Builds the link function `t^2 + height*sin(t)^2`, with the smoothness constant `2 + 2*height`. It is nonconvex for a height
+ * above 1. Up to a height of 4.6, its only stationary point is 0.
+ */
+export const waves = (height: number): Link => ({
+  value: (t) => t * t + height * Math.sin(t) ** 2,
+  slope: (t) => 2 * t + height * Math.sin(2 * t),
+  over: (A) => ({
+    value: (t) => A.add(A.mul(t, t), A.mul(A.of(height), A.mul(A.sin(t), A.sin(t)))),
+    slope: (t) => A.add(A.mul(A.of(2), t), A.mul(A.of(height), A.sin(A.mul(A.of(2), t)))),
+  }),
+});
+
+/**
+ * The link function `t^2 + 3*sin(t)^2`. It is 8-smooth and nonconvex, with one stationary point.
+ *
+ * @see Karimi, Nutini and Schmidt (2016), arXiv:1608.04636.
+ */
+export const wavySquare: Link = waves(3);
+
+/** The link function `1 - exp(-t^2/2)`. It is 1-smooth, and flat far from its minimizer. */
+export const gaussianDipLink: Link = {
+  value: (t) => -Math.expm1((-t * t) / 2),
+  slope: (t) => t * Math.exp((-t * t) / 2),
+  over(A) {
+    const bell = (t: Scalar): Scalar => A.exp(A.div(A.mul(t, t), A.of(-2)));
+    return { value: (t) => A.sub(A.of(1), bell(t)), slope: (t) => A.mul(t, bell(t)) };
+  },
+};
+
+/**
+ * The link function `cosh(t) - 1`. It is convex and (1, 1)-smooth: its second derivative is at most 1 plus the size of the
+ * first.
+ */
+export const hyperbolicCosine: Link = {
+  value: (t) => 2 * Math.sinh(t / 2) ** 2,
+  slope: Math.sinh,
+  over(A) {
+    const sinh = (t: Scalar): Scalar => A.div(A.sub(A.exp(t), A.exp(A.neg(t))), A.of(2));
+    const half = (t: Scalar): Scalar => sinh(A.div(t, A.of(2)));
+    return { value: (t) => A.mul(A.of(2), A.mul(half(t), half(t))), slope: sinh };
+  },
+};
+
+/** The link function `t^4/4`. It is convex, with the unbounded second derivative `3*t^2`. */
+export const quartic: Link = {
+  value: (t) => pow(t, 4) / 4,
+  slope: (t) => pow(t, 3),
+  over: (A) => ({
+    value: (t) => A.div(A.pow(t, A.of(4)), A.of(4)),
+    slope: (t) => A.mul(t, A.mul(t, t)),
+  }),
+};
+
+/** The link function `(t^2 - 1)^2/4`, with minimizers at 1 and -1 and a local maximum at 0. */
+export const doubleWell: Link = {
+  value: (t) => ((t - 1) * (t + 1)) ** 2 / 4,
+  slope: (t) => t * (t - 1) * (t + 1),
+  over(A) {
+    const off = (t: Scalar): Scalar => A.mul(A.sub(t, A.of(1)), A.add(t, A.of(1)));
+    return { value: (t) => A.div(A.mul(off(t), off(t)), A.of(4)), slope: (t) => A.mul(t, off(t)) };
+  },
+};
+
+/** Builds the link function `|t^2 - root^2|`, with the subgradient 0 at its kinks. It is 2-weakly convex. */
+export function absoluteQuadratic(root: number): Link {
+  return {
+    value: (t) => Math.abs((t - root) * (t + root)),
+    slope: (t) => 2 * t * Math.sign((t - root) * (t + root)),
+    over(A) {
+      const r = A.of(root);
+      const off = (t: Scalar): Scalar => A.mul(A.sub(t, r), A.add(t, r));
+      return {
+        value: (t) => A.abs(off(t)),
+        slope: (t) => A.mul(A.mul(A.of(2), t), A.of(A.compare(off(t), A.of(0)))),
+      };
+    },
+  };
+}
+
+/**
+ * Builds the minimax concave penalty: `|t| - t^2/(2*width)` for `|t| <= width`, and `width/2` otherwise. It is 1-Lipschitz and
+ * `1/width`-weakly convex, with the subgradient 0 at 0.
+ */
+export function minimaxConcave(width: number): Link {
+  return {
+    value: (t) => (Math.abs(t) <= width ? Math.abs(t) - (t * t) / (2 * width) : width / 2),
+    slope: (t) => (Math.abs(t) <= width ? Math.sign(t) - t / width : 0),
+    over(A) {
+      const w = A.of(width);
+      const inside = (t: Scalar): boolean => A.compare(A.abs(t), w) <= 0;
+      return {
+        value: (t) => (inside(t) ? A.sub(A.abs(t), A.div(A.mul(t, t), A.mul(A.of(2), w))) : A.div(w, A.of(2))),
+        slope: (t) => (inside(t) ? A.sub(A.of(A.compare(t, A.of(0))), A.div(t, w)) : A.of(0)),
+      };
+    },
+  };
+}
+
+/**
+ * Builds the link function `|t|^power` for power > 1. Its second derivative at 0 is unbounded for a power below 2, and 0 above.
+ */
+export function absolutePower(power: number): Link {
+  return {
+    value: (t) => pow(Math.abs(t), power),
+    slope: (t) => power * Math.sign(t) * pow(Math.abs(t), power - 1),
+    over: (A) => ({
+      value: (t) => A.pow(A.abs(t), A.of(power)),
+      slope: (t) => A.mul(A.of(power * A.compare(t, A.of(0))), A.pow(A.abs(t), A.of(power - 1))),
+    }),
+  };
+}
+
+/** Builds the link function that is `t^2/2` if t has the sign `side`, and 0 otherwise. */
+export function halfSquare(side: 1 | -1): Link {
+  return {
+    value: (t) => (t * side > 0 ? (t * t) / 2 : 0),
+    slope: (t) => (t * side > 0 ? t : 0),
+    over(A) {
+      const zero = A.of(0);
+      const curved = (t: Scalar): boolean => A.compare(t, zero) === side;
+      return {
+        value: (t) => (curved(t) ? A.div(A.mul(t, t), A.of(2)) : zero),
+        slope: (t) => (curved(t) ? t : zero),
+      };
+    },
+  };
+}
+
+/** The link function `t^2/(1 + t^2)`. It is 2-smooth, and its derivative vanishes at infinity. */
+export const saturating: Link = {
+  value: (t) => (t * t) / (1 + t * t),
+  slope: (t) => (2 * t) / (1 + t * t) ** 2,
+  over(A) {
+    const more = (t: Scalar): Scalar => A.add(A.of(1), A.mul(t, t));
+    return {
+      value: (t) => A.div(A.mul(t, t), more(t)),
+      slope: (t) => A.div(A.mul(A.of(2), t), A.mul(more(t), more(t))),
+    };
+  },
+};

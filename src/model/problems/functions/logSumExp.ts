@@ -1,0 +1,68 @@
+import { clear } from '../../../numerics/kernels.js';
+import type { Scalar } from '../../../numerics/spaces/space.js';
+import type { Objective } from '../problem.js';
+
+/**
+ * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))` for the `rows` `a_i` and the `temperature` t. If the rows sum to 0, it has the
+ * minimum 0 at 0. Its smoothness constant is `max_ij |a_i - a_j|^2/(4*t)`, and its Lipschitz constant is `max_i |a_i|`.
+ */
+export function logSumExp(rows: readonly (readonly number[])[], temperature: number): Objective {
+  const dim = rows[0].length;
+  const n = rows.length;
+  return {
+    dim,
+    float64(kernels) {
+      const storedRows = rows.map((row) => kernels.copyIn(row));
+      const exponents = new Float64Array(n);
+      /** Computes all exponents, and returns the largest. */
+      const fill = (x: Float64Array): number => {
+        let largest = Number.NEGATIVE_INFINITY;
+        for (let i = 0; i < n; i++) {
+          exponents[i] = kernels.dot(storedRows[i], x) / temperature;
+          if (exponents[i] > largest) largest = exponents[i];
+        }
+        return largest;
+      };
+      return {
+        value(x) {
+          const largest = fill(x);
+          let total = 0;
+          if (largest < 1) {
+            // Near the minimizer the mean of exp - 1 keeps the digits that a mean of exp would lose.
+            for (let i = 0; i < n; i++) total += Math.expm1(exponents[i]);
+            return temperature * Math.log1p(total / n);
+          }
+          for (let i = 0; i < n; i++) total += Math.exp(exponents[i] - largest);
+          return temperature * (largest + Math.log(total / n));
+        },
+        gradient(x, out) {
+          const largest = fill(x);
+          let total = 0;
+          clear(out);
+          for (let i = 0; i < n; i++) {
+            const weight = Math.exp(exponents[i] - largest);
+            total += weight;
+            kernels.addScaled(out, weight, storedRows[i]);
+          }
+          kernels.scale(out, 1 / total);
+        },
+      };
+    },
+    over(A) {
+      const exact = rows.map((row) => row.map(A.of));
+      const t = A.of(temperature);
+      const sum = (values: readonly Scalar[]): Scalar => values.reduce((total, value) => A.add(total, value), A.of(0));
+      const exponentials = (x: readonly Scalar[]): Scalar[] =>
+        exact.map((row) => A.exp(A.div(sum(row.map((a, j) => A.mul(a, x[j]))), t)));
+      return {
+        value: (x) => A.mul(t, A.log(A.div(sum(exponentials(x)), A.of(n)))),
+        gradient(x, out) {
+          const weights = exponentials(x);
+          const total = sum(weights);
+          for (let j = 0; j < dim; j++)
+            out[j] = A.div(sum(weights.map((weight, i) => A.mul(weight, exact[i][j]))), total);
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,62 @@
+/** Builds the mixing matrix of a network, and bounds its spectral gap. */
+
+import { realEigenvalues } from '../../../numerics/spectrum.js';
+import type { Network } from '../problem.js';
+
+/** All weights are multiples of this, so that row sums are exact in float64 and W is exactly doubly stochastic. */
+const GRAIN = 2 ** -50;
+
+/** Accuracy of the computed eigenvalues of a matrix of norm 1. */
+const accuracy = (nodes: number): number => 16 * nodes * Number.EPSILON;
+
+/**
+ * Builds a network from the weights of its edges; the diagonal makes each row sum to 1. The matrix is exactly symmetric and
+ * doubly stochastic, and the mixing rate `max(|lambda_2|, |lambda_n|)` is rounded up.
+ *
+ * @param weight - The symmetric weight of the edge between two different nodes, or 0 if there is none.
+ */
+export function mixingMatrix(nodes: number, weight: (i: number, j: number) => number): Network {
+  // Compute lazily: most generated networks are discarded because their size does not match the problem.
+  let cached: Omit<Network, 'nodes'> | undefined;
+  const all = (): Omit<Network, 'nodes'> => (cached ??= weighted(nodes, weight));
+  return {
+    nodes,
+    get weights() {
+      return all().weights;
+    },
+    get facts() {
+      return all().facts;
+    },
+    get constants() {
+      return all().constants;
+    },
+  };
+}
+
+function weighted(nodes: number, weight: (i: number, j: number) => number): Omit<Network, 'nodes'> {
+  const weights = Array.from({ length: nodes }, (_, i) =>
+    Array.from({ length: nodes }, (_, j) =>
+      i === j ? 0 : Math.floor(weight(Math.min(i, j), Math.max(i, j)) / GRAIN) * GRAIN,
+    ),
+  );
+  for (const [i, row] of weights.entries()) row[i] = 1 - row.reduce((sum, w) => sum + w, 0);
+  const eigenvalues = realEigenvalues(weights);
+  const lambdaMin = eigenvalues[0];
+  const lambda2 = eigenvalues.at(-2)!;
+  const rho = Math.max(Math.abs(lambda2), Math.abs(lambdaMin)) + accuracy(nodes);
+  return {
+    weights,
+    facts: { 'doubly-stochastic': [], mixing: [rho] },
+    constants: { n: nodes, lambda2, lambdaMin },
+  };
+}
+
+/** Builds a network with the Metropolis weight `(1 - laziness)/(1 + larger degree of its ends)` on each edge. */
+export function metropolis(nodes: number, edges: readonly (readonly [number, number])[], laziness = 0): Network {
+  const joined = new Set(edges.map(([i, j]) => Math.min(i, j) * nodes + Math.max(i, j)));
+  const degree = new Array<number>(nodes).fill(0);
+  for (const edge of joined) for (const end of [Math.floor(edge / nodes), edge % nodes]) degree[end]++;
+  return mixingMatrix(nodes, (i, j) =>
+    joined.has(i * nodes + j) ? (1 - laziness) / (1 + Math.max(degree[i], degree[j])) : 0,
+  );
+}

@@ -1,0 +1,80 @@
+/** Weighted sums and means of objectives. */
+
+import { clear } from '../../../numerics/kernels.js';
+import type { Objective } from '../problem.js';
+
+/**
+ * Builds `f = sum_i weights_i*pieces_i/divisor`. The division is done in the arithmetic of the run, since float64 cannot
+ * represent 1/n.
+ */
+export function sum(
+  pieces: readonly Objective[],
+  weights: readonly number[] = pieces.map(() => 1),
+  divisor = 1,
+): Objective {
+  const { dim } = pieces[0];
+  const precise = pieces.every((piece) => piece.over);
+  return {
+    dim,
+    isQuadratic: pieces.every((piece) => piece.isQuadratic),
+    float64(kernels) {
+      const functions = pieces.map((piece) => piece.float64(kernels));
+      const part = kernels.floats(dim);
+      return {
+        value(x) {
+          let total = 0;
+          for (let i = 0; i < functions.length; i++) total += weights[i] * functions[i].value(x);
+          return total / divisor;
+        },
+        gradient(x, out) {
+          clear(out);
+          for (let i = 0; i < functions.length; i++) {
+            functions[i].gradient(x, part);
+            kernels.addScaled(out, weights[i] / divisor, part);
+          }
+        },
+      };
+    },
+    over: precise
+      ? (A) => {
+          const functions = pieces.map((piece) => piece.over!(A));
+          const w = weights.map((weight) => A.div(A.of(weight), A.of(divisor)));
+          const part = Array.from({ length: dim }, () => A.of(0));
+          return {
+            value: (x) => functions.reduce((total, f, i) => A.add(total, A.mul(w[i], f.value(x))), A.of(0)),
+            gradient(x, out) {
+              out.fill(A.of(0));
+              functions.forEach((f, i) => {
+                f.gradient(x, part);
+                for (let j = 0; j < dim; j++) out[j] = A.add(out[j], A.mul(w[i], part[j]));
+              });
+            },
+          };
+        }
+      : undefined,
+  };
+}
+
+/** Builds the mean of functions. The division is done in the arithmetic of the run. */
+export function mean(pieces: readonly Objective[]): Objective {
+  const total = sum(pieces);
+  return {
+    ...sum(
+      pieces,
+      pieces.map(() => 1 / pieces.length),
+    ),
+    over:
+      total.over &&
+      ((A) => {
+        const { value, gradient } = total.over!(A);
+        const count = A.of(pieces.length);
+        return {
+          value: (x) => A.div(value(x), count),
+          gradient(x, out) {
+            gradient(x, out);
+            for (let j = 0; j < out.length; j++) out[j] = A.div(out[j], count);
+          },
+        };
+      }),
+  };
+}

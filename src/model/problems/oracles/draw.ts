@@ -1,0 +1,68 @@
+/**
+ * The oracle for methods that evaluate one random sample at several points, such as STORM.
+ *
+ * `coordinates` implements it for simulated runs, and `moments` for exact expectations; see ../oracleDefinition.ts.
+ */
+
+import { MissingOracleError } from '../../../common/errors.js';
+import type { Stream } from '../../../numerics/random.js';
+import type { Space, Vector } from '../../../numerics/spaces/space.js';
+import { type Components, defineOracle, type Evaluated, type Sampler } from '../oracleDefinition.js';
+
+/** A random function: a component f_i, or f + <xi, .> for additive noise xi. It stays the same until the next `draw`. */
+export interface Sample extends Evaluated {
+  draw(stream: Stream): void;
+  /** out = the stochastic gradient of component i for this sample. */
+  component(i: number, x: Vector, out: Vector): void;
+}
+
+/** Allocates a sample, which must be drawn before it is evaluated. */
+export const newSample = defineOracle<() => Sample>({
+  title: 'second gradient of one sample',
+  coordinates({ space, objective, components, sample, noise }) {
+    if (noise?.sampling && components) return () => sampledFrom(components, (stream) => stream.index(components.count));
+    return objective && sample && !noise?.dependent ? () => withNoise(space, objective, sample, components) : undefined;
+  },
+  moments: ({ space, objective, sample }) => objective && sample && (() => withNoise(space, objective, sample)),
+});
+
+function lacking(): never {
+  throw new MissingOracleError('the problem has no stochastic gradients of its components');
+}
+
+/** Returns a sample that is one of the components, which `choose` selects. */
+export function sampledFrom(components: Omit<Components, 'count'>, choose: (stream: Stream) => number): Sample {
+  let i = 0;
+  return {
+    draw(stream) {
+      i = choose(stream);
+    },
+    value: (x) => components.value(i, x),
+    gradient: (x, out) => components.gradient(i, x, out),
+    component: lacking,
+  };
+}
+
+/** Recovers the additive noise as the difference between a stochastic gradient and the gradient at 0. */
+function withNoise(space: Space, f: Evaluated, sample: Sampler, components?: Components): Sample {
+  const one = space.scalar.of(1);
+  const origin = space.zeros();
+  const atOrigin = space.zeros();
+  const xi = space.zeros();
+  return {
+    draw(stream) {
+      sample(origin, xi, stream);
+      f.gradient(origin, atOrigin);
+      space.subtractScaled(xi, one, atOrigin);
+    },
+    value: (x) => space.scalar.add(f.value(x), space.dot(xi, x)),
+    gradient(x, out) {
+      f.gradient(x, out);
+      space.addScaled(out, one, xi);
+    },
+    component(i, x, out) {
+      (components ?? lacking()).gradient(i, x, out);
+      space.addScaled(out, one, xi);
+    },
+  };
+}

@@ -1,0 +1,20 @@
+/**
+ * The oracle for a proximal step on the whole objective.
+ *
+ * `kinds` gives the units of the arguments, for rescaling. `moments` and `worstCase` implement it for exact
+ * expectations and for performance estimation. See ../oracleDefinition.ts.
+ */
+
+import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { defineProvidedOracle } from '../oracleDefinition.js';
+
+/** out = argmin_y f(y) + h(y) + ||y - x||^2 / (2 step), exactly, where that is convex; `out` may alias `x`. */
+export const proximalPoint = defineProvidedOracle<
+  (A: Field, x: readonly Scalar[], step: Scalar, out: Scalar[]) => void
+>({
+  title: 'exact proximal step of its objective',
+  kinds: ['point', 'X^2/F', 'point'],
+  moments: ({ composite, proximalPoint }) => (composite ? undefined : proximalPoint),
+  worstCase: ({ proximable, implicit, knows }) =>
+    proximable ? (x, step, out) => implicit(knows('h') ? ['f', 'h'] : ['f'], x, step, out) : undefined,
+});

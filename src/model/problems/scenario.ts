@@ -1,0 +1,203 @@
+/** Defines scenarios, which generate problem instances with known constants. */
+
+import { anyString, type Check, callable, checkDefinition, flag, record, text } from '../../common/validateFields.js';
+import type { Axis } from './assumption.js';
+import type { InstanceGenerator } from './generators.js';
+import type { Compressor, Network, Noise, Problem } from './problem.js';
+
+interface Parts {
+  objective: Problem;
+  noise: Noise;
+  network: Network;
+  compressor: Compressor;
+}
+
+/**
+ * A property of a problem that can be made arbitrarily large or small, to test how a bound of the form O(...) depends
+ * on it.
+ */
+export type Scale =
+  | 'condition number'
+  | 'dimension'
+  | 'components'
+  /** The number of iterations of the run. */
+  | 'horizon'
+  /** The factor that multiplies the objective. */
+  | 'magnitude'
+  /** The distance from the initial point to the minimizer. */
+  | 'distance'
+  | 'variance'
+  /** The inverse probability of a rare, large value of the noise. */
+  | 'rarity'
+  /** The list of the method's step sizes, for a worst-case function that is built from them. */
+  | 'step sizes';
+
+/**
+ * A family of instances of one problem component, and the pure function that builds them. Its name is its path under
+ * `scenarios/`.
+ *
+ * `build` throws an InstanceError for data that the generator accepts but the family does not. For noise, it receives
+ * the problem.
+ */
+export interface Scenario<I = unknown, X extends Axis = Axis> {
+  readonly axis: X;
+  readonly title: string;
+  /** A formula in the fields of an instance, which reports print. Every built-in objective has one. */
+  readonly formula?: string;
+  /** Computes the symbols of the formula, if they are not the fields. Reports then print them instead of the fields. */
+  formulaData?(instance: I): Readonly<Record<string, unknown>>;
+  /** The properties of every instance, such as 'convex smooth finite-sum smooth@each'. */
+  readonly satisfies: readonly string[];
+  /** The properties that the objective must have for this component to apply, such as 'finite-sum'. */
+  readonly needs: readonly string[];
+  /**
+   * Whether this is the trivial case of its component, such as no noise. It is combined with every scenario of the
+   * other components.
+   */
+  readonly idle?: boolean;
+  /** Whether the random tests leave it out, because it is meant for large sizes or is a supplement. */
+  readonly demoOnly?: boolean;
+  /**
+   * Marks an extra objective, and lists the assumptions for which it is meant, such as 'finite-sum'. It is used only
+   * for theorems that assume one of them: in the long adversarial search, and in the random tests if the ordinary
+   * scenarios are too special.
+   */
+  readonly supplements?: string;
+  /**
+   * Keeps an objective out of all tests of a theorem, unless the theorem makes an assumption from each of these lists.
+   * For example, a finite sum adds nothing to its mean if the theorem assumes nothing about components.
+   */
+  readonly onlyFor?: readonly (readonly string[])[];
+  /**
+   * Makes the family available to the tests of O(...) claims, which let the problem's scales vary by a growing factor
+   * R. Each field of an instance is a {@link Scale}, or a free number in [R^a, R^b] for the exponents [a, b].
+   */
+  readonly scaling?: Readonly<Record<string, Scale | readonly [number, number]>>;
+  readonly instance: InstanceGenerator<I>;
+  build(instance: I, problem?: Problem): Parts[X];
+}
+
+type Definition<I, X extends Axis> = Omit<Scenario<I, X>, 'satisfies' | 'needs' | 'axis'> & {
+  satisfies: string;
+  needs?: string;
+};
+
+/** A scenario that can be called to name one of its instances: `huber({ L: 1, kink: 0.1, start: 1 })`. */
+export type Family<I, X extends Axis> = Scenario<I, X> & ((instance: I) => ScenarioInstance);
+
+/**
+ * Defines a family of problems on which theorems are tested.
+ *
+ * @param definition - `instance` generates plain data, `build` turns it into a problem with certified constants, and `satisfies`
+ *   lists the assumptions that hold for every instance.
+ * @returns The scenario. Call it with an instance to get a test case for {@link on}.
+ * @throws {@link DefinitionError} if a field is unknown or missing.
+ * @example
+ * scenario({
+ *   title: 'Quadratic of one variable',
+ *   satisfies: 'convex smooth minimizer',
+ *   instance: record({ L: positive(0.1, 10), start: real(-5, 5) }),
+ *   build: ({ L, start }) => ({
+ *     dim: 1,
+ *     start: [start],
+ *     minimizer: [0],
+ *     minimum: 0,
+ *     objective: diagonalQuadratic([L]),
+ *     facts: { convex: [], smooth: [L], minimizer: [] },
+ *   }),
+ * });
+ */
+export function scenario<I>(definition: Definition<I, 'objective'>): Family<I, 'objective'> {
+  return onAxis('objective', definition);
+}
+
+/**
+ * Defines a family of stochastic gradients, with the same fields as a {@link scenario}. `build` also receives the problem.
+ *
+ * @example
+ * noise({
+ *   title: 'One random component',
+ *   satisfies: 'unbiased uniform-sampling',
+ *   needs: 'finite-sum',
+ *   instance: record({}),
+ *   build: () => ({ facts: { unbiased: [], 'uniform-sampling': [] }, sampling: 'uniform' }),
+ * });
+ */
+export function noise<I>(definition: Definition<I, 'noise'>): Family<I, 'noise'> {
+  return onAxis('noise', definition);
+}
+
+/**
+ * Defines a family of mixing matrices, with the same fields as a {@link scenario}.
+ *
+ * @example
+ * network({
+ *   title: 'Two nodes',
+ *   satisfies: 'doubly-stochastic mixing',
+ *   instance: record({ weight: real(0.1, 0.9) }),
+ *   build: ({ weight }) => mixingMatrix(2, () => weight),
+ * });
+ */
+export function network<I>(definition: Definition<I, 'network'>): Family<I, 'network'> {
+  return onAxis('network', definition);
+}
+
+/**
+ * Defines a family of compressors, with the same fields as a {@link scenario}.
+ *
+ * @example
+ * compressor({
+ *   title: 'Halving',
+ *   satisfies: 'contraction',
+ *   instance: record({}),
+ *   build: () => ({
+ *     facts: { contraction: [0.75] },
+ *     compress(A, x, out) {
+ *       for (let i = 0; i < x.length; i++) out[i] = A.div(x[i], A.of(2));
+ *     },
+ *   }),
+ * });
+ */
+export function compressor<I>(definition: Definition<I, 'compressor'>): Family<I, 'compressor'> {
+  return onAxis('compressor', definition);
+}
+
+const isGenerator: Check = (value) =>
+  typeof (value as InstanceGenerator<unknown> | null)?.check === 'function' &&
+  typeof (value as InstanceGenerator<unknown>).draw === 'function'
+    ? undefined
+    : 'an instance generator such as record({ L: positive(0.1, 10) })';
+
+const FIELDS: Readonly<Record<keyof Definition<unknown, Axis>, Check>> = {
+  title: text,
+  formula: text,
+  formulaData: callable,
+  satisfies: anyString,
+  needs: anyString,
+  idle: flag,
+  demoOnly: flag,
+  supplements: anyString,
+  onlyFor: (value) =>
+    Array.isArray(value) && value.every(Array.isArray) ? undefined : "lists of assumptions, such as [['finite-sum']]",
+  scaling: record,
+  instance: isGenerator,
+  build: callable,
+};
+
+function onAxis<I, X extends Axis>(axis: X, definition: Definition<I, X>): Family<I, X> {
+  checkDefinition(definition, FIELDS, ['title', 'satisfies', 'instance', 'build'], 'scenario');
+  const listed = (text = ''): string[] => text.split(/\s+/).filter(Boolean);
+  const family = (instance: I): ScenarioInstance => ({ scenario: family as unknown as Scenario, instance });
+  const scenario = { ...definition, axis, satisfies: listed(definition.satisfies), needs: listed(definition.needs) };
+  return Object.assign(family, scenario, definition.supplements && { demoOnly: true });
+}
+
+/** A scenario together with the data of one instance. */
+export interface ScenarioInstance {
+  readonly scenario: Scenario;
+  readonly instance: unknown;
+}
+
+export function at<I>(scenario: Scenario<I>, instance: I): ScenarioInstance {
+  return { scenario: scenario as Scenario, instance };
+}

@@ -1,0 +1,312 @@
+/** Collects the results of the other passes in the form that the engines (testing, worst cases and proofs) run. */
+
+import { splitIndexSuffix } from '../../language/check/references.js';
+import { dimension } from '../../language/ir/dimension.js';
+import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.js';
+import type { Expr, Variable } from '../../language/ir/nodes.js';
+import { standardSymbols } from '../../language/ir/symbolTable.js';
+import type { CaseInput } from '../definitions/caseSpec.js';
+import type { Measure } from '../definitions/measure.js';
+import { type BoundMethod, parameterFormula } from '../definitions/method.js';
+import {
+  averagedIn,
+  type CheckedFormulas,
+  type Claim,
+  type ConstantFormulas,
+  isConditional,
+  type Theorem,
+} from '../definitions/theorem.js';
+import { gap } from '../library/measures/gaps.js';
+import { gradientNormSquared } from '../library/measures/gradients.js';
+import { requirement } from '../problems/assumption.js';
+import { longRunComputation, longRunSymbols } from './asymptotics.js';
+import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
+import { type Default, isHypothesis } from './defaults.js';
+import { expectAveragedEstimates } from './estimates.js';
+import { type Evidence, testCase } from './evidence.js';
+import { parameterNames, type Setting, testedHorizons } from './hypotheses.js';
+import { standardNames } from './names.js';
+import { printReading } from './reading.js';
+import { recurrenceOf } from './runs/formulas.js';
+import { boundMethod } from './runs/method.js';
+import { unitsOfParameters } from './runs/units.js';
+import { checkScalar, definingLines } from './subject.js';
+import { parseHorizons } from './testRanges.js';
+
+/** The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array literal. */
+const listSources = (source: string | readonly string[] = []): string[] => [source].flat();
+
+export function assemble(
+  context: CheckedTheorem,
+  { claims, worstCaseClaims, asymptoticClaims }: EngineClaims,
+  { mutants, tight, ablations }: Evidence,
+  defaults: readonly Default[],
+): Theorem {
+  const { spec, run, runs, data, system, ownFunction, numbers } = context;
+  const notation = run?.notation ?? system?.spec.notation;
+  const withoutConstants = asymptoticClaims
+    .flatMap((stated) => [stated, ...stated.mutants.map(({ claim }) => claim)])
+    .map(({ claim }) => claim);
+  const proposals = numbers.proposals(context);
+  const conditions = data?.parameterConditions ?? numbers.filterFormulas(proposals);
+  const used = [...claims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap(variablesOf);
+  const tuned = run && boundMethod(run, context.subject);
+  const longRun = used.some((variable) => isOfLongRun(context, variable)) ? tuned : undefined;
+  const iterated = longRun ? undefined : tuned;
+  const observed = longRun ? longRunComputation(longRun, used) : (spec.computation ?? data?.computation);
+  expectAveragedEstimates(claims, observed?.observe);
+  const measures = measuresOf(context, used, iterated);
+  const isNonNegative = (symbol: string): boolean =>
+    system?.isNonNegative(symbol) ?? measures.some((measure) => measure.symbol === symbol && !measure.signed);
+  return {
+    title: spec.title ?? spec.claim ?? 'without a title',
+    summary: spec.summary,
+    notes: spec.notes,
+    setting: spec.setting,
+    proofIdea: spec.proofIdea,
+    sources: listSources(spec.source),
+    tier: spec.tier,
+    assumptions: context.assumptions,
+    ...(iterated ?? { with: {} }),
+    ...(longRun && { iterated: longRun }),
+    ...(notation && { notation }),
+    checked: checkedFormulas(context),
+    reading: () => printReading(context, defaults),
+    inferred: defaults.filter(isHypothesis).map(({ text }) => text),
+    unused: iterated && unusedAssumptions(context, used, conditions, iterated),
+    problem: ownFunction?.scenario,
+    estimatedConstants: ownFunction && estimatedConstants(context),
+    functions: context.functions,
+    given: (ownFunction?.lines ?? data?.lines ?? []).map((line) => withHypothesis(context, line)),
+    observe: observed?.observe,
+    instance: observed?.shape as Theorem['instance'],
+    counts: data?.counts,
+    precision: iterated ? 'any' : (observed?.precision ?? 'float64'),
+    parameters: context.rules,
+    ...(spec.testRanges && { testRanges: testRanges(context) }),
+    ...horizonFields(context, (iterated ?? system) !== undefined, claims),
+    symbols: {
+      ...(iterated &&
+        runs &&
+        !ownFunction &&
+        unitsOfParameters(
+          runs.units(),
+          context.claims.map(({ checked: { left, right } }) => ({
+            left: runs.withFamilies(left),
+            right: runs.withFamilies(right),
+          })),
+          context.rules,
+          conditions,
+        )),
+      ...unitsOf(context, used, conditions, measures, (observed ?? system) !== undefined, longRun !== undefined),
+    },
+    symbolInfo: {
+      ...(longRun && longRunSymbols(used)),
+      ...data?.symbolInfo,
+      ...ownFunction?.symbolInfo,
+      ...context.symbols,
+    },
+    definitions: definingLines(context.subject.definitions),
+    parse: (text, extraSymbols = []) => parseScalar(context, text, extraSymbols),
+    where: conditions,
+    ...(spec.points && { isLemma: true as const }),
+    statement: context.numbers.statement,
+    proposals,
+    ...(spec.ofConstants?.length && { constantFormulas: constantFormulas(context, spec.ofConstants) }),
+    measures,
+    ...system?.fields,
+    claims: claims.map((claim) => ({
+      ...claim,
+      ...(notation && { notation }),
+      ...(system && withSign(claim, isNonNegative)),
+      nonNegative: isNonNegative(soleSymbol(claim.left) ?? '') && averagedIn(claim).length === 1,
+    })),
+    worstCaseClaims,
+    asymptoticClaims,
+    tight,
+    mutants,
+    ablations,
+    demo: spec.demo,
+    readCase: (input, where) => testCase(context, input as CaseInput, where),
+  };
+}
+
+const variablesOf = ({
+  left,
+  right,
+  when,
+  scale,
+  quantifier,
+}: Partial<Pick<Claim, 'left' | 'right' | 'when' | 'scale' | 'quantifier'>>): Variable[] =>
+  [left, right, when, scale, quantifier?.kind === 'in-expectation' ? quantifier.least?.term : undefined].flatMap(
+    (formula) => (formula ? variablesIn(formula) : []),
+  );
+
+/** Marks an expectation of a quantity that may be negative. */
+function withSign(
+  { left, quantifier }: Pick<Claim, 'left' | 'quantifier'>,
+  isNonNegative: (symbol: string) => boolean,
+) {
+  const isSigned = quantifier.kind === 'in-expectation' && !isNonNegative(soleSymbol(left) ?? '');
+  return isSigned && { quantifier: { ...quantifier, isSigned: true as const } };
+}
+
+function horizonFields(
+  setting: Setting,
+  isIterated: boolean,
+  claims: EngineClaims['claims'],
+): Pick<Theorem, 'horizon' | 'horizonHypothesis' | 'steps' | 'hasOpenHorizon'> {
+  const { spec, system } = setting;
+  const isOfSteps = system ? system.history !== undefined : claims.length > 0 && claims.every(isConditional);
+  return {
+    horizon: testedHorizons(setting, isOfSteps),
+    ...(setting.hypotheses.T !== undefined && {
+      horizonHypothesis: parseHorizons(setting.hypotheses.T, setting.at('parameters.T')),
+    }),
+    steps: isIterated || (spec.parameters?.T ?? setting.hypotheses.T) !== undefined,
+    hasOpenHorizon: isIterated && spec.parameters?.T === undefined,
+  };
+}
+
+function parseScalar(setting: Setting, text: string, extraSymbols: readonly string[]): Expr {
+  const { scope, prepare, formula } = setting.subject;
+  const extended = scope.with(extraSymbols.map((name) => symbolic(name).variable));
+  return formula(checkScalar({ scope: extended, prepare }, { text, where: 'formula' }));
+}
+
+function checkedFormulas(context: CheckedTheorem): CheckedFormulas {
+  const { run, runs, reader, subject } = context;
+  return {
+    isAboutData: context.data !== undefined,
+    isClosedForm: context.data?.isClosedForm ?? false,
+    expressionOf: (formula) => reader.sides.get(formula) ?? runs?.withoutFamilies.get(formula),
+    abbreviated: (formula) =>
+      (reader.sides.has(formula) && subject.abbreviated?.(reader.sides.get(formula)!)) || formula,
+    methodParameter: (name) => run!.methodParameter(name),
+    meaningOf: (measure) => run?.measures.meaningOf(measure),
+    recurrenceOf: (measure) => run && recurrenceOf(run, measure),
+    withFamilies: (expr) => runs?.withFamilies(expr) ?? expr,
+    withConstants: (expr) => runs?.withConstants(expr) ?? expr,
+    check: (node, variables = []) => subject.prepare(subject.scope.with(variables).check(node)),
+  };
+}
+
+/** Returns the assumptions whose constants occur in no formula. */
+function unusedAssumptions(
+  setting: Setting,
+  inClaims: readonly Variable[],
+  conditions: readonly Expr[],
+  method: BoundMethod,
+): string[] {
+  const ranges = Object.values(setting.rules).flatMap((rule) =>
+    rule.kind === 'formula' ? rule.formula : rule.kind === 'range' ? [rule.low, rule.high] : [],
+  );
+  const formulas = [
+    ...conditions,
+    ...ranges,
+    ...Object.keys(method.method.parameters).map((name) => parameterFormula(method, name)),
+  ];
+  const used = new Set([...inClaims.map(({ symbol }) => symbol), ...formulas.flatMap(freeSymbols)]);
+  return standardNames(setting.spec.assumes).filter((assumption) => {
+    const { symbols } = requirement(assumption);
+    return symbols.length > 0 && !symbols.some((symbol) => used.has(symbol));
+  });
+}
+
+function constantFormulas(setting: Setting, names: readonly string[]): ConstantFormulas {
+  const defined = names.filter((name) => setting.subject.definitions.names.includes(name));
+  return {
+    definitions: () => Object.fromEntries(defined.map((name) => [name, parseScalar(setting, name, [])])),
+    conditions: setting.numbers.ofConstants.map(setting.subject.constantFormula),
+  };
+}
+
+/**
+ * Returns the constants that are estimated numerically for the theorem's own function. One that the theorem gives as
+ * a number is left out, since it is only compared with its estimate.
+ */
+function estimatedConstants(setting: Setting): string[] {
+  return setting.assumedConstants.filter(
+    (name) => !setting.numbers.ofConstants.some((expr) => freeSymbols(expr).includes(name)),
+  );
+}
+
+function testRanges(setting: Setting): Theorem['testRanges'] {
+  return Object.fromEntries(
+    Object.entries(setting.spec.testRanges ?? {}).map(([name, range]) => [
+      name,
+      { range: String(range), hypothesis: String(setting.hypotheses[name] ?? '1..inf') },
+    ]),
+  );
+}
+
+/** Replaces the test range by the hypothesis in a line about data, such as 'n in 1..4'. */
+function withHypothesis(setting: Setting, line: string): string {
+  const [name] =
+    Object.entries(setting.spec.testRanges ?? {}).find(([key, range]) => line === `${key} in ${range}`) ?? [];
+  return name === undefined ? line : `${name} in ${setting.hypotheses[name]}`;
+}
+
+function measuresOf(setting: Setting, used: readonly Variable[], method: BoundMethod | undefined): readonly Measure[] {
+  const found = method ? setting.runs!.measuresOf(used) : (setting.spec.measures ?? []);
+  for (const measure of found) dimension(measure.dimension);
+  // A claim about constants alone is still tested on runs.
+  return method && found.length === 0 ? [setting.ownFunction ? gradientNormSquared : gap] : found;
+}
+
+/** Returns the units of the symbols that are not standard. */
+function unitsOf(
+  setting: Setting,
+  used: readonly Variable[],
+  conditions: readonly Expr[],
+  measures: readonly Measure[],
+  isObserved: boolean,
+  isLongRun: boolean,
+): Record<string, string> {
+  const pure = (names: readonly string[]): Record<string, string> =>
+    Object.fromEntries(names.map((name) => [name, '1']));
+  const declared = Object.entries(setting.symbols).flatMap(([name, { unit }]) => {
+    const isComputed =
+      setting.rules[name]?.kind === 'formula' ||
+      (!setting.data && Object.hasOwn(setting.definitions, name) && setting.definitions[name].kind !== 'recurrence');
+    return unit === undefined && isComputed ? [] : [[name, unit ?? '1']];
+  });
+  const symbols = used.map(({ symbol }) => symbol);
+  const all = [
+    ...symbols,
+    ...conditions.flatMap(freeSymbols),
+    ...parameterNames(setting),
+    ...setting.constants,
+    ...measures.map(({ symbol }) => symbol),
+  ];
+  return {
+    ...(isObserved &&
+      pure([
+        ...undescribed(setting, [...symbols, ...parameterNames(setting)], measures),
+        ...(setting.data?.sizes ?? []),
+      ])),
+    ...(isLongRun &&
+      Object.fromEntries(Object.entries(longRunSymbols(used)).map(([name, { unit = '1' }]) => [name, unit]))),
+    ...Object.fromEntries(declared),
+    // The user's own function maps numbers to a number.
+    // The units of a system are not checked.
+    ...((setting.ownFunction || setting.system) && pure(all)),
+  };
+}
+
+/** Returns the symbols that are neither standard nor declared with a unit. */
+function undescribed(setting: Setting, symbols: readonly string[], measures: readonly Measure[]): string[] {
+  const units = Object.values(setting.symbols).flatMap(({ unit }) => unit ?? []);
+  // A computation without a problem and without units is about pure numbers, whatever they are called.
+  const isPure =
+    !setting.spec.assumes &&
+    (setting.data ? units.every((unit) => unit === '1') : setting.spec.computation && units.length === 0);
+  const allowedNames = [
+    ...Object.keys({ ...(isPure ? {} : standardSymbols), ...setting.symbols }),
+    ...setting.constants,
+    ...measures.map(({ symbol }) => symbol),
+  ];
+  return [...new Set(symbols)].filter(
+    (symbol) => !allowedNames.includes(symbol) && !allowedNames.includes(splitIndexSuffix(symbol)?.base ?? ''),
+  );
+}

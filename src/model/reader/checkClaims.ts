@@ -1,0 +1,201 @@
+/** Checks the claims of a theorem, and sorts them by the engine that decides them. */
+
+import { DefinitionError, formatValue } from '../../common/errors.js';
+import { checkFields } from '../../common/validateFields.js';
+import { conjunction } from '../../language/ir/build.js';
+import { leavesOf, operation, symbolic } from '../../language/ir/formula.js';
+import type { Expr, Variable } from '../../language/ir/nodes.js';
+import { isOfRun } from '../../language/ir/time.js';
+import { formulaText } from '../../language/print/formula.js';
+import { parseStanding } from '../definitions/standing.js';
+import type { AsymptoticClaim, Claim, Theorem, WorstCaseClaim } from '../definitions/theorem.js';
+import { requirement } from '../problems/assumption.js';
+import { asymptoticClaim } from './asymptoticClaims.js';
+import { isConvergence, RATE, UNDECIDED, varianceOf } from './asymptotics.js';
+import { type ClaimParts, ClaimReader, defined, type ReadClaim } from './claims.js';
+import { constantFormula, type Setting } from './hypotheses.js';
+import { standardNames } from './names.js';
+import { readProof } from './proofFields.js';
+import { reasonedLines } from './proofSketch.js';
+import { withSamplingBound } from './samplingBound.js';
+import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec, type ParsedClaim } from './theoremSpec.js';
+
+export interface NamedClaim extends ParsedClaim, ReadClaim {}
+
+export interface CheckedTheorem extends Setting {
+  readonly reader: ClaimReader;
+  readonly claims: readonly NamedClaim[];
+}
+
+type EngineClaim = Omit<Claim, 'nonNegative'>;
+
+export interface EngineClaims extends Pick<Theorem, 'worstCaseClaims' | 'asymptoticClaims'> {
+  /** The claims about runs or data, and then the known false ones. */
+  readonly claims: readonly EngineClaim[];
+}
+
+export const variablesIn = (formula: Expr): Variable[] => leavesOf(formula).map((use) => use.variable);
+
+/** Tests for a claim that has all its constants, and is not about a worst case. */
+export const isExplicit = ({ checked }: NamedClaim): boolean =>
+  checked.sense.kind !== 'worstCase' && !checked.asymptotic;
+
+const originalOf = (text: string, { left, is, right, when }: ClaimParts): Claim['original'] =>
+  defined({ text, left, is, right, when });
+
+/** @throws {@link FormulaError} if a claim has no meaning. */
+export function checkClaims(setting: Setting): CheckedTheorem {
+  const { spec, subject, run, numbers } = setting;
+  const reader = new ClaimReader(
+    subject,
+    spec.parseClaim,
+    (use) => run !== undefined && isOfRun(use),
+    (parts) => decidable(setting, parts),
+    conjunction(numbers.ofClaims),
+  );
+  const claims = spec.parsedClaims.map((claim) => {
+    const read = reader.read(claim.tree);
+    // The theorem's `scale` applies to each equality that has none of its own.
+    return { ...claim, ...read, spec: { ...(read.parts.is === '=' && { scale: spec.scale }), ...claim.spec } };
+  });
+  return { ...setting, reader, claims };
+}
+
+/** Reads the other fields of the claims, such as their proofs. */
+export function engineClaims(context: CheckedTheorem): EngineClaims {
+  const { claims } = context;
+  return {
+    worstCaseClaims: claims
+      .filter(({ checked }) => checked.sense.kind === 'worstCase')
+      .map((claim) => worstCaseClaim(context, claim)),
+    asymptoticClaims: claims
+      .filter(({ checked }) => checked.asymptotic)
+      .map((claim) => claimAboutOrder(context, claim)),
+    claims: [...claims.filter(isExplicit).map((claim) => engineClaim(context, claim)), ...falseClaims(context)],
+  };
+}
+
+/** Tests whether a variable is about the behavior of the method in the long run, such as its rate on a quadratic. */
+export function isOfLongRun(setting: Setting, of: Variable): boolean {
+  const isRate = of.symbol === RATE && !(RATE in { ...setting.spec.parameters, ...setting.definitions });
+  return setting.runs !== undefined && (isConvergence(of) || varianceOf(of) !== undefined || isRate);
+}
+
+/** A criterion for convergence is not tested at its threshold, where rounding decides. */
+function decidable(setting: Setting, { left, is, right }: ClaimParts): Expr | undefined {
+  const isCriterion =
+    is === '<=>' && [left, right].flatMap(variablesIn).some((variable) => isOfLongRun(setting, variable));
+  return isCriterion
+    ? operation('>', operation('abs', operation('subtract', symbolic(RATE), 1)), UNDECIDED)
+    : undefined;
+}
+
+function worstCaseClaim(
+  context: CheckedTheorem,
+  { name, where, spec, checked, parts: { left, is, right } }: NamedClaim,
+): WorstCaseClaim {
+  const best = checked.sense.kind === 'worstCase' ? checked.sense.tuned : undefined;
+  const mutants = Object.entries(spec.mutants ?? {}).map(([text, reason]) => {
+    if (typeof reason !== 'string')
+      throw new DefinitionError({
+        where: `${where}.mutants`,
+        expected: 'a reason in words',
+        received: formatValue(reason),
+      });
+    return { right: constantFormula(context, text, `${where}.mutants`), why: reason };
+  });
+  const text = `${best ? `min[${best}] ` : ''}sup[${formulaText(left, context.run?.notation)}] ${is} ${formulaText(right, context.run?.notation)}`;
+  return {
+    text,
+    best,
+    left,
+    is,
+    right,
+    name,
+    summary: spec.summary,
+    standing: spec.standing && parseStanding(spec.standing, spec.seen),
+    mutants,
+  };
+}
+
+function claimAboutOrder(context: CheckedTheorem, { name, where, spec, checked }: NamedClaim): AsymptoticClaim {
+  if (!context.runs && !context.system)
+    throw new DefinitionError({
+      where,
+      problem: 'asymptotic notation can be checked only in a theorem about a method',
+      advice: 'Write the constant.',
+    });
+  const assumes = name === undefined ? [] : standardNames(spec.assumes);
+  return asymptoticClaim(checked, spec, { reader: context.reader, assumes, where });
+}
+
+function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
+  const { name, where, spec } = claim;
+  // The summary and the assumptions of a single claim are those of the theorem.
+  const own =
+    name === undefined ? { assumes: [] } : { name, summary: spec.summary, assumes: standardNames(spec.assumes) };
+  const assumed = [...context.assumptions, ...own.assumes].map((assumption) => requirement(assumption).property);
+  return defined({
+    ...withAccuracy(context, claim, spec, where),
+    ...own,
+    original: claim.isSwapped ? undefined : originalOf(spec.claim, claim.parts),
+    expected: 'holds' as const,
+    standing: spec.standing && parseStanding(spec.standing, spec.seen),
+    proof: spec.proof && readProof(spec.proof, `${where}.proof`),
+    proofSketch: spec.proofSketch && reasonedLines(spec.proofSketch, assumed, `${where}.proofSketch`),
+  });
+}
+
+function falseClaims(context: CheckedTheorem): EngineClaim[] {
+  return Object.entries(context.spec.falseClaims ?? {}).map(([text, falseClaim]) => {
+    const where = context.at(`falseClaims["${text}"]`);
+    const spec: FalseClaimSpec = typeof falseClaim === 'string' ? { source: falseClaim } : falseClaim;
+    checkFields(spec, FALSE_CLAIM_FIELDS, where);
+    if (spec.erratum) checkFields(spec.erratum, ERRATUM_FIELDS, `${where}.erratum`);
+    if (!spec.source)
+      throw new DefinitionError({ where, problem: 'the false claim has no source', advice: 'Say who published it.' });
+    const claim = context.reader.read(context.reader.parse({ text, where }));
+    if (claim.checked.asymptotic)
+      throw new DefinitionError({
+        where,
+        problem: 'a known false claim needs a counterexample, which an unspecified constant rules out',
+        advice: 'List it under the `mutants` of an asymptotic claim.',
+      });
+    return {
+      ...withAccuracy(context, claim, spec, where),
+      original: claim.isSwapped ? undefined : originalOf(text, claim.parts),
+      assumes: standardNames(spec.assumes),
+      expected: 'violated',
+      summary: spec.source.startsWith('folklore') ? spec.source : `published: ${spec.source}`,
+    };
+  });
+}
+
+/** Returns the parts of a claim, with the fields that say how it is compared. */
+export function withAccuracy(
+  context: CheckedTheorem,
+  claim: ReadClaim,
+  spec: Omit<FalseClaimSpec, 'source'>,
+  where: string,
+): ClaimParts & Pick<EngineClaim, 'scale' | 'tolerance'> {
+  const { samplingBound, tolerance, finiteHorizonClaim } = spec;
+  const { parts } = claim;
+  const sampled = samplingBound
+    ? withSamplingBound(context.subject, claim, { text: samplingBound, where: `${where}.samplingBound` })
+    : parts.quantifier;
+  const quantifier =
+    finiteHorizonClaim && sampled.kind === 'with-probability'
+      ? ({ kind: 'almost-surely', delta: sampled.delta, surrogate: finiteHorizonClaim } as const)
+      : sampled;
+  if (tolerance !== undefined && parts.is !== '=')
+    throw new DefinitionError({
+      where: `${where}.tolerance`,
+      problem: 'only an equality or a limit can have a tolerance',
+      advice: 'An inequality is tested as it is written: put the room that it needs into its bound.',
+    });
+  const scale = context.reader.scale(
+    claim,
+    spec.scale === undefined ? undefined : { text: spec.scale, where: `${where}.scale` },
+  );
+  return defined({ ...parts, quantifier, scale, tolerance });
+}

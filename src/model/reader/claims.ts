@@ -1,0 +1,183 @@
+/**
+ * Converts type-checked claims to the form that the engines (testing, performance estimation and proofs) read.
+ *
+ * A checked claim may contain vectors, as in |x - x*|^2 <= D^2. In the engines' form, each side is a scalar formula in
+ * constants and measured quantities, and a quantifier says whether the claim holds in every run, in expectation or with
+ * some probability. The `subject` (subject.ts) converts the formulas.
+ */
+
+import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../../language/check/claim.js';
+import { apply, COUNTER, conjunction, literal, magnitude, NOW } from '../../language/ir/build.js';
+import { leavesOf, previousKeys } from '../../language/ir/formula.js';
+import type { Expr, Reference } from '../../language/ir/nodes.js';
+import { availableAfter, isOfRun } from '../../language/ir/time.js';
+import {
+  constantIndex,
+  isSame,
+  mentions,
+  offsetFrom,
+  references,
+  rewrite,
+  sizesOf,
+  substitute,
+} from '../../language/ir/traverse.js';
+import type { ClaimNode } from '../../language/syntax/ast.js';
+import { fail, type Source } from '../../language/syntax/source.js';
+import { everyRun, type Quantifier, type Relation } from '../definitions/theorem.js';
+import { type ClaimFormulas, checkScalar, type TheoremSubject } from './subject.js';
+
+/** The two sides of a claim, its condition, and the sense in which it holds. */
+export interface ClaimParts {
+  readonly left: Expr;
+  readonly is: Relation;
+  readonly right: Expr;
+  readonly when?: Expr;
+  readonly quantifier: Quantifier;
+}
+
+export interface ReadClaim {
+  readonly checked: CheckedClaim;
+  readonly formulas: ClaimFormulas;
+  readonly parts: ClaimParts;
+  /** Whether the sides were swapped, to put the measured one on the left. */
+  readonly isSwapped: boolean;
+}
+
+/** Removes the fields that are undefined, which would hide others when spread. */
+export const defined = <T extends object>(fields: T): T =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
+
+export class ClaimReader {
+  /** Maps the engines' formula of each side that was read to its type-checked expression. */
+  readonly sides = new Map<Expr, Expr>();
+
+  /**
+   * @param isMeasured - Tests whether a variable of the engines' formulas depends on the run.
+   * @param extraCondition - Returns a condition that a claim needs in addition to its own.
+   * @param iterations - A condition on the iteration that every claim has.
+   */
+  constructor(
+    private readonly subject: TheoremSubject,
+    readonly parse: (source: Source) => ClaimNode,
+    private readonly isMeasured: (use: Reference) => boolean,
+    private readonly extraCondition: (parts: ClaimParts) => Expr | undefined,
+    private readonly iterations?: Expr,
+  ) {}
+
+  read(tree: ClaimNode): ReadClaim {
+    const checked = checkClaim(tree, this.subject.scope, this.subject.prepare);
+    return this.convert({ ...checked, when: conjunction([checked.when, this.iterations]) });
+  }
+
+  /**
+   * Reads a variant of a claim, such as a deliberately false bound, and returns the parts that differ from the claim.
+   */
+  variant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
+    const { claim: checked, isComplete } = checkVariant(
+      this.parse(source),
+      claim.checked,
+      this.subject.scope,
+      this.subject.prepare,
+    );
+    const { parts } = this.convert(checked);
+    if (isComplete) return { ...parts, when: parts.when ?? (claim.parts.when && literal(1)) };
+    const changes = (['left', 'right', 'when'] as const).flatMap((field) => {
+      const [before, after] = [claim.parts[field], parts[field]].map((formula) => formula ?? literal(1));
+      return isSame(before, after) ? [] : [[field, after]];
+    });
+    return { ...Object.fromEntries(changes), ...(parts.is !== claim.parts.is && { is: parts.is }) };
+  }
+
+  /**
+   * Returns the magnitude to which the rounding error of an equality is relative: a given formula, or the sum of the
+   * norms of its two vectors.
+   */
+  scale({ checked, formulas }: ReadClaim, source?: Source): Expr | undefined {
+    if (source) return formulas.formula(checkScalar(this.subject, source));
+    const norms = checked.vectors
+      ?.filter((side) => sizesOf(side.type).length > 0 && !(side.op === 'fill' && !side.isWritten))
+      .map(magnitude);
+    return norms?.length ? formulas.formula(norms.reduce((a, b) => apply('add', [a, b]))) : undefined;
+  }
+
+  convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {
+    const [left, right] = [checked.left, checked.right].map(formulas.formula);
+    this.sides.set(left, formulas.moved(checked.left)).set(right, formulas.moved(checked.right));
+    const baseParts = {
+      left,
+      is: checked.relation,
+      right,
+      when: formulas.condition([left, right]),
+      quantifier: this.quantifier(checked, formulas, right),
+    };
+    const parts = { ...baseParts, when: conjunction([baseParts.when, this.extraCondition(baseParts)]) };
+    const isMeasured = (formula: Expr): boolean => leavesOf(formula).some(this.isMeasured);
+    const isSwapped =
+      checked.sense.kind === 'always' &&
+      (parts.is === '<=' || parts.is === '>=') &&
+      !isMeasured(left) &&
+      isMeasured(right);
+    return {
+      checked,
+      formulas,
+      isSwapped,
+      parts: isSwapped ? { ...parts, left: right, is: parts.is === '<=' ? '>=' : '<=', right: left } : parts,
+    };
+  }
+
+  /** Reads min_j E[term_j]: returns the term, the first j, and how far the last j lags behind k. */
+  private leastMean(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
+    const least = minimumIn(side)!;
+    const first = constantIndex(least.args[0]);
+    const offset = offsetFrom(least.args[1], COUNTER);
+    const term = rewrite(side, (part) => (part === least ? substitute(least.args[2], least.index, NOW) : undefined));
+    const isOfOneStep =
+      availableAfter(term).offset <= 0 &&
+      !references(least.args[2]).some((use) => isOfRun(use) && mentions(use, COUNTER));
+    if (first === undefined || offset === undefined || !isOfOneStep)
+      return fail(
+        least.span,
+        'this minimum of expectations is not supported',
+        'Its terms must be about the iterate x_j, from a fixed first iteration.',
+      );
+    return { term: this.subject.formula(term), first, lag: -offset };
+  }
+
+  private quantifier({ sense, left, right: bound }: CheckedClaim, formulas: ClaimFormulas, right: Expr): Quantifier {
+    switch (sense.kind) {
+      case 'always':
+      case 'worstCase':
+        return everyRun;
+      case 'limit':
+        return { kind: 'limit' };
+      case 'expectation': {
+        if (sense.isLeast) return { kind: 'in-expectation', least: this.leastMean(formulas.moved(left)) };
+        // E[V+] <= c*V bounds the mean of the next value of V given the past.
+        const hasPrevious = previousKeys(right).length > 0;
+        const isConditional = sense.given !== undefined || (hasPrevious && !sense.isOfBothSides);
+        const last = availableAfter(formulas.moved(apply('subtract', [left, bound]))).offset;
+        if (isConditional && !(typeof sense.given === 'object' && last === 0))
+          fail(
+            left.span,
+            'this expectation is not over the last step, given the whole past',
+            'Write E_k[...] around the terms of iteration k + 1, and write the method as equations.',
+          );
+        return {
+          kind: 'in-expectation',
+          ...((sense.isOfBothSides || hasPrevious) && { isOfBothSides: true }),
+          ...(isConditional && { given: 'previous-state' }),
+        };
+      }
+      case 'probability': {
+        const { failure, over } = sense;
+        const isOverIterations = over === 'k' || over === this.subject.scope.context.time?.counter;
+        return {
+          kind: 'with-probability',
+          delta: formulas.formula(failure),
+          simultaneous: over !== undefined,
+          ...(over && !isOverIterations && { over }),
+        };
+      }
+    }
+  }
+}

@@ -1,0 +1,488 @@
+/** Sorts the equations of a theorem into definitions and lines of the method. The other ones are conditions. */
+
+import { ownValue } from '../../../common/suggestions.js';
+import { isOptimalValue, labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.js';
+import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { isScalarFunction } from '../../../language/ir/functions.js';
+import type { Notation } from '../../../language/ir/nodes.js';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  type DefinitionNode,
+  type Factor,
+  type Node,
+  type NodeOf,
+  nameNode,
+  replaceNodes,
+  type StatementNode,
+  ungrouped,
+} from '../../../language/syntax/ast.js';
+import { fail, replacing, spanText } from '../../../language/syntax/source.js';
+import {
+  type Equation,
+  headOf,
+  isEquation,
+  isSpecialValue,
+  numeral,
+  type Relation,
+  sidesOf,
+  statementOf,
+} from './relations.js';
+import { checkNumbers, excerpt, printed, symbolOf, symbolsIn } from './scalars.js';
+
+export interface RelationSetting {
+  /** The symbols for the number of components. */
+  readonly counts?: readonly string[];
+  /** It is missing for a theorem about data. */
+  readonly notation?: Notation;
+  /** The variables of the method, and all symbols that its lines use. */
+  readonly variables: ReadonlySet<string>;
+  readonly usedByMethod: ReadonlySet<string>;
+  readonly usedByClaims: ReadonlySet<string>;
+  readonly claims: readonly Node[];
+  /** Whether the lines of the method write the counter, as x_{t+1} does and x+ does not. */
+  readonly namesCounter: boolean;
+  /** Whether they write it as a superscript. */
+  readonly hasSuperscripts: boolean;
+  /** Whether `η = 1/√t` is the sequence η_t, and not a constant that is tuned to the last iteration. */
+  readonly isVarying: boolean;
+  /** Whether the problem provides x* and f*. The author's own function does not. */
+  readonly hasOptimum: boolean;
+  /** Whether no parameter or constant has taken the name of the dimension. */
+  readonly isDimensionBuiltIn: boolean;
+  /** Tests whether the sum of some functions is what the problem minimizes. */
+  readonly isObjective: (terms: readonly string[]) => boolean;
+  /** Tests for a symbol that already has a value, such as a constant of an assumption. */
+  readonly isKnown: (name: string) => boolean;
+  /** Tests for a constant of an assumption that is written as a formula. */
+  readonly isConstant: (name: string) => boolean;
+  readonly isFunction: (name: string) => boolean;
+}
+
+export class Equations {
+  /** The entries of `where`. */
+  readonly definitions: Record<string, DefinitionNode> = {};
+  /** The symbols that each definition uses. */
+  readonly uses = new Map<string, readonly string[]>();
+  /** Equations that belong to the method, because it uses them and they depend on the run. */
+  readonly lines: readonly StatementNode[];
+  private readonly conditions: readonly Equation[];
+  /** The sequences that `η_t = η` makes constant. */
+  readonly constant = new Set<string>();
+  /** The parameters that are constant although their equation has the counter, as in `η = 1/√t`. */
+  readonly tuned: string[] = [];
+  /** The s of `η_s = 1/s`. A condition such as `s >= 1` only says where the sequence is defined. */
+  readonly indices = new Set<string>();
+  /** The h of `h^2 = 1/4`, which is the positive root. */
+  readonly roots: string[] = [];
+  private readonly defined: Set<string>;
+
+  constructor(
+    private readonly relations: readonly Relation[],
+    private readonly setting: RelationSetting,
+  ) {
+    const equations = relations.filter(isEquation).filter((equation) => !this.isTrivial(equation));
+    const lines = this.methodLines(equations);
+    this.lines = lines.map(statementOf);
+    const others = equations.filter((equation) => !lines.includes(equation));
+    const definitions = others.filter((equation) => this.isDefinition(equation));
+    this.defined = new Set(
+      [...lines, ...definitions]
+        .flatMap(({ left }) => [headOf(left)!, symbolOf(left) ?? []].flat())
+        .filter((name) => !this.isLabelled(name, definitions)),
+    );
+    for (const equation of definitions) this.define(equation, definitions);
+    this.conditions = others.filter((equation) => !definitions.includes(equation) && !this.defineRightSide(equation));
+  }
+
+  /** Tests whether a relation is a definition or a line of the method. */
+  absorbs(relation: Relation): boolean {
+    return isEquation(relation) && !this.conditions.includes(relation);
+  }
+
+  /** Tests whether a name is one of some symbols, or occurs in their definitions. */
+  isNeededBy(symbols: ReadonlySet<string>, name: string): boolean {
+    const needed = new Set(symbols);
+    for (const symbol of needed)
+      for (const relation of this.relations)
+        if (relation.kind === 'equation' && headOf(relation.left) === symbol)
+          for (const part of allNodes(relation.right)) needed.add(headOf(part) ?? symbol).add(symbolOf(part) ?? symbol);
+    return needed.has(name);
+  }
+
+  /** The definition of Δ_0 or L_f does not define Δ or L. */
+  private isLabelled(name: string, definitions: readonly Equation[]): boolean {
+    const own = definitions.filter(({ left }) => headOf(left) === name);
+    return own.length > 0 && own.every((equation) => this.keyOf(equation, definitions).name !== name);
+  }
+
+  isTime(script: Node): boolean {
+    const { notation } = this.setting;
+    const symbol = offsetOf(script)?.symbol;
+    return notation !== undefined && (symbol === notation.counter || symbol === notation.horizon);
+  }
+
+  /** Tests for `η_t = η`, and for the definitions of x* and f*, which are built in. */
+  private isTrivial(equation: Equation): boolean {
+    if (equation.kind === 'draw') return false;
+    const { left, right } = equation;
+    const use = scriptsOf(left);
+    if (!use) return false;
+    if (bareName(right) === use.head.name && use.scripts.length === 1 && this.isTime(use.scripts[0])) {
+      this.constant.add(use.head.name);
+      return true;
+    }
+    const { notation, variables, isFunction } = this.setting;
+    const { name, mark } = use.head;
+    const isMinimizer = mark === '*' && variables.has(name);
+    if (!isMinimizer && !(left.kind === 'name' && isFunction(name))) return false;
+    const optimized = optimizedBy(right, isMinimizer ? 'argmin' : 'min', this.setting);
+    const isOfWhole = isMinimizer ? use.scripts.length === 0 : use.scripts.length === 0 || isOptimalValue(use.head);
+    const isStandard =
+      isOfWhole &&
+      new Set(optimized).size === optimized.length &&
+      this.setting.isObjective(optimized) &&
+      (isMinimizer || optimized.includes(name) || optimized.length > 1);
+    if (!isStandard && mark === '*' && this.setting.hasOptimum && (isMinimizer || name === notation?.objective))
+      fail(
+        equation.span,
+        `${spanText(left.span)} is the ${isMinimizer ? 'minimizer' : 'minimum'} of the whole objective, and cannot be given another value`,
+        `Write the formulas with ${notation!.iterate} - ${notation!.iterate}* and ${notation!.objective}(${notation!.iterate}) - ${notation!.objective}*, or choose another name.`,
+      );
+    return isStandard;
+  }
+
+  private isDefinition(equation: Equation): boolean {
+    const { left } = equation;
+    const { notation, isKnown } = this.setting;
+    if (left.kind === 'call')
+      return left.args.every(bareName) && !isKnown(left.callee.name) && !this.isValueOfBuiltIn(left, equation);
+    const use = scriptsOf(left);
+    if (!use || (left.kind === 'power' && !this.inverseOf(left) && !this.hasIndexAbove(left))) return false;
+    if (this.inverseOf(left) === INVERSE_POWERS[2] && this.mayBeNegative(use.head.name, equation)) return false;
+    const name = labelledName(use.head) ?? use.head.name;
+    return name !== notation?.horizon && name !== notation?.counter && !isKnown(name);
+  }
+
+  /** `floor(a) = a` defines no function if a is a number of the theorem. */
+  private isValueOfBuiltIn({ callee, args }: NodeOf<'call'>, equation: Equation): boolean {
+    const { isKnown, usedByMethod, variables } = this.setting;
+    const elsewhere = this.relations
+      .filter((other) => other !== equation && !isEquation(other))
+      .flatMap(sidesOf)
+      .flatMap(symbolsIn);
+    const isNumber = (name: string): boolean =>
+      !variables.has(name) && (isKnown(name) || usedByMethod.has(name) || elsewhere.includes(name));
+    return isScalarFunction(callee.name) && args.some((arg) => isNumber(bareName(arg)!));
+  }
+
+  /** Tests for η^{(k)}, and for the η^k of a method that writes its iterations as superscripts. Otherwise it is a power. */
+  private hasIndexAbove({ exponent }: NodeOf<'power'>): boolean {
+    const { notation, hasSuperscripts, isKnown } = this.setting;
+    const index = offsetOf(exponent);
+    if (!index) return false;
+    if (!notation) return index.symbol ? !isKnown(index.symbol) : index.offset === 0;
+    if (exponent.kind === 'group' && this.isTime(exponent)) return true;
+    return hasSuperscripts && (index.symbol !== undefined || index.offset === 0 || index.offset === 1);
+  }
+
+  /** For the left sides η^2 and η^{-1}, returns the function that gives the definition of η from the right side. */
+  private inverseOf(left: Node): ((value: Node) => DefinitionNode) | undefined {
+    const exponent = left.kind === 'power' ? offsetOf(left.exponent) : undefined;
+    return exponent && !exponent.symbol ? ownValue(INVERSE_POWERS, `${exponent.offset}`) : undefined;
+  }
+
+  /** An equation belongs to the method if it sets a variable, is a recurrence, or gives the method a value of the run. */
+  private methodLines(equations: readonly Equation[]): Equation[] {
+    const { notation, variables, usedByMethod } = this.setting;
+    if (!notation) return [];
+    const candidates = equations.filter(({ left }) => scriptsOf(left) && scriptsOf(left)!.head.mark !== '*');
+    const usesOf = (equation: Equation) =>
+      equation.kind === 'draw' ? [] : allNodes(equation.right).flatMap((node) => scriptsOf(node) ?? []);
+    const isImplicit = (name: string): boolean =>
+      usedByMethod.has(name) && !this.setting.isKnown(name) && !equations.some(({ left }) => headOf(left) === name);
+    const ofRun = new Set([...variables, ...GRADIENT_NAMES.filter(isImplicit)]);
+    const needed = new Set(usedByMethod);
+    for (let size = -1; size !== ofRun.size + needed.size; ) {
+      size = ofRun.size + needed.size;
+      for (const candidate of candidates) {
+        const name = headOf(candidate.left)!;
+        const timed = usesOf(candidate).filter(({ scripts }) => scripts.some((script) => offsetOf(script)?.symbol));
+        const isRecurrence =
+          timed.some(({ head }) => head.name === name) &&
+          scriptsOf(candidate.left)!.scripts.some((script) => this.isTime(script));
+        if (isRecurrence) needed.add(name);
+        if (!needed.has(name)) continue;
+        for (const { head } of usesOf(candidate)) needed.add(head.name);
+        if (isRecurrence || candidate.kind === 'draw' || timed.some(({ head }) => ofRun.has(head.name)))
+          ofRun.add(name);
+      }
+    }
+    return candidates.filter(({ left }) => ofRun.has(headOf(left)!));
+  }
+
+  /** Returns the name that an equation defines, and its key in `where`. */
+  private keyOf(equation: Equation, all: readonly Equation[]): { name: string; key: string } {
+    const { left } = equation;
+    if (left.kind === 'call') {
+      const { name, subscripts } = left.callee;
+      const indices = subscripts.length > 0 ? `_{${subscripts.map(indexText).join(', ')}}` : '';
+      return {
+        name,
+        key: `${name}${indices}${left.callee.mark ? `^${left.callee.mark}` : ''}(${left.args.map(bareName).join(', ')})`,
+      };
+    }
+    const { head, scripts: written } = scriptsOf(left)!;
+    const scripts = this.inverseOf(left) ? head.subscripts : written;
+    const inValue =
+      equation.kind === 'draw' ? [] : allNodes(equation.right).flatMap((node) => scriptsOf(node)?.scripts ?? []);
+    const selects = (script: Node): boolean =>
+      allNodes(script).some(
+        (node) =>
+          bareName(node) && inValue.flatMap((term) => allNodes(term)).some((part) => bareName(part) === bareName(node)),
+      );
+    const hasRule = all.some(
+      (other) =>
+        other !== equation &&
+        headOf(other.left) === head.name &&
+        scriptsOf(other.left)?.scripts.some(
+          (script) => this.isTime(script) || (!this.setting.notation && offsetOf(script)?.symbol),
+        ),
+    );
+    const isIndex = (script: Node): boolean =>
+      this.isTime(script) ||
+      selects(script) ||
+      (script.kind === 'number' &&
+        (this.setting.notation ? isSpecialValue(equation, all, this.setting.notation) : hasRule)) ||
+      (scripts.some((other) => this.isTime(other)) && this.isOwnIndex(script, equation)) ||
+      (!this.setting.notation && script.kind !== 'number');
+    const indices = scripts.filter(isIndex);
+    const [{ name: spelled, subscripts }] = spellings({
+      ...head,
+      subscripts: scripts.filter((script) => !isIndex(script)),
+    });
+    const name = spelled + subscripts.map(bareName).join('') + (head.mark ?? '');
+    const texts = indices.map(indexText);
+    return { name, key: indices.length === 0 ? name : `${name}_{${texts.join(', ')}}` };
+  }
+
+  /** Tests for the i of `w_{i,k} = i/k`. */
+  private isOwnIndex(script: Node, equation: Equation): boolean {
+    const name = bareName(script);
+    if (!name || equation.kind === 'draw' || this.setting.isKnown(name) || this.setting.usedByMethod.has(name))
+      return false;
+    return allNodes(equation.right).some((node) => bareName(node) === name);
+  }
+
+  private define(equation: Equation, all: readonly Equation[]): void {
+    const { name, key } = this.keyOf(equation, all);
+    this.expectWholeSequence(equation);
+    if (equation.kind === 'equation' && this.defineInTime(equation)) return;
+    if (Object.hasOwn(this.definitions, key)) fail(equation.span, `${name} is defined twice`);
+    if (equation.kind === 'draw') {
+      this.definitions[key] = {
+        kind: 'draw',
+        distribution: equation.distribution,
+        text: `~ ${spanText(equation.distribution.span)}`,
+      };
+      return;
+    }
+    this.definitions[key] = (this.inverseOf(equation.left) ?? definitionOf)(equation.right);
+    if (this.inverseOf(equation.left) === INVERSE_POWERS[2]) this.roots.push(name);
+    this.uses.set(name, symbolsIn(equation.right));
+  }
+
+  /** Rejects `η_0 = 1` next to `η_t = η`, and `η_T = 1/√T`, which may be one constant for each horizon. */
+  private expectWholeSequence({ left, span }: Equation): void {
+    const { notation, usedByMethod } = this.setting;
+    const { head, scripts: [script] = [] } = scriptsOf(left) ?? {};
+    if (!notation || !head || !script || !usedByMethod.has(head.name) || this.inverseOf(left)) return;
+    if (script.kind === 'number' ? this.constant.has(head.name) : bareName(script) === notation.horizon)
+      fail(
+        span,
+        `it is not clear whether ${head.name} changes between iterations`,
+        'A constant has no index, and a sequence has the counter as its index.',
+        replacing(left.span, head.name, 'for a constant'),
+        replacing(left.span, `${head.name}_${notation.counter}`, 'for a sequence'),
+      );
+  }
+
+  /** Defines a parameter of the method, or a quantity of the run, whose equation does not use the counter as the method does. */
+  private defineInTime({ left, right }: Extract<Equation, { kind: 'equation' }>): boolean {
+    const { notation, usedByMethod, namesCounter } = this.setting;
+    const { head, scripts = [] } = scriptsOf(left) ?? {};
+    if (!notation || !head || scripts.length > 1 || this.inverseOf(left)) return false;
+    const { counter, horizon } = notation;
+    const index = scripts.length === 0 ? counter : bareName(scripts[0]);
+    if (!usedByMethod.has(head.name) && !(scripts.length === 1 && this.selectsIterate(index, right))) return false;
+    const bound = allNodes(right).flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+    const uses = allNodes(right).filter((node) => index && bareName(node) === index && !bound.includes(index));
+    // `η_s = 1/s` is the sequence η_t = 1/t. The η of `η = 1/√t` has no index, so it is tuned to the last iteration.
+    const isSequence = scripts.length === 1 && index !== counter && index !== horizon && this.isFree(index ?? counter);
+    if (uses.length === 0 || !(isSequence || (scripts.length === 0 && namesCounter && !this.setting.isVarying)))
+      return false;
+    const time = isSequence ? counter : horizon;
+    const value = replaceNodes(right, (node) => (uses.includes(node) ? nameNode(time, node.span) : undefined));
+    this.definitions[isSequence ? `${head.name}_{${counter}}` : head.name] = definitionOf(value);
+    this.uses.set(
+      head.name,
+      symbolsIn(right).filter((name) => name !== index),
+    );
+    if (isSequence) this.indices.add(index!);
+    else this.tuned.push(head.name);
+    return true;
+  }
+
+  /** Tests for the s of `f(x_s)`, which is an iteration unless the method has a vector for each s. */
+  private selectsIterate(index: string | undefined, value: Node): boolean {
+    const { variables, usedByMethod, isFunction } = this.setting;
+    const points = allNodes(value).flatMap((node) =>
+      node.kind === 'derivative' || (node.kind === 'call' && isFunction(node.callee.name)) ? node.args : [],
+    );
+    const isSelected = (point: Node): boolean =>
+      point.kind === 'name' &&
+      variables.has(point.name) &&
+      point.subscripts.some((subscript) => bareName(subscript) === index);
+    return index !== undefined && !usedByMethod.has(index) && points.some(isSelected);
+  }
+
+  isFree(name: string): boolean {
+    const { notation, variables, isKnown, isFunction } = this.setting;
+    const isTime = name === notation?.counter || name === notation?.horizon;
+    const base = splitIndexSuffix(name)?.base ?? '';
+    const isEntry = !notation && this.sizesOf(base) !== undefined;
+    return (
+      !isTime &&
+      !isEntry &&
+      !isKnown(name) &&
+      !this.defined.has(name) &&
+      !variables.has(name) &&
+      !(isFunction(name) && !this.setting.usedByMethod.has(name) && notation?.objective === name)
+    );
+  }
+
+  /** Returns the free parameter that a node is, or is a member of, as η_t is. */
+  parameterOf(node: Node): { name: string; time?: Node } | undefined {
+    const inner = ungrouped(node);
+    if (this.isEntry(inner)) return undefined;
+    const use = inner.kind === 'power' && !this.hasIndexAbove(inner) ? undefined : scriptsOf(inner);
+    const time = use?.scripts.length === 1 && this.isTime(use.scripts[0]) ? use.scripts[0] : undefined;
+    const name = time ? use!.head.name : symbolOf(inner);
+    return name && use && !this.setting.variables.has(use.head.name) && this.isFree(name) ? { name, time } : undefined;
+  }
+
+  /** Tests for an entry such as x_i of a vector, a matrix or a family in a theorem about data. */
+  isEntry(node: Node): boolean {
+    if (this.setting.notation || node.kind !== 'name' || node.subscripts.length === 0) return false;
+    return this.sizesOf(node.name) !== undefined || !this.isFree(node.name);
+  }
+
+  /** Tests for the term η^{(k)} of a sequence. */
+  hasTimeAbove(node: Node): boolean {
+    return node.kind === 'power' && this.isTime(node.exponent) && this.hasIndexAbove(node);
+  }
+
+  /** The notation names the iterate only if the method has several variables. */
+  get iterate(): string | undefined {
+    const { notation, variables } = this.setting;
+    return variables.size === 1 ? [...variables][0] : notation?.iterate;
+  }
+
+  /** Returns the sizes of a vector or a matrix that a hypothesis such as `x ∈ ℝ^d` introduces. */
+  sizesOf(name: string): readonly Node[] | undefined {
+    const sizes = this.relations.flatMap((relation) =>
+      relation.kind === 'member' &&
+      bareName(relation.left) === name &&
+      relation.set.kind === 'named' &&
+      relation.set.sizes.length > 0
+        ? [relation.set.sizes]
+        : [],
+    );
+    return sizes[0];
+  }
+
+  /** Reads `|x_0 - x*| = R` as the definition of R. */
+  private defineRightSide(equation: Equation): boolean {
+    if (equation.kind === 'draw') return false;
+    const { left, right } = equation;
+    if (left.kind === 'power' && this.isTime(left.exponent))
+      fail(
+        left.span,
+        'it is not clear whether this superscript is an iteration or an exponent',
+        'Write the iteration as a subscript.',
+      );
+    const name = this.parameterOf(right)?.name;
+    if (!name || name === 'I' || symbolsIn(left).includes(name)) return false;
+    this.definitions[name] = definitionOf(left);
+    this.defined.add(name);
+    return true;
+  }
+
+  /** `h^2 = 1/4` defines the positive root, unless another hypothesis than `h > 0` is about h. */
+  private mayBeNegative(name: string, equation: Equation): boolean {
+    const isAbout = (side: Node): boolean => allNodes(side).some((part) => headOf(part) === name);
+    const others = this.relations.filter(
+      (other) => other !== equation && !isEquation(other) && sidesOf(other).some(isAbout),
+    );
+    const isPositive = (other: Relation): boolean =>
+      other.kind === 'inequality' && other.left.kind === 'number' && other.right.kind === 'name';
+    return others.length > 0 && !others.some(isPositive);
+  }
+}
+
+/**
+ * Returns the functions of `min f`, `min_x f(x) + h(x)` or `f(x*)`, and nothing for any other formula.
+ * The set of a minimum is checked with the other sets of the theorem.
+ */
+function optimizedBy(original: Node, operator: 'min' | 'argmin', { variables }: RelationSetting): string[] {
+  const node = ungrouped(original);
+  const functionsAt = (sum: Node, isPoint: (arg: Node) => boolean): string[] => {
+    const term = ungrouped(sum);
+    if (term.kind === 'call') {
+      const name = bareName(term.callee);
+      return name && term.args.length === 1 && isPoint(term.args[0]) ? [name] : [];
+    }
+    const parts =
+      term.kind === 'binary' && term.operator === '+'
+        ? childNodes(term).map((child) => functionsAt(child, isPoint))
+        : [];
+    return parts.some(({ length }) => length === 0) ? [] : parts.flat();
+  };
+  if (node.kind === 'reduce') {
+    const { variable, lower, upper, except } = node.binder;
+    const isWhole = node.operator === operator && !lower && !upper && !except;
+    return isWhole ? functionsAt(node.body, (arg) => bareName(arg) === variable.name) : [];
+  }
+  const [head, operand, extra] = node.kind === 'call' ? [node.callee, ...node.args] : childNodes(node);
+  const isApplied = node.kind === 'call' || (node.kind === 'product' && node.factors.at(-1)!.operator === '');
+  if (isApplied && operand && !extra && bareName(head)?.replace('inf', 'min') === operator) {
+    const name = bareName(operand);
+    return name ? [name] : functionsAt(operand, (arg) => bareName(arg) !== undefined);
+  }
+  const isMinimizer = (arg: Node): boolean =>
+    arg.kind === 'name' && arg.mark === '*' && arg.subscripts.length === 0 && variables.has(arg.name);
+  return operator === 'min' ? functionsAt(node, isMinimizer) : [];
+}
+
+const indexText = (index: Node): string => printed(checkNumbers(index) ?? fail(index.span, 'this is not an index'));
+
+const definitionOf = (node: Node, text = excerpt(node.span)): DefinitionNode => ({ kind: 'formula', node, text });
+
+function rootOf(value: Node): DefinitionNode {
+  const { span } = value;
+  const root: Node = { kind: 'call', callee: nameNode('sqrt', span), args: [value], isTight: true, span };
+  return definitionOf(root, `(${spanText(span)})^(1/2)`);
+}
+
+function reciprocalOf(value: Node): DefinitionNode {
+  const { span } = value;
+  const factors: Factor[] = [
+    { operator: '', operand: numeral(1, span) },
+    { operator: '/', operand: { kind: 'group', operand: value, span } },
+  ];
+  return definitionOf({ kind: 'product', factors, span }, `1/(${spanText(span)})`);
+}
+
+const INVERSE_POWERS = { 2: rootOf, '-1': reciprocalOf };

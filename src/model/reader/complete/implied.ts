@@ -1,0 +1,413 @@
+/** Finds the assumptions that a theorem leaves out because its formulas imply them, such as the existence of a minimizer. */
+
+import { proximalFactors } from '../../../language/check/calls.js';
+import { checkMeasureAlone } from '../../../language/check/measure.js';
+import { isTranslationInvariant } from '../../../language/check/positions.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
+import { splitIndexSuffix } from '../../../language/check/references.js';
+import type { ExplicitRule } from '../../../language/check/shorthands.js';
+import { offsetOf } from '../../../language/check/targets.js';
+import { reference, variable } from '../../../language/ir/build.js';
+import type { Expr, ExprOf, Notation, UpdateRule } from '../../../language/ir/nodes.js';
+import { allStatements, expressionsOf, isQuery, subexpressions } from '../../../language/ir/traverse.js';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
+import { parseExpression } from '../../../language/syntax/parser.js';
+import { adding, fail, type Span, spanText } from '../../../language/syntax/source.js';
+import { OF_OPERATORS } from '../../library/interpolation.js';
+import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.js';
+import type { DefaultId } from '../defaults.js';
+import { LIBRARY_MEASURES } from '../libraryQuantities.js';
+import { consequencesOf, mayBeNoise, type Property } from './assumptions.js';
+import { expectClearSamples } from './componentSamples.js';
+import { solutionKind } from './oracleRoles.js';
+import { printed } from './scalars.js';
+
+/** Assumptions that define x*. */
+const DEFINE_MINIMIZER = [
+  'minimizer',
+  'composite',
+  'splittable',
+  'online-losses',
+  'zero',
+  'fixed-point',
+  'isotropic',
+  'isotropic@each',
+  'nondegenerate-minimizer',
+];
+
+/** What an assumption on f is called if it is about the losses of an online problem. */
+const OF_LOSSES: Readonly<Record<string, string>> = {
+  convex: 'online-losses',
+  lipschitz: 'lipschitz-losses',
+  'strongly-convex': 'strongly-convex-losses',
+};
+
+/** Tests whether an assumption is about the losses of an online problem. */
+export const isAboutLosses = (name: string): boolean => Object.values(OF_LOSSES).includes(name);
+
+const CAPABILITIES = ['proximable', 'splittable', 'resolvable', 'linearly-minimizable'];
+
+/** Tests whether a property says what a scenario can compute. It selects scenarios, and is not a hypothesis. */
+export const isCapability = (assumption: Property | string): boolean =>
+  typeof assumption !== 'string' && CAPABILITIES.includes(assumption.name);
+
+const plain = (name: string): Property => ({ name, constants: [] });
+
+/** The class of the test problems if the losses are not assumed to be convex. It is no hypothesis. */
+export const TESTED_LOSSES = plain('online-losses');
+
+export const partsOf = ({ statements }: UpdateRule): Expr[] =>
+  allStatements(statements)
+    .flatMap(expressionsOf)
+    .flatMap((expr) => subexpressions(expr));
+
+/** Tests whether some formulas have a function for each iteration, as in `∇f_t(x_t)`. */
+export const hasRounds = (nodes: readonly Node[], { counter, objective }: Notation): boolean =>
+  nodes.some((node) => {
+    if (node.kind !== 'derivative' || node.args.length > 1) return false;
+    return (
+      node.callee.subscripts.some((subscript) => offsetOf(subscript)?.symbol === counter) ||
+      (bareName(node.callee) === 'l' && objective !== 'l')
+    );
+  });
+
+/** Returns the kinds of the measures of generalization among some nodes. */
+export const trainingKindsIn = (nodes: readonly Node[], isDeclared: (name: string) => boolean) =>
+  nodes.flatMap((node) => {
+    const name = node.kind === 'name' && (splitIndexSuffix(node.name)?.base ?? node.name);
+    return (name && !isDeclared(name) && LIBRARY_MEASURES.get(name)?.training?.set) || [];
+  });
+
+export interface Usage {
+  readonly rule?: UpdateRule;
+  readonly explicit: ExplicitRule;
+  /** The claims and the definitions. */
+  readonly formulas: readonly Node[];
+  readonly isDeclared: (name: string) => boolean;
+  /** What single claims assume. */
+  readonly ofClaims: readonly string[];
+  readonly isOnline: boolean;
+  /** The formula that bounds the size of the feasible set. */
+  readonly boundsSet?: Span;
+  /** Whether a formula is about the mean of a stochastic gradient, which may then be biased. */
+  readonly boundsBias: boolean;
+  /** The formula that bounds a variance. Its class bounds the mean squared error. */
+  readonly boundsVariance?: Span;
+  /** The text of the method, for errors. */
+  readonly span: Span;
+}
+
+/** Returns the assumptions with those that the formulas imply. A changed or added one is a new object. */
+export function withImplied(given: readonly (Property | string)[], usage: Usage): (Property | string)[] {
+  const properties = given.filter((assumption) => typeof assumption !== 'string');
+  const completed = impliedBy(properties, usage);
+  const isComposite = consequencesOf(completed).has('composite');
+  const isNamed = properties.some(({ name }) => name === 'composite');
+  // The library's name for a convex term with a proximal step is `composite`.
+  const convexTerm = properties.find(({ name, target }) => name === 'convex' && isRegularizer(target, usage));
+  if (isComposite && convexTerm) {
+    const named = isNamed ? [] : [plain('composite')];
+    return withImplied(
+      given.flatMap((assumption) => (assumption === convexTerm ? named : [assumption])),
+      usage,
+    );
+  }
+  if (isComposite && !isNamed) expectConvexRegularizer(given, usage);
+  if (usage.rule && partsOf(usage.rule).some((part) => isQuery(part, 'project', 'linearMinimizer')))
+    rejectUnconstrainedMinimum(usage.formulas.flatMap((node) => allNodes(node)));
+  if (usage.rule) expectClearSamples(partsOf(usage.rule), new Set([...consequencesOf(completed), ...usage.ofClaims]));
+  const position = (property: Property): number => properties.indexOf(property);
+  // The online case reorders the assumptions. Otherwise the conditions keep their positions.
+  if (usage.isOnline) return [...completed, ...given.filter((assumption) => typeof assumption === 'string')];
+  return [
+    ...given.map((assumption) => (typeof assumption === 'string' ? assumption : completed[position(assumption)])),
+    ...completed.slice(properties.length),
+  ];
+}
+
+const isRegularizer = (symbol: string | undefined, { rule }: Usage): boolean =>
+  symbol !== undefined && [rule?.notation.regularizer, 'h'].includes(symbol);
+
+/** Adds a property by one of the defaults. Only a capability needs none. */
+type Add = (name: string, id: DefaultId | undefined, target?: string) => void;
+
+/** Adds the properties of a population if the formulas are about generalization, and returns whether they are. */
+function addPopulation(nodes: readonly Node[], usage: Usage, facts: ReadonlySet<string>, add: Add): boolean {
+  const kinds = trainingKindsIn(nodes, usage.isDeclared);
+  if (kinds.length > 0) add('finite-sum', 'sampling');
+  if (kinds.includes('population') && !facts.has('composite')) add('minimizer', 'solution');
+  return kinds.length > 0;
+}
+
+function impliedBy(given: readonly Property[], usage: Usage): Property[] {
+  const calls = usage.rule ? partsOf(usage.rule).filter((part) => part.op === 'oracle') : [];
+  if (usage.isOnline) return ofLosses(given, usage);
+  if (usage.boundsSet && usage.rule && !calls.some((call) => isQuery(call, 'project', 'linearMinimizer')))
+    fail(
+      usage.boundsSet,
+      'a bound on the iterates is supported only as the size of a feasible set',
+      'Without a projection, a hypothesis can bound the initial distance, as in |x_0 - x*| <= R.',
+    );
+  const all = withOperatorNamed(given, calls, usage);
+  let facts = consequencesOf(all);
+  const add: Add = (name, id, target) => {
+    if (facts.has(target ? `${name}@${target}` : name)) return;
+    all.push({ ...plain(name), target, default: id });
+    facts = consequencesOf(all);
+  };
+  expectSeparateSteps(calls);
+  addOracleProperties(calls, (name) => facts.has(name), add, usage.rule?.notation.isSplit);
+  const nodes = usage.formulas.flatMap((node) => allNodes(node));
+  if (hasStepOnObjective(nodes, usage.rule)) add('proximable', undefined);
+  if (nodes.some((node) => bareName(node) === 'diam') && !usage.isDeclared('diam') && facts.has('constrained'))
+    all.push({ name: 'bounded-set', constants: [reference(variable('diam', 'parameter'))], default: 'feasible set' });
+  const { sampling, drawnUpTo } = usage.explicit;
+  if (drawnUpTo) expectAllComponents(drawnUpTo, all, usage);
+  const samplesOwnExamples = addPopulation(nodes, usage, facts, add) && usage.explicit.isOfComponents;
+  if (sampling && !all.some(mayBeNoise) && !samplesOwnExamples) {
+    if (!mayDrawComponent(usage.explicit, all, facts))
+      fail(
+        usage.span,
+        'the method uses stochastic gradients, but nothing is assumed about them',
+        'Assumptions on the noise include unbiased and bounded-variance(sigma^2).',
+        adding('assumes', ['unbiased', 'bounded-variance(sigma^2)'], 'for example'),
+      );
+    add('finite-sum', 'sampling');
+    add('uniform-sampling', 'sampling');
+  }
+  // ∇f(x, ξ) is by definition an unbiased estimate of the gradient. A bare g_t, or a term that is added, may have any bias.
+  const isSampled = sampling === 'argument' || sampling === 'component';
+  if (isSampled && !usage.boundsBias && !facts.has('uniform-sampling')) add('unbiased', 'unbiased');
+  if (usage.boundsVariance && !facts.has('unbiased') && !facts.has('uniform-sampling'))
+    fail(
+      usage.boundsVariance,
+      'the variance of a biased gradient is not supported',
+      'An assumption can bound the mean squared error E[|g(x) - ∇f(x)|^2].',
+      adding('assumes', 'unbiased', 'if the gradient has no bias'),
+    );
+  if (nodes.some((node) => node.kind === 'call' && node.callee.name === 'dist' && node.args.length === 2))
+    add('nearest-minimizer', 'solution');
+  const needed = optimumUsedBy(nodes, usage) ?? (calls.some((call) => isQuery(call, 'minimum')) ? 'value' : undefined);
+  const isDefined =
+    DEFINE_MINIMIZER.some((name) => facts.has(name)) ||
+    (needed === 'value' && facts.has('bounded-below')) ||
+    usage.ofClaims.some((name) => name === 'bounded-below' || DEFINE_MINIMIZER.includes(name));
+  if (needed && !isDefined) add(solutionOf(calls, all, usage), 'solution');
+  return withGradientBoundOnSet(all, facts);
+}
+
+/** Tests whether the stochastic gradient can be the gradient of a random component. */
+const mayDrawComponent = (
+  { sampling, isOfComponents }: ExplicitRule,
+  all: readonly Property[],
+  facts: ReadonlySet<string>,
+): boolean =>
+  !isOfComponents &&
+  (sampling === 'component' || facts.has('finite-sum') || all.some(({ target }) => target === 'each'));
+
+/** No strongly convex function has a bounded gradient everywhere, so the bound is meant on the feasible set. */
+function withGradientBoundOnSet(all: readonly Property[], facts: ReadonlySet<string>): Property[] {
+  const isOnSet = facts.has('constrained') && facts.has('strongly-convex');
+  const moved = (property: Property): Partial<Property> | undefined =>
+    property.target === 'each'
+      ? { name: 'lipschitz-components-on-set', target: undefined }
+      : property.target
+        ? undefined
+        : { target: 'set' };
+  return all.map((property) =>
+    isOnSet && property.name === 'lipschitz' && moved(property)
+      ? { ...property, ...moved(property), default: 'bounded gradient' }
+      : property,
+  );
+}
+
+/** Tests whether some formulas take a proximal step on the entire objective, as the Moreau envelope does. */
+function hasStepOnObjective(nodes: readonly Node[], rule: UpdateRule | undefined): boolean {
+  const { objective, isSplit } = rule?.notation ?? DEFAULT_NOTATION;
+  const factors = nodes.flatMap((node) => (node.kind === 'call' ? proximalFactors(node) : []));
+  return !isSplit && factors.some(({ operand }) => bareName(operand) === objective);
+}
+
+/** Returns the assumption that defines x*: it is a minimizer, a fixed point of a map, or a zero of an operator. */
+function solutionOf(
+  calls: readonly ExprOf<'oracle'>[],
+  properties: readonly Property[],
+  { rule, span }: Usage,
+): string {
+  const functions = calls.flatMap(({ of }) => of ?? []);
+  if (functions.length === 0 || functions.some(({ role }) => role !== 'operator')) return 'minimizer';
+  const [kind, another] = new Set(functions.map(({ symbol }) => (symbol === 'T' ? 'fixed-point' : 'zero')));
+  // The values of a map are points, and those of an operator are directions. Only the right reading makes the method
+  // invariant under translation.
+  const isStated = properties.some(({ name }) => name === kind);
+  if (!isStated && (another || !isTranslationInvariant(rule!) || (solutionKind(properties) ?? kind) !== kind))
+    fail(
+      span,
+      'it is not clear whether x* is a zero or a fixed point',
+      adding('assumes', 'zero'),
+      adding('assumes', 'fixed-point'),
+    );
+  return kind;
+}
+
+/** The nonsmooth term is convex by default. The default must not replace another class that the text gives it. */
+function expectConvexRegularizer(given: readonly (Property | string)[], usage: Usage): void {
+  const { rule, span, ofClaims } = usage;
+  const name = rule?.notation.regularizer ?? 'h';
+  const classesIn = (assumption: Property | string): string[] => {
+    if (typeof assumption !== 'string') return isRegularizer(assumption.target, usage) ? [assumption.name] : [];
+    const { property, target } = requirement(assumption);
+    const conditions = isCondition(assumption) ? conditionAssumption(assumption).holds! : [];
+    const isMentioned = conditions
+      .flatMap(({ holds }) => subexpressions(holds))
+      .some((part) => part.op === 'oracle' && isRegularizer(part.of?.name, usage));
+    if (isMentioned) return [assumption];
+    return isRegularizer(target, usage) ? [property] : [];
+  };
+  const isConvex = (property: string): boolean => consequencesOf([plain(property)]).has('convex');
+  if (given.flatMap(classesIn).some(isConvex)) return;
+  // A Lipschitz constant says nothing about curvature.
+  const other = [...given, ...ofClaims].flatMap(classesIn).find((name) => name !== 'lipschitz' && !isConvex(name));
+  if (other)
+    fail(
+      span,
+      `only a convex term ${name} is supported, but the assumption ${other} does not make it convex`,
+      adding('assumes', `convex@${name}`, `if ${name} is convex`),
+    );
+}
+
+/** Rejects a step on f that the engines would take on f + h, although h has its own step. */
+function expectSeparateSteps(calls: readonly ExprOf<'oracle'>[]): void {
+  const steps = calls.filter(({ query, indexCount }) => query === 'prox' && indexCount === 0);
+  const ofObjective = steps.find(({ of }) => of!.role === 'objective');
+  if (ofObjective && steps.some(({ of }) => of!.role === 'regularizer'))
+    fail(
+      ofObjective.span,
+      'this form of separate proximal steps on two functions is not supported',
+      'Write them as prox(eta*f, x) and prox(eta*h, x), in a method without operators.',
+    );
+}
+
+function rejectUnconstrainedMinimum(nodes: readonly Node[]): void {
+  const minimum = nodes.find((node) => node.kind === 'reduce' && node.binder.isOverSpace);
+  if (minimum)
+    fail(minimum.span, 'a constrained problem has only its minimum over the feasible set', 'Write X instead of ℝ^d.');
+}
+
+/** Requires the last value of a sampled index to be the number of components. */
+function expectAllComponents(last: Node, properties: readonly Property[], { isDeclared }: Usage): void {
+  const name = bareName(last);
+  const count = properties.find((property) => property.name === 'finite-sum')?.constants[0];
+  if (count ? printed(count) !== spanText(last.span) : !name || isDeclared(name))
+    fail(
+      last.span,
+      'a stochastic gradient must be drawn from all components',
+      'Write i_t ~ 1..n, and assume finite-sum(n).',
+    );
+}
+
+/** Reads `monotone` as `monotone@A` if A is the only operator of the method. */
+function withOperatorNamed(given: readonly Property[], calls: readonly ExprOf<'oracle'>[], usage: Usage): Property[] {
+  // The operator of a splitting method is the subdifferential of f, and f + h needs no proximal step.
+  if (usage.rule?.notation.isSplit)
+    return given.map((property) => (property.name === 'proximable' ? plain('splittable') : property));
+  const [target, another] = new Set(calls.flatMap(({ of }) => (of?.role === 'operator' ? of.name : [])));
+  if (
+    usage.rule &&
+    calls.length === 0 &&
+    given.some((property) => !property.target && OF_OPERATORS.includes(property.name))
+  )
+    fail(
+      usage.span,
+      'an assumption is about an operator, but the method applies none',
+      'Call the operator A, B or T, and write its argument in parentheses: T(x).',
+    );
+  if (target === undefined || another !== undefined) return [...given];
+  const hasObjective = calls.some(({ of }) => of?.role === 'objective');
+  return given.map((property) => {
+    const name = property.name === 'lipschitz' && !hasObjective ? 'lipschitz-operator' : property.name;
+    return !property.target && [...OF_OPERATORS, 'resolvable'].includes(name)
+      ? { ...property, name, target }
+      : property;
+  });
+}
+
+/** Adds the properties that provide the projections, proximal steps and linear minimizers of a method. */
+function addOracleProperties(
+  calls: readonly ExprOf<'oracle'>[],
+  has: (name: string) => boolean,
+  add: Add,
+  isSplit = false,
+): void {
+  if (isSplit) {
+    add('composite', 'proximal term');
+    add('splittable', undefined);
+  }
+  // A function whose gradient the method takes is a mirror map, and no nonsmooth term.
+  const isDifferentiated = (of: object): boolean => calls.some((call) => call.query === 'gradient' && call.of === of);
+  const hasSet = ['bounded-set', 'box', 'simplex', 'feasible-radius', 'splittable'].some(has);
+  for (const { query, of, indexCount } of calls.toSorted(
+    (a, b) => Number(a.query === 'prox') - Number(b.query === 'prox'),
+  )) {
+    if ((query === 'project' && !has('composite')) || query === 'linearMinimizer') add('constrained', 'feasible set');
+    if (query === 'linearMinimizer') add('linearly-minimizable', undefined);
+    const isProximal = query === 'prox' || (query === 'value' && of!.role === 'regularizer' && !isDifferentiated(of!));
+    if (!isProximal || has('splittable') || (hasSet && of!.role === 'regularizer')) continue;
+    if (of!.role === 'regularizer') add('composite', 'proximal term');
+    else if (of!.role === 'objective' && indexCount === 0) add('proximable', undefined);
+    else if (of!.role === 'operator' && of!.symbol !== 'T') add('resolvable', undefined, of!.name);
+  }
+}
+
+function optimumUsedBy(nodes: readonly Node[], { rule, isDeclared }: Usage): 'point' | 'value' | undefined {
+  const builtIn = nodes.flatMap((node) => (node.kind === 'name' && !isDeclared(node.name) ? node.name : []));
+  const starred = nodes.flatMap((node) =>
+    node.kind === 'name' && node.mark === '*' && !isDeclared(`${node.name}*`) ? node.name : [],
+  );
+  const ofMeasures = builtIn.flatMap((name) => {
+    const text = (LIBRARY_MEASURES.get(name) ?? LIBRARY_MEASURES.get(splitIndexSuffix(name)?.base ?? ''))?.is;
+    return text ? subexpressions(checkMeasureAlone(parseExpression({ text, where: 'measure' })).expr) : [];
+  });
+  const parameters = rule?.parameters.map(({ name }) => name).filter((name) => !isDeclared(name)) ?? [];
+  const isDistance = (node: Node): boolean => node.kind === 'call' && node.callee.name === 'dist';
+  if (
+    starred.includes(rule?.iterate.name ?? 'x') ||
+    [...builtIn, ...parameters].includes('D') ||
+    nodes.some(isDistance) ||
+    ofMeasures.some((part) => isQuery(part, 'minimizer'))
+  )
+    return 'point';
+  const isInfimum = (node: Node): boolean =>
+    node.kind === 'reduce'
+      ? node.operator === 'min' &&
+        !node.binder.upper &&
+        node.body.kind === 'call' &&
+        node.body.callee.subscripts.length === 0
+      : node.kind === 'call'
+        ? node.args.length === 1 && ['inf', 'min'].includes(node.callee.name)
+        : node.kind === 'name' &&
+          !isDeclared(node.name) &&
+          node.name === rule?.notation.objective &&
+          bareName(node) === undefined;
+  const usesValue = starred.length > 0 || [...builtIn, ...parameters].includes('Delta') || nodes.some(isInfimum);
+  return usesValue || ofMeasures.some((part) => isQuery(part, 'minimum')) ? 'value' : undefined;
+}
+
+function ofLosses(given: readonly Property[], { rule, span }: Usage): Property[] {
+  const all = given.map((property) =>
+    Object.hasOwn(OF_LOSSES, property.name)
+      ? { name: OF_LOSSES[property.name], constants: property.constants }
+      : property,
+  );
+  if (given.some(({ name }) => name === 'online-losses')) return all;
+  if (rule && !partsOf(rule).some((part) => isQuery(part, 'project', 'linearMinimizer') || part.op === 'minimize'))
+    fail(
+      span,
+      'online learning without a feasible set is not supported',
+      'ℓ and f_t denote the loss of a round. A fixed objective has another name, such as f.',
+    );
+  const convex = all.find(({ name }) => name === 'online-losses');
+  const isImplied = all.some(({ name }) => name === 'strongly-convex-losses');
+  const others = all.filter(({ name }) => name !== 'online-losses' && name !== 'constrained');
+  return [convex ?? (isImplied ? plain('online-losses') : TESTED_LOSSES), ...others];
+}

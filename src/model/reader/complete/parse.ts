@@ -1,0 +1,350 @@
+/** Parses a theorem, and infers the roles of its symbols. */
+
+import { inferNotation } from '../../../language/check/notation.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
+import type { ExplicitRule } from '../../../language/check/shorthands.js';
+import { flattened, offsetOf, readTargets, scriptsOf, targetNodes } from '../../../language/check/targets.js';
+import { COUNT } from '../../../language/ir/build.js';
+import { isScalarFunction } from '../../../language/ir/functions.js';
+import type { Notation } from '../../../language/ir/nodes.js';
+import { userName } from '../../../language/ir/symbols.js';
+import { references } from '../../../language/ir/traverse.js';
+import { allNodes, bareName, type ClaimNode, type Node } from '../../../language/syntax/ast.js';
+import { isLatex } from '../../../language/syntax/lexer.js';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
+import { expectWholeSet } from '../../../language/syntax/sets.js';
+import { type Source, wholeSpan } from '../../../language/syntax/source.js';
+import { parseRule } from '../../../language/syntax/statements.js';
+import { tokenize } from '../../../language/syntax/tokenStream.js';
+import type { Method } from '../../definitions/method.js';
+import { isCondition, requirement } from '../../problems/assumption.js';
+import { canonicalName } from '../declarations.js';
+import { LIBRARY_MEASURES } from '../libraryQuantities.js';
+import type { FieldName } from '../subject.js';
+import type { DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../theoremSpec.js';
+import type { Property } from './assumptions.js';
+import { withComponentConstants } from './componentConstants.js';
+import { limitsOfSums } from './componentCount.js';
+import { objectiveStructure } from './functions.js';
+import type { InitialParameter } from './initialParameters.js';
+import { pointsOf, stationaryMethod } from './lemma.js';
+import { type NamedAssumption, parsePropertyList } from './propertyLists.js';
+import { splitQualifiers } from './qualifiers.js';
+import {
+  type Equation,
+  headOf,
+  isEquation,
+  isExpectation,
+  isPointMembership,
+  isSpecialValue,
+  linksOf,
+  type Relation,
+  sidesOf,
+} from './relations.js';
+import { checkNumbers, symbolOf, symbolsIn } from './scalars.js';
+import {
+  claimNodes,
+  type Lines,
+  linesOf,
+  parseDefinitions,
+  parseTrees,
+  sourcesOf,
+  type TheoremTrees,
+} from './trees.js';
+
+export interface ParsedTheorem {
+  /** What the theorem is about. The user's own function and a flow have no assumptions to infer. */
+  readonly subject: 'method' | 'own function' | 'flow' | 'data';
+  readonly lines: Lines;
+  /** The stochastic gradients of a system of indexed equations, whose `lines` have no statements. */
+  readonly samples?: Partial<Pick<ExplicitRule, 'sampling' | 'isOfComponents' | 'noiseTerm' | 'statements'>>;
+  readonly libraryMethod?: Method;
+  /** The points of a lemma without a method. */
+  readonly points?: readonly string[];
+  /** The assumptions. A string is a condition in the standard symbols. */
+  readonly assumptions: readonly (Property | string)[];
+  /** Those that were given by name or in the standard symbols, with the words that restrict them. */
+  readonly named: readonly NamedAssumption[];
+  /** The list `where`, and the assumptions that are formulas in the author's symbols. */
+  readonly relations: readonly Relation[];
+  /** The name of the field `where` in the spans of these relations. */
+  readonly whereField: string;
+  /** The entries of `parameters` and `where` that need no sorting. */
+  readonly parameters: Rules;
+  readonly definitions: DefinitionNodes;
+  readonly claims: readonly Node[];
+  /** The formulas of the relations and definitions. */
+  readonly formulas: readonly Node[];
+  /** The names of constants, parameters and definitions. */
+  readonly declared: readonly string[];
+  /** The names of the functions that assumptions are about, other than the objective. */
+  readonly functions: readonly string[];
+  readonly variables: ReadonlySet<string>;
+  /** The variables that are arbitrary points of the claims, such as the u of a regret bound. */
+  readonly comparators: readonly string[];
+  readonly initialParameters: readonly InitialParameter[];
+  /** The roles that differ from the defaults, and all roles. */
+  readonly notation: Partial<Notation>;
+  readonly roles: Notation;
+  readonly defaults?: TheoremTrees['defaults'];
+  readonly isFirstGuessed: boolean;
+  readonly parsedClaims: readonly ParsedClaim[];
+  readonly parseClaim: (source: Source) => ClaimNode;
+}
+
+/** @throws {@link FormulaError} for a syntax error, or a role that is ambiguous. */
+export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedTheorem {
+  const assumed = sourcesOf(spec.assumes ?? [], at('assumes'));
+  const trees = parseTrees(spec, formulasAmong(assumed), at);
+  const { definitions: record, isFlow } = trees;
+  const { counter } = isFlow
+    ? DEFAULT_NOTATION
+    : readTargets(flattened(trees.lines.statements), spec.notation?.counter);
+  const claims = trees.claims.flatMap(({ tree }) => claimNodes(tree));
+  const { named: written, writtenOut } = splitAssumptions(assumed, trees, counter);
+  const { parameters, relations: ofParameters } = splitParameters(
+    { ...spec, parameters: trees.parameters },
+    counter,
+    at,
+  );
+  const { others, properties, classes, composite } = objectiveStructure(
+    [
+      ...writtenOut.flatMap(trees.parseHypothesis),
+      ...trees.listed,
+      ...ofParameters.flatMap(trees.parseHypothesis),
+      ...trees.claims.flatMap(({ tree }) => quantifiedIn(tree, counter, trees.lines)),
+    ],
+    trees.lines.nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.name : [])),
+  );
+  const { named, relations } = withComponentConstants(written, others);
+  const assumptions = [...named.map(({ assumption }) => assumption), ...properties];
+  const ofRecord = spec.method || spec.assumes ? recordNodes(record, spec.when, at) : [];
+  const formulas = [...relations.flatMap(sidesOf), ...ofRecord];
+  const declared = [
+    ...Object.keys({ ...parameters, ...record, ...spec.symbols }),
+    ...relations.filter(isEquation).flatMap(({ left }) => [headOf(left) ?? [], symbolOf(left) ?? []].flat()),
+    ...assumptions.flatMap(constantsOf),
+  ];
+  const functions = assumptions
+    .flatMap((assumption) => (typeof assumption === 'string' ? requirement(assumption) : assumption).target ?? [])
+    .filter((name) => !['', 'each', 'set', 'f'].includes(name));
+  const bounded = boundedSymbols(relations);
+
+  const isLemma = !spec.method && !spec.computation && assumed.length > 0;
+  const points = isLemma
+    ? pointsOf(claims, (name) => declared.includes(name) || bounded.includes(name), relations)
+    : [];
+  const lines = points.length > 0 ? linesOf(parseRule(sourcesOf(stationaryMethod(points), at('claim')))) : trees.lines;
+  const libraryMethod = trees.lines.texts.length === 0 ? libraryMethodOf(spec) : undefined;
+  const definesObjective = relations.some(
+    ({ kind, left }) => kind === 'equation' && left.kind === 'call' && left.callee.name === 'f',
+  );
+  const hasOwnFunction =
+    spec.parameters?.x0 !== undefined || (record['f(x)'] !== undefined && functions.length === 0) || definesObjective;
+  const subject = subjectOf(Boolean(spec.method) || points.length > 0, isFlow, hasOwnFunction);
+  if (subject === 'method')
+    [...lines.nodes, ...formulas].filter((node) => node.kind === 'member').forEach(expectWholeSet);
+  const ofLibrary = variablesOf(libraryMethod);
+  const given = { ...impliedRoles(composite, points), ...spec.notation };
+  const definedFunctions = [
+    ...Object.keys(record).flatMap((key) => (key.includes('(') ? key.split('(')[0] : [])),
+    ...(composite ? [composite.name] : []),
+  ];
+  // The number of components is not the horizon, although it may end a sum in a claim.
+  const counts = limitsOfSums(lines.nodes, [DEFAULT_NOTATION.objective]).filter(
+    (name) => name !== counter && name !== COUNT.name,
+  );
+  const syntax = {
+    method: lines.statements,
+    variables: ofLibrary,
+    claims,
+    others: formulas,
+    declared: [...declared, ...counts],
+    bounded,
+    ofAssumptions: relations.filter(isAboutGradients).flatMap(sidesOf).flatMap(symbolsIn),
+    hasValueAtZero: hasValueAtZero(relations.filter(isEquation), lines, counter),
+    functions: [...functions, ...definedFunctions],
+    numbersCoordinates:
+      hasOwnFunction && record['f(x)']?.kind === 'formula' && allNodes(record['f(x)'].node).some(isCoordinate),
+  };
+  const { notation, isFirstGuessed } =
+    subject === 'data' || isFlow ? { notation: given, isFirstGuessed: false } : inferNotation(syntax, given);
+  const targets = isFlow ? [] : [...readTargets(flattened(lines.statements), notation.counter).targets.values()];
+  const names = new Set([...ofLibrary, ...targets.map(({ name }) => name)]);
+  return {
+    subject,
+    lines,
+    libraryMethod,
+    points: points.length > 0 ? points : undefined,
+    assumptions,
+    named: [...named, ...classes.map((property) => ({ ...property, qualifiers: { isOnSet: false } }))],
+    relations,
+    whereField: at('where'),
+    parameters,
+    definitions: {
+      ...record,
+      ...(composite &&
+        parseDefinitions({ [`${composite.name}(u)`]: `${composite.objective}(u) + ${composite.regularizer}(u)` }, at)),
+    },
+    claims,
+    formulas,
+    declared,
+    functions: functions.length > 0 ? [...functions, ...definedFunctions.filter((name) => name !== 'f')] : [],
+    variables: names,
+    defaults: trees.defaults,
+    comparators: trees.comparators,
+    initialParameters: trees.initialParameters,
+    notation,
+    roles: { ...DEFAULT_NOTATION, counter, ...notation },
+    isFirstGuessed,
+    parsedClaims: trees.claims,
+    parseClaim: trees.parseClaim,
+  };
+}
+
+export const formulasAmong = (assumed: readonly Source[]): Source[] =>
+  assumed.filter((source) => !splitQualifiers(source).qualifiers && isFormula(source));
+
+/** Reads the assumptions that have a name or are in the standard symbols. The others are formulas in the author's symbols. */
+export function splitAssumptions(
+  assumed: readonly Source[],
+  { isAsInPaper, parseConstant }: Pick<TheoremTrees, 'isAsInPaper' | 'parseConstant'>,
+  counter?: string,
+): { named: ParsedTheorem['named']; writtenOut: Source[] } {
+  const writtenOut = formulasAmong(assumed).filter((source) => isAsInPaper || !isStandardCondition(source));
+  const named = assumed
+    .filter((source) => !writtenOut.includes(source))
+    .flatMap((entry): NamedAssumption[] => {
+      const { source, qualifiers } = splitQualifiers(entry);
+      if (!isFormula(source)) return parsePropertyList(entry, parseConstant, counter);
+      return [{ assumption: source.text, span: wholeSpan(source), qualifiers }];
+    });
+  return { named, writtenOut };
+}
+
+/** A method in code may have a parameter and a variable with one name. A hypothesis is then about the parameter. */
+function variablesOf(method: Method | undefined): string[] {
+  if (!method) return [];
+  if (method.checked) return ['x', ...method.checked.bindings.keys()];
+  return ['x', ...Object.keys(method.variables ?? {}).filter((name) => !Object.hasOwn(method.parameters, name))];
+}
+
+/** Returns the roles of symbols that follow from a composite objective, or from the points of a lemma. */
+const impliedRoles = (composite: ReturnType<typeof objectiveStructure>['composite'], points: readonly string[]) => ({
+  ...(composite && { objective: composite.objective, regularizer: composite.regularizer }),
+  ...(points.length > 0 && { iterate: points[0] }),
+});
+
+function libraryMethodOf({ method }: TheoremSpec<Rules>): Method | undefined {
+  if (!method) return undefined;
+  return 'with' in (method as object) ? (method as { method: Method }).method : (method as Method);
+}
+
+function subjectOf(hasMethod: boolean, isFlow: boolean, hasOwnFunction: boolean): ParsedTheorem['subject'] {
+  if (!hasMethod) return 'data';
+  if (isFlow) return 'flow';
+  return hasOwnFunction ? 'own function' : 'method';
+}
+
+/** Returns the symbols in the constants of an assumption. */
+export const constantsOf = (assumption: Property | string): readonly string[] =>
+  typeof assumption === 'string'
+    ? requirement(assumption).symbols.map(userName)
+    : assumption.constants.flatMap(references).map((use) => use.variable.name);
+
+/** Returns the hypotheses that follow a claim, as in `..., ∀ α ∈ [0, 1]`. */
+function quantifiedIn({ when, span }: ClaimNode, counter: string, { statements }: Lines): Relation[] {
+  if (!when || tokenize(span.source).some(({ text }) => text === 'when')) return [];
+  const variables = flattened(statements).flatMap(targetNodes).map(headOf);
+  const isMeasureName = (name: string): boolean => name.length > 1 && LIBRARY_MEASURES.has(name);
+  const isOfRun = (node: Node): boolean =>
+    node.kind === 'call'
+      ? !isScalarFunction(node.callee.name) && node.args.some((arg) => arg.kind === 'name')
+      : node.kind === 'name' && (node.name === counter || variables.includes(node.name) || isMeasureName(node.name));
+  return linksOf(when).filter(
+    (link) =>
+      link.kind === 'inequality' && sidesOf(link).every((side) => checkNumbers(side) && !allNodes(side).some(isOfRun)),
+  );
+}
+
+const recordNodes = (record: DefinitionNodes, when: TheoremSpec<Rules>['when'], at: FieldName): Node[] => [
+  ...Object.values(record).flatMap((definition) => (definition.kind === 'formula' ? definition.node : [])),
+  ...sourcesOf([when].flat(), at('when')).map(parseExpression),
+];
+
+const isFormula = (source: Source): boolean =>
+  isCondition(source.text) ||
+  (/[\\∈]/.test(source.text) &&
+    !source.text.includes('@') &&
+    tokenize(source).some(({ text }) => ['in', '=', '<=', '>='].includes(text)));
+
+/** Tests for a condition on the points x and y without an expectation or a sample, which the library reads itself. */
+function isStandardCondition(source: Source): boolean {
+  const nodes = claimNodes(parseClaim(source)).flatMap((node) => allNodes(node));
+  const hasDomain = tokenize(source).some(({ text }) => text === 'in');
+  // Without a function or a linear map, a condition such as `|x - y| <= D` is about the feasible set.
+  if (!nodes.some((node) => 'callee' in node || node.kind === 'product')) return false;
+  return (
+    !hasDomain &&
+    !isLatex(source.text) &&
+    !nodes.some(isExpectation) &&
+    !nodes.some((node) => node.kind === 'derivative' && node.args.length > 1) &&
+    nodes.some((node) => ['x', 'y'].includes(bareName(node)!))
+  );
+}
+
+function hasValueAtZero(equations: readonly Equation[], { statements }: Lines, counter: string): boolean {
+  const ofMethod = statements.flatMap((statement) =>
+    statement.kind === 'assign'
+      ? ({ kind: 'equation', left: statement.target, right: statement.value, span: statement.span } as const)
+      : [],
+  );
+  const all = [...equations, ...ofMethod];
+  return all.some(
+    (relation) =>
+      isSpecialValue(relation, all, { counter }) && offsetOf(scriptsOf(relation.left)!.scripts[0])!.offset === 0,
+  );
+}
+
+/** Tests for an inequality about the gradient at any point, as opposed to that at x_0. */
+const isAboutGradients = (relation: Relation): boolean =>
+  relation.kind === 'inequality' &&
+  sidesOf(relation)
+    .flatMap((side) => allNodes(side))
+    .some((node) => node.kind === 'derivative' && scriptsOf(node.args[0])?.scripts.every(bareName));
+
+/** Tests for x_1 and x1. */
+const isCoordinate = (node: Node): boolean => /^x[1-9]\d*$/.test(symbolOf(node) ?? '');
+
+/** Returns the numbers that conditions are about. A member of a space or of the feasible set is a point. */
+function boundedSymbols(relations: readonly Relation[]): string[] {
+  return relations
+    .filter((relation) => !isEquation(relation) && !isPointMembership(relation))
+    .flatMap((relation) => [relation.left, ...('right' in relation ? [relation.right] : [])])
+    .flatMap((side) => symbolOf(side) ?? []);
+}
+
+/** Keeps the entries of `parameters`, apart from those in LaTeX and those that change with the iteration. They become relations. */
+function splitParameters(spec: TheoremSpec<Rules>, counter: string, at: FieldName) {
+  const parameters: Record<string, string | number> = {};
+  const relations: Source[] = [];
+  for (const [key, rule] of Object.entries(spec.parameters ?? {})) {
+    const source = { text: String(rule), where: at(`parameters.${key}`) };
+    const isRange = source.text.includes('..') || (/^\s*(\\left)?[([{]/.test(source.text) && source.text.includes(','));
+    const mayChange =
+      spec.method && !isRange && key !== 'x0' && !(counter in spec.parameters!) && source.text.includes(counter);
+    const nodes = mayChange ? allNodes(parseExpression(source)) : [];
+    const changes =
+      nodes.some((node) => bareName(node) === counter) && !nodes.some(({ kind }) => kind === 'placeholder');
+    if (!changes && !isLatex(source.text)) parameters[key] = rule;
+    else {
+      const name = canonicalName(key, source.where);
+      const index = changes ? `_${counter}` : '';
+      const text = isLatex(source.text)
+        ? `$\\mathrm{${name}}${index} ${isRange ? '\\in' : '='} ${rule}$`
+        : `${name}${index} = ${rule}`;
+      relations.push({ ...source, text });
+    }
+  }
+  return { parameters, relations };
+}

@@ -1,0 +1,94 @@
+/** Checks the hypotheses on the parameters of a theorem, and finds the ranges that tests draw them from. */
+
+import type { Expr } from '../../language/ir/nodes.js';
+import { userName } from '../../language/ir/symbols.js';
+import { checkRule, ruleOf } from '../definitions/parameterRules.js';
+import type { ParameterRule, Theorem } from '../definitions/theorem.js';
+import { requirement } from '../problems/assumption.js';
+import { convexFunctions } from './compositeFunctions.js';
+import { type Names, standardNames, withTestedRanges } from './names.js';
+import { NumericalHypotheses } from './numericalHypotheses.js';
+import { type RunLimits, runFormulas } from './runs/formulas.js';
+import { checkScalar, type TheoremSubject } from './subject.js';
+import { DEFAULT_HORIZON, isPositive, parseHorizons } from './testRanges.js';
+import type { CompleteSpec, Rules } from './theoremSpec.js';
+
+/** A theorem without its claims. */
+export interface Setting extends Names {
+  readonly numbers: NumericalHypotheses;
+  /** The theorem, with the ranges that tests draw from as its `parameters`. */
+  readonly spec: CompleteSpec;
+  /** The wider ranges for which it is claimed. */
+  readonly hypotheses: Rules;
+  readonly rules: Theorem['parameters'];
+}
+
+/** @throws {@link BoundlabError} if a hypothesis has no meaning, or no test could satisfy it. */
+export function checkHypotheses(names: Names): Setting {
+  const { definition, run, data, ownFunction, at } = names;
+  const ofFunction = ownFunction ? [...ownFunction.instanceNames, 'x0', 'd'] : [];
+  const numbers = new NumericalHypotheses(definition, {
+    ...names,
+    ofInstance: data?.names ?? ofFunction,
+    constants: names.assumedConstants,
+  });
+  const hypotheses = numbers.ranges;
+  const spec = withTestedRanges(definition, hypotheses, numbers.testRanges, at);
+  const tested = spec.parameters!;
+  data?.restrict(tested, hypotheses, numbers.filtersByText());
+  ownFunction?.restrict(tested, hypotheses);
+  const runs = run && runFormulas(run, runLimits(names, numbers));
+  const subject = runs ?? names.subject;
+  const rules = Object.entries(data?.rules ?? tested)
+    .filter(([name]) => name !== 'T' && !ofFunction.includes(name))
+    .map(([name, range]) => {
+      const where = at(`parameters.${name}`);
+      const rule = readRule(subject, range, where);
+      const isNarrowed = spec.testRanges?.[name] !== undefined;
+      return [
+        names.symbolOf(name),
+        isNarrowed ? { ...rule, hypothesis: readRule(subject, hypotheses[name], where) } : rule,
+      ];
+    });
+  return { ...names, subject, runs, numbers, spec, hypotheses, rules: Object.fromEntries(rules) };
+}
+
+function runLimits(names: Names, numbers: NumericalHypotheses): RunLimits {
+  const { ranges } = numbers;
+  const own = standardNames(names.definition.assumes);
+  const positive = new Set([
+    ...own.flatMap((assumption) => requirement(assumption).symbols).map(userName),
+    ...Object.keys(ranges).filter((name) => name !== 'T' && isPositive(ranges[name], names.at(`parameters.${name}`))),
+  ]);
+  const [least, most] = parseHorizons(ranges.T ?? '1..inf', names.at('parameters.T'));
+  return {
+    hasFixedHorizon: least > 1 || most < Infinity || numbers.usesHorizon,
+    leastHorizon: least,
+    signs: { convex: convexFunctions(own, names.functions, positive), positive },
+    families: numbers.families,
+  };
+}
+
+export const constantFormula = ({ subject }: Pick<Names, 'subject'>, text: string, where: string): Expr =>
+  subject.constantFormula(checkScalar(subject, { text, where }));
+
+export const readRule = (subject: TheoremSubject, range: string | number, where: string): ParameterRule =>
+  checkRule(ruleOf(range, where), (text) => constantFormula({ subject }, text, where));
+
+export const parameterNames = ({ rules }: Setting): string[] => [...Object.keys(rules), 'T'];
+
+/**
+ * The horizon of claims about one step, which fail early if at all. All histories of a coin flip in each iteration can be
+ * enumerated.
+ */
+const HORIZON_OF_STEPS = 6;
+
+/** @param isOfSteps - Whether the claims have conditional expectations. */
+export function testedHorizons(setting: Setting, isOfSteps = false): [number, number] {
+  const [low, high] = parseHorizons(
+    setting.spec.parameters?.T ?? setting.hypotheses.T ?? '1..inf',
+    setting.at('parameters.T'),
+  );
+  const usual = isOfSteps ? HORIZON_OF_STEPS : DEFAULT_HORIZON;
+  return [low, Number.isFinite(high) ? high : Math.max(usual, 2 * low)];
+}

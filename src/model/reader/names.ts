@@ -1,0 +1,154 @@
+/** Declares the names that a theorem's formulas may use, and checks its method and its definitions. */
+
+import { ownValue } from '../../common/suggestions.js';
+import { FUNCTION_FIELDS } from '../../language/check/objective.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import type { Expr, Notation } from '../../language/ir/nodes.js';
+import { symbolFor, userName } from '../../language/ir/symbols.js';
+import { type SymbolInfo, symbolInfoOf } from '../../language/ir/symbolTable.js';
+import { ruleOf } from '../definitions/parameterRules.js';
+import { requirement } from '../problems/assumption.js';
+import { compositeFunctions } from './compositeFunctions.js';
+import { OwnFunction } from './customFunction.js';
+import { expectDeclarable } from './declarations.js';
+import { GivenData } from './givenData.js';
+import { constantUnitsOf, namedAssumption } from './namedAssumptions.js';
+import { declareRun } from './runs/declare.js';
+import { type RunFormulas, runFormulas } from './runs/formulas.js';
+import type { Run, RunSpec } from './runs/run.js';
+import { computationSubject, type FieldName, parsedDefinitions, type TheoremSubject } from './subject.js';
+import { type SystemSpec, symbolIn } from './system/check.js';
+import { IndexedSystem } from './system/subject.js';
+import { testedRules, withDefaultRanges } from './testRanges.js';
+import type { CompleteSpec, DefinitionNodes, Rules } from './theoremSpec.js';
+
+export interface Names {
+  readonly definition: CompleteSpec;
+  readonly at: FieldName;
+  readonly subject: TheoremSubject;
+  /** These two are set if the theorem is about a method. `runs` is then the subject. */
+  readonly run?: Run;
+  readonly runs?: RunFormulas;
+  readonly data?: GivenData;
+  readonly system?: IndexedSystem;
+  readonly ownFunction?: OwnFunction;
+  readonly notation: Notation;
+  readonly symbols: Readonly<Record<string, SymbolInfo>>;
+  /** The functions that `where` composes of others. */
+  readonly functions: Readonly<Record<string, Expr>>;
+  /** The entries of `where` other than functions of the problem. */
+  readonly definitions: DefinitionNodes;
+  readonly assumptions: readonly string[];
+  /** The constants of the assumptions, including those of single claims. */
+  readonly assumedConstants: readonly string[];
+  /** The symbols that a test case can give values to, apart from the parameters. */
+  readonly constants: readonly string[];
+  /** Returns the key of a name in the engines' tables, where a declared name must not hide a built-in one. */
+  readonly symbolOf: (name: string) => string;
+}
+
+export const standardNames = (assumes: readonly string[] = []): string[] => assumes.map(namedAssumption);
+
+const constantsIn = (assumptions: readonly string[]): string[] =>
+  assumptions.flatMap((assumption) => requirement(assumption).symbols);
+
+export function withTestedRanges(
+  spec: CompleteSpec,
+  hypotheses: Rules,
+  given: Rules | undefined,
+  at: FieldName,
+): CompleteSpec {
+  const testRanges = withDefaultRanges(
+    hypotheses,
+    given,
+    (spec.method ?? spec.system ?? spec.computation) !== undefined,
+  );
+  return { ...spec, parameters: testedRules(hypotheses, testRanges ?? {}, at), testRanges };
+}
+
+/** @throws {@link BoundlabError} if a name cannot be declared, or the method or a definition has no meaning. */
+export function declareNames(definition: CompleteSpec, at: FieldName): Names {
+  const hypotheses = definition.parameters ?? {};
+  const spec = withTestedRanges(definition, hypotheses, definition.testRanges, at);
+  const { method, computation, where = {}, parameters = {}, claims = {}, falseClaims = {} } = spec;
+  const assumes = standardNames(spec.assumes);
+  const functions = compositeFunctions(where, assumes, at);
+  const entries = Object.entries(where).filter(([name]) => !(name.split('(')[0] in functions));
+  const isOfFunction = (name: string): boolean =>
+    method !== undefined && (FUNCTION_FIELDS as readonly string[]).includes(name);
+  const definitions = Object.fromEntries(entries.filter(([name]) => !isOfFunction(name)));
+  const fields = Object.fromEntries(entries.filter(([name]) => isOfFunction(name)));
+  const formulas = Object.fromEntries(Object.entries(definitions).filter(([, { kind }]) => kind !== 'recurrence'));
+  const hasOwnFunction = method !== undefined && (fields['f(x)'] !== undefined || parameters.x0 !== undefined);
+  const ownFunction = hasOwnFunction
+    ? new OwnFunction({ fields, where: formulas, parameters, hypotheses, assumes }, at)
+    : undefined;
+
+  const detailedFalseClaims = Object.values(falseClaims).filter((claim) => typeof claim !== 'string');
+  const assumed = [spec, ...Object.values(claims), ...detailedFalseClaims].flatMap((owner) =>
+    standardNames(owner.assumes),
+  );
+  const stated = constantsIn(assumed);
+  const symbolOf = (name: string): string => {
+    if (spec.system) return symbolIn(spec.system, name, stated);
+    const isParameter = !ownFunction && Object.hasOwn(parameters, name);
+    const isOfRun = method !== undefined && (isParameter || ownValue(definitions, name)?.kind === 'recurrence');
+    return isOfRun || stated.includes(symbolFor(name)) ? symbolFor(name) : name;
+  };
+  const symbols = Object.fromEntries(
+    Object.entries(spec.symbols ?? {}).map(([name, text]) => [symbolOf(name), symbolInfoOf(text)]),
+  );
+  const names = { definition, at, ownFunction, symbols, functions, definitions, symbolOf };
+
+  const run = method && declareRun(runSpecOf(spec, assumed, names));
+  const runs = run && runFormulas(run);
+  const system = spec.system && declareSystem(spec.system, spec, stated, at);
+  const data = method || system || computation ? undefined : new GivenData({ parameters, where: definitions }, at);
+  const subject = runs ?? system ?? data ?? computationSubject(definitions, Object.keys(parameters), stated, at);
+  const assumptions = [...new Set([...assumes, ...(run?.assumptions ?? [])])];
+  const assumedConstants = [...new Set(constantsIn([...assumptions, ...assumed]))];
+  expectDeclarable({ ...spec, where: definitions }, [...assumptions, ...assumed], hasOwnFunction, at);
+  const constants = [...(data?.names ?? ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
+  const notation = run?.notation ?? spec.system?.notation ?? DEFAULT_NOTATION;
+  return { ...names, subject, run, runs, data, system, notation, assumptions, assumedConstants, constants };
+}
+
+/** @param constants - The symbols of the constants of the assumptions. */
+function declareSystem(system: SystemSpec, spec: CompleteSpec, constants: readonly string[], at: FieldName) {
+  const { parameters = {}, where = {} } = spec;
+  const numbers = [...constants.map(userName), ...Object.keys(parameters).filter((name) => name !== 'T')];
+  const isInteger = (name: string): boolean => {
+    const rule = Object.hasOwn(parameters, name) ? ruleOf(parameters[name], at(`parameters.${name}`)) : undefined;
+    if (rule?.kind === 'choice') return rule.values.every(Number.isInteger);
+    return rule?.kind === 'range' ? rule.isInteger : Number.isInteger(Number(rule?.formula));
+  };
+  return new IndexedSystem(system, { numbers, constants, isInteger, definitions: parsedDefinitions(where, at) });
+}
+
+function runSpecOf(
+  spec: CompleteSpec,
+  assumed: readonly string[],
+  names: Pick<Names, 'definitions' | 'functions' | 'symbols' | 'ownFunction' | 'at'>,
+): RunSpec {
+  const requirements = assumed.map(requirement);
+  const isComposite = requirements.some(({ property }) => property === 'composite' || property === 'splittable');
+  return {
+    method: spec.method!,
+    notation: spec.notation,
+    problem: { hasNoise: spec.hasNoise, isOnline: spec.isOnline, points: spec.points },
+    freeSequences: (spec.freeSymbols ?? []).filter(({ isSequence }) => isSequence).map(({ name }) => name),
+    constantUnits: Object.fromEntries(requirements.flatMap(constantUnitsOf)),
+    parameters: Object.keys(spec.parameters ?? {}),
+    where: names.definitions,
+    constants: requirements.flatMap(({ symbols }) => symbols),
+    functions: [...new Set([...requirements.map(({ target }) => target), ...Object.keys(names.functions)])].filter(
+      (name) => !['', 'each', 'set', 'f'].includes(name),
+    ),
+    symbols: names.symbols,
+    measures: spec.measures,
+    ownFunction: names.ownFunction,
+    isComposite,
+    hasRegularizer: isComposite || requirements.some(({ property }) => property === 'proximable'),
+    at: names.at,
+  };
+}

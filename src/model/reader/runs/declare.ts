@@ -1,0 +1,133 @@
+/** Declares the names of a theorem about the runs of a method, and checks its method and its definitions. */
+
+import { memoizeByText } from '../../../common/lazy.js';
+import { Definitions } from '../../../language/check/definitions.js';
+import { flowOf, timeDerivative } from '../../../language/check/flow.js';
+import { viewBindings } from '../../../language/check/measure.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
+import type { Binding, Scope } from '../../../language/check/scope.js';
+import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.js';
+import { COUNTER, literal, POINT, SCALAR, TIME, variable } from '../../../language/ir/build.js';
+import { expand } from '../../../language/ir/expand.js';
+import type { Expr, Reference, Type, Variable } from '../../../language/ir/nodes.js';
+import { inexactGradientOf, withBestIterates, withoutRows, withRandomIterates } from '../../../language/ir/rewrites.js';
+import { symbolFor, userName } from '../../../language/ir/symbols.js';
+import { isVariable, timeOf } from '../../../language/ir/traverse.js';
+import { bareName, type Node, type RuleNode } from '../../../language/syntax/ast.js';
+import { parseRule } from '../../../language/syntax/statements.js';
+import type { ConfiguredMethod } from '../../definitions/method.js';
+import { requirement } from '../../problems/assumption.js';
+import { stationaryMethod } from '../complete/lemma.js';
+import { sourcesOf } from '../complete/trees.js';
+import { inStandardForm, MEASURE_HINTS } from '../libraryQuantities.js';
+import { parsedDefinitions, Quantities } from '../subject.js';
+import { MeasureTable } from './measures.js';
+import { checkParameter, pointSetting, readMethod } from './method.js';
+import type { Run, RunSpec } from './run.js';
+
+/** @throws {@link FormulaError} if a line of the method or a definition has no meaning. */
+export function declareRun(spec: RunSpec): Run {
+  const flow = 'statements' in spec.method ? flowOf(spec.method.statements) : undefined;
+  const stationary = flow && stationaryMethod([...new Set(['x', ...flow.keys()])]);
+  // A claim about a flow concerns the derivatives at an arbitrary point, so no run is needed.
+  const method = readMethod(spec, stationary ? parseRule(sourcesOf(stationary, spec.at('method'))) : spec.method);
+  const { checked, variables = {} } = method.method;
+  const methodVariables: ReadonlyMap<string, Binding> = checked?.bindings ?? viewBindings(variables);
+  const notation = { ...(checked?.notation ?? DEFAULT_NOTATION), ...spec.notation };
+  const assumptions = (checked?.statements ?? []).flatMap((line) => inexactGradientOf(line)?.assumption ?? []);
+  const sequences = new Map<Variable, RuleNode>();
+  for (const [name, value] of Object.entries(spec.where))
+    if (value.kind === 'recurrence') sequences.set({ ...measuredVariable(name), symbol: symbolFor(name) }, value.rule);
+  const { point, numbersCoordinates } = pointSetting(spec);
+  const names: Omit<RunDeclarations, 'lookUp'> = {
+    notation,
+    context: {
+      point: point ?? POINT,
+      hasScalarPoints: point !== undefined,
+      numbersCoordinates,
+      suggestions: MEASURE_HINTS,
+      isNoiseless: spec.problem.hasNoise === false,
+      isOnline: spec.problem.isOnline,
+      timeDerivative: flow && ((node, inner) => derivativeAlong(flow, node, inner)),
+    },
+    hasSuperscripts: checked?.hasSuperscripts ?? false,
+    functions: spec.functions,
+    schedules: scheduleVariables(method),
+    constants: constantVariables(spec, assumptions),
+    methodVariables,
+    parameters: [
+      ...parameterVariables(spec, point),
+      ...sequences.keys(),
+      ...spec.freeSequences.map((name) => variable(name, 'definition', { symbol: symbolFor(name), axes: [TIME] })),
+    ],
+  };
+  const measures = new MeasureTable(spec, checked, names);
+  const declarations: RunDeclarations = { ...names, lookUp: (name) => measures.lookUp(name) };
+  const scope = runScope(declarations);
+  const formulas = parsedDefinitions(spec.where, spec.at).filter(({ value }) => value.kind !== 'recurrence');
+  const definitions = new Definitions(formulas, scope, new Set(spec.parameters));
+  definitions.checkAll();
+  const run: Run = {
+    spec,
+    scope,
+    notation,
+    declarations,
+    method,
+    iterate: checked?.iterate ?? (methodVariables.get('x') as { variables: Variable[] }).variables[0],
+    flow,
+    definitions,
+    sequences,
+    measures,
+    quantities: new Quantities('#'),
+    assumptions,
+    prepare: (expr) =>
+      inStandardForm(withBestIterates(withRandomIterates(withoutRows(expand(expr)))), spec.isComposite),
+    methodParameter: memoizeByText((name) => run.prepare(checkParameter(run, name))),
+  };
+  return run;
+}
+
+/** Returns the parameters of the method that are not simply the theorem's symbols of the same name. */
+function scheduleVariables({ method: { checked, parameters }, with: formulas }: ConfiguredMethod): Variable[] {
+  return Object.entries(parameters)
+    .filter(([name, [, formula]]) => name !== 'k' && (name in formulas || formula !== name))
+    .map(
+      ([name, [kind]]) =>
+        checked?.parameters.find((parameter) => parameter.name === name) ??
+        variable(name, 'schedule', { axes: [TIME], isInteger: kind === 'integer' }),
+    );
+}
+
+function constantVariables({ ownFunction, constants }: RunSpec, ofMethod: readonly string[]): Variable[] {
+  const symbols = [
+    ...(ownFunction?.constants.filter((name) => name !== 'd') ?? ['D', 'Delta']),
+    ...(constants.includes('L') && constants.includes('mu') ? ['kappa'] : []),
+    ...constants,
+    ...ofMethod.flatMap((assumption) => requirement(assumption).symbols),
+  ];
+  return symbols
+    .filter((symbol) => symbol !== 'n')
+    .map((symbol) => variable(userName(symbol), 'parameter', { symbol }));
+}
+
+function parameterVariables({ parameters, ownFunction }: RunSpec, point: Type = POINT): Variable[] {
+  const isVector = (name: string): boolean =>
+    ownFunction?.checked.parameters.find((parameter) => parameter.name === name)?.type.kind === 'vector';
+  return parameters
+    .filter((name) => name !== 'T' && !(ownFunction && (name === 'x0' || name === 'd')))
+    .map((name) =>
+      variable(name, 'parameter', {
+        symbol: ownFunction ? name : symbolFor(name),
+        type: isVector(name) ? point : SCALAR,
+      }),
+    );
+}
+
+function derivativeAlong(flow: ReadonlyMap<string, Node>, node: Node, scope: Scope): Expr | undefined {
+  if (bareName(node) === undefined) return undefined;
+  const rateOf = (of: Variable, use: Expr): Expr | undefined => {
+    const rate = of.role === 'state' && isVariable(timeOf(use as Reference)!, COUNTER) ? flow.get(of.name) : undefined;
+    return rate ? scope.check(rate) : of.name === 't' ? literal(1) : undefined;
+  };
+  return timeDerivative(expand(scope.check(node)), rateOf);
+}

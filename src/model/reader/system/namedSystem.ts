@@ -1,0 +1,82 @@
+/**
+ * Reads `method({ title, steps })` whose steps are a system. A system gets its meaning only from a theorem, so the steps
+ * become the theorem's lines, and the formulas of their parameters become its definitions.
+ */
+
+import { DefinitionError } from '../../../common/errors.js';
+import { didYouMean } from '../../../common/suggestions.js';
+import { parseExpression } from '../../../language/syntax/parser.js';
+import { parseQuantified } from '../../../language/syntax/statements.js';
+import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.js';
+import { headOf, isEquation, relationsIn } from '../complete/relations.js';
+import { symbolsIn } from '../complete/scalars.js';
+import type { FieldName } from '../subject.js';
+import type { Rules, TheoremSpec } from '../theoremSpec.js';
+import { systemFeatureOf } from './text.js';
+import { namesIn, nodesIn } from './trees.js';
+
+export interface NamedSystem {
+  readonly title: string;
+  readonly lines: string;
+  /** The formulas of its parameters, including the default ones. */
+  readonly formulas: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns undefined for a text, an update rule and a method in code.
+ *
+ * @throws {@link DefinitionError} if a formula is given for a symbol that the steps define or do not have.
+ */
+export function namedSystemOf(text: MethodText | undefined): NamedSystem | undefined {
+  if (text === undefined || typeof text === 'string' || Array.isArray(text)) return undefined;
+  const given = text as Method | ConfiguredMethod;
+  const { method, with: overrides } = 'method' in given ? given : { method: given, with: {} };
+  const { title, rule: lines, defaults } = method;
+  const where = `method ${title}`;
+  if (lines === undefined || !systemFeatureOf({ method: lines }, () => where)) return undefined;
+  const formulas = { ...defaults, ...overrides };
+  expectOpenSymbols(lines, Object.keys(formulas), where);
+  return { title, lines, formulas };
+}
+
+function expectOpenSymbols(lines: string, names: readonly string[], where: string): void {
+  const relations = relationsIn(parseQuantified({ text: lines, where }));
+  const defined = relations.filter(isEquation).map(({ left }) => headOf(left));
+  const open = namesIn(nodesIn(relations)).flatMap(({ name }) => (defined.includes(name) ? [] : name));
+  const unknown = names.find((name) => !open.includes(name));
+  if (unknown !== undefined)
+    throw new DefinitionError({
+      where,
+      problem: `the method has no parameter "${unknown}"`,
+      advice: didYouMean(unknown, open).trim() || 'Its parameters are the symbols that its steps do not define.',
+    });
+}
+
+/**
+ * Writes out the method of a theorem if it is a named system.
+ *
+ * @throws {@link DefinitionError} if the theorem has a symbol with the name of a parameter that has a formula.
+ */
+export function withSystemLines(spec: TheoremSpec<Rules>, at: FieldName): TheoremSpec<Rules> {
+  const system = namedSystemOf(spec.method);
+  if (!system) return spec;
+  const { where = [] } = spec;
+  const formulas = Object.entries(system.formulas).filter(([name, formula]) => formula !== name);
+  const declared = { ...spec.parameters, ...(Array.isArray(where) ? {} : where) };
+  const isOfTheorem = ([name, text]: readonly [string, string]): boolean =>
+    Object.hasOwn(declared, name) || symbolsIn(parseExpression({ text, where: at('method') })).includes(name);
+  const [twice] = formulas.find(isOfTheorem) ?? [];
+  if (twice !== undefined)
+    throw new DefinitionError({
+      where: at('method'),
+      problem: `"${twice}" has one meaning in the method and another in the theorem`,
+      advice: `A system shares its symbols with the theorem. Rename one of them, or set ${twice}: '${twice}' in the method.`,
+    });
+  return {
+    ...spec,
+    method: system.lines,
+    where: Array.isArray(where)
+      ? [...where, ...formulas.map(([name, formula]) => `${name} = ${formula}`)]
+      : { ...where, ...Object.fromEntries(formulas) },
+  };
+}

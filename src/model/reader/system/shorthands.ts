@@ -1,0 +1,124 @@
+/** Writes out what a system may leave to a convention: the named quantities such as `gap`, and iterations before the start. */
+
+import { offsetOf } from '../../../language/check/targets.js';
+import { allNodes, bareName, type NameNode, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
+import { parseExpression } from '../../../language/syntax/parser.js';
+import type { Span } from '../../../language/syntax/source.js';
+import type { Relation } from '../complete/relations.js';
+import type { Default } from '../defaults.js';
+import { coordinateSymbols } from './ranges.js';
+import { type Sequence, sequencesOf } from './starts.js';
+import { fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
+import { callNode, indexNode, namesIn, nodesIn, rewriteNodes, unusedName } from './trees.js';
+
+export interface IterateNames {
+  readonly iterate: string;
+  readonly counter: string;
+  readonly objective: string;
+  /** The index of the initial point, and its name if copies start there. */
+  readonly start: number;
+  readonly point?: string;
+}
+
+/** The formulas of the named quantities at the point u, and whether that is the initial point. */
+const QUANTITIES: Readonly<Record<string, { formula(objective: string): string; isInitial: boolean }>> = {
+  gap: { formula: (f) => `(${f}(u) - ${f}*)`, isInitial: false },
+  dist: { formula: () => '|u - x*|', isInitial: false },
+  Delta: { formula: (f) => `(${f}(u) - ${f}*)`, isInitial: true },
+  D: { formula: () => '|u - x*|', isInitial: true },
+};
+
+/**
+ * Replaces `gap`, `dist`, `Delta` and `D` by their formulas, unless the theorem defines them or has them in a hypothesis.
+ * For copies of the iterate they are about the mean.
+ *
+ * @param assumed - The assumptions that are formulas.
+ */
+export function expandQuantities(text: SystemText, names: IterateNames, assumed: readonly Relation[]): void {
+  const { iterate, counter, objective, start, point } = names;
+  const sequence = sequencesOf(text, counter).find(({ name }) => name === iterate);
+  const hypotheses = [...text.entries.filter((entry) => !text.isLine(entry)), ...assumed];
+  const ownNames = [
+    ...text.numbers,
+    ...text.lines.map((line) => targetOf(line)!.name),
+    ...namesIn(nodesIn(hypotheses)).map(({ name }) => name),
+  ];
+  const pointAt = sequence && iterateNode(text, sequence);
+  if (!pointAt) return;
+  const hasCopies = targetOf(sequence.rule)!.subscripts.length > 1;
+  text.rewrite((node) => {
+    if (node.kind !== 'name' || !Object.hasOwn(QUANTITIES, node.name) || ownNames.includes(node.name)) return undefined;
+    const { formula, isInitial } = QUANTITIES[node.name];
+    const { subscripts, mark, span } = node;
+    if (mark === '*' || subscripts.length + Number(mark !== undefined) > (isInitial ? 0 : 1)) return undefined;
+    const now = indexNode(counter, mark === '+' ? 1 : mark ? -1 : 0, span);
+    const time = isInitial ? indexNode(undefined, start, span) : (subscripts[0] ?? now);
+    const at = hasCopies && point && fixedIndex(time) === start ? nameNode(point, span) : pointAt(time, span);
+    const template = parseExpression({ text: formula(objective), where: span.source.where });
+    return rewriteNodes(template, (part) => (bareName(part) === 'u' ? at : { ...part, span }));
+  });
+}
+
+/** Returns a function that writes the point of an iteration, unless the variable has no such point. */
+function iterateNode(text: SystemText, { name, rule, axis }: Sequence): ((time: Node, span: Span) => Node) | undefined {
+  const { subscripts } = targetOf(rule)!;
+  const other = subscripts.length === 2 ? subscripts[1 - axis] : undefined;
+  if (subscripts.length === 1 || (other && coordinateSymbols(text).includes(indexSymbol(other))))
+    return (time, span) => nameNode(name, span, [time]);
+  if (other?.kind !== 'binary' || other.operator !== '<=') return undefined;
+  const index = unusedName(['i', 'j', 'l'], text.nodes);
+  return (time, span) => {
+    const variable = nameNode(index, span);
+    const [lower, upper] = [indexNode(undefined, 1, span), other.right].map((value) => ({ value, isStrict: false }));
+    const body = nameNode(name, span, axis === 0 ? [time, variable] : [variable, time]);
+    return {
+      kind: 'group',
+      operand: { kind: 'reduce', operator: 'mean', binder: { variable, lower, upper }, body, span },
+      span,
+    };
+  };
+}
+
+/** Lets a delay such as x_{k-τ} reach before the start, where a variable keeps its first value. */
+export function limitDelays(text: SystemText, counter: string): Default[] {
+  return sequencesOf(text, counter).flatMap(({ name, axis, rule }): Default[] => {
+    const targets = text.lines.map((line) => targetOf(line)!).filter((target) => target.name === name);
+    const earliest = Math.min(...targets.flatMap(({ subscripts }) => fixedIndex(subscripts[axis]) ?? []));
+    const isDelayed = (node: Node): node is NameNode =>
+      node.kind === 'name' && node.name === name && mayBeEarly(node.subscripts[axis], counter, earliest, text);
+    const uses = nodesIn(text.lines.filter(({ isOfMethod }) => isOfMethod)).filter(isDelayed);
+    if (uses.length === 0 || earliest === Infinity) return [];
+    const delays = uses.map(({ subscripts }) => structureOf(subscripts[axis]));
+    text.rewrite((node) => {
+      if (!isDelayed(node) || !delays.includes(structureOf(node.subscripts[axis]))) return undefined;
+      const limited = callNode('max', [node.subscripts[axis], indexNode(undefined, earliest, node.span)], node.span);
+      return { ...node, subscripts: node.subscripts.with(axis, limited) };
+    });
+    const termAt = (time: string | number): string => {
+      const indices = targetOf(rule)!.subscripts.map((script, i) => (i === axis ? time : indexSymbol(script)));
+      return indices.join().length === 1 ? `${name}_${indices}` : `${name}_{${indices.join(', ')}}`;
+    };
+    return [{ id: 'initial value', text: `${termAt(counter)} = ${termAt(earliest)} for ${counter} < ${earliest}` }];
+  });
+}
+
+/** Tests for k - τ, unless a sum binds τ, or τ is chosen from a range that ends at k. */
+function mayBeEarly(index: Node | undefined, counter: string, earliest: number, { lines, nodes }: SystemText): boolean {
+  if (index?.kind !== 'binary' || offsetOf(index) || !allNodes(index).map(bareName).includes(counter)) return false;
+  const bound = nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+  const subtracted = allNodes(index).flatMap((node) =>
+    node.kind === 'binary' && node.operator === '-' ? node.right : [],
+  );
+  const endsAtCounter = (delay: Node): boolean =>
+    lines.some(
+      (line) =>
+        line.kind === 'draw' &&
+        structureOf(line.left) === structureOf(delay) &&
+        line.distribution.kind === 'integers' &&
+        fixedIndex(line.distribution.first) === 0 &&
+        bareName(line.distribution.last) === counter,
+    );
+  const isWithinRun = (delay: Node): boolean =>
+    fixedIndex(delay) !== undefined || bound.includes(bareName(delay) ?? '') || (earliest <= 0 && endsAtCounter(delay));
+  return !subtracted.every(isWithinRun);
+}

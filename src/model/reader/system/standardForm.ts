@@ -1,0 +1,526 @@
+/** Runs the passes that bring a system to its standard form, in which every variable is a definition with all its indices. */
+
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
+import { isOptimalValue } from '../../../language/check/references.js';
+import { SAMPLE_ORACLE } from '../../../language/check/shorthands.js';
+import { offsetOf } from '../../../language/check/targets.js';
+import type { Notation } from '../../../language/ir/nodes.js';
+import { allNodes, bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
+import { isFreeIn } from '../../../language/syntax/extent.js';
+import { fail, spanText } from '../../../language/syntax/source.js';
+import type { Property } from '../complete/assumptions.js';
+import { componentIndices, impliedSum, inferCount } from '../complete/componentCount.js';
+import { FEASIBLE_SETS } from '../complete/domains.js';
+import { type ObjectiveStructure, objectiveStructure } from '../complete/functions.js';
+import type { InitialParameter } from '../complete/initialParameters.js';
+import { constantsOf } from '../complete/parse.js';
+import { headOf, parseRelations, type Relation } from '../complete/relations.js';
+import { symbolOf, symbolsIn } from '../complete/scalars.js';
+import { claimNodes } from '../complete/trees.js';
+import type { Default } from '../defaults.js';
+import { type Arbitrary, arbitraryLine, dropConstantSequences, takeArbitrary } from './arbitrary.js';
+import { DIMENSION_NAME, type SystemSpec } from './check.js';
+import { standardizeConditions } from './conditioning.js';
+import { drawCoins, useEntriesOfLists } from './draws.js';
+import { rangeFreeIndices } from './freeIndices.js';
+import {
+  differentiatedNames,
+  drawExamples,
+  dropPopulationRisks,
+  dropSampleSpaces,
+  findFunctions,
+  limitsOfIndices,
+  withComponents,
+} from './functions.js';
+import {
+  addCounter,
+  findCounter,
+  indexSymbols,
+  joinLabels,
+  joinPrimes,
+  lowerSuperscripts,
+  putCounterFirst,
+  separateVariables,
+  subjectsOf,
+} from './indices.js';
+import { VECTOR_DRAWS } from './needsSystem.js';
+import { attachRanges, coordinateSymbols } from './ranges.js';
+import { addInitialParameters, chooseRecursiveTerms, dividesByCounter } from './recursiveInequalities.js';
+import { defineGradient, identifySamples } from './samples.js';
+import { expandQuantities, limitDelays } from './shorthands.js';
+import { addStarts, firstIteration, neededBy, positionsOf, type Starts, sequencesOf } from './starts.js';
+import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
+import { callNode, indexNode, isProjectionCall, namesIn, nodesIn, rewriteNodes, unusedName } from './trees.js';
+
+export interface FormSetting {
+  readonly notation?: Partial<Notation>;
+  /** The assumptions that have names, and those that are formulas. */
+  readonly assumptions: readonly (Property | string)[];
+  readonly assumed: readonly Relation[];
+  readonly hasNetwork: boolean;
+  /** Whether the theorem is a lemma about sequences of numbers. */
+  readonly isAboutNumbers: boolean;
+}
+
+export interface StandardForm
+  extends Pick<SystemSpec, 'notation' | 'first' | 'start' | 'variables' | 'objectives' | 'positions' | 'nodes'> {
+  readonly isFirstGuessed: boolean;
+  readonly starts: Starts;
+  readonly initialParameters: readonly InitialParameter[];
+  /** The indices of workers and inner steps that the claims leave free. */
+  readonly freeIndices: readonly string[];
+  /** The assumptions that definitions of the objective state or imply. */
+  readonly properties: readonly Property[];
+  readonly defaults: readonly Default[];
+}
+
+/** @throws {@link FormulaError} if a formula has no meaning, or more than one. */
+export function toStandardForm(text: SystemText, setting: FormSetting): StandardForm {
+  const { notation: given = {} } = setting;
+  joinPrimes(text);
+  const roots = lowerSuperscripts(text);
+  const generalLimits = setting.isAboutNumbers ? chooseRecursiveTerms(text) : [];
+  expectWholeFamilies(text);
+  useEntriesOfLists(text);
+  dropConstantSequences(text);
+  joinLabels(text);
+  const counter = findCounter(text, given.counter);
+  const namesCounter = text.lines.some(
+    (line) => line.isOfMethod && targetOf(line)!.subscripts.map(indexSymbol).includes(counter),
+  );
+  drawCoins(text, counter);
+  addCounter(text, counter);
+  defineGradient(text, counter, setting.assumed);
+  const { count, nodes, properties, objectives, regularizer } = readFunctions(text, counter, setting);
+  const indices = indexSymbols(text).add(counter);
+  const limited = text.entries
+    .flatMap((entry) => (text.isLine(entry) ? [] : subjectsOf(entry)))
+    .filter((side) => side.kind === 'name');
+  separateVariables(text, [
+    ...text.lines.flatMap(({ left }) => (left.kind === 'name' ? left : [])),
+    ...limited.filter(({ subscripts }) => subscripts.some((script) => indices.has(indexSymbol(script) ?? ''))),
+  ]);
+  putCounterFirst(text, counter);
+  const named = [...setting.assumptions, ...properties].filter((assumption) => typeof assumption !== 'string');
+  identifySamples(text, {
+    counter,
+    namesCounter,
+    isDefined: (name) =>
+      text.numbers.has(name) ||
+      text.entries.some(
+        (entry) => subjectsOf(entry).map(headOf).includes(name) && (text.isLine(entry) || entry.left.kind !== 'call'),
+      ),
+    isSum:
+      named.some(({ name, target }) => name === 'finite-sum' || target === 'each') &&
+      !named.some(({ name }) => name === 'uniform-sampling'),
+  });
+  const loop = attachRanges(text, counter);
+  const size = nameNode(setting.hasNetwork ? (nodes ?? count) : DIMENSION_NAME, text.entries[0].span);
+  text.rewrite((node) =>
+    node.kind === 'number' && node.isBold && node.subscripts.length === 0 && Number(node.digits) === 1
+      ? { ...node, subscripts: [size] }
+      : undefined,
+  );
+
+  const arbitrary = takeArbitrary(text, indices, counter, loop, setting.isAboutNumbers);
+  const step = Math.max(0, ...sequencesOf(text, counter).flatMap(({ isState, offset }) => (isState ? offset : [])));
+  const written = given.first === undefined ? loop.first : given.first + 1 - step;
+  const inferred =
+    written === undefined
+      ? firstIteration(
+          text,
+          counter,
+          arbitrary.map(({ target }) => target),
+        )
+      : { first: written, isGuessed: false };
+  const isUndefinedAtZero = setting.isAboutNumbers && text.lines.some((line) => dividesByCounter(line, counter));
+  const { first, isGuessed } = inferred.isGuessed && isUndefinedAtZero ? { first: 1, isGuessed: false } : inferred;
+  loop.expectCovered(first);
+  const iterates = [given.iterate ?? [], starredName(text) ?? [], DEFAULT_NOTATION.iterate].flat();
+  const initial = objectives.length > 0 ? initialPointAmong(arbitrary, iterates, text, counter) : undefined;
+  const chosen = arbitrary.filter((point) => point !== initial).map((point) => arbitraryLine(point, counter, first));
+  text.entries = [...chosen.map(({ line }) => line), ...text.entries];
+  const initialParameters = addInitialParameters(text, counter, first, generalLimits);
+  const starts = addStarts(text, counter, first, [
+    ...(initial ? [initial.target.name] : []),
+    ...iterates,
+    ...numberedNames(text),
+  ]);
+  const positions = [...positionsOf(text)];
+  text.entries = text.entries.map(withDimension).map((entry) => withOrigin(entry, positions, coordinateSymbols(text)));
+
+  const ofMethod = text.lines.flatMap((line) => (line.isOfMethod ? targetOf(line)!.name : []));
+  const needed = neededBy(ofMethod, text.lines);
+  const iterate = given.iterate ?? starredName(text) ?? starts.iterate ?? DEFAULT_NOTATION.iterate;
+  const start = first + step - 1;
+  const ofDelays = limitDelays(text, counter);
+  // With a regularizer, it is not clear whether a gap includes it.
+  const objective = objectives[0] ?? DEFAULT_NOTATION.objective;
+  const hasSample = nodesIn(text.lines).some((node) => node.kind === 'call' && node.callee.name === SAMPLE_ORACLE);
+  if ((objectives.length > 0 || hasSample) && !regularizer)
+    expandQuantities(text, { iterate, counter, objective, start, point: starts.point }, setting.assumed);
+  standardizeConditions(text, counter);
+  const horizon = given.horizon ?? loop.horizon ?? findHorizon(text, counter, count);
+  const freeIndices = rangeFreeIndices(text, { counter, horizon, count, ranges: loop.ranges });
+  return {
+    notation: {
+      iterate,
+      counter,
+      horizon,
+      count,
+      first: 0,
+      objective,
+      ...(regularizer && { regularizer }),
+    },
+    first,
+    start,
+    isFirstGuessed: isGuessed,
+    freeIndices,
+    variables: [
+      ...new Set([
+        ...ofMethod,
+        ...sequencesOf(text, counter).flatMap(({ name, isState }) => (isState && needed.has(name) ? name : [])),
+      ]),
+    ],
+    objectives,
+    nodes,
+    positions: [...new Set([...positions, iterate, DEFAULT_NOTATION.iterate])],
+    starts,
+    initialParameters,
+    properties,
+    defaults: [
+      ...starts.defaults.map(defaultOf),
+      ...ofDelays,
+      ...(isGuessed ? [{ id: 'first index', text: `${counter} >= ${first}` } as const] : []),
+      ...[...chosen.flatMap(({ sign }) => sign ?? []), ...roots.map((name) => `${name} >= 0`)].map(
+        (sign): Default => ({ id: 'sign', text: sign }),
+      ),
+    ],
+  };
+}
+
+function defaultOf(line: Line): Default {
+  const { name, subscripts } = targetOf(line)!;
+  return {
+    id: 'initial value',
+    text: `${textOf(line.left)} = ${line.kind === 'equation' ? textOf(line.right) : ''}`,
+    term: { name, indices: subscripts.map(fixedIndex) },
+  };
+}
+
+function textOf(node: Node): string {
+  const { name, subscripts } = namesIn([node])[0];
+  const indices = subscripts.map((script) => indexSymbol(script) ?? fixedIndex(script)).join(', ');
+  return subscripts.length === 0 ? name : indices.length === 1 ? `${name}_${indices}` : `${name}_{${indices}}`;
+}
+
+function starredName(text: SystemText): string | undefined {
+  const positions = positionsOf(text);
+  return namesIn(text.nodes).find(({ name, mark }) => mark === '*' && positions.has(name))?.name;
+}
+
+/** Returns the w of each w_0 in the claims and the hypotheses. */
+function numberedNames({ claimNodes, entries }: SystemText): string[] {
+  const nodes = [...claimNodes, ...nodesIn(entries.filter(({ isOfMethod }) => !isOfMethod))];
+  return namesIn(nodes).flatMap(({ name, subscripts }) => (fixedIndex(subscripts[0]) === undefined ? [] : name));
+}
+
+/**
+ * Returns the hypothesis such as `x_0 ∈ ℝ^d` that is about the initial point of the problem. That of a second run is arbitrary.
+ *
+ * @param iterates - The names that would make a variable the iterate, the likeliest first.
+ */
+function initialPointAmong(
+  arbitrary: readonly Arbitrary[],
+  iterates: readonly string[],
+  text: SystemText,
+  counter: string,
+): Arbitrary | undefined {
+  const positions = positionsOf(text);
+  const hasStart = (name: string): boolean =>
+    text.lines.some((line) => targetOf(line)!.name === name && fixedIndex(targetOf(line)!.subscripts[0]) !== undefined);
+  const runs = sequencesOf(text, counter)
+    .filter(({ name, isState, rule }) => isState && positions.has(name) && targetOf(rule)!.subscripts.length === 1)
+    .map(({ name }) => name);
+  const startOf = (name: string): Arbitrary | undefined =>
+    arbitrary.find((start) => start.target.name === name && isAnyPoint(start, text));
+  const open = runs.filter((name) => startOf(name) || !hasStart(name));
+  const iterate = iterates.find((name) => open.includes(name)) ?? open.find((name) => !startOf(name)) ?? open[0];
+  return startOf(iterate);
+}
+
+/** Tests for `x_0 ∈ X`, and for `x_0 ∈ ℝ^d` without constraints. That is what the initial point of a problem is anyway. */
+function isAnyPoint({ target, relations: [only, another] }: Arbitrary, text: SystemText): boolean {
+  if (another || only.kind !== 'member' || only.set.kind !== 'named' || target.subscripts.length !== 1) return false;
+  const isSpace =
+    only.set.name === 'Reals' && only.set.sizes.map(bareName).join() === 'd' && !text.nodes.some(isProjectionCall);
+  return isSpace || FEASIBLE_SETS.includes(only.set.name);
+}
+
+/** In a method, `u ~ normal` is a vector like the points, as it is in an update rule. */
+function withDimension(entry: Entry): Entry {
+  if (entry.kind !== 'draw' || entry.distribution.kind !== 'named' || !entry.isOfMethod) return entry;
+  const { distribution } = entry;
+  const isStandard =
+    !distribution.arbitrary &&
+    distribution.args.length + distribution.sizes.length === 0 &&
+    VECTOR_DRAWS.includes(distribution.name);
+  return isStandard
+    ? { ...entry, distribution: { ...distribution, sizes: [nameNode(DIMENSION_NAME, entry.span)] } }
+    : entry;
+}
+
+/** The 0 of `x_0 = 0` is a vector if x is a point. */
+function withOrigin(entry: Entry, positions: readonly string[], coordinates: readonly (string | undefined)[]): Entry {
+  if (entry.kind !== 'equation' || entry.left.kind !== 'name' || entry.right.kind !== 'number') return entry;
+  const { left, right } = entry;
+  const isWhole =
+    positions.includes(left.name) && !left.subscripts.some((script) => coordinates.includes(indexSymbol(script)));
+  const isZero = fixedIndex(right) === 0 && right.subscripts.length === 0;
+  return isWhole && isZero
+    ? { ...entry, right: { ...right, subscripts: [nameNode(DIMENSION_NAME, right.span)] } }
+    : entry;
+}
+
+/** An update rule can set the one entry `y_{i_k}` of a table. An equation is about all of them. */
+function expectWholeFamilies({ lines }: SystemText): void {
+  const drawn = lines.flatMap((line) => (line.kind === 'draw' ? targetOf(line)! : []));
+  for (const line of lines) {
+    const { name, subscripts } = targetOf(line)!;
+    const index = subscripts.find((script) =>
+      drawn.some(
+        (target) =>
+          script.kind === 'name' &&
+          target.name === script.name &&
+          target.subscripts.length === script.subscripts.length,
+      ),
+    );
+    if (index)
+      fail(
+        index.span,
+        'in a method with several indices, an equation cannot set a single random entry',
+        `Write cases for all j, as in ${name}_{j,k+1} = ... if j = ${spanText(index.span)} else ${name}_{j,k}.`,
+      );
+  }
+}
+
+/** Finds the objective, the regularizer and the number of components or nodes. */
+function readFunctions(
+  text: SystemText,
+  counter: string,
+  { notation = {}, assumptions, assumed, hasNetwork }: FormSetting,
+) {
+  const countOf = (properties: readonly (Property | string)[]): string | undefined =>
+    properties.flatMap((property) =>
+      typeof property !== 'string' && property.name === 'finite-sum' ? constantsOf(property) : [],
+    )[0];
+  dropSampleSpaces(text, counter);
+  const population = countOf(assumptions) ?? unusedName(['N', 'M'], text.nodes);
+  const hasPopulation = drawExamples(text, population);
+  const differentiated = differentiatedNames(text).filter(
+    (name) => !text.lines.some((line) => targetOf(line)!.name === name),
+  );
+  const isFunction = (name: string): boolean => differentiated.includes(name);
+  const indices = indexSymbols(text);
+  const isIndex = (name: string): boolean =>
+    indices.has(name) || text.entries.some((entry) => targetOf(entry)?.name === name);
+  text.apply((node) => withComponents(node, isFunction, isIndex));
+
+  const usesDefinition = (entry: Entry): boolean => {
+    const defined = text.lines.filter((line) => line !== entry).map((line) => targetOf(line)!.name);
+    const nodes = 'right' in entry ? allNodes(entry.right) : [];
+    const local = [
+      ...(entry.left.kind === 'call' ? entry.left.args.map(bareName) : []),
+      ...nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : [])),
+    ];
+    return namesIn(nodes).some(({ name }) => defined.includes(name) && !local.includes(name));
+  };
+  const ofProblem = text.entries.filter((entry) => !entry.isOfMethod && !usesDefinition(entry));
+  const { others, properties, composite } = objectiveStructure(ofProblem, differentiatedNames(text));
+  const removed = ofProblem.filter((entry) => !others.includes(entry));
+  text.remove(removed);
+  const declared = [
+    ...removed.flatMap(({ kind, left }) =>
+      kind === 'equation' && headOf(left) !== composite?.name ? headOf(left)! : [],
+    ),
+    ...dropPopulationRisks(text, population, isFunction),
+  ];
+  if (composite) defineComposite(text, composite);
+  const { objective: objectives, regularizer } = findFunctions(text, declared, assumed, {
+    objective: composite?.objective,
+    regularizer: composite?.regularizer,
+    ...notation,
+  });
+  const alone = namesIn(text.nodes).find((node) => isOptimalValue(node) && objectives.includes(node.name));
+  if (regularizer && alone)
+    fail(
+      alone.span,
+      `it is not clear whether this minimum includes ${regularizer}`,
+      `Define F = ${objectives[0]} + ${regularizer} under \`where\`, and write F*.`,
+    );
+
+  const components = componentIndices(text.nodes, objectives);
+  const round = components.find((index) => offsetOf(index)?.symbol === counter);
+  if (round) fail(round.span, 'a function for each iteration is not supported in a method with several indices');
+  const ofNodes = hasNetwork ? nodeCounts(text) : [];
+  const stated = countOf([...assumptions, ...properties]) ?? (hasPopulation ? population : undefined);
+  const limits = [...limitsOfIndices(text, components), ...ofNodes];
+  const count =
+    stated ??
+    inferCount(limits, text.entries[0].span) ??
+    (counter === 'n' || text.uses('n') ? unusedName(['m', 'N'], text.nodes) : 'n');
+  const hasValue = (name: string): boolean =>
+    text.numbers.has(name) || text.lines.some((line) => targetOf(line)!.name === name);
+  const [nodes] = stated ? ofNodes.filter((name) => name !== stated && !hasValue(name)) : [];
+  if (nodes && ofNodes.length > 1)
+    fail(
+      text.entries[0].span,
+      `it is not clear whether the network has ${ofNodes[0]} or ${ofNodes[1]} nodes`,
+      'Give all indices of W the same range.',
+    );
+  // That a count is a natural number goes without saying.
+  text.remove(
+    text.entries.filter(
+      (entry) =>
+        entry.kind === 'member' &&
+        [count, nodes ?? count].includes(bareName(entry.left)!) &&
+        entry.set.kind === 'named' &&
+        entry.set.name === 'Naturals',
+    ),
+  );
+  const isImplied = components.length > 0 && !countOf([...assumptions, ...properties]);
+  const implied = isImplied ? [impliedSum(count)] : [];
+  return { count, nodes, objectives, regularizer, properties: [...properties, ...implied] };
+}
+
+/** Returns the symbols for the number of nodes: the limits of the indices of W, and the rows of a matrix. */
+function nodeCounts(text: SystemText): string[] {
+  const indices = namesIn(text.nodes).flatMap(({ name, subscripts }) => (name === 'W' ? subscripts : []));
+  const rows = text.entries.flatMap((entry) =>
+    entry.kind === 'member' && entry.set.kind === 'named' && entry.set.sizes.length === 2
+      ? (bareName(entry.set.sizes[0]) ?? [])
+      : [],
+  );
+  const limits = limitsOfIndices(text, indices);
+  return limits.length > 0 ? limits : rows;
+}
+
+/** Defines the sum F of the objective and the regularizer, and writes F(x*) for F*. */
+function defineComposite(
+  text: SystemText,
+  { name, objective, regularizer }: NonNullable<ObjectiveStructure['composite']>,
+): void {
+  const { where } = text.entries[0].span.source;
+  text.entries = [
+    ...text.entries,
+    ...parseRelations({ text: `${name}(u) = ${objective}(u) + ${regularizer}(u)`, where }),
+  ];
+  text.rewrite((node) =>
+    node.kind === 'name' && node.name === name && isOptimalValue(node)
+      ? callNode(name, [{ ...nameNode('x', node.span), mark: '*' }], node.span)
+      : undefined,
+  );
+}
+
+/** Returns the symbol without a value that the claims use as the last iteration. */
+function findHorizon(text: SystemText, counter: string, count: string): string {
+  const sequences = sequencesOf(text, counter);
+  const isStep = (entry: Entry): boolean => entry.isOfMethod === true && !isOverRun(entry, counter);
+  const nodes = [...text.claimNodes, ...nodesIn(text.entries.filter((entry) => !isStep(entry)))];
+  const times = namesIn(nodes).flatMap((use) =>
+    sequences.flatMap(({ name, axis }) => (name === use.name ? (use.subscripts[axis] ?? []) : [])),
+  );
+  const limitsOf = (name: string): string[] => {
+    const limits = [
+      ...nodes.flatMap((node) =>
+        node.kind === 'reduce' && node.binder.variable.name === name ? (node.binder.upper?.value ?? []) : [],
+      ),
+      ...nodesIn(text.entries).flatMap((node) =>
+        node.kind === 'member' && bareName(node.element) === name && node.set.kind === 'integers'
+          ? (node.set.last ?? [])
+          : [],
+      ),
+    ].flatMap((limit) => offsetOf(limit)?.symbol ?? []);
+    return limits.length > 0 ? limits : [name];
+  };
+  const isFreeInClaims = (name: string): boolean =>
+    text.claims.some(({ tree }) => claimNodes(tree).some((node) => isFreeIn(name, node)));
+  const defined = [
+    counter,
+    count,
+    ...text.lines.map((line) => targetOf(line)!.name),
+    // The K of a definition of xbar_K is the horizon if a claim is about xbar_K.
+    ...text.lines.flatMap((line) =>
+      targetOf(line)!
+        .subscripts.map(indexSymbol)
+        .filter((symbol) => isStep(line) || !isFreeInClaims(symbol ?? '')),
+    ),
+  ];
+  const candidates = times
+    .flatMap((time) => offsetOf(time)?.symbol ?? [])
+    .flatMap(limitsOf)
+    .filter((name) => !defined.includes(name));
+  return candidates.includes(DEFAULT_NOTATION.horizon)
+    ? DEFAULT_NOTATION.horizon
+    : (candidates[0] ?? DEFAULT_NOTATION.horizon);
+}
+
+/** Tests for `xbar_K = 1/K*sum_{k=1}^K x_k`, whose only index ends a sum over the counter. */
+function isOverRun(entry: Entry, counter: string): boolean {
+  const [index, another] = targetOf(entry)?.subscripts.map(indexSymbol) ?? [];
+  const endsAtIndex = (node: Node): boolean =>
+    node.kind === 'reduce' &&
+    node.binder.variable.name === counter &&
+    node.binder.upper !== undefined &&
+    offsetOf(node.binder.upper.value)?.symbol === index;
+  return index !== undefined && another === undefined && nodesIn([entry]).some(endsAtIndex);
+}
+
+/** Returns the k - τ of the index max(k - τ, 0). */
+const withoutLimit = (index: Node): Node =>
+  index.kind === 'call' && index.callee.name === 'max' && fixedIndex(index.args[1]) !== undefined
+    ? index.args[0]
+    : index;
+
+/** Returns the symbols that count something: sizes, the ends of ranges, and indices without a range. */
+export function countsIn(nodes: readonly Node[], lines: readonly Line[]): string[] {
+  const families = lines.flatMap(({ left }) => (left.kind === 'name' && left.subscripts.length > 0 ? left : []));
+  const bound = [
+    ...nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : [])),
+    ...lines.flatMap((line) => targetOf(line)!.subscripts.map(indexSymbol)),
+  ];
+  const counting = [
+    ...nodes.flatMap((node) =>
+      node.kind === 'reduce' ? (node.binder.upper?.value ?? []) : node.kind === 'number' ? node.subscripts : [],
+    ),
+    ...namesIn(nodes).flatMap(({ name, subscripts }) =>
+      families.some((family) => family.name === name) ? subscripts.map(withoutLimit) : [],
+    ),
+    ...lines.flatMap((line) => {
+      if (line.kind !== 'draw') return [];
+      const { distribution: draw } = line;
+      return [
+        ...draw.sizes,
+        ...(draw.kind === 'integers'
+          ? draw.arbitrary
+            ? []
+            : [draw.last]
+          : ['subset', 'permutation'].includes(draw.name)
+            ? draw.args
+            : []),
+      ];
+    }),
+  ];
+  const isPlain = (node: Node): boolean =>
+    allNodes(node).every((part) => ['binary', 'number', 'group'].includes(part.kind) || symbolOf(part));
+  const withoutMembers = (node: Node): Node =>
+    rewriteNodes(node, (part) =>
+      part.kind === 'name' && part.subscripts.length > 0 && families.some(({ name }) => name === part.name)
+        ? indexNode(undefined, 0, part.span)
+        : undefined,
+    );
+  return counting
+    .filter(isPlain)
+    .flatMap((node) => (node.kind === 'name' && node.subscripts.length > 0 ? [] : symbolsIn(withoutMembers(node))))
+    .filter((name) => !bound.includes(name) && name !== DIMENSION_NAME);
+}

@@ -1,0 +1,198 @@
+/** Defines a theorem, by a list of passes from its text to what the engines run. theoremSpec.ts describes the fields. */
+
+import { addLazyHelp, BoundlabError, DefinitionError, FormulaError, formatValue } from '../../common/errors.js';
+import { checkFields } from '../../common/validateFields.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import type { OtherReading, Theorem } from '../definitions/theorem.js';
+import { assemble } from './assemble.js';
+import { checkClaims, engineClaims } from './checkClaims.js';
+import { complete } from './complete/complete.js';
+import { nameRestorer } from './complete/distinctSymbols.js';
+import { withStandardSymbols } from './complete/standardSymbols.js';
+import { runCoupler } from './coupledRuns.js';
+import { normalizedNames } from './declarations.js';
+import { type Default, rejectDefaults } from './defaults.js';
+import { readEvidence } from './evidence.js';
+import { checkHypotheses } from './hypotheses.js';
+import { expectStartsStated } from './initialValues.js';
+import { declareNames } from './names.js';
+import { nearestExample } from './nearestExample.js';
+import { appliedDefaults } from './reading.js';
+import type { FieldName } from './subject.js';
+import { verifiedSuggestions } from './suggest.js';
+import { claimFeatureOf, systemFeatureOf } from './system/text.js';
+import {
+  CLAIM_FIELDS,
+  type CompleteSpec,
+  type HandbookSpec,
+  NOTATION_FIELDS,
+  type Rules,
+  THEOREM_FIELDS,
+  type TheoremSpec,
+} from './theoremSpec.js';
+import { withTrainingSet } from './training.js';
+
+/**
+ * Defines a theorem: assumptions, a method, and one or more claims about its iterates.
+ *
+ * Parses and checks the definition but does not test it; use `check` for that.
+ *
+ * @param spec - The definition. Formulas may use the counter `k`, the horizon `T`, `D` = |x_0 - x*|,
+ *   `Delta` = f(x_0) - f*, the parameters, and the constants named in `assumes`.
+ * @throws {@link DefinitionError} if a field is unknown or has the wrong type.
+ * @throws {@link FormulaError} if a formula has no meaning, or more than one. Its `suggestions` are corrections that
+ *   have been tried, and its `example` is the nearest complete statement.
+ * @example
+ * theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap <= L*D^2/(4*k + 2)',
+ * });
+ */
+export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
+  spec: HandbookSpec<P, V>,
+): Theorem {
+  const at = fieldNames(spec);
+  checkFields(spec, THEOREM_FIELDS, at(''), 'the fields of a theorem');
+  const input = withoutEmptyFields(spec as unknown as TheoremSpec<Rules>);
+  expectFields(input, at);
+  try {
+    const defined = read(input);
+    writtenSpecs.set(defined, input);
+    return defined;
+  } catch (error) {
+    if (error instanceof BoundlabError)
+      addLazyHelp(error, () => {
+        const suggestions = verifiedSuggestions(input, error, (edited) => read(withoutEmptyFields(edited)));
+        // A suggestion gets past the error, but the example may have what the user meant.
+        return { suggestions, example: nearestExample(input) };
+      });
+    throw error;
+  }
+}
+
+function read(input: TheoremSpec<Rules>): Theorem {
+  const at = fieldNames(input);
+  try {
+    const { declared, defaults } = withStandardSymbols(input);
+    return define(declared, { defaults });
+  } catch (error) {
+    // An update rule has worst cases and proofs, but only a system can compute every claim about one step.
+    const isUpdateRule = error instanceof FormulaError && !systemFeatureOf(input, at);
+    const systemFeature = isUpdateRule ? claimFeatureOf(input, at) : undefined;
+    if (!systemFeature) throw error;
+    const { standardSymbols: _, ...declared } = input;
+    return define(declared, { systemFeature });
+  }
+}
+
+/** Removes the empty lists and records, so that no later pass can tell them from missing fields. */
+export function withoutEmptyFields(spec: TheoremSpec<Rules>): TheoremSpec<Rules> {
+  const isEmpty = (value: unknown): boolean =>
+    value === undefined || (typeof value === 'object' && Object.keys(value as object).length === 0);
+  // The proof `{}` is one that needs no multipliers.
+  return Object.fromEntries(Object.entries(spec).filter(([name, value]) => name === 'proof' || !isEmpty(value)));
+}
+
+/** How to read a text that could be read in several ways. */
+interface Choices {
+  /** The defaults that are already part of the input. */
+  readonly defaults?: readonly Default[];
+  /** Whether to read `η = 1/√t` as the sequence η_t. */
+  readonly isVarying?: boolean;
+  /** If given, the method is read as a system even if it is an update rule. */
+  readonly systemFeature?: string;
+}
+
+function define(input: TheoremSpec<Rules>, { defaults: earlier = [], isVarying, systemFeature }: Choices): Theorem {
+  const at = fieldNames(input);
+  const spec = normalizedNames(complete(input, at, isVarying, systemFeature), at);
+  const names = declareNames(spec, at);
+  const setting = checkHypotheses(names);
+  const checked = checkClaims(setting);
+  const defaults = [...earlier, ...appliedDefaults(checked)];
+  expectStartsStated(spec.formulas, defaults);
+  if (spec.strict) rejectDefaults(defaults, at(''));
+  const result = withTrainingSet(assemble(checked, engineClaims(checked), readEvidence(checked), defaults), at);
+
+  const otherReadings = otherReadingsOf(input, spec, result);
+  const asWritten = nameRestorer(input);
+  const completed = {
+    ...result,
+    ...(otherReadings.length > 0 && { otherReadings }),
+    ...(result.training && { coupledRuns: runCoupler(result, (fields) => read(withoutEmptyFields(fields))) }),
+    asWritten,
+    reading: () => result.reading().map(asWritten),
+    inferred: result.inferred.map(asWritten),
+  };
+  specs.set(completed, input);
+  return completed;
+}
+
+function fieldNames(input: { readonly title?: unknown } | undefined): FieldName {
+  const name = typeof input?.title === 'string' ? `theorem "${input.title}"` : 'theorem';
+  return (field) => (field ? `${name}, ${field}` : name);
+}
+
+function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
+  if (input.notation) checkFields(input.notation, NOTATION_FIELDS, at('notation'));
+  for (const [name, fields] of Object.entries(input.claims ?? {})) {
+    const where = at(`claims.${name}`);
+    checkFields(fields, CLAIM_FIELDS, where);
+    if (fields.claim === undefined)
+      throw new DefinitionError({
+        where,
+        expected: "a claim such as 'gap <= ...'",
+        received: formatValue(fields.claim),
+      });
+  }
+  const { claim, claims, falseClaims, method, computation } = input;
+  const reject = (field: string, problem: string, advice: string): never => {
+    throw new DefinitionError({ where: at(field), problem, advice });
+  };
+  if (claim !== undefined && claims !== undefined)
+    reject('claims', 'the theorem has both `claim` and `claims`', 'Give the one claim a name among the others.');
+  if (claim === undefined && Object.keys({ ...claims, ...falseClaims }).length === 0)
+    reject('', 'the theorem has no claim', "Write claim: 'gap <= ...'.");
+  if (claims !== undefined && input.mutants !== undefined)
+    reject('mutants', 'it is not clear to which of the claims these belong', 'Move them into an entry of `claims`.');
+  if (method && computation) reject('', 'the theorem has both a method and a computation', 'Remove one of them.');
+}
+
+/**
+ * Returns the other interpretations of an ambiguous text: another index of the initial point, or a step size that
+ * changes with the iteration.
+ */
+function otherReadingsOf(
+  input: TheoremSpec<Rules>,
+  { isFirstGuessed, system, tunedToHorizon = [] }: CompleteSpec,
+  { notation = DEFAULT_NOTATION }: Theorem,
+): OtherReading[] {
+  const { iterate, counter, horizon } = notation;
+  const first = system?.start ?? notation.first;
+  const ofStart = {
+    theorem: () =>
+      define(
+        { ...input, notation: { ...input.notation, first: first === 1 ? 0 : 1 } },
+        { systemFeature: system?.feature },
+      ),
+    difference: `if the initial point is ${iterate}_${first}, but not if it is ${iterate}_${1 - first}`,
+    advice: `add the line ${counter} >= 0 or ${counter} >= 1 to the method`,
+  };
+  const ofSteps = tunedToHorizon.slice(0, 1).map((name) => ({
+    theorem: () => define(input, { isVarying: true }),
+    difference: `if ${name} is the same in all iterations, but not if it changes with ${counter}`,
+    advice: `write ${name}_${counter} for a sequence, or use the horizon ${horizon} in the formula of a constant`,
+  }));
+  return [...(isFirstGuessed ? [ofStart] : []), ...ofSteps];
+}
+
+const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();
+
+/** Returns the definition that a theorem was made from, unless it was derived from another theorem. */
+export const specOf = (defined: Theorem): TheoremSpec<Rules> | undefined => specs.get(defined);
+
+const writtenSpecs = new WeakMap<Theorem, TheoremSpec<Rules>>();
+
+/** Like {@link specOf}, but before the standard symbols were declared. */
+export const writtenSpecOf = (defined: Theorem): TheoremSpec<Rules> | undefined => writtenSpecs.get(defined);

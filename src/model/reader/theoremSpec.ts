@@ -1,0 +1,427 @@
+/**
+ * The fields of a theorem: their TypeScript types, and the checks that validate them at run time.
+ *
+ * A `Check` returns undefined for a valid value, and otherwise a description of what was expected.
+ */
+
+import {
+  type Check,
+  code,
+  either,
+  flag,
+  formula,
+  listOf,
+  number,
+  record,
+  recordOf,
+  text,
+} from '../../common/validateFields.js';
+import type { Key, Property, Standard } from '../../language/check/names.generated.js';
+import type { Notation } from '../../language/ir/nodes.js';
+import type { Recognition } from '../../language/ir/statement.js';
+import type { ClaimNode, DefinitionNode, Node, RuleNode } from '../../language/syntax/ast.js';
+import type { Source as FormulaSource } from '../../language/syntax/source.js';
+import type { CaseInput } from '../definitions/caseSpec.js';
+import type { Measure } from '../definitions/measure.js';
+import type { ConfiguredMethod, Method, MethodText } from '../definitions/method.js';
+import type { Proof, ProofCase } from '../definitions/proof.js';
+import { parseStanding } from '../definitions/standing.js';
+import type { ReasonedLine } from '../definitions/theorem.js';
+import type { Computation } from '../library/computations/computation.js';
+import type { OwnAssumption } from './customAssumption.js';
+import type { Default } from './defaults.js';
+import type { DemoSpec } from './demoSpec.js';
+import type { SystemSpec } from './system/check.js';
+
+/** The roles that a theorem can declare. The others are always inferred. */
+type DeclaredRole = Exclude<keyof Notation, 'map' | 'operator' | 'isSplit' | 'count'>;
+
+/**
+ * An assumption: 'convex', 'smooth(L)', 'smooth(Li)@each', or a condition such as '|∇f(x)| <= G'. The intersection with
+ * an empty record keeps the standard spellings visible to an editor's completion.
+ */
+export type AssumptionText =
+  | OwnAssumption
+  | `${string}${'<=' | '>=' | '='}${string}`
+  | `${string}\\${string}`
+  | `${string}-${'smooth' | 'Lipschitz' | 'strongly convex' | 'weakly convex' | 'PL'}${'' | '@each'}`
+  | Property
+  | Standard
+  | ((`${Property}(${string})` | `${Property}@${string}` | `${Property}(${string})@${string}`) & Record<never, never>);
+
+/** A key of the bibliography, optionally with a theorem number or page, or else 'folklore' or 'notes'. */
+export type Source = Key | `${Key}, ${string}` | `${'folklore' | 'notes'}${string}`;
+
+/** A range or a value for each parameter: '(0, 2/L]', '1..6', '{0.1, 0.5}' or a formula. */
+export type Rules = Readonly<Record<string, string | number>>;
+
+/** One test case, a list, or a function that gives one for any values of the parameters. A few values are tried. */
+export type TestCases<P> =
+  | CaseInput
+  | readonly CaseInput[]
+  | ((at: { readonly [K in keyof P | 'T']: number }) => CaseInput);
+
+/** Why a mutant is false. Add a counterexample if the ordinary tests do not refute it. */
+type Reason = string | { readonly reason: string; readonly counterexample: CaseInput };
+
+/** A claim, with the evidence that its tests can fail and that its bound is tight. */
+export interface ClaimSpec<P, V = object> {
+  /** The formula, such as 'gap <= L*D^2 / (4*k*h + 2) when k >= 1'. See the reference of the formula language. */
+  readonly claim: string;
+  /** The claim in words. */
+  readonly summary?: string;
+  /**
+   * The source that states this very claim ('drori2014, Theorem 3.1'), or 'derived: ' and a complete argument, or
+   * 'conjectured' with an optional remark. A claim with a `proof` counts as proved by machine without this field.
+   */
+  readonly standing?: Key | `${Key}, ${string}` | `derived: ${string}` | 'conjectured' | `conjectured: ${string}`;
+  /** The version of that source with which the claim was compared, such as 'arXiv v2'. Without it, the claim reads "attributed". */
+  readonly seen?: string;
+  /** Assumptions in addition to those of the theorem. */
+  readonly assumes?: readonly AssumptionText[];
+  /**
+   * A bound on the spread of a sampled quantity, which a rigorous statistical test needs: 'E[x^2] <= ...', 'Var[x] <=
+   * ...' or 'a <= x <= b'.
+   */
+  readonly samplingBound?: string;
+  /** For a claim about the infinite run: the consequence for a finite run that is tested in its place. */
+  readonly finiteHorizonClaim?: string;
+  /** For an equality: the magnitude to which its rounding error is relative. */
+  readonly scale?: string;
+  /** The relative accuracy of a limit. */
+  readonly tolerance?: number;
+  /** False variants of the claim or of its bound, each with the reason why it is false. All must be refuted. */
+  readonly mutants?: Readonly<Record<string, Reason>>;
+  /** Test cases on which the bound is attained: 0.999 times the bound must be refuted there. */
+  readonly attainedAt?: TestCases<P>;
+  /** Test cases on which measured/bound reaches a given ratio, as in `{ 0.9: on(...) }`. */
+  readonly tightness?: Readonly<Record<number, TestCases<P>>>;
+  /** An invariant that proves the claim for every k. It is checked in exact arithmetic. */
+  readonly proof?: ProofCase | Proof;
+  /** An argument for readers, in at most four lines. By default the page derives one from `proof`. */
+  readonly proofSketch?: readonly ReasonedLine[];
+  /**
+   * Ablations. The key names what is dropped: assumptions or parameters, separated by commas, or a part of the method.
+   */
+  readonly without?: Readonly<Record<string, AblationSpec<V> | readonly AblationSpec<V>[]>>;
+}
+
+/** A published claim that is false, if it needs more fields than its source. */
+export interface FalseClaimSpec
+  extends Pick<ClaimSpec<never>, 'assumes' | 'samplingBound' | 'scale' | 'finiteHorizonClaim' | 'tolerance'> {
+  readonly source: Source;
+  /** The entry on the page of errata. A false claim of the handbook needs one unless it is folklore. */
+  readonly erratum?: ErratumSpec;
+}
+
+/** The description of an error in a publication. Each field is plain text, with formulas between backticks. */
+export interface ErratumSpec {
+  /** It is a misprint if the source's own proof has the correct formula. */
+  readonly kind: 'error' | 'misprint';
+  /** The exact version of the source that was read. */
+  readonly seen: string;
+  /** The method and the hypotheses of the statement, and how we read them. */
+  readonly setting: string;
+  /** A counterexample that a reader can check by hand. */
+  readonly counterexample: string;
+  /** The cause of the error and its repair. It introduces the theorem's first true claim. Omit it if no repair is known. */
+  readonly correction?: string;
+  /** Whether the source's main result survives. */
+  readonly consequence: string;
+}
+
+/** An ablation: evidence that the claim fails without an assumption, a condition or a part of the method. */
+export interface AblationSpec<V = object> {
+  /** An identifier, by which a demonstration refers to the ablation. It is not needed if the key is one. */
+  readonly name?: string;
+  readonly reason: string;
+  /**
+   * A test case on which the claim then fails. If the method or computation changes, the default is the theorem's own
+   * test cases.
+   */
+  readonly counterexample?: CaseInput;
+  /** Changes to the options of the theorem's computation. */
+  readonly variant?: NoInfer<Partial<V>>;
+  /** Definitions that replace those of a theorem about data. */
+  readonly where?: Readonly<Record<string, string>>;
+  /** A claim to test instead, if the original one is undefined or does not apply after the change. */
+  readonly claim?: string;
+  readonly method?: MethodText;
+  readonly computation?: AnyComputation;
+  readonly parameters?: Rules;
+}
+
+/** A computation with any type of instance. */
+export type AnyComputation<V = never> = Pick<Computation, 'observe' | 'precision'> & {
+  readonly shape?: object;
+  but(changes: Partial<V>): AnyComputation<V>;
+};
+
+/** What a theorem states. The claim itself is in {@link ClaimSpec}. */
+interface StatementFields<P, V> {
+  /** A method of the library, or an update rule such as 'x+ = x - eta*∇f(x)'. */
+  readonly method?: MethodText;
+  readonly computation?: AnyComputation<V>;
+  /**
+   * Definitions and conditions as a paper states them, in any order: ['0 < eta <= 1/L', 'R = |x_0 - x*|', 't >= 1']. Or only
+   * definitions, by name: { a: 'eta*h + alpha', S: 'S0 = 0, S+ = S + eta^2' }.
+   */
+  readonly where?: Readonly<Record<string, string>> | readonly string[];
+  /**
+   * The hypotheses on the parameters, in the order in which they depend on each other: '(0, 2/L]', '(0, inf)', '2..inf' or a
+   * formula. T is the horizon; without it the theorem is claimed for every T >= 1.
+   */
+  readonly parameters?: P;
+  /** Conditions on constants and parameters. */
+  readonly when?: string | readonly string[];
+  readonly claims?: Readonly<Record<string, ClaimSpec<P, V>>>;
+  /** Published claims that are false, each with its source, or { source, scale, ... } as in a claim. All must be refuted. */
+  readonly falseClaims?: Readonly<Record<string, Source | FalseClaimSpec>>;
+  /** Measures that the theorem defines. Those of the library are found by their symbols. */
+  readonly measures?: readonly Measure[];
+  /**
+   * The roles of symbols, if they cannot be inferred: { iterate: 'w', counter: 't', objective: 'F', horizon: 'K',
+   * first: 1 }.
+   */
+  readonly notation?: Partial<Pick<Notation, DeclaredRole>>;
+  /** Whether the theorem must state all of its hypotheses. One that needs a default is then rejected. */
+  readonly strict?: boolean;
+  /** Whether L, mu, G and beta have their usual meaning if nothing declares them, as on the command line. */
+  readonly standardSymbols?: boolean;
+}
+
+/** How a theorem is tested and demonstrated. The evidence for a claim is in {@link ClaimSpec}. */
+interface TestFields<P> {
+  /**
+   * The bounded ranges that tests draw from, within the hypotheses: { m: '2..3', T: '1..20' }. The default is the hypothesis if
+   * that is bounded, '1..40' for T, four values of an integer, and [0.01, 100] for a positive number.
+   */
+  readonly testRanges?: Rules;
+  /** Further test cases to run and to display. They need not be tight. */
+  readonly examples?: TestCases<P>;
+  /** Problems of realistic size on which `boundlab reproduce` measures the rate. */
+  readonly demo?: DemoSpec | readonly DemoSpec[];
+}
+
+/** What readers are told about a theorem. No test depends on it, except on the units in `symbols`. */
+interface DescriptionFields {
+  /** The standard name of the result, or its method, setting and kind. */
+  readonly title?: string;
+  /** One sentence with the hypothesis and the result. It may contain LaTeX between dollar signs. */
+  readonly summary?: string;
+  readonly source?: Source | readonly Source[];
+  /** The LaTeX, description and unit of the theorem's own symbols: '$\\sigma_w^2$ variance of a weight [F/X]'. */
+  readonly symbols?: Readonly<Record<string, string>>;
+  /** Notes for readers who want more. */
+  readonly notes?: string;
+  /** A sentence that opens the statement on the page, if no assumptions and method can. It may contain LaTeX. */
+  readonly setting?: string;
+  /**
+   * Why the first claim holds, in at most four sentences. It may contain LaTeX. The page prints it if the claim has neither
+   * a `proofSketch` nor a short proof.
+   */
+  readonly proofIdea?: string;
+}
+
+/**
+ * The definition of a theorem.
+ *
+ * A theorem with one claim has the fields of that claim at its top level. With several `claims`, a test case or an
+ * ablation at the top level may concern any of them. Only a claim is required.
+ */
+export interface TheoremSpec<P, V = object>
+  extends StatementFields<P, V>,
+    Partial<ClaimSpec<P, V>>,
+    TestFields<P>,
+    DescriptionFields {}
+
+/** The definition of a theorem of the handbook, with its place in the catalog. */
+export interface HandbookSpec<P, V = object> extends TheoremSpec<P, V> {
+  /** Marks a theorem of the handbook's core. The others form its supplement. */
+  readonly tier?: 'core';
+}
+
+const formulas = recordOf(formula, 'a formula');
+const hasField = (value: unknown, name: string): boolean =>
+  typeof value !== 'string' && Object.hasOwn(Object(value), name);
+const texts: Check = either(text, listOf(text, 'a list of texts'), 'a text or a list of texts');
+const isMethod: Check = (value) =>
+  !texts(value) ||
+  hasField(value, 'init') ||
+  (hasField(value, 'method') &&
+    hasField((value as ConfiguredMethod).method, 'init') &&
+    !formulas((value as ConfiguredMethod).with))
+    ? undefined
+    : "a method, such as gradientDescent or 'x+ = x - eta*∇f(x)'";
+const computation: Check = (value) => (hasField(value, 'observe') ? undefined : 'a computation that boundlab makes');
+
+const evidence: Check = either(
+  code,
+  listOf(code, 'test cases'),
+  'on(scenario({ ... }), { ... }), a list of these, or a function',
+);
+
+/** The checks of a claim's fields at run time, since a theorem file may be plain JavaScript. */
+export const CLAIM_FIELDS: Readonly<Record<keyof ClaimSpec<Rules>, Check>> = {
+  claim: text,
+  summary: text,
+  standing: (value) =>
+    typeof value === 'string' && parseStanding(value)
+      ? undefined
+      : "a citation such as 'drori2014, Theorem 3.1', 'derived: ARGUMENT' or 'conjectured'",
+  seen: text,
+  assumes: listOf(text, "a list such as ['convex', 'smooth(L)']"),
+  samplingBound: text,
+  finiteHorizonClaim: text,
+  scale: text,
+  tolerance: number,
+  mutants: recordOf(either(text, record, ''), 'what is wrong'),
+  attainedAt: evidence,
+  tightness: recordOf(evidence, 'a test case'),
+  without: recordOf(either(record, listOf(record, ''), ''), "{ counterexample: on(...), reason: '...' }"),
+  proof: either(record, listOf(record, ''), '{ potential, step, end }, or a list of such parts'),
+  proofSketch: listOf(record, 'a list of lines { statement, reason, uses }'),
+};
+
+export const NOTATION_FIELDS: Readonly<Record<DeclaredRole, Check>> = {
+  iterate: text,
+  counter: text,
+  objective: text,
+  regularizer: text,
+  horizon: text,
+  first: (value) => (value === 0 || value === 1 ? undefined : '0 or 1'),
+};
+
+export const MUTANT_FIELDS: Readonly<Record<string, Check>> = { reason: text, counterexample: code };
+
+export const LINE_FIELDS: Readonly<Record<keyof ReasonedLine, Check>> = {
+  statement: text,
+  reason: text,
+  uses: listOf(text, "a list such as ['convex', 'smooth']"),
+};
+
+const { assumes, samplingBound, scale, finiteHorizonClaim, tolerance } = CLAIM_FIELDS;
+export const FALSE_CLAIM_FIELDS: Readonly<Record<keyof FalseClaimSpec, Check>> = {
+  source: text,
+  erratum: record,
+  assumes,
+  samplingBound,
+  scale,
+  finiteHorizonClaim,
+  tolerance,
+};
+
+export const ERRATUM_FIELDS: Readonly<Record<keyof ErratumSpec, Check>> = {
+  kind: (value) => (value === 'error' || value === 'misprint' ? undefined : "'error' or 'misprint'"),
+  seen: text,
+  setting: text,
+  counterexample: text,
+  correction: text,
+  consequence: text,
+};
+
+export const THEOREM_FIELDS: Readonly<Record<keyof HandbookSpec<Rules>, Check>> = {
+  title: text,
+  source: texts,
+  tier: (value) => (value === 'core' ? undefined : "'core', or no tier for the supplement"),
+  method: isMethod,
+  computation,
+  notation: record,
+  parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
+  testRanges: recordOf(formula, "a range such as '[0.01, 10]' or '1..20'"),
+  when: texts,
+  strict: flag,
+  standardSymbols: flag,
+  where: (value) =>
+    (Array.isArray(value)
+      ? listOf(text, "a list such as ['eta <= 1/L']")
+      : recordOf(text, "a formula, or a sequence such as 'S0 = 0, S+ = S + eta'"))(value),
+  symbols: recordOf(text, 'a description'),
+  notes: text,
+  setting: text,
+  proofIdea: text,
+  measures: listOf(record, 'a list of measures'),
+  claims: record,
+  falseClaims: recordOf(either(text, record, ''), 'who published it'),
+  examples: evidence,
+  demo: either(record, listOf(record, ''), '{ on, sweep }, or a list of these'),
+  ...CLAIM_FIELDS,
+};
+
+export const WITHOUT_FIELDS: Readonly<Record<keyof AblationSpec, Check>> = {
+  name: text,
+  reason: text,
+  counterexample: code,
+  variant: record,
+  where: recordOf(text, 'a formula'),
+  claim: text,
+  method: isMethod,
+  computation,
+  parameters: recordOf(formula, "a range such as '(0, 2/L]' or a formula"),
+};
+
+/** A symbol that the conditions in `where` introduce, or that the method leaves open. */
+export interface FreeSymbol {
+  readonly name: string;
+  readonly isInteger?: boolean;
+  /** Whether it is declared to be any real number. */
+  readonly isSigned?: boolean;
+  readonly isSequence?: boolean;
+  /** The sizes of a vector or a matrix. */
+  readonly sizes?: readonly string[];
+}
+
+export interface WrittenCondition {
+  readonly node: Node;
+  /** Set if it is assumed in all iterations that satisfy these conditions. */
+  readonly forAllIterations?: readonly Node[];
+  readonly isDefault?: boolean;
+}
+
+/** The right sides of the definitions, by their left sides. */
+export type DefinitionNodes = Readonly<Record<string, DefinitionNode>>;
+
+/** One claim, or one link of a chain of inequalities. The only claim of a theorem has no name. */
+export interface ParsedClaim {
+  readonly name?: string;
+  readonly where: string;
+  readonly spec: ClaimSpec<Rules>;
+  readonly tree: ClaimNode;
+}
+
+/** A parsed theorem in which everything that the author left implicit has been filled in. */
+export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'method'> {
+  readonly method?: Method | ConfiguredMethod | RuleNode;
+  /** It is set in place of `method` if that is a system of indexed equations. */
+  /** A system also has the theorem as it was written, in which an ablation replaces the method. */
+  readonly system?: SystemSpec & { readonly written: TheoremSpec<Rules> };
+  readonly where?: DefinitionNodes;
+  readonly parsedClaims: readonly ParsedClaim[];
+  /** Parses a further claim, such as a mutant, in the author's symbols. */
+  readonly parseClaim: (source: FormulaSource) => ClaimNode;
+  /** The syntax trees of the claims, and of all hypotheses that are no lines of the method. */
+  readonly formulas: readonly Node[];
+  /** The defaults that have been applied so far. */
+  readonly defaults: readonly Default[];
+  /** The assumptions in the author's constants. */
+  readonly stated?: readonly string[];
+  readonly recognitions?: readonly Recognition[];
+  readonly freeSymbols?: readonly FreeSymbol[];
+  readonly conditions?: readonly WrittenCondition[];
+  /** The smoothness constant for each step size of the method, or '' if there is none. */
+  readonly smoothness?: ReadonlyMap<string, string>;
+  /** The definitions and conditions that stand for formulas in assumptions, as in `1-smooth`. They are not printed. */
+  readonly ofConstants?: readonly string[];
+  /** Whether the index of the initial point is a guess. */
+  readonly isFirstGuessed?: boolean;
+  /** Whether a hypothesis such as `T >= 1` states the smallest horizon. */
+  readonly isHorizonLimited?: boolean;
+  /** The roles that the author declared. `notation` also has the inferred ones. */
+  readonly declaredNotation?: TheoremSpec<Rules>['notation'];
+  /** The parameters that were read as constant although their equation has the counter, as in `η = 1/√t`. */
+  readonly tunedToHorizon?: readonly string[];
+  /** The points of a lemma without a method. */
+  readonly points?: readonly string[];
+  readonly hasNoise?: boolean;
+  readonly isOnline?: boolean;
+}

@@ -1,0 +1,342 @@
+/**
+ * Compares the two sides of a claim in one row of a run, taking rounding errors into account. Every verdict rests on
+ * this.
+ *
+ * `A` is the arithmetic: float64, or one with more digits.
+ */
+
+import { DefinitionError } from '../../common/errors.js';
+import { extensibleCopy } from '../../common/records.js';
+import { countWork } from '../../common/work.js';
+import { compile, freeSymbols, previousKeys } from '../../language/ir/formula.js';
+import { formulaText } from '../../language/print/formula.js';
+import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { type Claim, isQualitativeLimit, type Measurements } from '../definitions/theorem.js';
+import { assumedName, floatField, roughField } from './prepareTestCase.js';
+import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
+
+/** The result of comparing the two sides of a claim in one row. */
+export interface Comparison {
+  /** left/right for '<=', right/left for '>=', the larger of both for '='; above 1 means violated. */
+  readonly ratio: number;
+  /**
+   * `close` is within rounding error, so high precision must decide. `skipped` means that both sides are only rounding
+   * error, or that the claim says nothing about this row. `undefined` means that a side is NaN or infinite.
+   */
+  readonly outcome: 'holds' | 'close' | 'violated' | 'skipped' | 'undefined';
+  /** The amount by which the claim fails, in the unit of its sides. It is at most 0 if the claim holds. */
+  readonly excess: Scalar;
+  readonly left: number;
+  readonly right: number;
+  readonly leftText: string;
+  readonly rightText: string;
+}
+
+/** The absolute rounding errors of the symbols of a row, as far as they are known. */
+export type RoundingErrors = Readonly<Record<string, number>>;
+
+/** Formats its sides on demand, since few comparisons are ever printed. */
+class LazyComparison implements Comparison {
+  constructor(
+    readonly ratio: number,
+    readonly outcome: Comparison['outcome'],
+    readonly left: number,
+    readonly right: number,
+    private readonly l: Scalar,
+    private readonly r: Scalar,
+    readonly excess: Scalar,
+  ) {}
+
+  get leftText(): string {
+    return String(this.l);
+  }
+
+  get rightText(): string {
+    return String(this.r);
+  }
+}
+
+/** A claim compiled for one arithmetic. */
+export interface Comparer {
+  applies(scope: Record<string, Scalar>): boolean;
+  left(scope: Record<string, Scalar>): Scalar;
+  right(scope: Record<string, Scalar>): Scalar;
+  /**
+   * Compares two sides.
+   *
+   * @param floor - A cheap estimate of the rounding error of their difference.
+   * @param rounding - Computes a better estimate. It is called only if the claim appears to fail.
+   */
+  compare(
+    left: Scalar,
+    right: Scalar,
+    scope: Record<string, Scalar>,
+    floor: number,
+    rounding?: () => number,
+  ): Comparison;
+  /** Sum of the rounding errors of the symbols the claim compares. */
+  floor(roundingErrors: RoundingErrors): number;
+  /** Estimates the rounding error of left - right by perturbing each symbol by its own rounding error. */
+  rounding(scope: Record<string, Scalar>, roundingErrors: RoundingErrors): number;
+}
+
+export interface ComparerOptions {
+  /** Whether the test case is outside the assumptions of the theorem, where a bound need not make sense. */
+  readonly outside?: boolean;
+  /** The symbols whose values come from the run. */
+  readonly measured?: ReadonlySet<string>;
+}
+
+/** The overhead of reading one row, and of comparing it. */
+const ROW_WORK = 40;
+
+/** Compiles a claim. An infinite bound holds. A bound that is NaN for admissible constants and parameters is an input error. */
+export function comparer(claim: Claim, A: Field, where: string, options: ComparerOptions = {}): Comparer {
+  const { outside = false, measured = new Set() } = options;
+  const when = claim.when ? compile(claim.when, A) : undefined;
+  const scale = claim.scale ? compile(claim.scale, A) : undefined;
+  const left = compile(claim.left, A);
+  const right = compile(claim.right, A);
+  const compared = [...freeSymbols(claim.left), ...freeSymbols(claim.right)];
+  const needed = neededBy(claim);
+  const float = A === floatField;
+  const zero = A.of(0);
+  const context: Context = { claim, A, where, scale, outside, measured };
+  return {
+    applies(scope) {
+      countWork(ROW_WORK);
+      for (const name of needed) if (!(name in scope)) return false;
+      return !when || A.toNumber(when(scope)) !== 0;
+    },
+    left,
+    right,
+    floor(roundingErrors) {
+      let sum = 0;
+      for (let i = 0; i < compared.length; i++) sum += roundingErrors[compared[i]] ?? 0;
+      return sum;
+    },
+    rounding(scope, roundingErrors) {
+      const l = A.toNumber(left(scope));
+      const r = A.toNumber(right(scope));
+      let total = Number.EPSILON * (Math.abs(l) + Math.abs(r));
+      const moved = { ...scope };
+      for (const symbol of new Set(compared)) {
+        const value = A.toNumber(scope[symbol]);
+        if (Number.isInteger(value) && !roundingErrors[symbol]) continue;
+        moved[symbol] = A.of(value + Math.max(roundingErrors[symbol] ?? 0, MEASURE_ROUNDING * Math.abs(value)));
+        total += Math.abs(A.toNumber(left(moved)) - l - (A.toNumber(right(moved)) - r));
+        moved[symbol] = scope[symbol];
+      }
+      return total;
+    },
+    compare(l, r, scope, floor, rounding = () => floor) {
+      const ln = A.toNumber(l);
+      const rn = A.toNumber(r);
+      // The fast path: the left side is clearly below a bound that is clearly above the rounding error.
+      if (
+        float &&
+        claim.is === '<=' &&
+        ln >= 0 &&
+        ln < rn * (1 - 2 * FLOAT_SLACK) &&
+        rn < Infinity &&
+        rn >= ROUNDING_MULTIPLE * floor
+      )
+        return new LazyComparison(ln / rn, 'holds', ln, rn, l, r, zero);
+      const sides = { l, r, scope, floor, rounding };
+      const { ratio, outcome, excess = zero } = compareSides(context, sides);
+      return new LazyComparison(ratio, outcome, ln, rn, l, r, excess);
+    },
+  };
+}
+
+/** The parts of a comparison that are the same in every row. */
+interface Context extends Required<ComparerOptions> {
+  readonly claim: Claim;
+  readonly A: Field;
+  readonly where: string;
+  readonly scale?: (scope: Record<string, Scalar>) => Scalar;
+}
+
+/** Both sides of a claim in one row, with the arguments of `Comparer.compare`. */
+interface Sides {
+  readonly l: Scalar;
+  readonly r: Scalar;
+  readonly scope: Record<string, Scalar>;
+  readonly floor: number;
+  readonly rounding: () => number;
+}
+
+type Result = Pick<Comparison, 'ratio' | 'outcome'> & { readonly excess?: Scalar };
+
+const HOLDS: Result = { ratio: 0, outcome: 'holds' };
+const SKIPPED: Result = { ratio: 0, outcome: 'skipped' };
+const UNDEFINED: Result = { ratio: 0, outcome: 'undefined' };
+
+function compareSides(context: Context, sides: Sides): Result {
+  const { claim, A } = context;
+  const { l, r } = sides;
+  if (isQualitativeLimit(claim)) return SKIPPED;
+  if (claim.is === '<=>') {
+    if ([l, r].some((side) => Number.isNaN(A.toNumber(side)))) return UNDEFINED;
+    const agree = (A.toNumber(l) !== 0) === (A.toNumber(r) !== 0);
+    return agree ? HOLDS : { ratio: Number.POSITIVE_INFINITY, outcome: 'violated', excess: A.of(1) };
+  }
+  if (!isFiniteIn(A, l) || !isFiniteIn(A, r)) return compareNonFinite(context, sides);
+  return claim.is === '=' ? compareEquality(context, sides) : compareInequality(context, sides);
+}
+
+/** Whether a value is finite in its own arithmetic, whose range may exceed that of float64. */
+const isFiniteIn = (A: Field, a: Scalar): boolean => A.toNumber(A.sub(a, a)) === 0;
+
+/** At least one side is NaN or infinite. This is never a violation. */
+function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
+  const { claim, A, measured, outside } = context;
+  const ln = A.toNumber(l);
+  const rn = A.toNumber(r);
+  const [small, big] = claim.is === '>=' ? [rn, ln] : [ln, rn];
+  // A nonnegative measure is minus infinity only as a maximum over NaN values.
+  const isSpurious = claim.nonNegative && ln === Number.NEGATIVE_INFINITY;
+  if (claim.is !== '=' && small < big && !isSpurious) return HOLDS;
+  const isUnbounded = claim.is !== '=' && rn === (claim.is === '<=' ? Infinity : -Infinity);
+  // At k = 0, a mean over no iterations is 0/0, and a bound that divides by k is infinite.
+  const isAtStart = 'k' in scope && A.toNumber(scope.k) === 0;
+  if (isAtStart && isUnbounded && Number.isNaN(ln)) return SKIPPED;
+  // If an identity has k on its left side, both sides may be infinite or 0/0 at k = 0 in the same way.
+  if (isAtStart && claim.is === '=' && Object.is(ln, rn) && freeSymbols(claim.left).includes('k')) return SKIPPED;
+  const bounding = freeSymbols(claim.right).filter((symbol) => symbol in scope);
+  // The bound has overflowed with the run: 1/A_k is 0 then, and a measured bound is NaN.
+  const overflows =
+    bounding.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) || (isInfinite(ln) && Number.isNaN(rn));
+  if (overflows && !outside && A === floatField) return SKIPPED;
+  const zeros = bounding.filter((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
+  // A step size 1/L does not exist if L = 0, and the bound L*D^2 is 0 then: nothing is claimed in that limit.
+  if (Number.isNaN(ln) && rn === 0 && zeros.some((symbol) => symbol !== 'k') && !outside) return SKIPPED;
+  const isBadBound = Number.isNaN(rn) || (isInfinite(rn) && Number.isFinite(ln));
+  if (!isBadBound || outside || A !== floatField) return UNDEFINED;
+  // D^2/k at k = 0, or D^2/eta with eta = D/G, is 0/0 if the run starts at the minimizer: nothing is claimed in that limit.
+  if (Number.isNaN(rn) && zeros.length > 0) return SKIPPED;
+  if (isInputBound(context, scope)) expectFiniteBound(context, scope, rn);
+  return UNDEFINED;
+}
+
+/**
+ * Tests whether an invalid bound would be an error in the theorem. It is not if the bound depends on the run, or has a
+ * negative constant: that may be a rounded zero, as Delta is for a run that starts at the minimizer.
+ */
+const isInputBound = ({ claim, A, measured }: Context, scope: Record<string, Scalar>): boolean =>
+  freeSymbols(claim.right).every(
+    (symbol) => !measured.has(symbol) && !(symbol in scope && A.toNumber(scope[symbol]) < 0),
+  );
+
+/** @throws DefinitionError unless float64 is the reason that a bound is not finite, as in `sqrt(1 - eta*L)` or `exp(k)/exp(k)` */
+function expectFiniteBound({ claim, where }: Context, scope: Record<string, Scalar>, bound: number): void {
+  const entries = freeSymbols(claim.right).map((symbol) => [symbol, floatField.toNumber(scope[symbol])] as const);
+  // A constant that is NaN is an error in the scenario, which its validation will report.
+  if (entries.some(([, value]) => Number.isNaN(value))) return;
+  const values = Object.fromEntries(entries.map(([symbol, value]) => [symbol, roughField.of(value)]));
+  if (isFiniteIn(roughField, compile(claim.right, roughField)(values))) return;
+  throw new DefinitionError({
+    where,
+    problem: `the right side is ${bound} for admissible parameters`,
+    source: formulaText(claim.right, claim.notation),
+    advice: 'Check the range of the parameters, or restrict the claim with `when`.',
+  });
+}
+
+const isBelowRounding = (A: Field, value: Scalar, error: number): boolean =>
+  error > 0 && A.compare(A.abs(value), A.of(ROUNDING_MULTIPLE * error)) < 0;
+
+const slackOf = (A: Field): number => (A === floatField ? FLOAT_SLACK : PRECISE_SLACK);
+
+function compareEquality({ claim, A, scale }: Context, sides: Sides): Result {
+  const { l, r, scope, floor } = sides;
+  const unit = scale ? A.abs(scale(scope)) : larger(A, l, r);
+  const error = A.abs(A.sub(l, r));
+  if (isBelowRounding(A, unit, floor) && isBelowRounding(A, error, floor)) return SKIPPED;
+  const excess = A.sub(error, A.mul(A.of(Math.max(claim.tolerance ?? 0, slackOf(A))), unit));
+  if (Number.isNaN(A.toNumber(excess))) return UNDEFINED;
+  const ratio = 1 + quotient(A, error, unit);
+  return A.compare(excess, A.of(0)) <= 0 ? { ratio, outcome: 'holds' } : classifyExcess(A, sides, excess, ratio);
+}
+
+function compareInequality({ claim, A }: Context, sides: Sides): Result {
+  const { l, r, floor } = sides;
+  const [small, big] = claim.is === '>=' ? [r, l] : [l, r];
+  if (isBelowRounding(A, big, floor) && isBelowRounding(A, small, floor)) return SKIPPED;
+  const zero = A.of(0);
+  const size = larger(A, l, r);
+  const excess = A.sub(small, big);
+  const nonNegative = A.compare(small, zero) >= 0 && A.compare(big, zero) > 0;
+  // 0 <= 0 says nothing of how tight a bound is.
+  const trivial = A.compare(size, zero) === 0;
+  const ratio = nonNegative ? quotient(A, small, big) : trivial ? 0 : Math.max(0, 1 + quotient(A, excess, size));
+  if (A.compare(excess, A.mul(A.of(slackOf(A)), size)) > 0) return classifyExcess(A, sides, excess, ratio);
+  const close = A === floatField && A.compare(excess, A.mul(A.of(-FLOAT_SLACK), size)) > 0;
+  // An excess within the rounding error counts as attaining the bound.
+  return { ratio: Math.min(1, ratio), outcome: close ? 'close' : 'holds' };
+}
+
+/** Distinguishes an excess from the rounding error of float64. */
+function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, ratio: number): Result {
+  const error = A === floatField ? rounding() : 0;
+  if (isBelowRounding(A, larger(A, l, r), error)) return { ...SKIPPED, excess };
+  if (isBelowRounding(A, excess, error)) return { ratio: Math.min(1, ratio), outcome: 'close', excess };
+  return { ratio, outcome: 'violated', excess };
+}
+
+/**
+ * Returns the keys that a row needs for the claim to apply: its extra assumptions, and values of the previous
+ * iteration.
+ */
+function neededBy({ left, right, when, assumes }: Claim): string[] {
+  return assumes.map(assumedName).concat(previousKeys(left), previousKeys(right), when ? previousKeys(when) : []);
+}
+
+const isInfinite = (x: number): boolean => Math.abs(x) === Number.POSITIVE_INFINITY;
+
+function larger(A: Field, a: Scalar, b: Scalar): Scalar {
+  const x = A.abs(a);
+  const y = A.abs(b);
+  return A.compare(x, y) > 0 ? x : y;
+}
+
+/** Returns a/b in float64, with 0/0 = 0. */
+function quotient(A: Field, a: Scalar, b: Scalar): number {
+  if (A.compare(b, A.of(0)) !== 0) return A.toNumber(A.div(a, b));
+  const sign = A.compare(a, A.of(0));
+  return sign === 0 ? 0 : sign * Number.POSITIVE_INFINITY;
+}
+
+/** Returns the scope of a run, extended by the values of one row. */
+export function rowScope(
+  scope: Readonly<Record<string, Scalar>>,
+  measurements: Measurements,
+  A: Field,
+): Record<string, Scalar> {
+  countWork(2 * ROW_WORK);
+  return overwrite(extensibleCopy(scope), measurements, A);
+}
+
+/** Does the same for successive rows without allocating. Each result is valid until the next call. */
+export function rowScopes(
+  scope: Readonly<Record<string, Scalar>>,
+  A: Field,
+): (measurements: Measurements) => Record<string, Scalar> {
+  let all: Record<string, Scalar> | undefined;
+  let last: Measurements = {};
+  return (measurements) => {
+    countWork(ROW_WORK);
+    for (const symbol in last) if (!(symbol in measurements)) all = undefined;
+    last = measurements;
+    all = overwrite(all ?? extensibleCopy(scope), measurements, A);
+    return all;
+  };
+}
+
+function overwrite(all: Record<string, Scalar>, measurements: Measurements, A: Field): Record<string, Scalar> {
+  for (const symbol in measurements) {
+    const value = measurements[symbol];
+    all[symbol] = typeof value === 'number' ? A.of(value) : value;
+  }
+  return all;
+}

@@ -1,0 +1,61 @@
+/**
+ * Compiles the operations that an abstract vector `Space` lacks, such as entries, matrices and p-norms. They are passed
+ * to the dense evaluator (`../dense`), which works on the coordinates of the vectors.
+ */
+
+import { DIMENSION, reference, variable } from '../../../language/ir/build.js';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
+import { boundBy, contains, freeVariables, isScalar, keyOf, mentions } from '../../../language/ir/traverse.js';
+import type { DenseValue } from '../../../numerics/denseValues.js';
+import type { Field, Vector } from '../../../numerics/spaces/space.js';
+import { type DenseCode, DenseCompiler, Evaluation } from '../dense/evaluator.js';
+import { type Compiler, unsupported } from './context.js';
+import type { Code } from './frame.js';
+
+/** Tests whether a node reads the run or the problem, or is a sum over their iterations or components. */
+function readsRun(expr: Expr): boolean {
+  if (expr.op === 'reduce') return expr.index.sort === 'iteration' || !isOverCoordinates(expr);
+  return expr.op === 'variable' || expr.op === 'oracle' || expr.op === 'minimize' || expr.op === 'statistic';
+}
+
+/** Tests whether the index of a reduction selects entries, and nothing else. */
+export function isOverCoordinates({ index, args: [, , body] }: ExprOf<'reduce'>): boolean {
+  const selects = (ops: readonly Expr['op'][]): boolean =>
+    contains(body, (part) => ops.includes(part.op) && part.args.some((arg) => mentions(arg, index)));
+  return selects(['entry']) && !selects(['variable', 'oracle']);
+}
+
+/** Compiles an expression for the dense evaluator. The parts that read the run are compiled as usual, and become its inputs. */
+export function compileDense(c: Compiler, expr: Expr): Code<DenseValue> {
+  const inputs = new Map<Variable, Code<DenseValue>>([
+    [DIMENSION, (run) => run.scalar.of(run.space.coordinates.read(run.start).length)],
+  ]);
+  const byKey = new Map<string, Variable>();
+  const withInputs = (part: Expr, bound: ReadonlySet<Variable>): Expr => {
+    if (part.op === 'variable' && (bound.has(part.variable) || part.variable === DIMENSION)) return part;
+    const isIndependent = ![...freeVariables(part)].some((variable) => bound.has(variable));
+    if (part === expr || !isIndependent || !readsRun(part)) {
+      if (part.op === 'variable' || part.op === 'oracle') unsupported(part);
+      const inner = boundBy(part) ? new Set([...bound, boundBy(part)!]) : bound;
+      return { ...part, args: part.args.map((arg) => withInputs(arg, inner)) };
+    }
+    if (part.type.kind === 'matrix')
+      unsupported(part, 'The Hessian can be applied to a vector, as in ∇²f(x)*v or ∇²f(x)^-1*v.');
+    const input = byKey.get(keyOf(part)) ?? variable('input', 'parameter', { type: part.type });
+    if (!inputs.has(input)) inputs.set(input, isScalar(part) ? c.scalar(part) : coordinatesOf(c.vector(part)));
+    byKey.set(keyOf(part), input);
+    return reference(input, [], part.span);
+  };
+  const closed = withInputs(expr, new Set());
+  const programs = new WeakMap<Field, DenseCode>();
+  return (run) => {
+    const { field } = run.space.coordinates;
+    if (!programs.has(field)) programs.set(field, new DenseCompiler(field).compile(closed));
+    return programs.get(field)!(new Evaluation((of) => inputs.get(of)!(run)));
+  };
+}
+
+const coordinatesOf =
+  (vector: Code<Vector>): Code<DenseValue> =>
+  (run) =>
+    run.space.coordinates.read(vector(run));

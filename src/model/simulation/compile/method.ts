@@ -1,0 +1,148 @@
+/**
+ * Turns a type-checked update rule into a method that can be run: its list of parameters, and its function `init`,
+ * which starts a run and returns the step. The views of a run let measures read the method's variables by name.
+ */
+
+import { COUNTER } from '../../../language/ir/build.js';
+import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
+import { inexactGradientOf } from '../../../language/ir/rewrites.js';
+import { parameterKey } from '../../../language/ir/symbols.js';
+import {
+  allStatements,
+  expressionsOf,
+  indicesOf,
+  isQuery,
+  isVariable,
+  references,
+  subexpressions,
+} from '../../../language/ir/traverse.js';
+import type { Vector } from '../../../numerics/spaces/space.js';
+import type { MethodContext, MethodParameters, Step, Views } from '../../definitions/methodContext.js';
+import type { Oracle } from '../../problems/oracle.js';
+import { COUNT_SLOT, type Code, FormulaCache, filled, frameOf, type RunFrame } from './frame.js';
+import { CompiledRule } from './updateRule.js';
+
+/** A run of a method before its first iteration. */
+export interface Started {
+  readonly step: Step;
+  readonly views: Views;
+  /** Makes further iterations at once after a step. The views are valid again after the next step. */
+  readonly skip?: (count: number) => void;
+}
+
+type Init = (context: MethodContext, given: Readonly<Record<string, unknown>>) => Started;
+
+/** Returns the `init` of a method. The rule is checked and compiled when it first runs, because most methods are only listed. */
+export function compileMethod(rule: () => UpdateRule): Init {
+  let runner: Runner | undefined;
+  return (context, given) => (runner ??= new Runner(rule())).start(context, given);
+}
+
+const operandsOf = ({ statements }: UpdateRule): Expr[] =>
+  // The bound on the error of an inexact gradient is a constant of the problem.
+  allStatements(statements).flatMap((statement) =>
+    inexactGradientOf(statement)?.assumption ? inexactGradientOf(statement)!.gradient : expressionsOf(statement),
+  );
+
+/** Tests whether an expression uses the value of the counter, and not only the current value of a variable or the current loss. */
+const countsIterations = (expr: Expr): boolean =>
+  isVariable(expr, COUNTER) ||
+  (expr.op === 'variable'
+    ? indicesOf(expr)
+    : expr.op === 'oracle' && expr.of?.role === 'loss'
+      ? expr.args.slice(0, 1)
+      : expr.args
+  ).some(countsIterations);
+
+export function parametersOf(rule: UpdateRule): MethodParameters {
+  const operands = operandsOf(rule);
+  const used = new Set(operands.flatMap(references).map(({ variable }) => variable));
+  return Object.fromEntries([
+    ...rule.parameters
+      .filter((parameter) => used.has(parameter))
+      .map((parameter) => [
+        parameterKey(parameter),
+        [parameter.isInteger ? 'integer' : 'schedule', parameter.symbol] as const,
+      ]),
+    // The counter is passed like a parameter, because in a symbolic run it is not a number.
+    ...(operands.some(countsIterations) ? [['k', ['schedule', 'k'] as const]] : []),
+  ]);
+}
+
+/** Starts runs of a rule. Many runs have few iterations, so what they have in common is computed once. */
+class Runner {
+  private readonly code: CompiledRule;
+  private readonly formulaCache: FormulaCache;
+  private readonly count: (oracle: Oracle) => number;
+  private readonly schedules = new WeakMap<object, Pick<RunFrame, 'changes' | 'schedules'>>();
+  private readonly Views: new (
+    run: RunFrame,
+  ) => object;
+
+  constructor(rule: UpdateRule) {
+    this.code = new CompiledRule(rule);
+    this.formulaCache = new FormulaCache(this.code.builder.layout);
+    this.count = countOf(operandsOf(rule));
+    this.Views = lazyViews(this.code.views());
+  }
+
+  start(context: MethodContext, given: Readonly<Record<string, unknown>>): ReturnType<Init> {
+    const { space, oracle } = context;
+    const { layout, loops } = this.code.builder;
+    const { changes, schedules } = this.schedulesOf(given);
+    const { formulas, literals } = this.formulaCache.in(space.scalar);
+    const run = frameOf(layout, context, given, { changes, schedules: space.loops && schedules, formulas, literals });
+    if (layout.isCounted) run.indices[COUNT_SLOT] = this.count(oracle);
+    for (const size of layout.tables) run.tables.push(filled(size(run), (): Vector => space.zeros()));
+    run.loops = loops.begin(run);
+    this.code.begin(run);
+    const iterate = this.code.step;
+    const step = (x: Vector, k: number): void => {
+      run.k = k;
+      if (run.vectors[0] !== x) {
+        run.vectors[0] = x;
+        loops.moved(run);
+      }
+      iterate(run);
+    };
+    return { step, views: new this.Views(run) as Views, skip: loops.repeater(iterate, run) };
+  }
+
+  private schedulesOf(given: object): Pick<RunFrame, 'changes' | 'schedules'> {
+    let cached = this.schedules.get(given);
+    if (!cached) {
+      // A parameter that takes no iteration is constant.
+      const changes = Object.entries(given).some(
+        ([name, value]) => name !== 'k' && typeof value === 'function' && value.length > 0,
+      );
+      this.schedules.set(
+        given,
+        (cached = { changes, schedules: filled(this.code.builder.layout.schedules, () => []) }),
+      );
+    }
+    return cached;
+  }
+}
+
+/** Returns what n counts in some expressions: the nodes of a network, the coordinates, or the components. */
+export function countOf(operands: readonly Expr[]): (oracle: Oracle) => number {
+  const parts = operands.flatMap((expr) => subexpressions(expr));
+  if (parts.some((part) => isQuery(part, 'mixingWeight'))) return (oracle) => oracle.weights.length;
+  return parts.some((part) => isQuery(part, 'partial'))
+    ? (oracle) => oracle.coordinates
+    : (oracle) => oracle.components;
+}
+
+/** Returns a class whose properties read the variables of a run on demand. */
+function lazyViews(views: Readonly<Record<string, Code<unknown>>>): new (run: RunFrame) => object {
+  class LazyViews {
+    constructor(readonly run: RunFrame) {}
+  }
+  for (const [name, view] of Object.entries(views))
+    Object.defineProperty(LazyViews.prototype, name, {
+      get(this: LazyViews) {
+        return view(this.run);
+      },
+    });
+  return LazyViews;
+}

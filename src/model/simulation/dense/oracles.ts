@@ -1,0 +1,187 @@
+/** Answers the queries of indexed equations, with points as lists of coordinates. */
+
+import { MissingOracleError } from '../../../common/errors.js';
+import { sampledComponent } from '../../../language/ir/build.js';
+import type { ExprOf } from '../../../language/ir/nodes.js';
+import { fail, type Span } from '../../../language/syntax/source.js';
+import type { DenseValue } from '../../../numerics/denseValues.js';
+import { memberStream, type Streams } from '../../../numerics/random.js';
+import { differentiating } from '../../../numerics/spaces/differentiating.js';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
+import type { MethodContext } from '../../definitions/methodContext.js';
+import type { Oracle } from '../../problems/oracle.js';
+import type { ProblemSetup } from '../../problems/problemSetup.js';
+import { Buffers, type Point } from './buffers.js';
+
+/**
+ * Writes the answer of a query at the point `x` to `out`.
+ *
+ * @param args - The arguments and the subscripts of the call.
+ * @param streams - Queries with equal indices open the same stream, and so share their sample.
+ */
+type PointQuery = (oracle: Oracle, x: Vector, out: Vector, args: readonly DenseValue[], streams: Streams) => void;
+
+/** The properties that imply a continuous Hessian. */
+const TWICE_DIFFERENTIABLE = ['twice-differentiable', 'quadratic', 'hessian-lipschitz', 'self-concordant'];
+
+export class DenseProblem {
+  private ownBuffers?: Buffers;
+  private dim?: number;
+  private weights?: DenseValue;
+  private constantHessian?: DenseValue;
+
+  constructor(
+    private readonly setup: ProblemSetup,
+    private readonly A: Field,
+    private readonly machine: () => Pick<MethodContext, 'space' | 'oracle'>,
+  ) {}
+
+  get buffers(): Buffers {
+    return (this.ownBuffers ??= new Buffers(this.machine().space));
+  }
+
+  /**
+   * Answers a query that has no {@link pointQuery}.
+   *
+   * @param args - The arguments and the subscripts of the call.
+   * @throws {@link MissingOracleError} if the problem cannot answer.
+   */
+  answer(expr: ExprOf<'oracle'>, args: readonly DenseValue[]): DenseValue {
+    const { query, of, span } = expr;
+    if (query === 'mixingWeight') return this.mixingMatrix();
+    const { A } = this;
+    const { oracle } = this.machine();
+    const point = args[0] as Point;
+    const x = (Array.isArray(point) ? this.load(point, span) : undefined) as Vector;
+    const i = isOfComponent(expr) ? componentAt(A, oracle, args[args.length - expr.indexCount], span) : undefined;
+    if (query === 'minimizer') return (this.setup.objective!.minimizer ?? missing('known minimizer')).map(A.of);
+    if (query === 'minimum') return i === undefined ? oracle.minimum : oracle.componentMinimum(i);
+    if (query === 'hessian') {
+      if (i !== undefined || !this.isQuadratic) return this.hessian(point, i);
+      return (this.constantHessian ??= this.hessian(point, i));
+    }
+    if (of!.role === 'regularizer') return oracle.proximalValue(x);
+    return i === undefined ? oracle.value(x) : oracle.componentValue(i, x);
+  }
+
+  /**
+   * Returns a buffer with the answer, which then belongs to the caller.
+   *
+   * @throws {@link MissingOracleError} if the problem cannot answer.
+   */
+  answerInBuffer(query: PointQuery, args: readonly DenseValue[], streams: Streams, span: Span): Vector {
+    const x = this.load(args[0] as Point, span);
+    const out = this.buffers.take();
+    query(this.machine().oracle, x, out, args, streams);
+    return out;
+  }
+
+  project(x: DenseValue, span: Span): DenseValue {
+    const out = this.buffers.take();
+    this.machine().oracle.project(this.load(x as Point, span), out);
+    return this.buffers.unload(out);
+  }
+
+  /** See {@link Buffers.load}. */
+  load(point: Point, span: Span): Vector {
+    const dim = (this.dim ??= this.setup.objective!.dim);
+    if (point.length !== dim)
+      fail(
+        span,
+        `this point has ${point.length} coordinates, but the problem has ${dim}`,
+        'Write ℝ^d for the space of the points.',
+      );
+    return this.buffers.load(point);
+  }
+
+  private mixingMatrix(): DenseValue {
+    return (this.weights ??= (this.setup.network!.weights ?? missing('network')).map((row) => row.map(this.A.of)));
+  }
+
+  private get isQuadratic(): boolean {
+    const { objective, facts } = this.setup.objective!;
+    return Boolean(objective!.isQuadratic || facts.quadratic);
+  }
+
+  /** Differentiates the gradient. */
+  private hessian(x: Point, component: number | undefined): DenseValue {
+    const { objective, components, facts } = this.setup.objective!;
+    const isSmooth =
+      this.isQuadratic || Object.keys(facts).some((fact) => TWICE_DIFFERENTIABLE.includes(fact.split('@')[0]));
+    if (!isSmooth || !objective!.over) missing('continuous Hessian');
+    const { field, gradient } = differentiating(this.A);
+    const f = (component === undefined ? objective! : components![component]).over!(field);
+    const partial = (y: Point, j: number): Scalar => {
+      const out = y.map(() => field.of(0));
+      f.gradient(y, out);
+      return out[j];
+    };
+    return x.map((_, j) => gradient((y) => partial(y, j), x));
+  }
+}
+
+/** Selects the oracle for a query that maps a point to a point. For other queries it returns undefined. */
+export function pointQuery(A: Field, expr: ExprOf<'oracle'>): PointQuery | undefined {
+  const { query, of, indexCount, span } = expr;
+  const component = (oracle: Oracle, args: readonly DenseValue[]): number =>
+    componentAt(A, oracle, args[args.length - indexCount], span);
+  switch (query) {
+    case 'sample':
+    case 'compress':
+    case 'inexactGradient':
+      return randomQuery(A, expr, query);
+    case 'gradient':
+      if (of!.role === 'regularizer') return (oracle, x, out) => oracle.functionNamed(of!.symbol).gradient(x, out);
+      if (isOfComponent(expr)) return (oracle, x, out, args) => oracle.component(component(oracle, args), x, out);
+      return (oracle, x, out) => oracle.gradient(x, out);
+    case 'partial':
+      return (oracle, x, out, args) =>
+        oracle.partialGradient(position(A.toNumber(args[1] as Scalar), oracle.coordinates, span), x, out);
+    case 'prox':
+      if (of!.role === 'regularizer') return (oracle, x, out, args) => oracle.prox(x, args[1] as Scalar, out);
+      if (of!.role === 'operator')
+        return (oracle, x, out, args) => oracle.operator(of!.symbol as 'A').resolvent(x, args[1] as Scalar, out);
+      if (isOfComponent(expr))
+        return (oracle, x, out, args) => oracle.componentProx(component(oracle, args), x, args[1] as Scalar, out);
+      return (oracle, x, out, args) => oracle.proximalPoint(x, args[1] as Scalar, out);
+    case 'operator':
+      return (oracle, x, out) => oracle.operator(of!.symbol as 'A').apply(x, out);
+    case 'project':
+    case 'linearMinimizer':
+    case 'steepest':
+      return (oracle, x, out) => oracle[query](x, out);
+    case 'mixingWeight':
+    case 'minimizer':
+    case 'minimum':
+    case 'value':
+    case 'hessian':
+      return undefined;
+  }
+}
+
+function randomQuery(A: Field, expr: ExprOf<'oracle'>, query: 'sample' | 'compress' | 'inexactGradient'): PointQuery {
+  const { indexCount, span } = expr;
+  const hasComponent = sampledComponent(expr) !== undefined;
+  return (oracle, x, out, args, streams) => {
+    const indices = new Array<number>(indexCount);
+    for (let i = 0; i < indexCount; i++) indices[i] = A.toNumber(args[args.length - indexCount + i] as Scalar);
+    const stream = memberStream(streams, query, indices);
+    if (hasComponent) oracle.componentSample(componentAt(A, oracle, args[1], span), x, out, stream);
+    else oracle[query](x, out, stream);
+  };
+}
+
+const isOfComponent = ({ of, indexCount }: ExprOf<'oracle'>): boolean => of?.role === 'objective' && indexCount > 0;
+
+const componentAt = (A: Field, oracle: Oracle, index: DenseValue, span: Span): number =>
+  position(A.toNumber(index as Scalar), oracle.components, span);
+
+function missing(what: string): never {
+  throw new MissingOracleError(`the problem has no ${what}`);
+}
+
+/** Converts an index from 1 to a position from 0. */
+const position = (index: number, count: number, span: Span): number =>
+  Number.isInteger(index) && index >= 1 && index <= count
+    ? index - 1
+    : fail(span, `the index ${index} is not between 1 and ${count}`);

@@ -1,0 +1,302 @@
+/**
+ * Provides a problem setup (the objective with its noise, network and compressor) to a method as a vector space and an
+ * oracle: in float64, in high precision, or on moments.
+ *
+ * On moments, a run propagates the first two moments of random vectors, which gives exact expectations. An arena is the
+ * WebAssembly memory that holds float64 vectors.
+ */
+
+import { UnsupportedError, withoutStackTrace } from '../../common/errors.js';
+import { countWork } from '../../common/work.js';
+import type { Arena } from '../../numerics/arena.js';
+import type { Streams } from '../../numerics/random.js';
+import { fieldSpace } from '../../numerics/spaces/field.js';
+import { floatField, floatSpace, floatsOf, floatVectorFrom, withCommonLayout } from '../../numerics/spaces/float64.js';
+import { type MomentsSpace, momentsSpace, parts } from '../../numerics/spaces/moments.js';
+import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
+import type { Method } from '../definitions/method.js';
+import type { Training } from '../definitions/methodContext.js';
+import { addNoise } from '../problems/addNoise.js';
+import { dot } from '../problems/functions/fieldVectors.js';
+import { StackedRidges } from '../problems/functions/stackedRidges.js';
+import { type Oracle, oracleOf } from '../problems/oracle.js';
+import type { Components, ConcreteProblem, Evaluated, Sampler } from '../problems/oracleDefinition.js';
+import { type Noise, type Objective, type Problem, partOfProblem } from '../problems/problem.js';
+import type { ProblemSetup } from '../problems/problemSetup.js';
+
+/** A problem setup on which a method can run. */
+export interface Interpretation {
+  readonly space: Space;
+  readonly oracle: Oracle;
+  readonly A: Field;
+  /** Set if the space has coordinates. */
+  readonly setup?: ProblemSetup;
+  readonly concrete?: ConcreteProblem;
+  /** Set if the objective is the empirical risk of a training set. It is called at the start of each run. */
+  readonly startTraining?: (method: Method, parameters: object, streams: Streams) => Training;
+  /** A vector of the space with these coordinates. */
+  vectorFrom(coordinates: readonly number[]): Vector;
+  /** Converts a scalar of the space to a number of `A`. For moments, this is its expectation. */
+  reveal(a: Scalar): Scalar;
+}
+
+function unsupported(reason: string): never {
+  throw withoutStackTrace(() => new UnsupportedError(reason));
+}
+
+class ComponentList implements Components {
+  readonly count: number;
+
+  constructor(private readonly functions: readonly Evaluated[]) {
+    this.count = functions.length;
+  }
+
+  value(i: number, x: Vector): Scalar {
+    return this.functions[i].value(x);
+  }
+
+  gradient(i: number, x: Vector, out: Vector): void {
+    this.functions[i].gradient(x, out);
+  }
+}
+
+/** The operations that differ between the spaces with coordinates. */
+interface Coordinates {
+  readonly A: Field;
+  readonly space: Space;
+  items(x: Vector): Scalar[];
+  evaluate(objective: Objective): Evaluated;
+  evaluateAll(components: readonly Objective[]): Components;
+}
+
+/** Returns the view of a problem for a space with coordinates. */
+function concreteProblem(
+  setup: ProblemSetup,
+  { A, space, items, evaluate, evaluateAll }: Coordinates,
+): ConcreteProblem {
+  const { objective: problem, noise, network, compressor } = setup;
+  const objective = problem?.objective && evaluate(problem.objective);
+  const components = problem?.components && evaluateAll(problem.components);
+  const { diagonal, form } = problem?.objective ?? {};
+  return {
+    A,
+    space,
+    items,
+    objective,
+    components,
+    sample: sampler(noise, objective, components, A, items, problem?.minimum),
+    stacked: noise?.sampling && components instanceof StackedRidges ? components : undefined,
+    quadratic: Boolean(diagonal || form || problem?.facts.quadratic),
+    minimum: problem?.minimum === undefined ? undefined : A.of(problem.minimum),
+    weights: network?.weights?.map((row) => row.map(A.of)),
+    part: (of) => partOfProblem(problem, of),
+    problem,
+    noise,
+    compressor,
+  };
+}
+
+function sampler(
+  noise: Noise | undefined,
+  f: Evaluated | undefined,
+  components: Components | undefined,
+  A: Field,
+  items: Coordinates['items'],
+  minimum = Number.NaN,
+): Sampler | undefined {
+  if (noise?.sampling && components)
+    return (x, out, stream) => components.gradient(stream.index(components.count), x, out);
+  const additive = noise?.additive;
+  if (additive && f)
+    return (x, out, stream) => {
+      f.gradient(x, out);
+      addNoise(A, additive, items(out), stream);
+    };
+  const dependent = noise?.dependent;
+  if (dependent && f)
+    return (x, out, stream) => {
+      f.gradient(x, out);
+      dependent(A, items(out), stream, () => A.sub(f.value(x), A.of(minimum)));
+    };
+  // Without noise the stochastic gradient is the gradient, which is a special case of every stochastic setting.
+  return f && !noise ? (x, out) => f.gradient(x, out) : undefined;
+}
+
+/** Interprets a setup in float64, with its vectors in an arena. */
+export function interpretFloat(setup: ProblemSetup, arena: Arena): Interpretation {
+  const space = floatSpace(dimOf(setup).dim, arena);
+  const evaluate = (objective: Objective): Evaluated => {
+    const f = objective.float64(arena);
+    // An objective that does more than one pass over the coordinates counts the rest through its arithmetic or kernels.
+    const work = 20 + 4 * objective.dim;
+    return {
+      value(x) {
+        countWork(work);
+        return f.value(floatsOf(x)) as unknown as Scalar;
+      },
+      gradient(x, out) {
+        countWork(work);
+        f.gradient(floatsOf(x), floatsOf(out));
+      },
+    };
+  };
+  const backEndProblem = concreteProblem(setup, {
+    A: floatField,
+    space,
+    items: (x) => floatsOf(x) as unknown as Scalar[],
+    evaluate,
+    evaluateAll: (components) => StackedRidges.of(components, arena) ?? new ComponentList(components.map(evaluate)),
+  });
+  const direct = setup.noise?.float64?.(arena);
+  const sample: Sampler | undefined = direct && ((x, out, stream) => direct(floatsOf(x), floatsOf(out), stream));
+  const ofComponent = setup.noise?.ofComponent?.(arena);
+  const sampleComponent: ConcreteProblem['sampleComponent'] =
+    ofComponent && ((i, x, out, stream) => ofComponent(i, floatsOf(x), floatsOf(out), stream));
+  return {
+    space,
+    oracle: oracleOf('coordinates', sample ? { ...backEndProblem, sample, sampleComponent } : backEndProblem),
+    A: floatField,
+    setup,
+    concrete: backEndProblem,
+    vectorFrom: (coordinates) => floatVectorFrom(coordinates, arena),
+    reveal: (a) => a,
+  };
+}
+
+/**
+ * Interprets a setup in any arithmetic.
+ *
+ * @throws UnsupportedError if the problem is defined only to float64 accuracy.
+ */
+export function interpretField(setup: ProblemSetup, A: Field): Interpretation {
+  const space = withCommonLayout(fieldSpace(dimOf(setup).dim, A));
+  const evaluate = (objective: Objective): Evaluated =>
+    (objective.over?.(A) ?? unsupported('the problem is known to float64 accuracy only')) as unknown as Evaluated;
+  const concrete = concreteProblem(setup, {
+    A,
+    space,
+    items: (x) => x as unknown as Scalar[],
+    evaluate,
+    evaluateAll: (components) => new ComponentList(components.map(evaluate)),
+  });
+  return {
+    space,
+    oracle: oracleOf('coordinates', concrete),
+    A,
+    setup,
+    concrete,
+    vectorFrom: (coordinates) => coordinates.map(A.of) as unknown as Vector,
+    reveal: (a) => a,
+  };
+}
+
+/**
+ * Computes exact expectations on a diagonal quadratic with additive noise, or on a small quadratic with growing noise.
+ *
+ * @throws {@link UnsupportedError} for other problems.
+ */
+export function interpretMoments(setup: ProblemSetup, A: Field): Interpretation {
+  const { dim, problem } = dimOf(setup);
+  if (setup.noise?.growth) return interpretGrowingNoise(problem!, setup.noise.growth, A);
+  const diagonal = problem?.objective?.diagonal ?? unsupported('moments need a diagonal quadratic');
+  const additive = setup.noise?.additive ?? unsupported('moments need additive noise');
+  const space = momentsSpace(dim, A, additive.variance.map(A.of));
+  const spectrum = diagonal.spectrum.map(A.of);
+  const center = diagonal.center.map(A.of);
+  const centerPoint = { fixed: center, noises: [] } as unknown as Vector;
+  const shift = additive.mean && ({ fixed: additive.mean.map(A.of), noises: [] } as unknown as Vector);
+  const gap = space.zeros();
+  const force = space.zeros();
+  const gradient = (x: Vector, out: Vector): void => space.applyDiagonal(x, spectrum, center, out);
+  const oracle = oracleOf('moments', {
+    space,
+    objective: {
+      value(x) {
+        space.copy(gap, x);
+        space.subtractScaled(gap, A.of(1), centerPoint);
+        gradient(x, force);
+        return space.scalar.mul(A.of(0.5), space.dot(gap, force));
+      },
+      gradient,
+    },
+    sample(x, out) {
+      gradient(x, out);
+      if (shift) space.addScaled(out, A.of(1), shift);
+      space.addNoise(out);
+    },
+    quadratic: true,
+    composite: problem?.proximal !== undefined,
+    proximalPoint(x, step, out) {
+      const length = space.reveal(step);
+      const shrinkFactors = spectrum.map((lambda) =>
+        A.div(A.mul(length, lambda), A.add(A.of(1), A.mul(length, lambda))),
+      );
+      space.applyDiagonal(x, shrinkFactors, center, force);
+      space.copy(out, x);
+      space.subtractScaled(out, A.of(1), force);
+    },
+    weights: setup.network?.weights.map((row) => row.map(A.of)),
+  });
+  return onMoments(space, oracle, A);
+}
+
+/** Multiplying every noise term by a dense Hessian is slower than sampling in more dimensions than this. */
+const MAX_DENSE_DIMENSION = 6;
+
+/**
+ * Noise whose variance depends on the iterate is still uncorrelated with the past. So it contributes to the second moments
+ * like independent noise with its expected variance. Sampling cannot replace this, since the iterates have heavy tails.
+ */
+function interpretGrowingNoise(problem: Problem, growth: NonNullable<Noise['growth']>, A: Field): Interpretation {
+  const { dim, objective, facts, minimum = 0 } = problem;
+  const isQuadratic = (objective?.isQuadratic || facts.quadratic) && dim <= MAX_DENSE_DIMENSION;
+  const f = (isQuadratic && objective?.over?.(A)) || unsupported('moments with growing noise need a small quadratic');
+  const unitVector = (j: number): Scalar[] => Array.from({ length: dim }, (_, i) => A.of(Number(i === j)));
+  const origin = unitVector(-1);
+  const gradientAt = (x: readonly Scalar[]): Scalar[] => {
+    const out = [...origin];
+    f.gradient(x, out);
+    return out;
+  };
+  const offset = gradientAt(origin);
+  const hessian = origin.map((_, j) => gradientAt(unitVector(j)).map((entry, i) => A.sub(entry, offset[i])));
+  const space = momentsSpace(dim, A, new Array<Scalar>(dim).fill(A.of(1)));
+  const gradient = (x: Vector, out: Vector): void => {
+    const { fixed, noises } = parts(x);
+    parts(out).fixed = gradientAt(fixed);
+    parts(out).noises = noises.map((row) => row && hessian.map((column) => dot(A, column, row)));
+  };
+  const force = space.zeros();
+  const value = (x: Vector): Scalar => {
+    const { fixed, noises } = parts(x);
+    gradient(x, force);
+    const fromNoise = space.dot({ fixed: origin, noises } as unknown as Vector, force);
+    return space.scalar.add(f.value(fixed), space.scalar.mul(A.of(0.5), fromNoise));
+  };
+  const sample = (x: Vector, out: Vector): void => {
+    const gap = A.sub(space.reveal(value(x)), A.of(minimum));
+    gradient(x, out);
+    const terms = A.add(A.mul(A.of(growth.gap), gap), A.mul(A.of(growth.gradient), space.reveal(space.dot(out, out))));
+    const variance = A.div(A.add(terms, A.of(growth.constant)), A.of(dim));
+    // Rounding can make a variance of 0 negative.
+    space.addNoise(out, A.compare(variance, A.of(0)) > 0 ? A.sqrt(variance) : A.of(0));
+  };
+  const composite = problem.proximal !== undefined;
+  const backEndProblem = { space, objective: { value, gradient }, sample, quadratic: true, composite };
+  return onMoments(space, oracleOf('moments', backEndProblem), A);
+}
+
+function onMoments(space: MomentsSpace, oracle: Oracle, A: Field): Interpretation {
+  return {
+    space: withCommonLayout(space),
+    oracle,
+    A,
+    vectorFrom: (coordinates) => ({ fixed: coordinates.map(A.of), noises: [] }) as unknown as Vector,
+    reveal: (a) => space.reveal(a),
+  };
+}
+
+function dimOf(setup: ProblemSetup): { dim: number; problem?: Problem } {
+  const problem = setup.objective ?? unsupported('the theorem has no objective to run a method on');
+  return { dim: problem.dim, problem };
+}

@@ -1,0 +1,285 @@
+/**
+ * The library of theorems, scenarios and assumptions, and the matching of scenarios to a theorem.
+ *
+ * A scenario generates instances of one axis of a problem: its objective, noise, network or compressor. A fact is a
+ * property such as `smooth`, optionally with what it is about, as in `lipschitz@set`. A scenario certifies some facts,
+ * rules derive others from them, and the scenario fits a theorem if it has all facts that the theorem assumes. The
+ * large scenarios (`demoOnly`) are normally left out of tests, except as supplements for the facts that they name.
+ */
+
+import { DefinitionError } from '../../common/errors.js';
+import { extensionOf } from '../../common/lazy.js';
+import { didYouMean, listed, ownValue, suggestKnown } from '../../common/suggestions.js';
+import type { Work } from '../definitions/reference.js';
+import type { Theorem } from '../definitions/theorem.js';
+import {
+  type Assumption,
+  type Axis,
+  conditionAssumption,
+  isCondition,
+  type Requirement,
+  requirement,
+} from '../problems/assumption.js';
+import { closure, closureOfNames, type Facts, type Rule } from '../problems/facts.js';
+import type { Scenario } from '../problems/scenario.js';
+import { makesConvex, premisesOf } from './writtenHypotheses.js';
+
+/** Everything that the engines work with. It is passed in, so that they import no theorem or scenario. */
+export interface Library {
+  readonly theorems: Readonly<Record<string, Theorem>>;
+  readonly scenarios: Readonly<Record<string, Scenario>>;
+  readonly assumptions: Readonly<Record<string, Assumption>>;
+  /** The bibliography. */
+  readonly works: Readonly<Record<string, Work>>;
+  /** The names of the user's own scenarios, which are always tested if they satisfy the assumptions. */
+  readonly userScenarios?: readonly string[];
+}
+
+/** Memoizes a function for each library of assumptions. */
+function memoize<K extends object, V>(look: (library: Library, key: K, where: string) => V) {
+  const cache = new WeakMap<Library['assumptions'], WeakMap<K, V>>();
+  return (library: Library, key: K, where = ''): V => {
+    const { assumptions } = library;
+    const found = cache.get(assumptions) ?? new WeakMap<K, V>();
+    cache.set(assumptions, found);
+    if (!found.has(key)) found.set(key, look(library, key, where));
+    return found.get(key)!;
+  };
+}
+
+const rulesOf = memoize((_, assumptions: Library['assumptions']): readonly Rule[] =>
+  Object.values(assumptions).flatMap((assumption) => assumption.implies ?? []),
+);
+
+export const rules = (library: Library): readonly Rule[] => rulesOf(library, library.assumptions);
+
+const closuresOf = memoize(() => new Map<string, ReadonlySet<string>>());
+
+/** The names of all properties that follow from some. */
+export function impliedProperties(library: Library, names: readonly string[]): ReadonlySet<string> {
+  const closures = closuresOf(library, library.assumptions);
+  const key = names.join('\n');
+  if (!closures.has(key)) closures.set(key, closureOfNames(names, rules(library)));
+  return closures.get(key)!;
+}
+
+export function lookUpAssumption(library: Library, { property }: Requirement, where: string): Assumption {
+  const found = isCondition(property) ? conditionAssumption(property) : ownValue(library.assumptions, property);
+  if (!found)
+    throw new DefinitionError({
+      where,
+      problem: `unknown assumption "${property}"`,
+      advice: unknownAssumptionAdvice(library, property),
+    });
+  return found;
+}
+
+/** Names the assumptions with a similar name, or else those whose definition has all words of the unknown name. */
+function unknownAssumptionAdvice({ assumptions }: Library, property: string): string {
+  const terms = property.toLowerCase().split('-');
+  const described = Object.entries(assumptions)
+    .filter(([, { definition }]) => terms.every((term) => definition.toLowerCase().split(/\W+/).includes(term)))
+    .map(([name, { constants = [] }]) =>
+      constants.length > 0 ? `${name}(${constants.map(({ symbol }) => symbol).join(', ')})` : name,
+    );
+  const related = described.length > 0 ? `It occurs in the definition of ${listed(described)}. ` : '';
+  return (
+    `${didYouMean(property, Object.keys(assumptions)) || related}\`boundlab builtins assumptions\` lists all. ` +
+    'Workers, delays and two training sets are stated in the method: see `boundlab new theorem --help` for examples.'
+  );
+}
+
+type Assuming = Pick<Theorem, 'assumptions' | 'claims'>;
+type Needed = { readonly text: string; readonly requirement: Requirement; readonly assumption: Assumption };
+
+/**
+ * Parses and looks up the assumptions of a theorem. `all` includes those of single claims.
+ *
+ * @throws DefinitionError for an unknown assumption, or one with too many constants.
+ */
+export function requirementsOf(
+  library: Library,
+  theorem: Assuming,
+  where: string,
+  which: 'theorem' | 'all' = 'theorem',
+): readonly Needed[] {
+  return (which === 'all' ? allNeeded : needed)(library, theorem, where);
+}
+
+const needed = memoize((library, { assumptions }: Assuming, where) => lookUpAll(library, assumptions, where));
+const allNeeded = memoize((library, { assumptions, claims }: Assuming, where) =>
+  lookUpAll(library, [...assumptions, ...claims.flatMap(({ assumes }) => assumes)], where),
+);
+
+function lookUpAll(library: Library, texts: readonly string[], where: string): readonly Needed[] {
+  const all = [...new Set(texts)].map((text) => {
+    const parsed = requirement(text);
+    const assumption = lookUpAssumption(library, parsed, where);
+    const constants = assumption.constants ?? [];
+    if (parsed.symbols.length > constants.length)
+      throw new DefinitionError({
+        where,
+        problem: `"${text}" has too many constants`,
+        advice: `Write ${parsed.property}${constants.length > 0 ? `(${constants.map((c) => c.symbol).join(', ')})` : ''}.`,
+      });
+    return { text, requirement: parsed, assumption };
+  });
+  // A composite or constrained problem has a minimizer by definition, so assuming one adds nothing. In a scenario, the
+  // fact `minimizer` is stronger: x* minimizes f alone. Requiring it would exclude every active constraint.
+  const facts = all.map(({ requirement }) => requirement.fact);
+  return impliedProperties(library, facts).has('composite') ? all.filter((_, i) => facts[i] !== 'minimizer') : all;
+}
+
+/** All facts that follow from the certified ones. */
+export function allFacts(library: Library, facts: Facts): Facts {
+  const direction = (fact: string): 'upper' | 'lower' | undefined => {
+    const is = library.assumptions[fact.split('@')[0]]?.constants?.[0]?.is;
+    return is === 'exact' ? undefined : is;
+  };
+  return closure(facts, rules(library), direction);
+}
+
+/**
+ * Returns the axes that a theorem needs, each with the scenarios that satisfy its assumptions.
+ *
+ * @param which - `all` includes the large scenarios. With `supplements`, those are the only objectives.
+ */
+export function candidates(
+  library: Library,
+  theorem: Assuming & Pick<Theorem, 'method' | 'problem' | 'system'>,
+  where: string,
+  which: 'ordinary' | 'all' | 'supplements' = 'ordinary',
+): { axis: Axis; scenarios: [string, Scenario][] }[] {
+  const needs = new Map<Axis, string[]>();
+  if (theorem.system?.hasObjective ?? theorem.method ?? theorem.problem) needs.set('objective', []);
+  for (const { requirement, assumption } of requirementsOf(library, theorem, where))
+    needs.set(assumption.axis, [...(needs.get(assumption.axis) ?? []), requirement.fact]);
+  const { problem } = theorem;
+  return [...needs].map(([axis, facts]) => {
+    const all = Object.entries(axis === 'objective' && problem ? ownScenario(problem) : library.scenarios).filter(
+      ([, scenario]) =>
+        scenario.axis === axis &&
+        satisfiesAll(library, scenario, facts) &&
+        isRelevant(library, scenario, facts) &&
+        !isForeign(library, scenario, facts, needs.get('noise')),
+    );
+    if (which === 'all') return { axis, scenarios: all };
+    const ordinary = all.filter(([, { demoOnly }]) => !demoOnly);
+    if (axis !== 'objective') return { axis, scenarios: ordinary };
+    const assumed = impliedProperties(library, facts);
+    const supplements = all.filter(([, scenario]) =>
+      scenario.supplements?.split(' ').some((fact) => assumed.has(fact)),
+    );
+    if (which === 'supplements') return { axis, scenarios: supplements };
+    const isTooSpecial =
+      ordinary.length === 0 ||
+      sharedProperty(
+        library,
+        facts,
+        ordinary.map(([, scenario]) => scenario),
+      );
+    return { axis, scenarios: isTooSpecial ? [...ordinary, ...supplements] : ordinary };
+  });
+}
+
+/** Returns 'convex' or 'quadratic' if all scenarios have that property, although it does not follow from the assumed facts. */
+export function sharedProperty(library: Library, assumed: readonly string[], scenarios: readonly Scenario[]) {
+  const isConvex = assumed.includes('minimizer') && assumed.some(makesConvex);
+  return (['convex', 'quadratic'] as const).find(
+    (property) =>
+      !impliedProperties(library, isConvex ? [...assumed, 'convex'] : assumed).has(property) &&
+      scenarios.every((scenario) => factNames(library, scenario).has(property)),
+  );
+}
+
+const ownScenario = (problem: Scenario): Library['scenarios'] => ({ [problem.title]: problem });
+
+const joined = new WeakMap<Library, WeakMap<Scenario, Library>>();
+
+/** Adds the theorem's own function, if it has one, to the scenarios of a library. */
+export function libraryFor({ problem }: Theorem, library: Library): Library {
+  if (!problem || library.scenarios[problem.title] === problem) return library;
+  const cache = joined.get(library) ?? new WeakMap<Scenario, Library>();
+  joined.set(library, cache);
+  let found = cache.get(problem);
+  if (!found) {
+    found = { ...library, scenarios: extensionOf(library.scenarios) };
+    Object.assign(found.scenarios, ownScenario(problem));
+    cache.set(problem, found);
+  }
+  return found;
+}
+
+/** Tests whether a theorem makes the assumptions for which a scenario is reserved. */
+function isRelevant(library: Library, { onlyFor = [] }: Scenario, assumed: readonly string[]): boolean {
+  return onlyFor.every((alternatives) => alternatives.some((fact) => impliedProperties(library, assumed).has(fact)));
+}
+
+/** The properties that restrict the feasible set. */
+const RESTRICTED_SET = ['box', 'bounded-set', 'feasible-radius', 'simplex'];
+/** The assumptions with which a theorem allows for a feasible set or a penalty. */
+const ALLOWS_CONSTRAINTS = [
+  ...RESTRICTED_SET,
+  'composite',
+  'linearly-minimizable',
+  'proximable',
+  'splittable',
+  'online-losses',
+];
+
+/** Bounds on stochastic gradients, which need a bound on the gradient over the feasible set. */
+export const GRADIENT_LENGTHS = ['bounded-second-moment', 'surely-bounded-gradient'];
+
+/** Whether an objective is outside the theorem although it has every assumed fact. */
+export function isForeign(
+  library: Library,
+  scenario: Scenario,
+  assumed: readonly string[],
+  ofNoise: readonly string[] = [],
+): boolean {
+  if (scenario.axis !== 'objective') return false;
+  const names = factNames(library, scenario);
+  // Stochastic gradients are bounded only where the gradient is.
+  const needsBoundedGradient = [...ofNoise, ...ofNoise.flatMap(premisesOf).flat()].some((fact) =>
+    [...GRADIENT_LENGTHS, 'bounded-moment'].includes(fact),
+  );
+  if (needsBoundedGradient && !names.has('lipschitz@set')) return true;
+  // With a penalty or a feasible set, x* and f* are those of f + h. A scenario that also certifies `minimizer` has h = 0.
+  const isRestricted =
+    RESTRICTED_SET.some((fact) => names.has(fact)) ||
+    (names.has('composite') && !names.has('minimizer')) ||
+    (needsBoundedGradient && !names.has('lipschitz'));
+  if (!isRestricted) return false;
+  const implied = closureOfNames(assumed, rules(library));
+  return !ALLOWS_CONSTRAINTS.some((fact) => implied.has(fact)) && !assumed.some((fact) => fact.endsWith('@set'));
+}
+
+/** Tests whether a scenario has all these properties: declared, implied, or computed for a written-out hypothesis. */
+export function satisfiesAll(library: Library, scenario: Scenario, facts: readonly string[]): boolean {
+  const names = factNames(library, scenario);
+  const has = (fact: string): boolean => names.has(fact);
+  return facts.every((fact) => has(fact) || premisesOf(fact).some((premises) => premises.every(has)));
+}
+
+/** Returns all properties of a scenario, declared or implied. */
+export const factNames = memoize(
+  (library, { satisfies }: Scenario): ReadonlySet<string> => closureOfNames(satisfies, rules(library)),
+);
+
+export function scenarioNamed(library: Library, name: string, where: string): Scenario {
+  const found = ownValue(library.scenarios, name);
+  if (!found)
+    throw new DefinitionError({
+      where,
+      problem: `unknown scenario "${name}"`,
+
+      advice: suggestKnown(name, Object.keys(library.scenarios)),
+    });
+  return found;
+}
+
+/** Returns the name of a scenario in the library. Theorem files refer to the object itself. */
+export function nameOf(library: Library, scenario: Scenario): string {
+  const entry = Object.entries(library.scenarios).find(([, candidate]) => candidate === scenario);
+  return entry?.[0] ?? scenario.title;
+}

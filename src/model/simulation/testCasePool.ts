@@ -1,0 +1,124 @@
+/**
+ * Generates the pool: the test cases that the stages of one check share.
+ *
+ * A scenario generates one part of a problem, such as its objective or its noise, and a combination has one scenario
+ * for each part. The theorem's own examples are its tight cases, which attain its bounds. The effort says how many test
+ * cases to generate.
+ */
+
+import * as fc from 'fast-check';
+import { hash } from '../../numerics/random.js';
+import { type DeclaredCase, isConditional, needsExactMeans } from '../definitions/theorem.js';
+import { requirement } from '../problems/assumption.js';
+import { readUpperCurvature } from '../problems/conditions/upperCurvature.js';
+import { chooseCombinations } from './chooseScenarios.js';
+import type { Effort } from './effort.js';
+import { extremalPopulations } from './extremalPopulations.js';
+import {
+  attemptBudget,
+  combinationsSatisfying,
+  NeverFits,
+  type ScenarioCombination,
+  scenarioCombinations,
+  TestCaseArbitrary,
+} from './generateTestCase.js';
+import { buildSetup, factsOf, resolveDeclaredCase, scenarioLabel, type TheoremUnderTest } from './prepareTestCase.js';
+import { factNames } from './registry.js';
+import type { Entry } from './testRunner.js';
+import { estimatedHypothesis } from './writtenHypotheses.js';
+
+/**
+ * Returns the theorem's own examples, and the same number of generated test cases for each combination of scenarios.
+ * If the chosen combinations miss the assumptions of a single claim, one that satisfies them is added.
+ *
+ * @param round - Other rounds generate other test cases.
+ * @throws {@link NeverFits} if no combination has an admissible test case.
+ */
+export function drawPool(underTest: TheoremUnderTest, seed: number, effort: Effort, round = 0): Entry[] {
+  const { theorem, id } = underTest;
+  const combinations = chooseCombinations(underTest, scenarioCombinations(underTest), effort.settings, seed);
+  const count = Math.max(effort.testCasesEach, Math.round(effort.testCases / combinations.length));
+  const examples = caseEntries(underTest, theorem.tight).map((entry): Entry => ({ ...entry, origin: 'tight' }));
+  const withAttempts = attemptBudget();
+  const generated: Entry[] = [];
+  let failure: NeverFits | undefined;
+  const draw = (combination: ScenarioCombination, size = count): void => {
+    const combinationSeed = hash(seed, id, combination.name, 'round', round);
+    try {
+      generated.push(
+        ...withAttempts((attempts) => sampleCombination(underTest, combination, combinationSeed, size, attempts)),
+      );
+    } catch (error) {
+      if (!(error instanceof NeverFits)) throw error;
+      failure ??= error;
+    }
+  };
+  const indefinite = indefiniteQuadratics(underTest);
+  for (const combination of combinations) if (combination.name !== indefinite?.name) draw(combination);
+  if (indefinite) draw(indefinite, Math.max(count, INDEFINITE_COUNT));
+  for (const { assumes } of theorem.claims) {
+    const isCovered = (): boolean => generated.some((entry) => satisfies(underTest, entry, assumes));
+    if (assumes.length === 0 || isCovered()) continue;
+    const order = ({ name }: ScenarioCombination): number => hash(seed, id, name, round) >>> 0;
+    for (const combination of combinationsSatisfying(underTest, assumes).sort((a, b) => order(a) - order(b)))
+      if (!isCovered()) draw(combination);
+  }
+  if (generated.length === 0 && failure) throw failure;
+  return [...examples, ...generated, ...extremalPopulations(underTest, hash(seed, id, round))];
+}
+
+/** In about half of the indefinite quadratics, the eigenvalue of the largest magnitude is negative. */
+const INDEFINITE_COUNT = 12;
+
+/** Only these problems are certified to satisfy an upper bound L on the Hessian without being L-smooth. */
+function indefiniteQuadratics(underTest: TheoremUnderTest): ScenarioCombination | undefined {
+  const estimated = estimatedHypothesis(underTest.theorem);
+  if (!estimated || !readUpperCurvature(requirement(estimated).property)) return undefined;
+  return combinationsSatisfying(underTest, ['quadratic']).find(({ parts }) =>
+    parts.every(([, , scenario]) => !factNames(underTest.library, scenario).has('convex')),
+  );
+}
+
+/** Whether a test case has the properties that some assumptions name. */
+function satisfies(underTest: TheoremUnderTest, { testCase }: Entry, assumptions: readonly string[]): boolean {
+  const facts = factsOf(underTest.library, buildSetup(underTest, testCase.instance));
+  return assumptions.every((text) => requirement(text).fact in facts);
+}
+
+/** A run of at most this many iterations has so few sample paths that they can be enumerated. */
+const SHORT = 4;
+
+function sampleCombination(
+  underTest: TheoremUnderTest,
+  combination: ScenarioCombination,
+  seed: number,
+  count: number,
+  attempts: number,
+): Entry[] {
+  const { claims, observe, system, horizon, training } = underTest.theorem;
+  const sample = (origin: Entry['origin'], numRuns: number, range: readonly [number, number]): Entry[] =>
+    fc
+      .sample(new TestCaseArbitrary(underTest, [combination], { horizon: range, attempts }), {
+        seed: hash(seed, origin),
+        numRuns,
+        examples: [],
+      })
+      .map((testCase) => ({ testCase, scenario: combination.name, origin }));
+  const [first, ...others] = sample('drawn', count, horizon);
+  const hasExpectation = !observe && claims.some(({ quantifier }) => quantifier.kind === 'in-expectation');
+  const short = hasExpectation
+    ? sample('short', training || (system && claims.some(needsExactMeans)) || claims.some(isConditional) ? count : 1, [
+        horizon[0],
+        Math.max(horizon[0], SHORT),
+      ])
+    : [];
+  return [first, ...short, ...others];
+}
+
+/** Converts test cases that a theorem lists. */
+export function caseEntries(underTest: TheoremUnderTest, on: DeclaredCase | readonly DeclaredCase[]): Entry[] {
+  return [on].flat().map((declaredCase) => {
+    const testCase = resolveDeclaredCase(underTest, declaredCase as DeclaredCase);
+    return { testCase, scenario: scenarioLabel(testCase.instance), origin: 'case' };
+  });
+}

@@ -1,0 +1,281 @@
+/** Runs a method once, and evaluates the measures (the quantities that claims are about) along its trajectory. */
+
+import { DefinitionError, formatValue } from '../../common/errors.js';
+import { extensibleCopy } from '../../common/records.js';
+import { countWork } from '../../common/work.js';
+import { compile, freeSymbols, initialKey, previousKey } from '../../language/ir/formula.js';
+import type { Streams } from '../../numerics/random.js';
+import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
+import type { Measure } from '../definitions/measure.js';
+import type { BoundMethod, Method } from '../definitions/method.js';
+import { parameterFormula } from '../definitions/method.js';
+import type { MethodContext, Observer, RunView } from '../definitions/methodContext.js';
+import type { Measurements } from '../definitions/theorem.js';
+import type { Problem } from '../problems/problem.js';
+import type { Started } from './compile/method.js';
+import type { Interpretation } from './interpret.js';
+import { MEASURE_ROUNDING } from './tolerances.js';
+
+export interface TrajectoryPlan {
+  readonly method: Method;
+  /** The method's parameters, made by `methodParameters`. */
+  readonly parameters: Readonly<Record<string, unknown>>;
+  readonly measures: readonly Measure[];
+  /** The iterations whose rows are returned, in ascending order. */
+  readonly at: readonly number[];
+  readonly horizon: number;
+  /** Also give each symbol's value in the row before under its `previousKey`. */
+  readonly previous: boolean;
+  /** Also give the absolute rounding error of each symbol, in float64. */
+  readonly roundingErrors: boolean;
+  /** Receives the last row of each of those iterations, and stops the run by returning true. */
+  readonly until?: (measurements: Measurements) => boolean | undefined;
+}
+
+export interface Trajectory {
+  /** The values measured at k = 0, each under its `initialKey`. */
+  readonly initial: Measurements;
+  readonly rows: readonly Measurements[];
+  /** The absolute rounding errors of the symbols in each row. */
+  readonly roundingErrors: readonly RoundingErrors[];
+}
+
+/** Absolute rounding errors by symbol, where they are known. */
+type RoundingErrors = Readonly<Record<string, number>>;
+
+/**
+ * Evaluates the parameters of a method in an arithmetic.
+ *
+ * @param formulas - The formulas that differ from the defaults.
+ */
+export function methodParameters(
+  method: Method,
+  formulas: BoundMethod['with'],
+  scope: Readonly<Record<string, Scalar>>,
+  A: Field,
+): Record<string, unknown> {
+  const withCounter = extensibleCopy(scope);
+  const scopeAt = (k: number): typeof scope => {
+    withCounter.k = A.of(k);
+    return withCounter;
+  };
+  return Object.fromEntries(
+    Object.entries(method.parameters).map(([name, [kind]]) => {
+      const formula = parameterFormula({ method, with: formulas }, name);
+      const evaluate = compile(formula, A);
+      if (kind === 'integer') {
+        const rounded = (all: typeof scope): number => Math.round(A.toNumber(evaluate(all)));
+        if (!freeSymbols(formula).includes('k')) return [name, rounded(scope)];
+        // An integer such as the length of an epoch may depend on the iteration.
+        const integers: number[] = [];
+        return [name, (k: number) => (integers[k] ??= rounded(scopeAt(k)))];
+      }
+      if (kind === 'scalar') return [name, evaluate(scope)];
+      if (!freeSymbols(formula).includes('k')) {
+        const constant = evaluate(scope);
+        return [name, () => constant];
+      }
+      const values: Scalar[] = [];
+      return [name, (k: number) => (values[k] ??= evaluate(scopeAt(k)))];
+    }),
+  );
+}
+
+type Visit = NonNullable<Observer['each']>;
+
+/** The overhead of starting a run, of an iteration, and of reading a measure. Their arithmetic counts itself. */
+const WORK = { start: 1500, iteration: 25, measure: 80 };
+
+/** Fewer iterations are faster one by one. */
+const MIN_SKIP = 4;
+
+/** Iterates from x_k to x_stop, for k < stop, and calls the observers in between. This is the hot loop. */
+function advance({ step, skip }: Started, each: readonly Visit[], x: Vector, k: number, stop: number): number {
+  if (skip && each.length === 0 && stop - k >= MIN_SKIP) {
+    if (k === 0) step(x, k++);
+    skip(stop - k - 1);
+    k = stop - 1;
+  }
+  for (;;) {
+    countWork(WORK.iteration);
+    step(x, k);
+    if (++k === stop) return k;
+    for (let i = 0; i < each.length; i++) each[i](x, k);
+  }
+}
+
+/** Runs the method once, and evaluates the measures at the planned iterations. */
+export function trajectory(
+  plan: TrajectoryPlan,
+  problem: Problem,
+  scope: Readonly<Record<string, Scalar>>,
+  interpretation: Interpretation,
+  streams: Streams,
+): Trajectory {
+  const { space, oracle, A, vectorFrom, reveal, setup } = interpretation;
+  countWork(WORK.start);
+  const training = interpretation.startTraining?.(plan.method, plan.parameters, streams);
+  const x = vectorFrom(problem.start);
+  const start = vectorFrom(problem.start);
+  const concrete = setup && { setup, scope, iterate: x, system: undefined, onChoice: undefined };
+  const context: MethodContext = { space, oracle, start, streams, concrete };
+  const started = plan.method.init(context, plan.parameters as never);
+  const running: Started = typeof started === 'function' ? { step: started, views: {} } : (started ?? {});
+  const { step, views } = running;
+  if (typeof step !== 'function')
+    throw new DefinitionError({
+      where: `method ${plan.method.title}`,
+      problem: `init must return the step function (x, k) => ..., but it returned ${formatValue(started)}`,
+    });
+  const view: RunView = {
+    space,
+    oracle,
+    start,
+    streams,
+    concrete,
+    training,
+    views,
+    minimizer: () => vectorFrom(problem.minimizer ?? missing('minimizer')),
+    minimum: () => A.of(problem.minimum ?? missing('minimum')),
+    scope,
+    parameters: plan.parameters,
+  };
+  const observers = plan.measures.map((measure) =>
+    observer(measure.title, (plan.roundingErrors && measure.startWithRounding?.(view)) || measure.start(view)),
+  );
+  const each: Visit[] = [];
+  for (const observer of observers) if (observer.each) each.push(observer.each);
+
+  const { names, first, before } = symbolsFor(plan.measures);
+  const rows: Measurements[] = [];
+  const roundingErrors: RoundingErrors[] = [];
+  let initial: Record<string, Scalar> = {};
+  let valuesBefore: Measured[] = [];
+  let errorsBefore: number[] = [];
+  const { at, horizon, previous } = plan;
+  const evaluated = previous ? withPredecessors(at) : at;
+  let next = 0;
+  let nextEvaluated = 0;
+  for (let k = 0; ; k = advance(running, each, x, k, Math.min(evaluated[nextEvaluated] ?? horizon, horizon))) {
+    for (const visit of each) visit(x, k);
+    const isEvaluated = k === evaluated[nextEvaluated];
+    if (isEvaluated) nextEvaluated++;
+    const isStopped = (isEvaluated || k === 0) && observe(k, isEvaluated);
+    if (k === horizon || next === at.length || isStopped) break;
+  }
+  return { initial, rows, roundingErrors };
+
+  /** Reads the measures, and returns whether the plan's stopping condition holds. */
+  function observe(k: number, isEvaluated: boolean): boolean {
+    countWork(WORK.measure * observers.length);
+    const values = observers.map(({ read }) => revealed(read(x, k)));
+    let isStopped = false;
+    if (k === 0) initial = numbersIn(first, values);
+    if (isEvaluated) {
+      const rowErrors = observers.map(roundingErrorOf);
+      if (k === at[next]) {
+        next++;
+        emit(k, values, rowErrors);
+        isStopped = plan.until?.(rows.at(-1)!) === true;
+      }
+      errorsBefore = rowErrors;
+    }
+    valuesBefore = values;
+    return isStopped;
+  }
+
+  function revealed(value: Measured): Measured {
+    return isList(value) ? value.map(reveal) : reveal(value);
+  }
+
+  /** Returns the absolute rounding error of the value that was just read, from the size of its terms. */
+  function roundingErrorOf({ rounding }: Observer): number {
+    const size = rounding ? Math.abs(A.toNumber(rounding())) : 0;
+    // An overflow means that the run diverged, which is not a rounding error.
+    return Number.isFinite(size) ? MEASURE_ROUNDING * size : 0;
+  }
+
+  function emit(k: number, values: readonly Measured[], rowErrors: readonly number[]): void {
+    const shared: Record<string, number | Scalar> = { k };
+    numbersIn(names, values, shared);
+    if (previous && k > 0) numbersIn(before, valuesBefore, shared);
+    const errors: Record<string, number> = {};
+    for (let i = 0; i < rowErrors.length; i++) {
+      if (!observers[i].rounding) continue;
+      errors[names[i]] = rowErrors[i];
+      if (previous && k > 0) errors[before[i]] = errorsBefore[i];
+    }
+    const length = values.find(isList)?.length;
+    if (length === undefined) {
+      rows.push(shared);
+      roundingErrors.push(errors);
+      return;
+    }
+    for (let i = 0; i < length; i++) {
+      const row = extensibleCopy(shared);
+      row.i = i;
+      for (const [at, value] of values.entries()) if (isList(value)) row[names[at]] = value[i];
+      rows.push(row);
+      roundingErrors.push(errors);
+    }
+  }
+}
+
+const symbols = new WeakMap<readonly Measure[], Record<'names' | 'first' | 'before', readonly string[]>>();
+
+/**
+ * Returns the keys of the measures now, at the start and one iteration earlier. They are cached, since new strings are
+ * slow as keys.
+ */
+function symbolsFor(measures: readonly Measure[]) {
+  let cached = symbols.get(measures);
+  if (!cached) {
+    const names = measures.map(({ symbol }) => symbol);
+    symbols.set(measures, (cached = { names, first: names.map(initialKey), before: names.map(previousKey) }));
+  }
+  return cached;
+}
+
+/** The value of a measure: a number, or one for each component. */
+type Measured = Scalar | readonly Scalar[];
+const isList = (value: Measured): value is readonly Scalar[] => Array.isArray(value);
+
+/** Copies the scalar values to `out` under their names, and skips lists. */
+function numbersIn<T extends Record<string, number | Scalar>>(
+  names: readonly string[],
+  values: readonly Measured[],
+  out: T = {} as T,
+): T {
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i];
+    if (!isList(value)) (out as Record<string, Scalar>)[names[i]] = value;
+  }
+  return out;
+}
+
+/** Adds the preceding iteration to each iteration. */
+function withPredecessors(at: readonly number[]): readonly number[] {
+  const steps: number[] = [];
+  for (const k of at) {
+    if (k > 0 && steps.at(-1) !== k - 1) steps.push(k - 1);
+    steps.push(k);
+  }
+  return steps;
+}
+
+function observer(title: string, started: ReturnType<Measure['start']>): Observer {
+  const found = typeof started === 'function' ? { read: started } : started;
+  if (typeof found?.read === 'function') return found;
+  throw new DefinitionError({
+    where: `measure "${title}"`,
+    problem: `start must return a function, but it returned ${formatValue(found)}`,
+  });
+}
+
+function missing(what: string): never {
+  throw new DefinitionError({
+    where: 'assumes',
+    problem: `the claim uses the ${what}, which need not exist under these assumptions`,
+    advice: "Add the assumption 'minimizer'.",
+  });
+}

@@ -1,0 +1,189 @@
+/**
+ * Tests whether scenarios really have the properties and constants that they declare.
+ *
+ * A scenario generates instances of one axis of a problem: its objective, noise, network or compressor. A setup is a
+ * problem that is built from such instances. Its facts are its declared properties with their constants.
+ */
+
+import { DefinitionError, formatValue, ScenarioError, UnsupportedError } from '../../common/errors.js';
+import { ownValue, suggestKnown } from '../../common/suggestions.js';
+import { plainKernels } from '../../numerics/kernels.js';
+import { hash, type Stream, stream } from '../../numerics/random.js';
+import { type Assumption, AXES } from '../problems/assumption.js';
+import { sample } from '../problems/generators.js';
+import type { Problem } from '../problems/problem.js';
+import type { ProblemSetup } from '../problems/problemSetup.js';
+import type { Scenario } from '../problems/scenario.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
+import { type Library, satisfiesAll, scenarioNamed } from './registry.js';
+import { findViolation } from './spotCheckCondition.js';
+import { catchUnsupported } from './testRunner.js';
+
+/** The result of {@link auditScenario}. */
+export interface ScenarioAudit {
+  readonly schema: 'boundlab/audit@1';
+  readonly scenario: string;
+  readonly title: string;
+  readonly instances: number;
+  readonly verdict: 'holds' | 'violated';
+  readonly properties: readonly PropertyAudit[];
+}
+
+export interface PropertyAudit {
+  /** 'smooth', 'smooth@each' */
+  readonly property: string;
+  readonly verdict: 'holds' | 'violated';
+  /** A description of the violation, and the instance on which it occurs. */
+  readonly found?: string;
+  readonly instance?: unknown;
+}
+
+/** Tests every property that a scenario declares, on random instances. */
+export function auditScenario(
+  name: string,
+  library: Library,
+  { seed = 1, instances = 20 }: { seed?: number; instances?: number } = {},
+): ScenarioAudit {
+  const scenario = scenarioNamed(library, name, `scenario ${name}`);
+  const found = new Map<string, { violation: string; instance: unknown }>();
+  for (let i = 0; i < instances; i++) {
+    const instance = sample(scenario.instance, hash(seed, name, i));
+    scenario.instance.check(JSON.parse(JSON.stringify(instance)), `scenario ${name}`, {});
+    const problem = scenario.axis === 'objective' ? undefined : host(library, scenario, seed + i);
+    const setup = { objective: problem, [scenario.axis]: scenario.build(instance, problem) } as ProblemSetup;
+    expectObjective(setup, name);
+    for (const property of scenario.satisfies) {
+      if (found.has(property)) continue;
+      const constants = setup[scenario.axis]?.facts[property];
+      const violation = constants
+        ? violationOf(library, setup, property, constants, `scenario ${name}`)
+        : `no fact: build() must give constants for "${property}", or [] where it has none`;
+      if (violation !== undefined) found.set(property, { violation, instance });
+    }
+  }
+  const properties = scenario.satisfies.map((property): PropertyAudit => {
+    const failure = found.get(property);
+    if (!failure) return { property, verdict: 'holds' };
+    return { property, verdict: 'violated', found: failure.violation, instance: failure.instance };
+  });
+  return {
+    schema: 'boundlab/audit@1',
+    scenario: name,
+    title: scenario.title,
+    instances,
+    verdict: found.size > 0 ? 'violated' : 'holds',
+    properties,
+  };
+}
+
+/** Scenarios in JavaScript are not type-checked, so `build` could return anything as the objective. */
+function expectObjective({ objective: problem }: ProblemSetup, name: string): void {
+  const f: unknown = problem?.objective;
+  if (f === undefined || typeof (f as Problem['objective'])?.float64 === 'function') return;
+  throw new DefinitionError({
+    where: `scenario ${name}, build`,
+    expected: 'an objective, such as diagonalQuadratic([1]) from boundlab/functions',
+    received:
+      f === null || typeof f !== 'object' ? formatValue(f) : `an object of ${Object.keys(f).join(', ') || 'nothing'}`,
+  });
+}
+
+/**
+ * Tests all properties that the scenarios of a counterexample declare, before a theorem is reported as violated.
+ *
+ * @throws ScenarioError if one of them is false.
+ */
+export function auditTestCase(underTest: TheoremUnderTest, { instance }: TestCase): void {
+  const setup = buildSetup(underTest, instance);
+  for (const axis of AXES) {
+    const located = instance[axis];
+    if (!located) continue;
+    for (const [property, constants] of Object.entries(setup[axis]?.facts ?? {})) {
+      const violation = violationOf(underTest.library, setup, property, constants, `scenario ${located.scenario}`);
+      if (violation === undefined) continue;
+      throw new ScenarioError({
+        where: `scenario ${located.scenario}`,
+        problem: `the scenario declares ${property}(${constants.join(', ')}), but ${violation}`,
+        advice: `${located.beyond ? 'This instance is outside the range that the scenario generates.' : `The scenario is wrong, not ${underTest.id}.`} Instance: ${JSON.stringify(located.instance)}`,
+      });
+    }
+  }
+}
+
+function violationOf(
+  library: Library,
+  setup: ProblemSetup,
+  fact: string,
+  constants: readonly number[],
+  where: string,
+): string | undefined {
+  const [property, target = ''] = fact.split('@');
+  const assumption = ownValue(library.assumptions, property);
+  if (!assumption)
+    throw new DefinitionError({
+      where,
+      problem: `unknown assumption "${property}"`,
+      advice: suggestKnown(property, Object.keys(library.assumptions)),
+    });
+  if (constants.some(Number.isNaN)) return 'a constant that is not a number';
+  const nanReason = notANumber(setup.objective);
+  if (nanReason) return nanReason;
+  const found = catchUnsupported(() =>
+    testAssumption(assumption, setup, constants, stream('audit', where, fact), target),
+  );
+  return found instanceof UnsupportedError ? undefined : found;
+}
+
+/** Tests one assumption with given constants. Returns a description of the violation, if it finds one. */
+export function testAssumption(
+  { axis, holds = [], constants: declared = [], audit }: Assumption,
+  setup: ProblemSetup,
+  constants: readonly number[],
+  stream: Stream,
+  target: string,
+): string | undefined {
+  if (audit) return audit(setup, constants, stream, target);
+  // A setup without noise satisfies the assumptions on noise. A compressor needs a problem for its dimension.
+  if (!setup.objective || (axis !== 'noise' && !setup[axis]))
+    return `there is no ${setup.objective ? axis : 'problem'}`;
+  const values = Object.fromEntries(declared.map(({ symbol }, i) => [symbol, constants[i]]));
+  for (const condition of holds) {
+    const found = catchUnsupported(() => findViolation(condition, values, setup, stream, target));
+    if (found instanceof UnsupportedError) return found.reason;
+    if (found !== undefined) return `"${condition.text}" is false${found}`;
+  }
+  return undefined;
+}
+
+/** All comparisons with NaN are false, so no test of a property would notice one. */
+function notANumber(problem: Problem | undefined): string | undefined {
+  if (!problem) return undefined;
+  const { dim, start, minimizer = [], minimum = 0, objective } = problem;
+  if ([...start, ...minimizer, minimum].some(Number.isNaN))
+    return 'an initial point, minimizer or minimum that is not a number';
+  if (!objective) return undefined;
+  const { value, gradient } = objective.float64(plainKernels);
+  const at = plainKernels.copyIn(start);
+  const g = new Float64Array(dim);
+  gradient(at, g);
+  return [value(at), ...g].some(Number.isNaN)
+    ? 'a value or gradient at the initial point that is not a number'
+    : undefined;
+}
+
+/** Returns a problem with the properties that a noise, network or compressor needs. */
+function host(library: Library, { needs }: Scenario, seed: number): Problem {
+  const fitting = Object.values(library.scenarios).filter(
+    (other) =>
+      other.axis === 'objective' &&
+      !other.demoOnly &&
+      satisfiesAll(library, other, needs.length > 0 ? needs : ['quadratic']),
+  );
+  const chosen = fitting[seed % fitting.length];
+  if (!chosen)
+    throw new DefinitionError({
+      where: 'scenario',
+      problem: `no objective in the library satisfies ${needs.join(', ')}`,
+    });
+  return chosen.build(sample(chosen.instance, seed)) as Problem;
+}

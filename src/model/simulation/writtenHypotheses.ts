@@ -1,0 +1,237 @@
+/**
+ * Computes the constants with which a problem satisfies a written-out hypothesis that has no name in the library.
+ *
+ * They are certified if the hypothesis follows from the problem's properties (`problems/conditions/certificates.ts`).
+ * If no property implies it, they are estimated at random points, and a failing test is then no counterexample.
+ * An upper bound on the Hessian is certified on quadratics, and estimated on other problems.
+ */
+
+import { UnsupportedError } from '../../common/errors.js';
+import { memoizeByText } from '../../common/lazy.js';
+import { START } from '../../language/check/condition.js';
+import { evaluate, freeSymbols } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { contains, isApply, isQuery, isScalar, mentions, references } from '../../language/ir/traverse.js';
+import { pow } from '../../numerics/pow.js';
+import { stream } from '../../numerics/random.js';
+import type { Theorem } from '../definitions/theorem.js';
+import { conditionAssumption, isCondition, type Requirement, requirement } from '../problems/assumption.js';
+import {
+  type Certificate,
+  certificatesOf,
+  isConvexWithMinimizer,
+  type KnownValues,
+} from '../problems/conditions/certificates.js';
+import type { BoundDirection } from '../problems/conditions/constants.js';
+import type { SizeBound } from '../problems/conditions/sizeBounds.js';
+import { oraclesIn } from '../problems/conditions/targets.js';
+import { largestCurvature, readUpperCurvature } from '../problems/conditions/upperCurvature.js';
+import type { Facts } from '../problems/facts.js';
+import type { ProblemSetup } from '../problems/problemSetup.js';
+import { findViolation } from './spotCheckCondition.js';
+import { CERTIFIED_MARGIN, ESTIMATE_MARGIN } from './tolerances.js';
+
+type Values = Record<string, number>;
+
+/** The fact of a condition on another function than the objective ends in the name of that function. */
+const isWrittenOut = (fact: string): boolean => isCondition(fact) && !fact.includes('@');
+
+const certificatesFor = ({ property, target }: Requirement): readonly Certificate[] =>
+  isCondition(property) && !target ? certificatesOf(property).certificates : [];
+
+/** Tests for an inequality in values and gradients of the objective, its components and its noise, without a certificate. */
+function isEstimated(need: Requirement): boolean {
+  if (!isCondition(need.property) || need.target || certificatesFor(need).length > 0) return false;
+  const [condition] = conditionAssumption(need.property).holds!;
+  const calls = oraclesIn(condition);
+  return (
+    isApply(condition.holds, '<=', '>=') &&
+    condition.holds.args.every(isScalar) &&
+    !contains(condition.holds, ({ type }) => type.kind === 'matrix') &&
+    calls.length > 0 &&
+    calls.every(
+      (call) =>
+        isQuery(call, 'value', 'gradient', 'sample', 'minimum', 'minimizer') &&
+        (call.of?.role ?? 'objective') === 'objective',
+    )
+  );
+}
+
+/**
+ * Returns the lists of facts, each of which lets a scenario compute the constants of a written-out hypothesis. There is no
+ * list for any other fact.
+ */
+export const premisesOf = memoizeByText((fact): readonly (readonly string[])[] => {
+  if (!isWrittenOut(fact)) return [];
+  const need = requirement(fact);
+  if (!isEstimated(need)) return certificatesFor(need).map(({ needs }) => needs);
+  const { axis, holds } = conditionAssumption(fact);
+  const needs = oraclesIn(holds![0]).flatMap(({ query, indexCount }) => [
+    ...(indexCount > 0 ? ['finite-sum'] : []),
+    ...(query === 'minimizer' ? ['minimizer'] : query === 'minimum' ? ['bounded-below'] : []),
+  ]);
+  return [axis === 'objective' ? needs : []];
+});
+
+/** Tests whether a fact is a written-out hypothesis under which a function with a minimizer is convex. */
+export const makesConvex = (fact: string): boolean => isWrittenOut(fact) && isConvexWithMinimizer(fact);
+
+/**
+ * Tests whether the constants of a fact can be loosened without limit. The a of `G/(1 - a)` cannot, since the coefficient
+ * changes its sign at 1.
+ */
+export const hasMonotoneConstants = memoizeByText((fact): boolean => {
+  const isOfConstants = (part: Expr): boolean =>
+    references(part).some(({ variable }) => variable.role === 'parameter') &&
+    !contains(part, (inner) => inner.op === 'oracle' || !isScalar(inner));
+  const mayChangeSign = (part: Expr): boolean => isApply(part, 'subtract', 'negate', 'log') && isOfConstants(part);
+  return !isWrittenOut(fact) || !contains(conditionAssumption(fact).holds![0].holds, mayChangeSign);
+});
+
+/** One test problem with all of its properties. */
+export interface KnownProblem {
+  readonly setup: ProblemSetup;
+  readonly facts: Facts;
+}
+
+/** Returns the certificate of an upper bound on the Hessian of a quadratic. */
+function curvatureCertificate({ property }: Requirement, { setup, facts }: KnownProblem) {
+  const bound = readUpperCurvature(property);
+  const curvature = bound && largestCurvature(setup, facts);
+  return bound && curvature !== undefined ? { bound, factors: [curvature] } : undefined;
+}
+
+/** Returns a hypothesis of a theorem that some test problem, or the given one, is not certain to satisfy. */
+export function estimatedHypothesis(
+  { assumptions, claims, problem }: Theorem,
+  known?: () => KnownProblem,
+): string | undefined {
+  const texts = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
+  return texts.find((text) => {
+    const need = requirement(text);
+    return isEstimated(need) && !(known && curvatureCertificate(need, known()));
+  });
+}
+
+/**
+ * Returns the constants of a written-out hypothesis in their order, or undefined if the problem is not found to satisfy it.
+ *
+ * @param seed - Determines the constants that the hypothesis leaves free, and the choice between certificates.
+ */
+export function computeHypothesis(
+  need: Requirement,
+  setup: ProblemSetup,
+  facts: Facts,
+  seed: string,
+): readonly number[] | undefined {
+  const { objective: problem, noise } = setup;
+  const { constants = [] } = conditionAssumption(need.property);
+  if (!problem?.objective) return undefined;
+  const random = stream('hypothesis', seed);
+  const drawn = Object.fromEntries(constants.map(({ symbol }) => [symbol, pow(10, 1 - 4 * random.uniform())]));
+  const directions = new Map(constants.map(({ symbol, is }) => [symbol, is]));
+  const inOrder = (values: Values | undefined) => values && constants.map(({ symbol }) => values[symbol]);
+  const hasAll = (needs: readonly string[]): boolean => needs.every((fact) => fact in facts);
+  const sizes = { d: problem.dim, n: problem.components?.length ?? Number.NaN };
+  if (isEstimated(need)) {
+    const certificate = curvatureCertificate(need, { setup, facts });
+    if (certificate) return inOrder(solve(certificate.bound, certificate.factors, { ...sizes, ...drawn }, directions));
+    return premisesOf(need.fact).some(hasAll) ? inOrder(estimate(need.property, setup, drawn, directions)) : undefined;
+  }
+  const known: KnownValues = { facts, constants: { ...problem.constants, ...noise?.constants, ...sizes } };
+  const choices = certificatesFor(need)
+    .filter(({ needs }) => hasAll(needs))
+    .map(({ factors }) => factors(known))
+    .filter((factors) => factors.every((factor) => factor >= 0 && factor < Infinity));
+  // Keep the certificates that no other one improves in every term.
+  const isBetter = (a: number[], b: number[]): boolean => a.every((x, j) => x <= b[j]) && a.some((x, j) => x < b[j]);
+  const best = choices.filter((factors) => !choices.some((other) => isBetter(other, factors)));
+  if (best.length === 0) return undefined;
+  const { bound } = certificatesOf(need.property);
+  return inOrder(solve(bound!, best[random.index(best.length)], { ...sizes, ...drawn }, directions));
+}
+
+/** Chooses one constant of each term so that its coefficient reaches the certified factor. The others keep their drawn values. */
+function solve(
+  { lesser, greater }: SizeBound,
+  factors: readonly number[],
+  values: Values,
+  directions: ReadonlyMap<string, BoundDirection>,
+): Values | undefined {
+  const suffices = (j: number, at: Values): boolean => {
+    const [scale, coefficient] = [lesser, greater[j]].map((term) => evaluate(term.coefficient, at));
+    return scale > 0 && coefficient < Infinity && coefficient >= CERTIFIED_MARGIN * scale * factors[j];
+  };
+  const solved = new Set<string>();
+  for (const j of greater.keys()) {
+    const symbols = [greater[j], lesser]
+      .flatMap(({ coefficient }) => freeSymbols(coefficient))
+      .filter((symbol) => directions.has(symbol) && directions.get(symbol) !== 'exact');
+    const symbol = symbols.find((symbol) => !solved.has(symbol)) ?? symbols[0];
+    const isFree = factors[j] === 0 || solved.has(symbol);
+    if (symbol === undefined || (isFree && suffices(j, values))) continue;
+    values[symbol] = tightest(directions.get(symbol)!, EXACT_SEARCH, (value) =>
+      suffices(j, { ...values, [symbol]: value }),
+    );
+    solved.add(symbol);
+  }
+  return greater.every((_, j) => suffices(j, values)) ? values : undefined;
+}
+
+/** A bisection on the values from 2^-exponent to 2^exponent. */
+interface Bisection {
+  readonly exponent: number;
+  readonly steps: number;
+}
+
+const EXACT_SEARCH: Bisection = { exponent: 250, steps: 56 };
+const ROUGH_SEARCH: Bisection = { exponent: 40, steps: 10 };
+
+/** Returns the smallest upper bound or the largest lower bound that passes a test. It is the loosest one if none passes. */
+function tightest(is: BoundDirection, { exponent, steps }: Bisection, passes: (value: number) => boolean): number {
+  let [loose, tight] = is === 'upper' ? [exponent, -exponent] : [-exponent, exponent];
+  for (let step = 0; step < steps; step++) {
+    const middle = (loose + tight) / 2;
+    if (passes(pow(2, middle))) loose = middle;
+    else tight = middle;
+  }
+  return pow(2, loose);
+}
+
+/** An estimate must also pass at these multiples of the initial distance, which reveals most constants that do not exist. */
+const OTHER_SCALES = [1e-2, 1e2];
+
+/** In more dimensions, or with more components, random points come nowhere near the worst ones. */
+const LARGEST_ESTIMATED = 8;
+
+/** Estimates the first constant that can be loosened, from points near the initial point and the minimizer. */
+function estimate(
+  text: string,
+  setup: ProblemSetup,
+  values: Values,
+  directions: ReadonlyMap<string, BoundDirection>,
+): Values | undefined {
+  const [condition] = conditionAssumption(text).holds!;
+  const problem = setup.objective!;
+  if (problem.dim > LARGEST_ESTIMATED || (problem.components?.length ?? 0) > LARGEST_ESTIMATED) return undefined;
+  const passes = (at: Values, scale = 1): boolean => {
+    const center = (i: number): number => problem.minimizer?.[i] ?? 0;
+    const start = problem.start.map((entry, i) => center(i) + scale * (entry - center(i)));
+    const scaled = { ...setup, objective: { ...problem, start } };
+    try {
+      return findViolation(condition, at, scaled, stream('estimate'), '') === undefined;
+    } catch (error) {
+      if (error instanceof UnsupportedError) return false;
+      throw error;
+    }
+  };
+  const [symbol, is] = [...directions].find(([, direction]) => direction !== 'exact') ?? [];
+  if (symbol) {
+    const found = tightest(is!, ROUGH_SEARCH, (value) => passes({ ...values, [symbol]: value }));
+    // At the end of the range, no value has passed or none has failed.
+    if (Math.abs(Math.log2(found)) > ROUGH_SEARCH.exponent - 1) return undefined;
+    values[symbol] = is === 'upper' ? found * ESTIMATE_MARGIN : found / ESTIMATE_MARGIN;
+  }
+  const scales = mentions(condition.holds, START) ? [1] : [1, ...OTHER_SCALES];
+  return scales.every((scale) => passes(values, scale)) ? values : undefined;
+}

@@ -1,0 +1,58 @@
+/** Formats the result of `checkIterate` and of `compareIterates` as text. */
+
+import type { IterateCheck } from '../../api/solvers/checkIterate.js';
+import type { IterateMatch } from '../../api/solvers/compareIterates.js';
+import { formatRows, joinSections, type LabeledRow } from '../../common/layout.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { sideRows, testCaseRows } from './counterexample.js';
+import { formatData } from './data.js';
+import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
+
+const HEADLINES: Readonly<Record<IterateCheck['verdict'], Headline>> = {
+  violated: { ...VIOLATED, remark: 'by your iterate' },
+  holds: { label: 'NOT VIOLATED', remark: 'on this problem only' },
+  inconclusive: INCONCLUSIVE,
+};
+
+/** Formats the problem and both sides of the claim that determines the verdict. */
+export function explainIterate(result: IterateCheck, theorem: Theorem, { name }: ExplanationOptions = {}): string {
+  const { id, k, verdict, claims, instance, description } = result;
+  const { index, statement, measured, bound, reason, testMethod } = claims.find((claim) => claim.verdict === verdict)!;
+  const sides = { measured: String(measured), bound: String(bound) };
+  const rows: LabeledRow[] = [
+    ...testCaseRows(instance, description),
+    ...iterateRows(result),
+    ...(Number.isNaN(bound) ? [] : sideRows(sides, theorem.claims[index].is, verdict === 'violated')),
+    ['tested by', ...(testMethod ? [testMethod] : [])],
+    ['note', ...(reason ? [reason] : [])],
+  ];
+  return joinSections([
+    [...headlineLines(HEADLINES[verdict], name ?? id), `  ${statement}`],
+    [`  ${verdict === 'violated' ? 'Counterexample' : 'Test case'} at k = ${k}`, ...formatRows(rows, 4)],
+  ]);
+}
+
+function iterateRows({ k, iterates, claims }: IterateCheck): LabeledRow[] {
+  if (!iterates) return [];
+  const isRandom = claims.some(({ testMethod }) => testMethod !== undefined);
+  return [
+    ['your solver', `x_${k} = ${formatData(iterates.solver)}${isRandom ? ' in one run' : ''}`],
+    ['the method', `x_${k} = ${formatData(iterates.method)}${isRandom ? ' with the same seed' : ''}`],
+  ];
+}
+
+/** Formats the first difference between the iterates of a solver and those of a method. */
+export function explainMatch({ method, values, steps, difference }: IterateMatch): string {
+  if (!difference) return `SAME ITERATES  ${method}  (for ${steps} iterations, up to rounding in float32)`;
+  const { k, coordinate } = difference;
+  // Two values that differ may agree in their first six digits.
+  const entry = (i: number, value: number): string => `x_${i}[${coordinate}] = ${Number(value.toPrecision(8))}`;
+  const settings = Object.entries(values).map(([name, value]) => `${name} = ${value}`);
+  const rows: LabeledRow[] = [
+    ['parameters', settings.join(', ') || 'none'],
+    ['start', entry(0, difference.start)],
+    ['your solver', entry(k, difference.solver)],
+    ['the method', entry(k, difference.method)],
+  ];
+  return joinSections([[`DIFFERENT ITERATES  ${method}`], [`  First difference at k = ${k}`, ...formatRows(rows, 4)]]);
+}

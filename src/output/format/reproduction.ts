@@ -1,0 +1,130 @@
+/** Formats the result of `reproduce` as text: the measured slope next to the slope of the bound, and the controls. */
+
+import type { Reproduction } from '../../api/reproduction.js';
+import { formatNumber, formatRows, type LabeledRow, plural } from '../../common/layout.js';
+import { counterexampleLines } from './counterexample.js';
+
+const short = (value: number | null): string =>
+  value === null ? 'undefined' : formatNumber(value, Number.isInteger(value) ? undefined : 3);
+export const formatExponent = (value: number | null): string =>
+  value === null ? 'none' : (Math.abs(value) < 5e-4 ? 0 : value).toFixed(3);
+
+/** The range of bound/measured, as in '1.3 to 1.6'. */
+function formatSlack({ points }: Reproduction): string {
+  const ratios = points.flatMap(({ measured, bound }) => (measured && bound ? [bound / measured] : []));
+  if (ratios.length === 0) return 'undefined';
+  return [...new Set([Math.min(...ratios), Math.max(...ratios)].map((ratio) => formatNumber(ratio, 2)))].join(' to ');
+}
+
+/** The verdict, followed by the evidence. */
+export function explainReproduction(result: Reproduction): string {
+  const { id, demoIndex, demoCount, variable, points, status, reason, caveat, controls, note } = result;
+  const name = demoCount > 1 && !result.data ? `${id}  (demonstration ${demoIndex + 1} of ${demoCount})` : id;
+  const verdict = status === 'faster' ? 'FASTER on this problem' : status.toUpperCase();
+  const head = [`${verdict}${caveat ? `, but ${caveat}` : ''}  ${name}`, `  ${result.claim}`, ''];
+  const why: LabeledRow = ['Reason', ...(reason ? [reason] : [])];
+  if (result.counterexample) {
+    const evidence = counterexampleLines('Counterexample', result.counterexample);
+    const hint = '  Hint: `boundlab check` prints how the statement was read, and saves a counterexample.';
+    return [...head, ...formatRows([why], 2), '', ...evidence, '', hint].join('\n');
+  }
+  if (points.length === 0) return [...head, ...formatRows([why], 2)].join('\n');
+  const examples = [points[0], points.at(-1)!].map(({ x, measured, bound }) => ({
+    verbatim: `${variable} = ${short(x)}: measured ${short(measured)}, bound ${short(bound)}`,
+  }));
+  const hasSlopes =
+    status !== 'separated' && (result.xScale !== 'linear' || result.factors) && result.yScale !== 'linear';
+  const rows: LabeledRow[] = [
+    why,
+    [
+      hasSlopes ? 'Rate' : 'Measured',
+      `${result.yLabel} against ${variable}`,
+      ...(hasSlopes ? [...rateLines(result), fitText(result)] : []),
+    ],
+    ['Controls', ...controls.map((control) => (hasSlopes ? controlText(control, result) : lastValueText(control)))],
+    ['Bound', boundText(result), ...examples],
+    ['Vacuous', ...(result.vacuous ? [vacuityText(result)] : [])],
+    ['Setting', ...result.setting, ...constantsText(result)],
+    ['Real data', ...dataText(result)],
+    ['Note', ...(note ? [note] : [])],
+  ];
+  return [...head, ...formatRows(rows, 2)].join('\n');
+}
+
+function controlText({ name, fitted }: Reproduction['controls'][number], { factors }: Reproduction): string {
+  if (fitted === null) return `${name}: no slope can be fitted`;
+  return factors ? `${name}: factor ${formatFactor(Math.exp(fitted))}` : `${name}: slope ${formatExponent(fitted)}`;
+}
+
+const lastValueText = ({ name, points }: Reproduction['controls'][number]): string =>
+  `${name}: ends at ${short(points.at(-1)?.measured ?? null)}`;
+
+function rateLines({ fitted, interval, boundSlope, factors }: Reproduction): string[] {
+  const format = factors ? short : formatExponent;
+  const error = interval === null ? '' : ` +- ${format(interval)}`;
+  const slopes = `fitted slope ${format(fitted)}${error}, slope of the bound ${format(boundSlope)}`;
+  if (!factors) return [slopes];
+  return [
+    `factor ${formatFactor(factors.measured)} per iteration, factor of the bound ${formatFactor(factors.bound)}`,
+    `as logarithms: ${slopes}`,
+  ];
+}
+
+function fitText({ points, fittedPoints, factors, runs, seed }: Reproduction): string {
+  const sampling = runs > 1 ? `, ${plural(runs, 'run')} each, seed ${seed}` : '';
+  if (factors) return `from the last ${fittedPoints} points of the linear phase${sampling}`;
+  return `from ${fittedPoints < points.length ? `the last ${fittedPoints} of ` : ''}${points.length} points${sampling}`;
+}
+
+function boundText(result: Reproduction): string {
+  if (result.points.every(({ bound }) => bound === null)) return 'none';
+  const above = result.points.filter(
+    ({ measured, bound }) => measured !== null && bound !== null && measured > bound * (1 + 1e-9),
+  );
+  const slack = `${formatSlack(result)} times the measured value`;
+  if (above.length === 0 || result.reason) return slack;
+  const reason = result.data ? 'is not a violation, because estimates are involved' : 'is not evidence of a violation';
+  return `${slack}; the excess at ${plural(above.length, 'point')} ${reason}`;
+}
+
+const vacuityText = ({ initial }: Reproduction): string =>
+  `The bound is above the initial value ${short(initial)} at every point, so it guarantees no progress on this problem.`;
+
+function dataText({ data, constants, status }: Reproduction): string[] {
+  if (!data) return [];
+  if (data.constants === 'unknown') return ['The network is trained with the parameters of logistic regression.'];
+  return [
+    ...(status === 'measured'
+      ? ['The exponent is reported but not tested, because real data follow no single power law.']
+      : []),
+    data.constants === 'certified'
+      ? `The constants are certified${data.hasMinimizer || !('Delta' in constants) ? '' : ', with the lower bound 0 instead of f*'}.`
+      : 'The constants are ESTIMATED from a pilot run, so the bound is not a guarantee here.',
+    ...(data.approximate
+      ? ['The measured values are approximate: they use full gradients or losses at log-spaced iterations.']
+      : []),
+  ];
+}
+
+function constantsText(result: Reproduction): string[] {
+  const { constants, variable, points } = result;
+  const values = Object.entries(constants).flatMap(([name, value]) =>
+    name === variable ? [] : `${name} = ${short(value)}`,
+  );
+  const last = `at ${variable} = ${short(points.at(-1)!.x)}: ${values.join(', ')}`;
+  return values.length > 0 ? [last] : [];
+}
+
+/** A factor has two significant digits of its distance from 1. */
+export function formatFactor(factor: number): string {
+  const digits = 1 - Math.floor(Math.log10(Math.abs(1 - factor)));
+  return digits > 5 ? '1.0000' : factor.toFixed(Math.max(2, digits || 0));
+}
+
+/** Formats the measured rate, with the exponent or factor of the bound: `k^-0.98 (-1.00)` or `0.91^k (0.95)`. */
+export function formatDecay({ variable, factors, fitted, boundSlope }: Reproduction): string {
+  if (factors) return `${formatFactor(factors.measured)}^k (${formatFactor(factors.bound)})`;
+  if (fitted === null) return 'no slope';
+  const base = variable.length > 1 ? `(${variable})` : variable;
+  return `${base}^${fitted?.toFixed(2)} (${boundSlope?.toFixed(2)})`;
+}

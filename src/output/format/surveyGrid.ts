@@ -1,0 +1,78 @@
+/** Decides what each cell of the survey's grid shows. The page and the README's picture both draw this data. */
+
+import { surveyRows } from '../../api/survey/rows.js';
+import { outcomeOfStatuses } from '../../api/survey/survey.js';
+import type { MethodPosition } from '../../model/definitions/surveyPosition.js';
+import type { CellRate, Evidence, GridRow, GridTheorem } from '../plots/cell.js';
+import { formatFactor } from './reproduction.js';
+import type { MeasuredRate, TableEntry, TableRow } from './surveyTable.js';
+
+const outcomeOf = ({ verdict, rate }: TableEntry) => outcomeOfStatuses([verdict, rate?.status]);
+
+/**
+ * Converts a row of the tables. The principal claim of a cell stays first, unless another one has a worse outcome.
+ *
+ * @param claimOf - Returns the index of an entry's claim in its theorem.
+ */
+export function gridRow({ key, name, cells }: TableRow, claimOf: (entry: TableEntry) => number): GridRow {
+  const rank = (entry: TableEntry): number => ['violated', 'inconclusive', 'holds'].indexOf(outcomeOf(entry));
+  const theorems = cells.map((cell) =>
+    cell
+      .flatMap(({ entry }) => entry ?? [])
+      .sort((a, b) => rank(a) - rank(b))
+      .map((entry) => gridTheorem(entry, claimOf(entry))),
+  );
+  return { key, name, group: surveyRows[key].group, cells: theorems, absences: cells.map(([first]) => first?.absence) };
+}
+
+function gridTheorem(entry: TableEntry, claim: number): GridTheorem {
+  const { id, title, origin, note, vacuous, stored, rate } = entry;
+  const { order, variant, baseline, implied }: Partial<MethodPosition> = entry;
+  return {
+    id,
+    claim,
+    title,
+    order: order && orderHtml(order),
+    origin,
+    evidence: evidenceOf(entry),
+    variant,
+    note,
+    baseline,
+    implied,
+    vacuous,
+    stored,
+    rate: rate && rate.points.length > 1 ? cellRate(rate) : undefined,
+  };
+}
+
+function evidenceOf(entry: TableEntry): Evidence {
+  const outcome = outcomeOf(entry);
+  if (outcome !== 'holds') return outcome === 'violated' ? 'failed' : outcome;
+  if (entry.verdict === undefined) return 'not tested';
+  return entry.proved ? 'proved' : 'tested';
+}
+
+function cellRate(rate: MeasuredRate): CellRate {
+  const { xLabel, yLabel, xScale, yScale, points, vacuous, note } = rate;
+  const measured = decayHtml(rate, rate.fitted);
+  const bound = decayHtml(rate, rate.boundSlope);
+  return { xLabel, yLabel, xScale, yScale, points, vacuous, note, measured, bound };
+}
+
+/** Writes a fitted slope as a power of the variable, or as the factor of a linear rate to the power k. */
+function decayHtml({ variable, factors }: MeasuredRate, slope: number | null): string {
+  if (slope === null) return '';
+  if (factors) return `${formatFactor(Math.exp(slope))}<sup><i>${variable}</i></sup>`;
+  const base = variable.length > 1 ? `(<i>${variable}</i>)` : `<i>${variable}</i>`;
+  const exponent = Math.round(100 * slope) / 100;
+  return `${base}<sup>${exponent.toFixed(2).replace('-', '−')}</sup>`;
+}
+
+/** Sets the variables of an order such as '1/k^(4/3)' in italics, and raises its exponents. */
+const orderHtml = (order: string): string =>
+  order
+    .replaceAll('<', '&lt;')
+    .replace(/&lt;|regret|log|(?:super)?linear|quadratic|floor|(\p{L})/gu, (word, letter) =>
+      letter ? `<i>${letter}</i>` : word,
+    )
+    .replace(/\^(?:\(([^)]*)\)|(<i>.<\/i>))/gu, (_, group, letter) => `<sup>${group ?? letter}</sup>`);

@@ -1,0 +1,155 @@
+/** Decides what each cell of the survey's tables says. */
+
+import type { ReproductionPlot } from '../../api/rateTable.js';
+import type { Reproduction } from '../../api/reproduction.js';
+import { isMethodRow, rowOf, surveyRows } from '../../api/survey/rows.js';
+import { type ClaimTests, citeWork, type SurveyTheorem } from '../../api/survey/theorems.js';
+import { type MethodPosition, SETTINGS, type SurveySetting } from '../../model/definitions/surveyPosition.js';
+import type { EmptyCell, MethodRow } from '../../model/reader/surveyRow.js';
+import type { Absence } from '../plots/cell.js';
+
+/** The fields of a measured rate that the page shows. */
+export type MeasuredRate = Omit<ReproductionPlot, 'title'> &
+  Pick<Reproduction, 'id' | 'claim' | 'demoIndex' | 'variable' | 'factors' | 'yScale' | 'note' | 'reason'>;
+
+/** The fields that a cell shows. A theorem that was not run has no verdict. */
+export type TableEntry = SurveyTheorem & Partial<ClaimTests> & { readonly rate?: MeasuredRate; readonly stored?: true };
+
+/** A theorem in a cell, or the absence of one. */
+export interface CellItem {
+  readonly entry?: TableEntry;
+  readonly absence?: Absence;
+  readonly heading: string;
+  /** The numbers of its notes, counted from 1. */
+  readonly notes: readonly number[];
+  readonly evidence?: string;
+  readonly warnings: readonly string[];
+}
+
+export interface TableRow {
+  /** The name of the row on the command line. */
+  readonly key: string;
+  readonly name: string;
+  /** A method has one cell for each setting, and a topic has one cell. */
+  readonly cells: readonly (readonly CellItem[])[];
+}
+
+export interface SurveyTable {
+  readonly methods: readonly TableRow[];
+  /** The tables of topics that have a row. */
+  readonly topics: readonly { readonly heading: string; readonly rows: readonly TableRow[] }[];
+  readonly notes: readonly string[];
+}
+
+const BOUNDED: Readonly<Record<SurveySetting, string>> = {
+  'strongly-convex': 'gap or distance',
+  convex: 'gap',
+  pl: 'gap',
+  'non-convex': '‖∇f‖²',
+  generalization: 'test − train loss or stability',
+};
+
+/** The name of each column, with the quantity that its theorems bound. */
+export const SETTING_NAMES: readonly string[] = (Object.keys(SETTINGS) as SurveySetting[]).map(
+  (setting) => `${SETTINGS[setting]}: ${BOUNDED[setting]}`,
+);
+
+export const LEGEND: readonly (readonly [term: string, meaning: string])[] = [
+  ['A cell', 'the order of the bound, its origin and the evidence.'],
+  [
+    'gap, n, τ',
+    'f(x) − f*; the number of workers; the largest delay. In the last column, n counts the examples, or each of n workers has m examples.',
+  ],
+  [
+    'published, attributed, after, ours, conjecture',
+    'the bound was compared with its source, is credited to a source that we have not seen, is a known result with our constants, is derived by us, or is stated by us without a derivation. The picture marks the last three as ours.',
+  ],
+  [
+    'proved, tested',
+    'a proof was verified in exact arithmetic, or property-based tests found no counterexample. The longest horizon T and the most workers need not occur together.',
+  ],
+  ['vacuous', 'the bound stays above the initial error on the problem of the rate.'],
+  ['weak test', 'a method that does not move also satisfies the bound in the tests.'],
+  [
+    'no source read, can fail',
+    'the cell is empty because we could read no such theorem, or because the method need not converge.',
+  ],
+];
+
+/** Returns the numbers of some notes, and appends those that are new. */
+type Cite = (...texts: (string | undefined)[]) => number[];
+
+/** Arranges entries in the given rows. Notes are numbered in reading order, so later rows do not change earlier ones. */
+export function surveyTable(rows: readonly string[], entries: readonly TableEntry[]): SurveyTable {
+  const notes: string[] = [];
+  const cite: Cite = (...texts) =>
+    texts.flatMap((text) => {
+      if (text === undefined) return [];
+      if (!notes.includes(text)) notes.push(text);
+      return notes.indexOf(text) + 1;
+    });
+  const inRow = (row: string) => entries.filter((entry) => rowOf(entry) === row);
+  const methods = rows.filter(isMethodRow).map((row) => ({
+    key: row,
+    name: surveyRows[row].name,
+    cells: (Object.keys(SETTINGS) as SurveySetting[]).map((setting) => {
+      const inCell = inRow(row).filter((entry) => 'method' in entry && entry.setting === setting);
+      const empty = (surveyRows[row] as MethodRow).emptyCells?.[setting];
+      return empty ? [describeEmptyCell(empty, cite)] : inCell.map((entry) => describeEntry(entry, cite));
+    }),
+  }));
+  const headings = new Set(rows.filter((row) => !isMethodRow(row)).map((row) => surveyRows[row].group));
+  const topics = [...headings].map((heading) => ({
+    heading,
+    rows: rows
+      .filter((row) => surveyRows[row].group === heading)
+      .map((key) => ({
+        key,
+        name: surveyRows[key].name,
+        cells: [inRow(key).map((entry) => describeEntry(entry, cite))],
+      })),
+  }));
+  return { methods, topics, notes };
+}
+
+function describeEmptyCell({ reason: heading, source, note }: EmptyCell, cite: Cite): CellItem {
+  const citation = `see ${citeWork(source)}`;
+  return { absence: { heading, citation, note }, heading, notes: cite(note), evidence: citation, warnings: [] };
+}
+
+function describeEntry(entry: TableEntry, cite: Cite): CellItem {
+  const { verdict } = entry;
+  if ('implied' in entry) return { entry, heading: 'follows from PL', notes: [], warnings: [] };
+  const outcomes = {
+    holds: entry.proved ? 'proved' : describeTests(entry),
+    violated: 'FAILED',
+    'proof rejected': 'PROOF REJECTED',
+    inconclusive: 'INCONCLUSIVE',
+  };
+  const { baseline }: Partial<MethodPosition> = entry;
+  const origin = baseline ? `${entry.origin} (${baseline})` : entry.origin;
+  const warnings = {
+    'special case': 'method' in entry && entry.partial,
+    'BOUND EXCEEDED': hasRateWith(entry, 'bound exceeded'),
+    'SLOWER THAN THE BOUND': hasRateWith(entry, 'slower'),
+    'RATE INCONCLUSIVE': hasRateWith(entry, 'inconclusive'),
+    vacuous: entry.rate?.vacuous,
+    'weak test': entry.vacuous,
+    stored: entry.stored,
+  };
+  return {
+    entry,
+    heading: 'method' in entry ? entry.order : entry.title,
+    notes: cite(entry.note),
+    evidence: `${origin}, ${verdict ? outcomes[verdict] : 'not run'}`,
+    warnings: Object.entries(warnings).flatMap(([warning, applies]) => (applies ? warning : [])),
+  };
+}
+
+const hasRateWith = ({ rate }: TableEntry, expected: Reproduction['status']): boolean => rate?.status === expected;
+
+function describeTests({ maxIterations, maxWorkers }: TableEntry): string {
+  if (maxIterations === undefined) return 'tested';
+  const workers = maxWorkers === undefined ? '' : ` and ${maxWorkers} workers`;
+  return `tested to T=${maxIterations}${workers}`;
+}

@@ -1,0 +1,25 @@
+/** Arranges the figures of measured rates as the panels of one SVG image. */
+
+import { type ReproductionPlot, rateTable } from '../../api/rateTable.js';
+import { type ResultsFigureOptions, resultsFigure } from './results.js';
+import { toSvg } from './svg.js';
+import { element } from './svgText.js';
+
+export type { ReproductionPlot };
+
+const WIDTH = 520;
+const MAX_COLUMNS = 3;
+
+export function reproductionSvg(rates: readonly ReproductionPlot[], { theme }: ResultsFigureOptions = {}): string {
+  const figures = rates.map((rate) => resultsFigure(rateTable(rate), { theme, width: WIDTH }));
+  const columns = Math.min(MAX_COLUMNS, rates.length);
+  const rowHeight = Math.max(...figures.map(({ layout }) => layout.height!));
+  const size = { width: WIDTH * columns, height: rowHeight * Math.ceil(rates.length / columns) };
+  const panels = figures.map((figure, i) => {
+    const transform = `translate(${WIDTH * (i % columns)} ${rowHeight * Math.floor(i / columns)})`;
+    return element('g', { transform }, toSvg(figure, { width: WIDTH, height: rowHeight }));
+  });
+  const labels = rates.map(({ title, xLabel, yLabel, status }) => `${title}: ${yLabel} against ${xLabel}, ${status}`);
+  const root = { xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox: `0 0 ${size.width} ${size.height}` };
+  return `${element('svg', { ...root, role: 'img', 'aria-label': labels.join('. ') }, panels.join('\n'))}\n`;
+}

@@ -1,0 +1,162 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { MalformedCertificate } from '../../../../src/engines/pep/certificate/certificate.js';
+import { certify } from '../../../../src/engines/pep/certificate/certify.js';
+import { recheck } from '../../../../src/engines/pep/certificate/recheck.js';
+import { answer } from '../../../../src/engines/pep/worstCase.js';
+import { theoremUnderTest } from '../../../../src/model/simulation/prepareTestCase.js';
+import { library } from '../../../support/library.js';
+
+const GD = 'gd/convex-last-iterate-exact';
+const underTest = theoremUnderTest(GD, library.theorems[GD], library);
+const proved = certify(underTest, answer(underTest, { horizon: 1 }));
+if (proved.status !== 'verified') throw new Error(proved.why);
+const { certificate } = proved;
+const original = JSON.stringify(certificate);
+
+/** Returns the statement that a file proves, or undefined if it is rejected. */
+function provedBy(text: string): string | undefined {
+  try {
+    const { status, statement } = recheck(text, library);
+    return status === 'verified' ? statement : undefined;
+  } catch (error) {
+    if (error instanceof MalformedCertificate) return undefined;
+    throw error;
+  }
+}
+
+type Path = readonly (string | number)[];
+const pathsOf = (value: unknown, path: Path = []): Path[] =>
+  typeof value === 'object' && value !== null
+    ? [
+        path,
+        ...Object.entries(value).flatMap(([key, inner]) =>
+          pathsOf(inner, [...path, Array.isArray(value) ? Number(key) : key]),
+        ),
+      ]
+    : [path];
+const PATHS = pathsOf(certificate).slice(1);
+
+const strange = fc.oneof(
+  fc.constantFrom(
+    '0',
+    '1/2',
+    '-1/3',
+    '2/4',
+    '1/2^9',
+    '1/2^99999',
+    'constructor',
+    '__proto__',
+    '',
+    ' ',
+    'a\nb',
+    '<=',
+    '=',
+  ),
+  fc.constantFrom<unknown>(null, 0, 1, -1, 0.5, 1e308, 2 ** 31, true, [], {}),
+);
+
+/** The file with one field replaced, repeated or removed, or with an unknown field. */
+const forged = fc
+  .record({
+    path: fc.constantFrom(...PATHS),
+    how: fc.constantFrom('replace', 'drop', 'repeat', 'add', 'swap'),
+    value: strange,
+    name: fc.constantFrom('constructor', '__proto__', 'note', 'upper', '0'),
+  })
+  .map(({ path, how, value, name }) => {
+    const file = structuredClone(certificate) as never;
+    const parent = path.slice(0, -1).reduce((at, key) => at[key], file as Record<string | number, never>);
+    const key = path.at(-1)!;
+    if (how === 'replace') parent[key] = value as never;
+    else if (Array.isArray(parent)) {
+      if (how === 'drop') parent.splice(Number(key), 1);
+      else if (how === 'swap') parent.reverse();
+      else parent.splice(Number(key), 0, (how === 'add' ? value : parent[Number(key)]) as never);
+    } else if (how === 'drop') delete parent[key];
+    else if (how === 'swap') {
+      const inner = parent[key];
+      delete parent[key];
+      parent[key] = inner;
+    } else Object.defineProperty(parent, name, { value, enumerable: true, configurable: true, writable: true });
+    return JSON.stringify(file);
+  });
+
+/** The text with some characters changed, dropped or doubled. */
+const garbled = fc
+  .record({
+    at: fc.nat(original.length - 1),
+    length: fc.nat(12),
+    by: fc.constantFrom('', '0', '1', '-', ',', '"', ' ', '\n'),
+  })
+  .map(({ at, length, by }) => original.slice(0, at) + by + original.slice(at + length));
+
+describe('recheck on forged files', () => {
+  it('accepts the original file, with any white space', () => {
+    expect(provedBy(original)).toBe(certificate.description);
+    expect(provedBy(JSON.stringify(certificate, null, 2))).toBe(certificate.description);
+  });
+
+  it('rejects them, or proves the same statement', () => {
+    const harmless = (text: string): void => {
+      expect([undefined, certificate.description]).toContain(provedBy(text));
+    };
+    fc.assert(fc.property(forged, harmless), { seed: 1, numRuns: 500 });
+    fc.assert(fc.property(garbled, harmless), { seed: 2, numRuns: 300 });
+  });
+
+  const [first, ...others] = certificate.program.constraints;
+  const withGram = (gram: typeof first.gram): object => ({
+    program: { ...certificate.program, constraints: [{ ...first, gram }, ...others] },
+  });
+  const [entry] = first.gram;
+  it.each<[string, string, RegExp]>([
+    [
+      'an entry of G that is there twice',
+      JSON.stringify({ ...certificate, ...withGram([entry, entry]) }),
+      /repeats an earlier/,
+    ],
+    [
+      'a field that is there twice',
+      original.replace('{"schema"', '{"upper":"0","schema"'),
+      /repeated, unknown, out of order/,
+    ],
+    ['an unknown field', JSON.stringify({ ...certificate, note: 1 }), /repeated, unknown/],
+    [
+      'fields in another order',
+      JSON.stringify(Object.fromEntries(Object.entries(certificate).reverse())),
+      /out of order/,
+    ],
+    [
+      'a fraction that is not in lowest terms',
+      JSON.stringify({ ...certificate, tolerance: '2/4' }),
+      /not in canonical form/,
+    ],
+    ['an id with a space', JSON.stringify({ ...certificate, id: `${GD} x` }), /id contains spaces/],
+    ['an id with a line break', JSON.stringify({ ...certificate, id: `${GD}\nverified` }), /line breaks/],
+    ['another horizon among the symbols', original.replace('"T":1', '"T":50'), /symbols.T is not the horizon/],
+    ['a number beyond all', original.replace('"L":1', '"L":1e999'), /not in canonical form/],
+    ['a symbol of the language', original.replace('"symbols":{', '"symbols":{"constructor":1,'), /"constructor"/],
+    [
+      'a matrix of huge order',
+      original.replace(/"order":\d+/, '"order":1000000000'),
+      /program.order is 1000000000, more than/,
+    ],
+  ])('refuses %s', (_, text, message) => {
+    expect(() => recheck(text, library)).toThrow(MalformedCertificate);
+    expect(() => recheck(text, library)).toThrow(message);
+  });
+
+  it('treats a name such as "constructor" as an unknown theorem', () => {
+    const description = certificate.description.replace(GD, 'constructor');
+    const checked = recheck(JSON.stringify({ ...certificate, id: 'constructor', description }), library);
+    expect(checked).toMatchObject({ status: 'verified', id: 'constructor' });
+    expect(checked.program).toBeUndefined();
+  });
+
+  it('checks the number of components, the subgradient and the initial condition', () => {
+    expect(certificate).toMatchObject({ claim: 0, terms: 1, start: ['norm(x_0 - x*) <= D'] });
+    for (const change of [{ terms: 2 }, { start: [] }, { subgradient: 'any' }])
+      expect(recheck(JSON.stringify({ ...certificate, ...change }), library)).toMatchObject({ status: 'not verified' });
+  });
+});

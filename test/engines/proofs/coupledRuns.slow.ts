@@ -1,0 +1,93 @@
+/** Tests the proofs of bounds on `argStability`, which go through two explicit runs. */
+import { expect, it } from 'vitest';
+import { method, theorem } from '../../../src/api/definers.js';
+import { proveClaim } from '../../../src/engines/proofs/prove.js';
+import { gradientDescent, smoothOut } from '../../../src/methods.js';
+import type { Theorem } from '../../../src/model/definitions/theorem.js';
+
+const SGD = 'x+ = x - eta*g(x)';
+const GD = 'x+ = x - eta*∇f(x)';
+
+const stability = (changes: object): Theorem =>
+  theorem({
+    assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
+    method: SGD,
+    where: ['0 < eta <= 2/L'],
+    claim: 'E[argStability] <= 2*G*eta*k/n',
+    ...changes,
+  });
+
+const OF_SGD = {
+  norms: true,
+  invariant: '|x - y| <= 2*G*eta*k/n',
+  step: {
+    'nonexpansive-step@drawn(c_k, x, y, eta) when c_k != 1': '1',
+    'triangle(1, x - y, -eta, ∇f_{c_k}(x), eta, v_k) when c_k = 1': '1',
+    'lipschitz@drawn(c_k, query(k, 1)) when c_k = 1': 'eta',
+    'condition when c_k = 1': 'eta',
+  },
+};
+const OF_GD = {
+  ...OF_SGD,
+  step: {
+    'nonexpansive-step(x, y, eta*(1 - 1/n))': '1',
+    'triangle(1, x - y - eta*(1 - 1/n)*(∇f(x) - ∇f(y)), -eta/n, u_k, eta/n, v_k)': '1',
+    condition: 'eta/n',
+  },
+};
+
+const outcomeOf = (stated: Theorem) => proveClaim(stated, stated.claims[0], { simplify: false, partial: false });
+
+it.each([
+  { proof: OF_SGD, method: 'x+ = x - eta*∇f_i(x)' },
+  { proof: OF_GD, method: GD, claim: 'argStability <= 2*G*eta*k/n' },
+  { proof: OF_GD, method: gradientDescent },
+])('accepts the proof for $method', (changes) => {
+  const { status, why } = outcomeOf(stability(changes));
+  expect(status, why).toBe('proved');
+});
+
+it.each([
+  ['half the bound', { claim: 'E[argStability] <= G*eta*k/n' }],
+  ['every run', { claim: 'argStability <= 2*G*eta*k/n' }],
+  ['long steps', { where: ['0 < eta <= 3/L'] }],
+  ['non-convex losses', { assumes: ['smooth(L)@each', 'lipschitz(G)@each'] }],
+  ['ascent', { method: 'x+ = x + eta*∇f_i(x)' }],
+  ['a doubled parameter of a named method', { method: gradientDescent({ eta: '2*eta' }), proof: OF_GD }],
+])('rejects that proof for %s', (_, changes) => {
+  expect(outcomeOf(stability({ proof: OF_SGD, ...changes })).why).toContain('proof in the file was rejected');
+});
+
+it.each([
+  [{ claim: 'E[genGap] <= 2*G^2*eta*k/n' }, /only an upper bound on argStability/],
+  [{ method: 'x+ = x - eta*∇f(x + eta*∇f(x))' }, /one call/],
+  [{ method: 'v+ = v/2 + g(x); x+ = x - eta*v+' }, /one update/],
+  [{ method: GD, claim: 'argStability <= |∇f(x)|*eta*k' }, /do not depend on a run/],
+  [{ method: GD, claim: 'argStability <= 2*G*eta*k/n when |x| <= G*eta' }, /do not depend on a run/],
+  [{ assumes: ['convex@each', 'smooth(L)@each'], claim: 'E[argStability] <= k' }, /lipschitz/],
+])('declines %j', (changes, reason) => {
+  expect(outcomeOf(stability(changes))).toMatchObject({ failure: 'unsupported', why: expect.stringMatching(reason) });
+});
+
+it('does not apply a proof to a copy with another method', () => {
+  const ascent = method({ title: 'Ascent', steps: 'x+ = x + eta*g(x)' });
+  expect(outcomeOf({ ...stability({ proof: OF_SGD }), method: ascent }).status).toBe('not found');
+});
+
+it('gives both runs the same perturbation', () => {
+  const stated = stability({ method: smoothOut, where: ['0 < eta <= 2/L', 'a >= 0'] });
+  const [rule] = stated.coupledRuns!(stated, stated.claims[0]).reading();
+  expect(rule).toMatch(/\(x_k \+ a\*\(2\*u_k - 1\)\).*\(y_k \+ a\*\(2\*u_k - 1\)\)/);
+});
+
+it.each([
+  ['the coupled runs', 'c', 'E[|x - y|] <= 2*G*eta*k/n', 'proved'],
+  ['independent indices', 'e', 'E[|x - y|] <= 2*G*eta*k/n', 'not found'],
+  ['the second moment', 'c', 'E[|x - y|^2] <= (2*G*eta*k/n)^2', 'not found'],
+])('judges the proof for two explicit runs, with %s', (_, index, claim, status) => {
+  const draws = [...new Set(['c', index])].map((name) => `${name} ~ 1..n`);
+  const updates = ['x+ = x - eta*∇f_c(x)', `y+ = y - eta*(v if c = 1 else ∇f_${index}(y))`];
+  const assumes = ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
+  const rule = ['y0 = x0', ...draws, 'any v: |v| <= G', ...updates];
+  expect(outcomeOf(stability({ assumes, method: rule, claim, proof: OF_SGD })).status).toBe(status);
+});

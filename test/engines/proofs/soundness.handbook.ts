@@ -1,0 +1,26 @@
+/** Tests that no stored or mutated proof is accepted for a false variant of its theorem. */
+
+import { describe, expect, it } from 'vitest';
+import { checkClaim } from '../../../src/engines/proofs/prove.js';
+import { byRun, everyNth } from '../../support/nightly.js';
+import { falseVariants, mutated } from './mutations.js';
+
+const variants = falseVariants();
+
+describe('a false variant of a theorem', { timeout: 1_800_000 }, () => {
+  it('is not proved by the proof of the theorem', () => {
+    expect(variants.length).toBeGreaterThan(150);
+    const accepted = everyNth(4, variants).filter(
+      ({ theorem, claim, proof }) => checkClaim(theorem, { ...claim, proof }).status === 'proved',
+    );
+    expect(accepted.map(({ name }) => name)).toEqual([]);
+  });
+
+  it('is not proved by a mutation of that proof', () => {
+    const accepted = Array.from({ length: byRun({ regular: 100, nightly: 10_000 }) }, (_, i) => i).filter((i) => {
+      const { theorem, claim, proof } = variants[(7 * i) % variants.length];
+      return checkClaim(theorem, { ...claim, proof: mutated(proof, String(i)) }).status === 'proved';
+    });
+    expect(accepted).toEqual([]);
+  });
+});

@@ -1,0 +1,13 @@
+/** Validates the constants of the problems of an experiment, which the survey trusts. */
+import type { Demo } from '../../../src/engines/reproduce/definition.js';
+import type { TestCase } from '../../../src/model/simulation/prepareTestCase.js';
+import { exactTestCase } from '../../../src/model/simulation/userTestCase.js';
+
+/** Returns one validated test case for each problem. */
+export function auditProblems({ underTest, values, casesAt }: Demo): TestCase[] {
+  const testCases = values.flatMap((value) => casesAt(value));
+  const byInstance = new Map(testCases.map((testCase) => [JSON.stringify(testCase.instance), testCase]));
+  return [...byInstance.values()].map(({ instance, parameters }) =>
+    exactTestCase(underTest, { instance, params: parameters, outside: true }),
+  );
+}

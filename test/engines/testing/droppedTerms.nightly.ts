@@ -1,0 +1,51 @@
+/**
+ * Drops each outermost term of the survey's update rules, and lists the variants whose long runs stay within all bounds.
+ *
+ * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
+ */
+import { expect, it } from 'vitest';
+import { listPositions } from '../../../src/api/survey/rows.js';
+import { findSuspect } from '../../../src/engines/testing/longRuns/race.js';
+import type { Expr } from '../../../src/language/ir/nodes.js';
+import { allStatements, expressionsOf, isApply, mapExpressions, rewrite } from '../../../src/language/ir/traverse.js';
+import { formulaText } from '../../../src/language/print/formula.js';
+import type { Method } from '../../../src/model/definitions/method.js';
+import { compileMethod } from '../../../src/model/simulation/compile/method.js';
+import { effortOf } from '../../../src/model/simulation/effort.js';
+import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { library } from '../../support/library.js';
+
+interface Drop {
+  readonly sum: Expr;
+  readonly dropped: Expr;
+  readonly kept: Expr;
+}
+
+function dropsIn(sum: Expr): Drop[] {
+  if (!isApply(sum, 'add', 'subtract')) return [];
+  const [first, second] = sum.args;
+  const ofFirst = isApply(sum, 'add') ? [{ sum, dropped: first, kept: second }] : [];
+  const inFirst = dropsIn(first);
+  return [...(inFirst.length > 0 ? inFirst : ofFirst), { sum, dropped: second, kept: first }];
+}
+
+function withoutTerm({ title, latex, parameters, checked }: Method, { sum, kept }: Drop): Method {
+  const drop = (expr: Expr): Expr => rewrite(expr, (part) => (part === sum ? kept : undefined));
+  const rule = { ...checked!, statements: checked!.statements.map((statement) => mapExpressions(statement, drop)) };
+  return { title, latex, parameters, checked: rule, init: compileMethod(() => rule) };
+}
+
+const surveyIds = [...new Set(listPositions().map(({ id }) => id))];
+
+it.each(surveyIds.filter((id) => library.theorems[id].method?.checked))('has no new survivor in %s', (id) => {
+  const theorem = library.theorems[id];
+  const method = theorem.method!;
+  const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
+  const options = { seed: 1, work: effortOf({}).longRuns, pool: [] };
+  const survives = (drop: Drop): boolean => {
+    const underTest = theoremUnderTest(id, { ...theorem, method: withoutTerm(method, drop) }, library);
+    return findSuspect(underTest, claims, options) === undefined;
+  };
+  const survivors = allStatements(method.checked!.statements).flatMap(expressionsOf).flatMap(dropsIn).filter(survives);
+  expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
+});

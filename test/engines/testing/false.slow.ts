@@ -1,0 +1,40 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { exactEvidence } from '../../../src/engines/pep/evidence.js';
+import { check } from '../../../src/engines/testing/check.js';
+import { untestedGenerality } from '../../../src/engines/testing/coverage.js';
+import { worstCaseStage } from '../../../src/engines/testing/worstCaseStage.js';
+import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { effortOf } from '../../../src/model/simulation/effort.js';
+import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { TestRunner } from '../../../src/model/simulation/testRunner.js';
+import { library } from '../../support/library.js';
+import { byRun } from '../../support/nightly.js';
+
+const folder = new URL('./false/', import.meta.url);
+const DOUBTS = ['violated', 'inconclusive'];
+
+const SEEDS = byRun({ regular: [1], nightly: [1, 2] });
+
+/** None of these false theorems may get the verdict `holds`, with any seed. */
+describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
+  const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
+  const id = `false/${file}`;
+  const byWorstCase = (): string =>
+    worstCaseStage(new TestRunner(theoremUnderTest(id, theorem, library), 1, effortOf({})), 'default', exactEvidence)
+      .outcome;
+
+  it('is violated or inconclusive', { timeout: 300_000 }, () => {
+    if (DOUBTS.includes(byWorstCase()) || untestedGenerality(theoremUnderTest(id, theorem, library))) return;
+    for (const seed of SEEDS) {
+      const { claims, stages } = check(id, theorem, library, { seed, isNew: true });
+      // The mutation stage says nothing about a theorem without mutants.
+      const { mutation: _, ...others } = stages;
+      const outcomes = [...claims.map(({ verdict }) => verdict), ...Object.values(others)];
+      expect(
+        outcomes.filter((outcome) => DOUBTS.includes(outcome)),
+        `seed ${seed}`,
+      ).not.toEqual([]);
+    }
+  });
+});

@@ -1,0 +1,31 @@
+/** Tests how an inconclusive worst case is weighed against a proof. */
+import { expect, it } from 'vitest';
+import { checkClaim } from '../../../src/engines/proofs/prove.js';
+import { DeterministicStages } from '../../../src/engines/testing/deterministicStages.js';
+import type { WorstCaseResult } from '../../../src/engines/testing/worstCaseStage.js';
+import { effortOf } from '../../../src/model/simulation/effort.js';
+import { TestRunner } from '../../../src/model/simulation/testRunner.js';
+import { stated, type TestText } from '../../support/stated.js';
+
+const PROOF = { conclusion: { 'bounded-below(x)': '1' } };
+const SUSPECT = { hasSignOfViolation: true };
+
+it.each<[string, string, WorstCaseResult['unresolved'], TestText['proof']]>([
+  ['not-applicable', 'nothing suggests a violation', { hasSignOfViolation: false }, undefined],
+  ['inconclusive', 'an estimate exceeds the bound', SUSPECT, undefined],
+  ['not-applicable', 'a complete proof outranks that estimate', SUSPECT, PROOF],
+  ['inconclusive', 'the proof is partial', SUSPECT, [{ ...PROOF, when: 'L <= 1' }]],
+  ['inconclusive', 'a resolved worst case contradicts the proof', undefined, PROOF],
+])('is %s if %s', (outcome, _, unresolved, proof) => {
+  const underTest = stated({
+    assumes: ['smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: 'gap >= 0',
+    proof,
+  });
+  const result: WorstCaseResult = { verdict: 'inconclusive', worst: [], reason: 'the reason', unresolved };
+  const runner = new TestRunner(underTest, 1, effortOf({}));
+  const stage = new DeterministicStages(runner, 'full', { exact: () => [result], prove: checkClaim }).worstCases();
+  expect(stage).toMatchObject({ outcome, why: 'claim 0: the reason' });
+  expect(stage.open.has(0)).toBe(outcome === 'inconclusive');
+});

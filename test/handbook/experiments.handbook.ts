@@ -1,0 +1,88 @@
+/** Runs the experiments of the survey. */
+
+import { describe, expect, it } from 'vitest';
+import { trustedDemo } from '../../src/api/declaredDemos.js';
+import { reproduce } from '../../src/api/reproduce.js';
+import { runFinding } from '../../src/api/survey/findings.js';
+import { isMethodRow, listFindings, selectRows } from '../../src/api/survey/rows.js';
+import { on } from '../../src/index.js';
+import { mean, tabulate } from '../../src/math.js';
+import * as scenarios from '../../src/scenarios.js';
+import { auditProblems } from '../engines/reproduce/auditProblems.js';
+import { expectClose, sides } from '../support/claimSides.js';
+import { library } from '../support/library.js';
+
+const { theorems } = library;
+
+const ofMethodsAndGeneralization = selectRows([])
+  .filter((row) => isMethodRow(row) || row === 'generalization')
+  .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
+
+it('has an ablation for each of the 21 methods of the surveys', () => {
+  expect(new Set(ofMethodsAndGeneralization.map(({ row }) => row).filter(isMethodRow)).size).toBeGreaterThanOrEqual(21);
+});
+
+const topicsWithoutAblation = selectRows([])
+  .filter((row) => !isMethodRow(row))
+  .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
+  .filter(({ ablation }) => ablation === undefined);
+
+it.each([
+  'dynamical-isometry',
+  'residual-networks',
+  'spectral-normalization',
+  'batch-size',
+  'large-batches',
+  'schedules',
+  'early-stopping',
+])('draws a curve that comes within a factor of 2 of its bound for %s', (row) => {
+  const { points } = runFinding(row, listFindings(row)[0], 1).experiment;
+  expect(points.map(({ bound }) => bound)).not.toContain(null);
+  expect(points.some(({ measured, bound }) => 2 * measured! > bound!)).toBe(true);
+});
+
+describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: $label', (experiment) => {
+  it('has texts that fit a figure', () => {
+    expect(experiment.headline.length).toBeLessThanOrEqual(60);
+    expect(experiment.caveat).not.toBe('');
+    if (experiment.ablation) expect(experiment.ablation.length).toBeLessThanOrEqual(16);
+    for (const { label, ...demo } of [experiment, ...(experiment.others ?? [])]) {
+      expect(label.length).toBeLessThanOrEqual(16);
+      for (const axis of [demo.xLabel, demo.yLabel]) expect(axis).toMatch(/^[a-z ]{1,26}$/);
+      expect(demo.note).toBeDefined();
+    }
+  });
+
+  if (experiment.on && !experiment.model) it('has valid constants', () => auditProblems(trustedDemo(experiment)));
+
+  it('has the expected status, with complete curves', () => {
+    const result = runFinding(experiment.row, experiment, 1).experiment;
+    const isSeparation = experiment.ablation !== undefined && experiment.row !== 'al-dsgd';
+    expect(result.status, result.reason).toBe(isSeparation ? 'separated' : 'measured');
+    for (const { points, controls, yScale } of [result, ...result.others]) {
+      expect(points.length).toBeGreaterThanOrEqual(5);
+      for (const control of controls) expect(control.points).toHaveLength(points.length);
+      if (yScale !== 'linear') for (const { measured } of points) expect(measured).toBeGreaterThan(0);
+    }
+  }, 60_000);
+});
+
+describe('a demonstration with settles', () => {
+  const id = 'distributed/easgd-strongly-convex';
+  const problem = on(scenarios.quadratic({ spectrum: [1], start: [1] }), scenarios.noNoise({ sigma2: 0 }));
+  const parameters = { eta: 0.02, alpha: 0.2, beta: 0.9, p: 1 };
+  const demo = { without: 'pull', on: on(problem, parameters, { T: 64 }), settles: true };
+
+  it('averages the left side over the second half of a run', () => {
+    const [{ measured }] = reproduce(id, { demo: { ...demo, sweep: { p: [1, 4] } } }).points;
+    const secondHalf = tabulate(
+      33,
+      (i) => sides(theorems[id], 'speed-up', on(problem, parameters, { T: 32 + i })).left,
+    );
+    expectClose(measured!, mean(secondHalf));
+  });
+
+  it('rejects a sweep over k', () => {
+    expect(() => reproduce(id, { demo: { ...demo, sweep: { k: [1, 64] } } })).toThrow(/settles needs one complete run/);
+  });
+});

@@ -1,0 +1,257 @@
+/** Tests the survey's experiments on networks: their gradients, their agreement with the theorems, and that they can fail. */
+import { describe, expect, it } from 'vitest';
+import { lossesOnPath } from '../../scenarios/survey/landscape.js';
+import { countForSubsetSum } from '../../scenarios/survey/lottery-tickets.js';
+import { highestLosses } from '../../scenarios/survey/mode-connectivity.js';
+import { perturbation } from '../../scenarios/survey/pruning.js';
+import { factorize, roundingError } from '../../scenarios/survey/quantization.js';
+import { RELU, toRows } from '../../scenarios/survey/shared/classifier.js';
+import { type Architecture, Network, outputsOf, squaredGradients } from '../../scenarios/survey/shared/network.js';
+import { type ExperimentResult, runFinding } from '../../src/api/survey/findings.js';
+import { listFindings, selectRows, surveyRows } from '../../src/api/survey/rows.js';
+import { survey } from '../../src/api/survey/survey.js';
+import {
+  activations,
+  addScaled,
+  dot,
+  layers,
+  mean,
+  meanSquare,
+  norm,
+  type Rows,
+  randomWeights,
+  singularValues,
+  sum,
+  tabulate,
+  unflatten,
+} from '../../src/math.js';
+import { type CaseInput, on } from '../../src/model/definitions/caseSpec.js';
+import type { DemoSpec } from '../../src/model/reader/demoSpec.js';
+import { comparer, rowScope } from '../../src/model/simulation/compare.js';
+import {
+  floatField,
+  measuredSymbols,
+  prepare,
+  resolveDeclaredCase,
+  theoremUnderTest,
+} from '../../src/model/simulation/prepareTestCase.js';
+import { plainKernels as kernels } from '../../src/numerics/kernels.js';
+import { seededStreams } from '../../src/numerics/random.js';
+import { loadDataset } from '../../src/scenarios.js';
+import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
+
+const random = seededStreams(1).of('test');
+const normalRows = (count: number, size: number): number[][] =>
+  tabulate(count, () => tabulate(size, () => random.normal()));
+const toMatrix = (rows: Rows): Float64Array[] => rows.map((row) => Float64Array.from(row));
+const axes = (size: number): Float64Array[] => tabulate(size, (i) => new Float64Array(size).fill(1, i, i + 1));
+
+describe('the network', () => {
+  const weights = randomWeights([3, 4, 4, 2], random, { variance: () => 1 });
+  const batch = normalRows(5, 3);
+  const errors = normalRows(5, 2);
+  const STEP = 1e-6;
+
+  it('has the outputs of the library’s network', () => {
+    const outputs = outputsOf(new Network(weights, RELU, kernels).forward(toMatrix(batch)));
+    const { pass } = layers(weights, [activations.relu, activations.relu, activations.linear]);
+    expect(toRows(outputs).flat()).toEqual(batch.flatMap((x) => pass(x).output.map((y) => expect.closeTo(y, 12))));
+  });
+
+  it.each<[string, Architecture, boolean]>([
+    ['ReLU units', RELU, false],
+    ['sigmoid units in every layer', { hidden: activations.sigmoid, output: activations.sigmoid }, false],
+    ['batch normalization', { ...RELU, isNormalized: true }, false],
+    ['dropout', { hidden: activations.tanh }, true],
+  ])('has the gradients of finite differences, with %s', (_, architecture, hasDropout) => {
+    const passOf = (network: Network, inputs: Rows) => {
+      const signs = seededStreams(2).of('dropout');
+      return network.forward(toMatrix(inputs), hasDropout ? () => 1 + signs.sign() : undefined);
+    };
+    const loss = (at: readonly Rows[], inputs: Rows): number =>
+      dot(toRows(outputsOf(passOf(new Network(at, architecture, kernels), inputs))).flat(), errors.flat());
+    const slopes = (point: readonly Rows[], value: (moved: readonly Rows[]) => number) => {
+      const flat = point.flat(2);
+      const moved = (i: number, step: number) => unflatten(point, flat.with(i, flat[i] + step));
+      return flat.map((_, i) => expect.closeTo((value(moved(i, STEP)) - value(moved(i, -STEP))) / (2 * STEP), 5));
+    };
+
+    const network = new Network(weights, architecture, kernels);
+    const pass = passOf(network, batch);
+    expect(toRows(network.inputGradients(pass, errors)).flat()).toEqual(
+      slopes([batch], ([inputs]) => loss(weights, inputs)),
+    );
+    network.descend(pass, errors, [1, 1, 1]);
+    const gradient = addScaled(weights.flat(2), -1, network.layers.map(toRows).flat(2));
+    expect(gradient).toEqual(slopes(weights, (at) => loss(at, batch)));
+  });
+});
+
+/** Evaluates both sides of a theorem's first claim on a test case. */
+function sidesOf(id: string, input: CaseInput, seed = 1): { left: number; right: number } {
+  const underTest = theoremUnderTest(id, library.theorems[id], library);
+  const testCase = resolveDeclaredCase(underTest, underTest.theorem.readCase(input, id));
+  const { scope, rows } = prepare(underTest, testCase, 'float64').run(seededStreams(seed));
+  const claim = comparer(underTest.theorem.claims[0], floatField, id, { measured: measuredSymbols(underTest) });
+  const values = rowScope(scope, rows.at(-1)!, floatField);
+  return { left: floatField.toNumber(claim.left(values)), right: floatField.toNumber(claim.right(values)) };
+}
+
+const withInstance = (own: object, values = {}): CaseInput => ({ scenarios: [], own, values });
+
+describe('the code of an experiment has the theorem’s values on a small case:', () => {
+  it('vanishing gradients', () => {
+    const W = tabulate(3, () => normalRows(2, 2));
+    const [x] = normalRows(1, 2);
+    const network = new Network(W, { hidden: activations.sigmoid, output: activations.sigmoid }, kernels);
+    const jacobian = toRows(network.inputGradients(network.forward(toMatrix([x, x])), axes(2)));
+    const { left } = sidesOf('networks/sigmoid-vanishing-gradient', on({ x, W, b: tabulate(3, () => [0, 0]) }));
+    expect(singularValues(jacobian)[0]).toBeCloseTo(left, 12);
+    const [squares] = squaredGradients(network, toMatrix([x, x]), axes(2), [3]);
+    expect(squares).toEqual(jacobian.map((row) => expect.closeTo(dot(row, row), 12)));
+  });
+
+  it('initialization, in the mean over all signs', () => {
+    const x = [0.6, -0.8];
+    const sigma = 1.7;
+    const squares = tabulate(2 ** 8, (bits) => {
+      const sign = (bit: number): number => 1 - 2 * ((bits >> bit) & 1);
+      const row = (first: number): number[] => [sign(first), sign(first + 1)].map((s) => (s * sigma) / Math.SQRT2);
+      // One unit in the last layer, whose preactivation is 0 only if all hidden units are off.
+      const network = new Network(
+        [[row(0), row(2)], [[sign(4) * 0.6 * sigma, sign(5) * 0.8 * sigma]]],
+        { ...RELU, output: activations.relu },
+        kernels,
+      );
+      return squaredGradients(network, toMatrix([x]), toMatrix([[sign(6)]]), [2])[0][0];
+    });
+    const a = tabulate(3, () => tabulate(3, () => [1, 1, 1]));
+    const { right } = sidesOf(
+      'networks/init-relu-backward-variance',
+      on({ N: 2, w: [2, 2, 1, 1], x: [...x, 0], a, sigma }),
+    );
+    expect(mean(squares)).toBeCloseTo(right, 12);
+  });
+
+  it('local minima', () => {
+    const X = normalRows(3, 2);
+    const W = normalRows(5, 2);
+    const [y] = normalRows(1, 3);
+    const [a] = normalRows(1, 5);
+    const features = toRows(
+      new Network([W, [a]], { hidden: activations.tanh }, kernels).forward(toMatrix(X))[0].outputs,
+    );
+    const [initial, loss] = lossesOnPath(features, y, a, [0, 0.3]);
+    const { left, right } = sidesOf('landscape/wide-network-no-bad-valley', on({ X, W, y, a, s: 0.3 }));
+    expect([loss, 0.7 ** 2 * initial]).toEqual([expect.closeTo(left, 9), expect.closeTo(right, 9)]);
+  });
+
+  it('mode connectivity', () => {
+    const weights = tabulate(2, () => tabulate(48, () => 2 * random.uniform() - 1));
+    const { rows, targets } = loadDataset('iris', 'regression', 5, 3);
+    const [A, B] = weights.map((all) => unflatten([normalRows(4, 3), normalRows(1, 4)], all));
+    const { path, halves } = highestLosses(A, B, (net) =>
+      meanSquare(outputsOf(new Network(net, RELU, kernels).forward(toMatrix(rows))).map(([y], i) => y - targets[i])),
+    );
+    const instance = withInstance({ data: 'iris', n: 5, depth: 1, half: 2, weights });
+    const { left, right } = sidesOf('landscape/dropout-stable-mode-connectivity', instance);
+    expect([path, halves]).toEqual([expect.closeTo(left, 9), expect.closeTo(right, 9)]);
+  });
+
+  it('pruning', () => {
+    const W = tabulate(2, () => normalRows(3, 3));
+    const U = tabulate(2, () => normalRows(3, 3));
+    const [x] = normalRows(1, 3);
+    const changed = W.map((layer, l) => layer.map((row, j) => addScaled(row, 1, U[l][j])));
+    const { change, quantities } = perturbation(
+      new Network(W, RELU, kernels),
+      new Network(changed, RELU, kernels),
+      toMatrix([x]),
+    );
+    const [length, withErrors, plain] = Object.values(quantities);
+    const { left, right } = sidesOf('model-compression/pruning-network-perturbation-bound', on({ x, W, U }));
+    expect([change, length, length * (withErrors - plain)]).toEqual(
+      [left, norm(x), right].map((v) => expect.closeTo(v, 9)),
+    );
+  });
+
+  it('lottery tickets, for the hardest target', () => {
+    const given = [0.31, -0.52, 0.11, -0.17, 0.43, 0.9];
+    const eps = 0.07;
+    const counts = tabulate(1001, (i) => {
+      const numbers = given.values();
+      return countForSubsetSum(i / 1000 - 0.5, eps, () => numbers.next().value!);
+    });
+    const { left } = sidesOf(
+      'model-compression/lottery-ticket-subset-sum',
+      withInstance({ given }, { eps, delta: 0.1 }),
+    );
+    expect(Math.max(...counts)).toBe(left);
+  });
+
+  it('quantization', () => {
+    const A = normalRows(4, 4);
+    const w = [0.4, -1.45, 2.3, 0.55];
+    const c = [0.1, 2, 0.5, 3];
+    const factor = A.map((row, i) => row.map((entry, j) => (i < j ? entry : Number(i === j))));
+    const H = toMatrix(factor.map((u) => factor.map((v) => sum(c.map((d, j) => u[j] * d * v[j])))));
+    const { columns, diagonal } = factorize(H, kernels);
+    const { left, right } = sidesOf('model-compression/quantization-ldl-rounding', on({ w, N: 2, c, A }));
+    expect(roundingError(Float64Array.from(w), H, kernels, columns)).toBeCloseTo(left, 9);
+    expect(sum(diagonal) / 4).toBeCloseTo(right, 9);
+  });
+});
+
+describe('an experiment on networks', () => {
+  const OBSERVED = /normalization|kernel|own initial weights|Soft labels/;
+  const experiments = selectRows([])
+    .filter((row) => surveyRows[row].group === 'Networks')
+    .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
+    .filter(({ ablation }) => ablation !== undefined);
+  const withTheorem = experiments.filter(({ headline }) => !OBSERVED.test(headline));
+
+  // Each result takes seconds, and some are needed twice.
+  const results = new Map<string, ExperimentResult>();
+  function resultAt({ row, ...finding }: (typeof experiments)[number], seed: number) {
+    const key = `${finding.headline} ${seed}`;
+    const result = results.get(key) ?? runFinding(row, finding, seed).experiment;
+    results.set(key, result);
+    return result;
+  }
+
+  it('tests a theorem in seven cases', () => expect(withTheorem).toHaveLength(7));
+
+  it.each(
+    experiments.flatMap((experiment) =>
+      byRun({ regular: [1], nightly: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
+    ),
+  )('passes: $headline, at seed $seed', ({ seed, ...experiment }) =>
+    expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),
+  );
+
+  it.each([1, 2, 3])('ends at three times the bound or more if it rounds to nearest, at seed %i', (seed) => {
+    const { points, controls } = resultAt(experiments.find(({ row }) => row === 'quantization')!, seed);
+    expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
+  });
+
+  it.each(withTheorem)('fails with a twentieth of its bound: $headline', ({ row, ...finding }) => {
+    const observe: DemoSpec['observe'] = (values, context) => {
+      const curves = finding.observe!(values, context);
+      return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
+    };
+    expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
+  });
+
+  it('has the same result whether or not another has trained the classifier', () => {
+    const resultOf = (rows: string[], seed: number) =>
+      survey(rows, { seed, width: 8 }).findLast((line) => 'experiment' in line);
+    const alone = resultOf(['distillation'], 5);
+    resultOf(['distillation'], 6);
+    expect(resultOf(['pruning', 'distillation'], 5)).toEqual(alone);
+  });
+
+  it('rejects a width that cannot be divided', () => {
+    expect(() => survey(['pruning'], { width: 10 })).toThrow(/multiple of 8/);
+  });
+});

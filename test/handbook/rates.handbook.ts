@@ -1,0 +1,54 @@
+/** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
+
+import { describe, expect, it } from 'vitest';
+import { cellsOf } from '../../src/api/declaredDemos.js';
+import { reproduce } from '../../src/api/reproduce.js';
+import { selectRows, surveyRows } from '../../src/api/survey/rows.js';
+import { isMovedToData, storedRates } from '../../src/web/data/storedRates.js';
+import { cellRates } from '../../src/web/data/survey.js';
+import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
+import { expectStored } from '../support/storedRates.js';
+
+const demos = selectRows([])
+  .flatMap((row) => surveyRows[row].sweeps ?? [])
+  .map(({ theorem }) => ({ id: theorem, demoIndex: cellsOf(theorem).length }));
+/** The central results that take at most a few seconds. The nightly run has the demonstrations of all theorems. */
+const CENTRAL = [
+  'composite/subgradient-fixed-step',
+  'decentralized/gossip-linear-consensus',
+  'generalization/vc-uniform-deviation',
+  'momentum/nesterov-strongly-convex',
+  'operators/halpern',
+  'sgd/pl-constant-step',
+  'sharpness/sam-pl-linear',
+  'stability/sgd-convex-uniform',
+];
+const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
+const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
+const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
+
+it('stores figures for at least 45 theorems, and for each further sweep of a row', () => {
+  expect(
+    new Set([...stored, ...cellRates(Object.keys(library.theorems), undefined)].map(({ id }) => id)).size,
+  ).toBeGreaterThanOrEqual(45);
+  const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
+  expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));
+});
+
+it('leaves the rates of the cells to the results of the survey', () => {
+  expect(stored.filter(({ id, demoIndex }) => demoIndex < cellsOf(id).length).map(({ id }) => id)).toEqual([]);
+});
+
+describe.each(selected)('demonstration $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {
+  it('reproduces its rate and its stored figure', () => {
+    const result = reproduce(id, { demoIndex });
+    expect(result.reason).toBeUndefined();
+    expectStored(result);
+  });
+
+  for (const seed of freshSeeds)
+    it(`reproduces its rate with the seed ${seed}`, () => {
+      expect(reproduce(id, { demoIndex, seed }).reason).toBeUndefined();
+    });
+});

@@ -1,0 +1,11 @@
+/** Compares both sides of every claim of the handbook with the recording. */
+import { expect, it } from 'vitest';
+import { library } from '../../support/library.js';
+import { differences, readRecording } from './store.js';
+import { type RecordedCase, recordValues } from './values.js';
+
+const recorded = readRecording<RecordedCase[]>('values');
+
+it.each(Object.keys(library.theorems))('%s has the recorded values (see `npm run recording`)', (id) => {
+  expect(differences(recorded.get(id), recordValues(id, recorded.get(id)))).toEqual([]);
+});

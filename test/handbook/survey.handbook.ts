@@ -1,0 +1,95 @@
+/** Compares the survey's stored tables with the theorem files and with new runs. */
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { surveyFiles } from '../../scripts/results/surveyPages.js';
+import { listCells, listFindings, selectRows, surveyKey } from '../../src/api/survey/rows.js';
+import { survey } from '../../src/api/survey/survey.js';
+import { listSurvey } from '../../src/api/survey/theorems.js';
+import { property } from '../../src/fastCheck.js';
+import { requirement } from '../../src/model/problems/assumption.js';
+import { claimStatement } from '../../src/model/simulation/describe.js';
+import { reduceResults, storedResults, tableOf } from '../../src/web/data/storedSurvey.js';
+import { surveyData } from '../../src/web/data/survey.js';
+import { read } from '../docs/pages.js';
+import { library } from '../support/library.js';
+import { byRun } from '../support/nightly.js';
+
+const ADVICE = 'Run npm run survey:store -- ROW.';
+
+it('stores a result for each theorem in the tables', () => {
+  expect(new Set(Object.keys(storedResults.cells)), ADVICE).toEqual(new Set(listSurvey().map(surveyKey)));
+});
+
+it('stores each experiment with its current headline', () => {
+  const stored = Object.values(storedResults.experiments).flat();
+  const headlines = (all: readonly { headline: string }[]) => all.map(({ headline }) => headline);
+  expect(headlines(stored), ADVICE).toEqual(headlines(selectRows([]).flatMap((row) => listFindings(row))));
+});
+
+it.each(Object.entries(surveyFiles(tableOf(storedResults))))('has the current results in %s', (file, text) => {
+  expect(read(file), ADVICE).toBe(text);
+});
+
+it('typesets every update rule, and gives every dashed line its formula and its source', () => {
+  const { rows } = surveyData({ ...storedResults, rows: selectRows([]), summary: '' });
+  for (const { headline, plot, bound } of Object.values(rows).flatMap(({ experiments }) => experiments))
+    if (plot!.points.some((point) => point.bound !== null)) expect(bound?.source, headline).toBeDefined();
+});
+
+it('plots in each cell the claim to which it links', () => {
+  for (const position of listSurvey()) {
+    const rate = storedResults.cells[surveyKey(position)]?.rate;
+    if (rate) expect(rate.claim, surveyKey(position)).toBe(position.statement);
+  }
+});
+
+it('names each variant in at most 20 characters', () => {
+  expect(listCells().filter(({ variant = '' }) => variant.length > 20)).toEqual([]);
+});
+
+it('counts no theorem in a column whose class is larger than its assumptions allow', () => {
+  const tooStrong = {
+    'strongly-convex': [],
+    convex: ['strongly-convex', 'pl'],
+    pl: ['strongly-convex', 'convex'],
+    'non-convex': ['strongly-convex', 'convex', 'pl'],
+    generalization: [],
+  };
+  const misplaced = listSurvey().filter((place) => {
+    if (!('method' in place) || place.partial) return false;
+    const { assumptions, claims } = library.theorems[place.id];
+    const { assumes } = claims.find((claim) => claimStatement(claim) === place.statement)!;
+    const excluded = ['quadratic', 'isotropic', ...tooStrong[place.setting]];
+    return [...assumptions, ...assumes].some((text) => excluded.includes(requirement(text).property));
+  });
+  expect(misplaced.map(surveyKey)).toEqual([]);
+});
+
+it('shows a published bound in at least 39 cells', () => {
+  const cells = listSurvey().flatMap((cell) =>
+    'method' in cell && cell.standing === 'published' && !cell.implied && !cell.partial
+      ? `${cell.method} ${cell.setting}`
+      : [],
+  );
+  expect(new Set(cells).size).toBeGreaterThanOrEqual(39);
+});
+
+it('prefers a published claim to that of a demonstration, and credits a known result', () => {
+  const originOf = (id: string) => listSurvey().find((cell) => cell.id === id)?.origin;
+  expect(originOf('distributed/local-sgd-identical-convex')).toBe('attributed');
+  expect(originOf('distributed/local-sgd-identical-nonconvex')).toBe('published');
+  expect(originOf('networks/ntk-two-layer-lazy-training')).toBe('after Du et al. 2019');
+});
+
+const rows = byRun({ regular: ['newton', 'momentum'], nightly: selectRows([]) });
+
+it.each(rows)('reproduces the stored row %s', (row) => {
+  const { cells, experiments } = reduceResults(survey([row]));
+  expect(experiments[row], ADVICE).toEqual(storedResults.experiments[row]);
+  for (const [key, cell] of Object.entries(cells)) expect(cell, ADVICE).toEqual(storedResults.cells[key]);
+});
+
+it.each([...new Set(listSurvey().map(({ id }) => id))])('%s holds as a property, with long runs', (id) => {
+  fc.assert(property(id), { numRuns: 20 });
+});

@@ -1,0 +1,51 @@
+import fc from 'fast-check';
+import { describe, it } from 'vitest';
+import { linearOnBox } from '../../../../scenarios/online/linear-on-box.js';
+import { literal } from '../../../../src/language/ir/build.js';
+import { gradientHistory } from '../../../../src/model/library/measures/gradients.js';
+import { regret } from '../../../../src/model/library/measures/regret.js';
+import { onlineAdaGrad } from '../../../../src/model/library/methods/adaptive.js';
+import { interpretFloat } from '../../../../src/model/simulation/interpret.js';
+import { methodParameters, trajectory } from '../../../../src/model/simulation/trajectory.js';
+import { sharedArena } from '../../../../src/numerics/arena.js';
+import { seededStreams } from '../../../../src/numerics/random.js';
+import { floatField } from '../../../../src/numerics/spaces/float64.js';
+import { expectClose } from '../../../support/expectClose.js';
+
+describe('regret and gradientHistory', () => {
+  it('agree with a direct simulation of AdaGrad on an interval', () => {
+    const slopes = fc.array(fc.integer({ min: -4, max: 4 }), { minLength: 1, maxLength: 6 });
+    fc.assert(
+      fc.property(slopes, fc.double({ min: -1, max: 1, noNaN: true }), (given, start) => {
+        const rounds = 12;
+        const problem = linearOnBox.build({ radius: 1, slopes: given.map((slope) => [slope]), start: [start] });
+        const plan = {
+          method: onlineAdaGrad,
+          parameters: methodParameters(onlineAdaGrad, { eta: literal(0.3) }, {}, floatField),
+          measures: [regret, gradientHistory],
+          at: [rounds],
+          horizon: rounds,
+          previous: false,
+          roundingErrors: false,
+        };
+        const machine = interpretFloat({ objective: problem }, sharedArena());
+        const [measurements] = trajectory(plan, problem, {}, machine, seededStreams('test')).rows;
+
+        let x = start;
+        let paid = 0;
+        let sum = 0;
+        let squares = 0;
+        for (let t = 0; t < rounds; t++) {
+          const slope = given[t % given.length];
+          paid += slope * x;
+          sum += slope;
+          squares += slope ** 2;
+          if (slope !== 0) x = Math.min(1, Math.max(-1, x - (0.3 * slope) / Math.sqrt(squares)));
+        }
+        expectClose(floatField.toNumber(measurements.regret as never), paid + Math.abs(sum), { scale: 50 });
+        expectClose(floatField.toNumber(measurements.Q as never), Math.sqrt(squares), { scale: 50 });
+      }),
+      { seed: 1 },
+    );
+  });
+});

@@ -1,0 +1,48 @@
+/** Gives every built-in method by its name, with values for its parameters, and runs it. */
+
+import { expect, it } from 'vitest';
+import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { parseExpression } from '../../../src/language/syntax/parser.js';
+import { symbolsIn } from '../../../src/model/reader/complete/scalars.js';
+import { BUILTIN_METHODS, theoremFromJson } from '../../../src/model/reader/json.js';
+
+const STOCHASTIC = ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'];
+const COMPONENTS = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
+
+/** A method must run in one of these settings. */
+const SETTINGS = [
+  STOCHASTIC,
+  COMPONENTS,
+  [...COMPONENTS, 'doubly-stochastic', 'unbiased', 'bounded-variance(sigma2)'],
+  [...COMPONENTS, 'doubly-stochastic', 'contraction(delta)', 'unbiased'],
+  ['hessian-lipschitz(M2)', 'regularizable'],
+  ['convex', 'smooth(L)', 'bounded-set(R)'],
+  ['online-losses'],
+  ['monotone@A', 'monotone@B'],
+  ['monotone'],
+  ['nonexpansive'],
+];
+
+const GIVEN = ['k', 'T', 'L', 'mu'];
+const COUNTS = ['m', 'M', 'H', 'b', 'B', 'p', 'P', 'N', 'tau'];
+
+it.each(Object.entries(BUILTIN_METHODS))('runs %s', (method, { parameters }) => {
+  const symbols = new Set(
+    Object.values(parameters).flatMap(([, text]) => symbolsIn(parseExpression({ text, where: method }))),
+  );
+  const where = [...symbols]
+    .filter((name) => !GIVEN.includes(name))
+    .map((name) => `${name} = ${COUNTS.includes(name) ? 2 : 0.1}`);
+  const errors: string[] = [];
+  const runs = (assumes: string[]): boolean => {
+    try {
+      const stated = theoremFromJson({ method, assumes, where, claim: '|x - x0|^2 >= 0' });
+      const { rows } = simulateTestCase(stated, { steps: 3, runs: 1 });
+      return Number.isFinite(rows.at(-1)?.claims[0]?.left);
+    } catch (error) {
+      errors.push(String(error));
+      return false;
+    }
+  };
+  expect(SETTINGS.some(runs), errors.join('\n')).toBe(true);
+});

@@ -1,0 +1,33 @@
+/** Checks statements in their authors' notation. Those of statements.json come from lecture notes, theses and books. */
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { check } from '../../../src/api/check.js';
+import { BoundlabError } from '../../../src/common/errors.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
+import { everyNth } from '../../support/nightly.js';
+import { roundTripChanges } from '../../support/roundTrip.js';
+
+interface Statement extends TheoremJson {
+  readonly topic: string;
+  readonly verdict: 'holds' | 'violated' | 'refused';
+  readonly falseVariant?: string;
+}
+
+const verdictOf = (spec: TheoremJson): string => check(theoremFromJson(spec), { quick: true }).verdict;
+
+describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
+  const statements: Statement[] = JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+  const accepted = statements.filter(({ verdict }) => verdict !== 'refused');
+
+  it.each(statements)('accepts $topic, or says why not', ({ topic: _, falseVariant: __, verdict, ...statement }) => {
+    const reading = () => theoremFromJson(statement).reading();
+    if (verdict === 'refused') expect(reading).toThrow(BoundlabError);
+    else expect(roundTripChanges(theoremFromJson(statement))).toEqual([]);
+  });
+
+  it.each(everyNth(6, accepted))('finds that $topic $verdict', ({ topic: _, verdict, falseVariant, ...spec }) => {
+    expect(verdictOf(spec)).toBe(verdict);
+    if (falseVariant) expect(verdictOf({ ...spec, claim: falseVariant })).toBe('violated');
+  });
+});

@@ -1,0 +1,56 @@
+/** Tests how a claim about generalization is read, and which ones are refused. */
+import { expect, it } from 'vitest';
+import { computation } from '../../../src/model/library/computations/computation.js';
+import { parseReading } from '../../../src/model/reader/parseReading.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
+
+const SGD = {
+  assumes: ['smooth(L)@each'],
+  method: 'x+ = x - eta*∇f_i(x)',
+  where: ['0 < eta <= 2/L'],
+  claim: 'E[genGap] <= k/n',
+} as const;
+
+it('defines the quantity in a reading that can be read back', () => {
+  const reading = theorem(SGD).reading();
+  expect(reading.at(-1)).toMatch(/training set of n examples; genGap is the population risk minus f/);
+  expect(
+    theorem(parseReading(reading.join('\n')))
+      .reading()
+      .slice(-2),
+  ).toEqual(reading.slice(-2));
+});
+
+it('admits a written condition on each loss', () => {
+  expect(theorem({ ...SGD, assumes: ['smooth(L)@each', 'f_i(x) >= 0'] }).training).toBeDefined();
+});
+
+it.each<[object, RegExp]>([
+  [{ assumes: ['smooth(L)'] }, /every training set/],
+  [{ assumes: ['smooth(L)@each', 'f_i(x) <= 2*f(x)'] }, /every training set/],
+  [{ assumes: ['smooth(L)@each', 'mean_i |∇f_i(x)|^4 <= B'] }, /every training set/],
+  [{ claim: 'E[genGap + gap] <= k/n' }, /excessRisk/],
+  [{ claim: 'E[genGap + |x - x*|^3] <= k/n' }, /excessRisk/],
+  [{ claim: 'E[genGap - stability] <= 0' }, /onAverageStability/],
+  [
+    {
+      assumes: ['smooth(L)@each', 'doubly-stochastic'],
+      method: 'x_i+ = sum_j W_ij*x_j - ∇f_i(x_i; ξ_i)/(r*L)',
+      where: ['r ∈ {1, ..., n}'],
+    },
+    /Assume finite-sum/,
+  ],
+  [{ claim: 'E[testGap] <= k/n' }, /genGap/],
+])('refuses %j', (changes, advice) => {
+  expect(() => theorem({ ...SGD, ...changes })).toThrow(advice);
+});
+
+it.each(['moved <= T', 'E[moved^2] <= T', 'P[moved <= T] >= 1/2'])(
+  'rejects "%s", which mistakes the estimate of a computation for its expectation',
+  (claim) => {
+    const sampled = computation({ estimates: ['moved'], run: (_, { random }) => ({ moved: random.uniform() }) });
+    expect(() => theorem({ computation: sampled, parameters: { T: '1..3' }, claim })).toThrow(
+      'only estimates the expectation',
+    );
+  },
+);

@@ -1,0 +1,36 @@
+/** Tests that measuring only the iterations in which a claim applies changes no comparison. */
+import { expect, it } from 'vitest';
+import { library } from '../../../src/api/handbook.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
+import { applicableSteps, comparisonRecords } from '../../../src/model/simulation/comparisonRecords.js';
+import { effortOf } from '../../../src/model/simulation/effort.js';
+import { drawTestCase, scenarioCombinations } from '../../../src/model/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { TestRunner } from '../../../src/model/simulation/testRunner.js';
+
+it.each([
+  ['gap <= L*D^2/T when k = T', [20]],
+  ['f((sum_{j<=k} x_j)/(k + 1)) - f* <= L*D^2/k when k >= T - 1', [19, 20]],
+  ['gap <= gap_{k-1} when k <= 2', [0, 1, 2]],
+  ['gap <= L*D^2 when k > T', []],
+  ['gap <= L*D^2/k when k >= 1', undefined],
+  ['gap <= L*D^2 when k = T and distSquared <= D^2', undefined],
+  ['gap <= L*D^2', undefined],
+])('selects the iterations of %s', (claim, expected) => {
+  const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
+  const underTest = theoremUnderTest('steps', theorem({ assumes, method: 'x+ = x - ∇f(x)/(2*L)', claim }), library);
+  const { claims } = underTest.theorem;
+  const runner = new TestRunner(underTest, 1, effortOf({}));
+  const testCase = drawTestCase(underTest, scenarioCombinations(underTest)[0], 1, 0, [20, 20]);
+  const compare = (within?: readonly number[]) =>
+    comparisonRecords(
+      runner,
+      claims[0],
+      { testCase, scenario: '', origin: 'drawn' },
+      { run: 0, mode: 'every-run', within },
+    ).map(({ at, comparison }) => ({ at, comparison }));
+
+  const steps = applicableSteps(runner, claims, testCase);
+  expect(steps).toEqual(expected);
+  expect(compare(steps)).toEqual(compare());
+});

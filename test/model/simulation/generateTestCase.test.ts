@@ -1,0 +1,45 @@
+/** Tests the fast-check arbitrary of test cases. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { check } from '../../../src/engines/testing/check.js';
+import { theorem } from '../../../src/model/reader/theorem.js';
+import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../../src/model/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { library } from '../../support/library.js';
+
+const underTest = theoremUnderTest(
+  'test/engines/data',
+  theorem({
+    parameters: { n: '1..6', v: '[-3, 3]^n', a: '(0, 2]', b: '[a, 5]' },
+    when: 'a + b >= 1',
+    claim: '|v| <= 10*b',
+  }),
+  library,
+);
+const testCases = new TestCaseArbitrary(underTest, scenarioCombinations(underTest));
+
+describe('the arbitrary of test cases', () => {
+  it('generates admissible ones, with the ends of closed ranges but not of open ones', () => {
+    const drawn = fc.sample(testCases, 200);
+    expect(drawn.every((testCase) => admissible(underTest, testCase))).toBe(true);
+    const values = drawn.map(({ parameters }) => parameters.a);
+    expect([Math.min(...values), Math.max(...values)]).toEqual([0.002, 2]);
+  });
+
+  it('shrinks to few coordinates and round numbers, within the conditions', () => {
+    const { counterexample } = fc.check(fc.property(testCases, ({ parameters: { a } }) => a < 0.3 || a > 0.9));
+    const [{ instance, parameters }] = counterexample!;
+    expect(instance).toEqual({ own: { v: [0] } });
+    expect(parameters.b).toBe(1);
+    expect(String(parameters.a)).toHaveLength(3);
+  });
+});
+
+it.each<[string, { parameters: Record<string, string>; when: string; claim: string }]>([
+  ['parameters', { parameters: { a: '[0, 1]' }, when: 'a > 2', claim: 'a <= 3' }],
+  ['data', { parameters: { v: '[0, 1]^2' }, when: '|v| > 100', claim: '|v| <= 2' }],
+])('reports a condition on %s that can never hold as inconclusive', (_, spec) => {
+  const { verdict, claims } = check('test/never', theorem<Record<string, string>>(spec), library);
+  expect(verdict).toBe('inconclusive');
+  expect(claims[0].reason).toContain(spec.when);
+});

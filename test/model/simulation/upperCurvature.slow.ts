@@ -1,0 +1,14 @@
+/** Tests claims under an upper bound on the Hessian that has no lower bound. */
+
+import { expect, it } from 'vitest';
+import { check, theorem } from '../../../src/index.js';
+
+it.each([
+  ['L', '|∇f(u) - ∇f(v)| <= L*|u - v|', 'violated'],
+  ['L', '<∇f(u) - ∇f(v), u - v> <= L*|u - v|^2', 'holds'],
+  ['L', '<∇f(u) - ∇f(v), u - v> <= 0.9*L*|u - v|^2', 'violated'],
+  ['3 L', '<∇f(u) - ∇f(v), u - v> <= 3*L*|u - v|^2', 'holds'],
+])('with the bound %s, %s: %s', (bound, claim, expected) => {
+  const { verdict } = check(theorem({ assumes: [`\\nabla^2 f(u) \\preceq ${bound} I`], claim }), { quick: true });
+  expect(verdict).toBe(expected);
+});

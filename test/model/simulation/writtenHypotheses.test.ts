@@ -1,0 +1,100 @@
+/** Tests the constants that are computed for written-out hypotheses without a name, and the verdicts that they support. */
+
+import { expect, it } from 'vitest';
+import { library } from '../../../src/api/handbook.js';
+import { conditionAssumption, conditionsOf, requirement } from '../../../src/model/problems/assumption.js';
+import { OF_FUNCTIONS, OF_NOISE, OF_OBJECTIVE } from '../../../src/model/problems/conditions/knownBounds.js';
+import { sample } from '../../../src/model/problems/generators.js';
+import type { Noise, Problem } from '../../../src/model/problems/problem.js';
+import type { ProblemSetup } from '../../../src/model/problems/problemSetup.js';
+import { factsOf } from '../../../src/model/simulation/prepareTestCase.js';
+import { satisfiesAll } from '../../../src/model/simulation/registry.js';
+import { findViolation } from '../../../src/model/simulation/spotCheckCondition.js';
+import { testAssumption } from '../../../src/model/simulation/validateScenario.js';
+import { computeHypothesis, estimatedHypothesis, premisesOf } from '../../../src/model/simulation/writtenHypotheses.js';
+import { stream } from '../../../src/numerics/random.js';
+import { byRun } from '../../support/nightly.js';
+
+const SCENARIOS_PER_BOUND = byRun({ regular: 6, nightly: Infinity });
+
+/** Returns instances of scenarios with some facts, evenly spread over the library. */
+function setupsWith(facts: readonly string[], axis: string): ProblemSetup[] {
+  const all = Object.values(library.scenarios).filter(
+    (scenario) =>
+      scenario.axis === axis &&
+      !scenario.demoOnly &&
+      scenario.needs.length === 0 &&
+      satisfiesAll(library, scenario, facts),
+  );
+  const host = library.scenarios['products/huber-single-free'];
+  const stride = Math.max(1, Math.floor(all.length / SCENARIOS_PER_BOUND));
+  return all
+    .filter((_, i) => i % stride === 0)
+    .map((scenario, seed) => {
+      if (axis === 'objective') return { objective: scenario.build(sample(scenario.instance, seed)) as Problem };
+      const objective = host.build(sample(host.instance, seed)) as Problem;
+      return { objective, noise: scenario.build(sample(scenario.instance, seed), objective) as Noise };
+    });
+}
+
+// The random points have no Hessians. The rows about them are definitions, apart from the inverse that Newton's method tests.
+const ROWS = [...OF_FUNCTIONS, ...OF_OBJECTIVE, ...OF_NOISE].filter(({ holds }) => !holds.includes('∇²'));
+
+it.each(ROWS)('finds no counterexample to $holds under $needs', (row) => {
+  const needs = row.needs.map(requirement);
+  const [condition] = conditionsOf(row.holds, undefined, 'test');
+  const setups = setupsWith(
+    needs.map(({ fact }) => fact),
+    OF_NOISE.includes(row) ? 'noise' : 'objective',
+  );
+  const tested = setups.flatMap((setup) => {
+    const facts = factsOf(library, setup);
+    const given = needs.flatMap(({ fact, symbols }) => symbols.map((symbol, i) => [symbol, facts[fact][i]]));
+    const values = { ...setup.objective!.constants, ...setup.noise?.constants, ...Object.fromEntries(given) };
+    const hasConstants = condition.constants.every(({ name }) => name in values);
+    return hasConstants ? [findViolation(condition, values, setup, stream('row'), '')] : [];
+  });
+  expect(tested.length).toBeGreaterThan(0);
+  expect(tested.filter(Boolean)).toEqual([]);
+});
+
+it.each([
+  '|∇f(x)|_inf <= G',
+  '|∇f(x)|_1^3 <= 2*G',
+  '|∇f(y) - ∇f(x)|_inf <= M*|x - y|_1',
+  '|∇f(x) - ∇f(y)|_1 <= M*|x - y|_inf',
+  '|∇f(x) - ∇f(y)|^2 <= a + b*|x - y|^3',
+  '|∇f(x)|^2 <= M*(f(x) - f*)',
+  '|∇f(x)| <= a*sqrt(f(x) - f*) + b',
+  '<∇f(x), x - x*> >= m*|x - x*|^2',
+  '|∇f(x)|*|x - x*| >= m*(f(x) - f*)',
+  '<∇f(x) - ∇f(y), x - y> <= M*|x - y|^2',
+  '|∇f_i(x)|_inf <= G',
+  'sum_i |∇f_i(x)|^4 <= n*G',
+  'mean_i |∇f_i(x) - ∇f(x)|^2 <= a*|∇f(x)|^2 + s^2',
+  'mean_i |∇f_i(x)|^2 <= a*(f(x) - f*) + b',
+  '|g(x)|_inf <= R - sqrt(eps)',
+  'E[|g(x) - ∇f(x)|^4] <= s^4',
+])('certifies constants with which %s holds at random points', (text) => {
+  const assumption = conditionAssumption(text);
+  expect(estimatedHypothesis({ assumptions: [text], claims: [] } as never)).toBeUndefined();
+  const results = premisesOf(text)
+    .flatMap((premises) => setupsWith(premises, assumption.axis).slice(0, 3))
+    .flatMap((setup) => {
+      const constants = computeHypothesis(requirement(text), setup, factsOf(library, setup), 'test');
+      return constants ? [testAssumption(assumption, setup, constants, stream('certified'), '')] : [];
+    });
+  expect(results.length).toBeGreaterThan(0);
+  expect(results.filter(Boolean)).toEqual([]);
+});
+
+it.each([
+  '|∇f(x)| <= G*|∇f(y)|',
+  '|x - y| <= M*|∇f(x)|',
+  '|∇f_i(x)| <= M*|∇f(x)| - b',
+  '<∇f(x), x - x*> <= a*<∇f(x), x - x*>',
+  '|∇f(x)| <= a*<∇f(x), x - x*> + b',
+  'mean_i |∇f_i(x)|^2 <= a*|∇f_i(x)|^2',
+])('has no certificate for %s', (text) => {
+  expect(estimatedHypothesis({ assumptions: [text], claims: [] } as never)).toBe(text);
+});

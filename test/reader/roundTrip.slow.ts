@@ -1,9 +1,0 @@
-/** Tests that "Read as" is the whole statement of each theorem of the handbook. */
-
-import { expect, it } from 'vitest';
-import { theorems } from '../../theorems/index.generated.js';
-import { roundTripChanges } from '../support/roundTrip.js';
-
-it.each(Object.keys(theorems))('reads %s back without defaults', (id) => {
-  expect(roundTripChanges(theorems[id])).toEqual([]);
-});
