@@ -1,24 +1,24 @@
 /** `npm run bench [-- NAME [ROW...]]`: runs a benchmark, or without a name all that print a table. */
 import { spawnSync } from 'node:child_process';
 import { cpus } from 'node:os';
-import { analyzeBench } from './analyze.js';
-import { falseClaimsBench } from './falseClaims.js';
-import { handbookBench } from './handbook.js';
-import { methodsBench } from './methods.js';
-import { pageBench } from './page.js';
-import { proofsBench } from './proofs.js';
-import { figuresBench, pythonBench } from './python.js';
-import { askedBench, foundProofsBench, questionsBench, sharperBench } from './questions.js';
-import { simulationBench } from './simulation.js';
-import { speedBench } from './speed.js';
-import { startBench } from './start.js';
-import { statisticsBench } from './statistics.js';
+import { analyzeBench } from './commands/analyze.js';
+import { pageBench } from './commands/page.js';
+import { figuresBench, pythonBench } from './commands/python.js';
+import { speedBench } from './commands/speed.js';
+import { startBench } from './commands/start.js';
+import { userCheckBench } from './commands/userCheck.js';
+import { handbookBench } from './handbook/index.js';
+import { methodsBench } from './methods/index.js';
+import { falseClaimsBench } from './power/falseClaims.js';
+import { proofsBench } from './proofs/index.js';
+import { askedBench, foundProofsBench, questionsBench, sharperBench } from './questions/index.js';
+import { table } from './shared/table.js';
+import { timed } from './shared/timed.js';
+import { simulationBench } from './simulation/index.js';
+import { statisticsBench } from './simulation/statistics.js';
 import { writeSummaryPage } from './summaryPage.js';
-import { systemsBench } from './systems.js';
-import { table } from './table.js';
-import { timed } from './timed.js';
-import { userCheckBench } from './userCheck.js';
-import { worstCaseBench } from './worstCase.js';
+import { systemsBench } from './systems/index.js';
+import { worstCaseBench } from './worstCase/index.js';
 
 async function checkBench(): Promise<string> {
   const rows = [['list'], ['check', '--quiet'], ['check', '--quiet', '--workers', '1']].map((args) => timed(args));
@@ -51,12 +51,12 @@ const sections: Readonly<Record<string, (rowFilters: readonly string[]) => Promi
 
 /** These run only on request, in a process of their own: the loader of tsx would slow down the code that they time. */
 const programs: Readonly<Record<string, string>> = {
-  'asked-proofs': 'bench/askedProofs.ts',
-  'missing-proofs': 'bench/proofReasons.ts',
+  'asked-proofs': 'bench/proofs/askedProofs.ts',
+  'missing-proofs': 'bench/proofs/proofReasons.ts',
   'planted-bugs': 'bench/plantedBugs/main.ts',
-  power: 'bench/power.ts',
-  'proof-search': 'bench/proofSearch.ts',
-  rates: 'bench/rates.ts',
+  power: 'bench/power/main.ts',
+  'proof-search': 'bench/proofs/proofSearch.ts',
+  rates: 'bench/commands/rates.ts',
 };
 
 /** These write a page of the documentation or need another checkout, so they also run only on request. */

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { timedProcess } from './processorTime.js';
-import { simulationBench } from './simulation.js';
-import { table } from './table.js';
-import { worstCaseTables } from './worstCase.js';
+import { timedProcess } from './shared/processorTime.js';
+import { table } from './shared/table.js';
+import { simulationBench } from './simulation/index.js';
+import { worstCaseTables } from './worstCase/index.js';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
 /** The commands save their counterexamples here. */

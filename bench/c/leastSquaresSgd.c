@@ -1,5 +1,5 @@
 /*
- * SGD on least squares, one equation a step: what bench/leastSquares.ts does, on the same data and random numbers.
+ * SGD on least squares, one equation a step: what bench/simulation/leastSquares.ts does, on the same data and random numbers.
  *
  *   cc -O3 -march=native -ffast-math leastSquaresSgd.c -o sgd && ./sgd < problem
  *

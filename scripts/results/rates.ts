@@ -5,10 +5,10 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { matchingIds } from '../../src/api/catalog/patterns.js';
-import { cellsOf } from '../../src/api/declaredDemos.js';
+import { cellsOf } from '../../src/api/experiments/declaredDemos.js';
+import type { DemoOptions } from '../../src/api/experiments/experimentOptions.js';
+import { countRates, reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
 import { library } from '../../src/api/handbook.js';
-import { countRates, reproduce } from '../../src/api/reproduce.js';
-import type { DemoOptions } from '../../src/api/reproduction.js';
 import { isMovedToData, type StoredRate, storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 const ON_DATA = [
@@ -36,7 +36,7 @@ function optionsFor(id: string): DemoOptions[] {
 
 const fresh = ids.flatMap((id) =>
   optionsFor(id).map((options) => {
-    const result = reproduce(id, options);
+    const result = reproduceTheorem(id, options);
     console.log(`${id}: ${result.status}, exponent ${result.fitted?.toFixed(3)}`);
     if (result.reason !== undefined) process.exitCode = 1;
     return toStoredRate(result);

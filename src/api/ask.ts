@@ -1,5 +1,6 @@
 /** The use case `ask`: infers a formula for each `?` in a theorem from its worst cases. */
 
+import { type Control, reporter } from '../common/control.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { didYouMean } from '../common/suggestions.js';
 import type { Answer } from '../engines/inference/answer.js';
@@ -18,7 +19,6 @@ import { bindParameters, definedParameters } from '../model/simulation/bindParam
 import { inEngineSymbols, parameterText } from '../model/simulation/describe.js';
 import { expectWholeClasses, isOfFamily } from '../model/simulation/hypotheses.js';
 import { theoremUnderTest } from '../model/simulation/prepareTestCase.js';
-import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
 /** Stores solved worst cases by key, so that an interrupted `ask` can resume. A `Map` is one. */

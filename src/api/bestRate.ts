@@ -1,8 +1,8 @@
 /** The use case `prove --best-rate`: the best linear convergence rate that a quadratic Lyapunov function gives. */
 
+import { type Control, reporter } from '../common/control.js';
 import { type BestRate, searchBestRate } from '../engines/proofs/search/rate.js';
 import { evaluateGiven } from '../model/simulation/givenValues.js';
-import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { apartFromSet } from './optionFields.js';
 

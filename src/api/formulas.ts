@@ -3,7 +3,7 @@
 import { parseFormula } from '../language/check/formula.js';
 import type { Unit } from '../language/check/unitInference.js';
 import { unitsOf as unitsOfFormula } from '../language/check/units.js';
-import { evaluate, freeSymbols as symbolsOfFormula } from '../language/ir/formula.js';
+import { freeSymbols as symbolsOfFormula } from '../language/ir/formula.js';
 import { latexOf } from '../language/print/latex.js';
 
 /**
@@ -33,7 +33,3 @@ export const toLatex = (text: string): string => latexOf(parseFormula(text));
  */
 export const unitsOf = (text: string, symbols: Readonly<Record<string, string>>): Unit =>
   unitsOfFormula(parseFormula(text), symbols);
-
-/** Evaluates a formula of numbers in float64. */
-export const evaluateText = (text: string, scope: Readonly<Record<string, number>>): number =>
-  evaluate(parseFormula(text), scope);

@@ -1,6 +1,7 @@
 /** Objective functions with known constants, drawn from a scenario for property tests. */
 
 import { DefinitionError, InstanceError } from '../common/errors.js';
+import { expectDimension } from '../engines/reproduce/problem/penalty.js';
 import type { Theorem } from '../model/definitions/theorem.js';
 import { sample } from '../model/problems/generators.js';
 import type { Problem } from '../model/problems/problem.js';
@@ -128,12 +129,6 @@ export function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
       return out.map(floatField.toNumber);
     },
   };
-}
-
-/** @throws {@link InstanceError} unless the vector has this many entries. */
-export function expectDimension<T extends ArrayLike<number>>(x: T, dimension: number, where = 'x'): T {
-  if (x.length === dimension) return x;
-  throw new InstanceError({ where, expected: `a vector of length ${dimension}`, received: `length ${x.length}` });
 }
 
 interface ResolvedSource {

@@ -1,4 +1,6 @@
 /** The use case `prove`: checks or searches for a Lyapunov (potential) function proof for every k. */
+
+import { type Control, reporter } from '../common/control.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { proofLatex } from '../engines/proofs/latex.js';
 import { leanFile, theoremText } from '../engines/proofs/lean/file.js';
@@ -10,7 +12,6 @@ import { statementToJson } from '../model/reader/json.js';
 import { claimStatement } from '../model/simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { claimNumber } from '../model/simulation/userTestCase.js';
-import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { PROOF_SCHEMA, type ProofFile } from './verify.js';
 

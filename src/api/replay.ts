@@ -1,8 +1,8 @@
 /** The use case `replay`: recomputes one comparison in float64 and with 60 digits. */
 
+import { type Control, reporter } from '../common/control.js';
 import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../engines/testing/replay.js';
 import type { Counterexample } from '../engines/testing/verdict.js';
-import { type Control, reporter } from './control.js';
 import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import {
   type SamplingOptions,

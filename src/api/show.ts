@@ -1,5 +1,6 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
+import { type Control, reporter } from '../common/control.js';
 import { mathText } from '../common/mathText.js';
 import { isQuestion } from '../engines/inference/unknown.js';
 import { previewWorstCases, type WorstCasePreview } from '../engines/pep/evidence.js';
@@ -9,7 +10,6 @@ import { type Tier, tierOf } from '../model/library/loadTheorem.js';
 import { claimStatement, quantifierText } from '../model/simulation/describe.js';
 import { theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { type Statement, statementOf } from '../model/simulation/statement.js';
-import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 
 /** The result of {@link show}: a theorem's statement, assumptions and sources as plain data. */

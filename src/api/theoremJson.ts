@@ -6,7 +6,8 @@ import type { Theorem } from '../model/definitions/theorem.js';
 import { undeclaredSymbols } from '../model/reader/complete/standardSymbols.js';
 import { specFromJson, type TheoremJson, theoremFromJson } from '../model/reader/json.js';
 import { parseReading } from '../model/reader/parseReading.js';
-import { type LoadedTheorem, resolveTheorem, type UserDefinitions } from './handbook.js';
+import type { LoadedTheorem } from '../model/simulation/registry.js';
+import { resolveTheorem, type UserDefinitions } from './handbook.js';
 import { withClaim } from './theoremAt.js';
 
 export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../model/reader/json.js';

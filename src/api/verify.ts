@@ -1,5 +1,6 @@
 /** The use case `verify`: checks a certificate or a proof file in exact arithmetic, without the solver. */
 
+import { type Control, reporter } from '../common/control.js';
 import { BoundlabError, InstanceError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import { listOf, text } from '../common/validateFields.js';
@@ -14,7 +15,6 @@ import { type TheoremJson, theoremFromJson } from '../model/reader/json.js';
 import { readProof } from '../model/reader/proofFields.js';
 import { claimStatement } from '../model/simulation/describe.js';
 import type { Library } from '../model/simulation/registry.js';
-import { type Control, reporter } from './control.js';
 import { library as handbook, resolveTheorem, type UserDefinitions } from './handbook.js';
 import { validateOptions } from './optionFields.js';
 

@@ -1,5 +1,6 @@
 /** The use case `worst-case`: solves the performance estimation problem (PEP) of a claim. */
 
+import { type Control, reporter } from '../common/control.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { questionOf } from '../engines/inference/query.js';
 import type { Certificate } from '../engines/pep/certificate/certificate.js';
@@ -21,7 +22,6 @@ import { evaluateGiven, withoutFormulas } from '../model/simulation/givenValues.
 import { expectWholeClasses } from '../model/simulation/hypotheses.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import { claimNumber } from '../model/simulation/userTestCase.js';
-import { type Control, reporter } from './control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { apartFromSet } from './optionFields.js';
 

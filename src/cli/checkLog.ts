@@ -1,7 +1,7 @@
 /** Shows what a single check knows while it runs, and after it was interrupted. */
 
-import type { Progress as Step } from '../api/control.js';
 import { testedReading } from '../api/handbook.js';
+import type { Progress as Step } from '../common/control.js';
 import { formatRows, joinSections } from '../common/layout.js';
 import { headlineLines } from '../output/format/explain.js';
 import { readingLines } from '../output/format/reading.js';

@@ -1,8 +1,8 @@
 /** Reads the data file of `analyze` and `--data`, and collects the flags that describe its loss. */
 
 import { readFileSync, statSync } from 'node:fs';
-import type { Control } from '../api/control.js';
 import type { DataInput, DataOptions, DataWithLoss } from '../api/data.js';
+import type { Control } from '../common/control.js';
 import { stderr } from './streams.js';
 import { FileError, systemReason, UsageError } from './usage.js';
 

@@ -1,12 +1,12 @@
 /** Combines the user's files with the handbook, and selects theorems by command-line arguments. */
 
 import { matchingIds } from '../api/catalog/patterns.js';
-import { library as handbook, type LoadedTheorem } from '../api/handbook.js';
+import { library as handbook } from '../api/handbook.js';
 import { type InlineJson, theoremFromInline } from '../api/theoremJson.js';
 import type { BoundlabError } from '../common/errors.js';
 import { extensionOf } from '../common/lazy.js';
 import type { Theorem } from '../model/definitions/theorem.js';
-import type { Library } from '../model/simulation/registry.js';
+import type { Library, LoadedTheorem } from '../model/simulation/registry.js';
 import { parseFileArgument, unknownTheoremError } from './names.js';
 import { FileError, UsageError } from './usage.js';
 import { handbookId, load, stemOf, tryBundle, type UserExports, type UserFile } from './userFile.js';

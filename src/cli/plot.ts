@@ -1,7 +1,7 @@
 /** Writes the file of `--plot` as an HTML page or as an image. */
 
 import { extname } from 'node:path';
-import type { ResultTable } from '../api/resultTable.js';
+import type { ResultTable } from '../engines/reproduce/resultTable.js';
 import { toPng } from '../integrations/image.js';
 import { type Figure, resultsFigure, type ThemeName, toSvg } from '../output/plots/index.js';
 import { figurePage } from './figurePage.js';

@@ -1,8 +1,8 @@
 /** Helpers for the commands that work on one theorem: `worst-case`, `ask` and `prove`. */
 
-import type { Control } from '../api/control.js';
-import type { LoadedTheorem } from '../api/handbook.js';
+import type { Control } from '../common/control.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import type { LoadedTheorem } from '../model/simulation/registry.js';
 import type { ExplanationOptions } from '../output/format/explain.js';
 import { bold } from '../output/format/table.js';
 import { presentation } from './checkReport.js';

@@ -1,5 +1,5 @@
 /** Reports on standard error how long a large SDP will take, and then how far the solver is. */
-import type { Progress } from '../api/control.js';
+import type { Progress } from '../common/control.js';
 import { stderr } from './streams.js';
 
 /** The usual range of the number of solver iterations. */

@@ -1,10 +1,10 @@
 /** Runs each kind of task. This module is also the entry point of the worker threads. */
 
 import { type CheckOptions, checkWithHelper } from '../api/check.js';
-import type { Control } from '../api/control.js';
 import { type ProveResult, prove as proveTheorem } from '../api/prove.js';
 import { type SearchOptions, type SearchRound, searchRound } from '../api/search.js';
 import type { SurveyPlan, SurveyResult } from '../api/survey/survey.js';
+import type { Control } from '../common/control.js';
 import type { Verdict } from '../engines/testing/verdict.js';
 import { buildWorkspace, loadedTheorem, type UserInputs, type Workspace } from './loadTheoremFiles.js';
 import { withLocation } from './locateError.js';

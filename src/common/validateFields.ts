@@ -95,3 +95,11 @@ export function checkDefinition<T extends object>(
       problem: `the field "${missing}" is missing`,
     });
 }
+
+export const integer =
+  (minimum: number): Check =>
+  (value) =>
+    Number.isSafeInteger(value) && (value as number) >= minimum ? undefined : `an integer >= ${minimum}`;
+
+export const positive: Check = (value) =>
+  Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number > 0';

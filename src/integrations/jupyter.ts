@@ -1,6 +1,6 @@
 /** Sends outputs to the cell of a Jupyter notebook with the TypeScript kernel tslab. */
 
-import type { Control } from '../api/control.js';
+import type { Control } from '../common/control.js';
 import { BoundlabError } from '../common/errors.js';
 import { escaped } from '../common/escaped.js';
 

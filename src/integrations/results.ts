@@ -1,10 +1,10 @@
 /** The public `run` and `reproduce`, which add the figure to the table of their use case, and show progress in a notebook. */
 
-import type { Control } from '../api/control.js';
-import type { Curves } from '../api/curves.js';
-import { measureRates, type ReproduceOptions } from '../api/measureRates.js';
-import type { TableWithIterates } from '../api/resultTable.js';
-import { type RunOptions, runMethods } from '../api/runMethods.js';
+import type { Curves } from '../api/experiments/curves.js';
+import { measureRates, type ReproduceOptions } from '../api/experiments/reproduce.js';
+import { type RunOptions, runMethods } from '../api/experiments/run.js';
+import type { Control } from '../common/control.js';
+import type { TableWithIterates } from '../engines/reproduce/resultTable.js';
 import type { Figure } from '../output/plots/figure.js';
 import { resultsFigure } from '../output/plots/results.js';
 import { withProgressBar } from './jupyter.js';

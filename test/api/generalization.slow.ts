@@ -1,7 +1,7 @@
 /** Tests claims on generalization in `check`, `run` and `reproduce`. */
 import { describe, expect, it } from 'vitest';
-import { cellDemo, trustedDemo } from '../../src/api/declaredDemos.js';
-import { runDemo } from '../../src/api/reproduce.js';
+import { cellDemo, trustedDemo } from '../../src/api/experiments/declaredDemos.js';
+import { runDemo } from '../../src/api/experiments/reproduceTheorem.js';
 import { listCells, surveyRows } from '../../src/api/survey/rows.js';
 import { check, method, on, Problem, reproduce, run, theorem } from '../../src/index.js';
 import { mean, tabulate } from '../../src/math.js';

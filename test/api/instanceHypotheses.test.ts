@@ -1,7 +1,7 @@
 /** Tests that `run` and `replay` accept every instance that satisfies the hypotheses, also outside the test ranges. */
 import { describe, expect, it } from 'vitest';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { replay } from '../../src/api/replay.js';
-import { simulateTestCase } from '../../src/api/simulateTestCase.js';
 import { InstanceError } from '../../src/common/errors.js';
 import { theorem } from '../../src/model/reader/theorem.js';
 

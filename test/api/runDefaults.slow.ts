@@ -1,6 +1,6 @@
 /** Tests how `run` chooses its test case. */
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import type { ComposedInstance } from '../../src/model/simulation/prepareTestCase.js';
 import { library } from '../support/library.js';
 import { everyNth } from '../support/nightly.js';

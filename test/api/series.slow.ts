@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { claimText } from '../../src/model/simulation/describe.js';
 import { theorems } from '../../theorems/index.generated.js';
 import { everyNth } from '../support/nightly.js';

@@ -50,4 +50,13 @@ export function tableRows(path: string): (header: string) => string[][] {
 
 export const formulasIn = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, formula]) => formula);
 
-export const FOLDER_READMES = ['notebooks', 'scenarios', 'theorems'].map((folder) => `${folder}/README.md`);
+export const FOLDER_READMES = [
+  'bench',
+  'notebooks',
+  'scenarios',
+  'src',
+  'src/engines',
+  'src/model',
+  'test',
+  'theorems',
+].map((folder) => `${folder}/README.md`);

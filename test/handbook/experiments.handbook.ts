@@ -1,8 +1,8 @@
 /** Runs the experiments of the survey. */
 
 import { describe, expect, it } from 'vitest';
-import { trustedDemo } from '../../src/api/declaredDemos.js';
-import { reproduce } from '../../src/api/reproduce.js';
+import { trustedDemo } from '../../src/api/experiments/declaredDemos.js';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
 import { runFinding } from '../../src/api/survey/findings.js';
 import { isMethodRow, listFindings, selectRows } from '../../src/api/survey/rows.js';
 import { on } from '../../src/index.js';
@@ -74,7 +74,7 @@ describe('a demonstration with settles', () => {
   const demo = { without: 'pull', on: on(problem, parameters, { T: 64 }), settles: true };
 
   it('averages the left side over the second half of a run', () => {
-    const [{ measured }] = reproduce(id, { demo: { ...demo, sweep: { p: [1, 4] } } }).points;
+    const [{ measured }] = reproduceTheorem(id, { demo: { ...demo, sweep: { p: [1, 4] } } }).points;
     const secondHalf = tabulate(
       33,
       (i) => sides(theorems[id], 'speed-up', on(problem, parameters, { T: 32 + i })).left,
@@ -83,6 +83,8 @@ describe('a demonstration with settles', () => {
   });
 
   it('rejects a sweep over k', () => {
-    expect(() => reproduce(id, { demo: { ...demo, sweep: { k: [1, 64] } } })).toThrow(/settles needs one complete run/);
+    expect(() => reproduceTheorem(id, { demo: { ...demo, sweep: { k: [1, 64] } } })).toThrow(
+      /settles needs one complete run/,
+    );
   });
 });

@@ -1,8 +1,8 @@
 /** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
 
 import { describe, expect, it } from 'vitest';
-import { cellsOf } from '../../src/api/declaredDemos.js';
-import { reproduce } from '../../src/api/reproduce.js';
+import { cellsOf } from '../../src/api/experiments/declaredDemos.js';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
 import { selectRows, surveyRows } from '../../src/api/survey/rows.js';
 import { isMovedToData, storedRates } from '../../src/web/data/storedRates.js';
 import { cellRates } from '../../src/web/data/survey.js';
@@ -42,13 +42,13 @@ it('leaves the rates of the cells to the results of the survey', () => {
 
 describe.each(selected)('demonstration $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {
   it('reproduces its rate and its stored figure', () => {
-    const result = reproduce(id, { demoIndex });
+    const result = reproduceTheorem(id, { demoIndex });
     expect(result.reason).toBeUndefined();
     expectStored(result);
   });
 
   for (const seed of freshSeeds)
     it(`reproduces its rate with the seed ${seed}`, () => {
-      expect(reproduce(id, { demoIndex, seed }).reason).toBeUndefined();
+      expect(reproduceTheorem(id, { demoIndex, seed }).reason).toBeUndefined();
     });
 });

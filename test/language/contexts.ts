@@ -1,7 +1,7 @@
 /** Constructs of the formula language with their standard values, and the eight contexts in which a formula can stand. */
 
 import { quadratic } from 'boundlab/scenarios';
-import { simulateTestCase } from '../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { worstCase } from '../../src/api/worstCase.js';
 import { on } from '../../src/model/definitions/caseSpec.js';
 import { assumption } from '../../src/model/problems/assumption.js';

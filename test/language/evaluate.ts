@@ -3,7 +3,7 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { expect } from 'vitest';
-import { simulateTestCase } from '../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 

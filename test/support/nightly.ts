@@ -1,4 +1,4 @@
-/** Lets a test repeat fewer cases in a regular run than in the nightly run; see CONTRIBUTING.md. */
+/** Lets a test repeat fewer cases in a regular run than in the nightly run; see docs/explanation/development.md. */
 
 const isNightly = process.env.BOUNDLAB_NIGHTLY === '1';
 

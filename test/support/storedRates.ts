@@ -1,6 +1,6 @@
 /** Compares a result of `reproduce` with scenarios/survey/results/rates.json. */
 import { expect } from 'vitest';
-import type { Reproduction } from '../../src/api/reproduction.js';
+import type { Reproduction } from '../../src/engines/reproduce/reproduction.js';
 import { storedRates, toStoredRate } from '../../src/web/data/storedRates.js';
 
 /** The stored numbers have 4 digits, so a change in the last bit of a result can change them by this much. */

@@ -1,7 +1,7 @@
 /** Turns a list of the survey's results into property tests. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { findClaim } from '../../src/api/declaredDemos.js';
+import { findClaim } from '../../src/api/experiments/declaredDemos.js';
 import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.js';
 import { property } from '../../src/fastCheck.js';
 import type { SurveyPosition, SurveySetting } from '../../src/model/definitions/surveyPosition.js';

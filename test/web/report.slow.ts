@@ -45,7 +45,7 @@ describe('reportData', () => {
   it('marks its grid and its curves as stored, and warns of theorems without a verdict', () => {
     expect(whole.survey!.summary).toMatch(/^Stored/);
     expect(whole.survey!.warning).toContain('did not finish');
-    const figures = [...whole.rates, ...Object.values(whole.rows).flatMap(({ computations }) => computations)];
+    const figures = [...whole.rates, ...Object.values(whole.rows).flatMap(({ experiments }) => experiments)];
     expect(figures.filter(({ isStored }) => !isStored)).toEqual([]);
   });
 

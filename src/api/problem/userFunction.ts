@@ -1,19 +1,22 @@
 /** Builds a problem from a loss that the user computes, with the assumptions that the user declares. */
 
+import { type Control, reporter } from '../../common/control.js';
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
 import { drawFrom } from '../../engines/reproduce/miniBatches.js';
 import { type Accuracy, estimateOptimum } from '../../engines/reproduce/optimum.js';
-import { evaluate } from '../../language/ir/formula.js';
-import { rangeOfConstant } from '../../model/problems/assumption.js';
-import type { FloatFunction, Noise, Objective, Problem } from '../../model/problems/problem.js';
-import { UNIFORM_SAMPLING } from '../../model/problems/problemSetup.js';
-import { allFacts, impliedProperties, requirementsOf } from '../../model/simulation/registry.js';
-import type { Stream } from '../../numerics/random.js';
-import { type Control, reporter } from '../control.js';
-import { library } from '../handbook.js';
-import { expectDimension, oraclesOf } from '../problems.js';
-import { type ProblemOptions, type ProblemParts, withOptions, withPart } from './parts.js';
-import { buildPenalty, type Penalty, type PenaltyOptions, withPenalty } from './penalty.js';
+import {
+  type ProblemOptions,
+  type ProblemParts,
+  withOptions,
+  withPart,
+} from '../../engines/reproduce/problem/parts.js';
+import {
+  buildPenalty,
+  expectDimension,
+  type Penalty,
+  type PenaltyOptions,
+  withPenalty,
+} from '../../engines/reproduce/problem/penalty.js';
 import {
   arrangeRows,
   describeRows,
@@ -22,7 +25,15 @@ import {
   type Rows,
   shardWeight,
   withoutWorkers,
-} from './rows.js';
+} from '../../engines/reproduce/problem/rows.js';
+import { evaluate } from '../../language/ir/formula.js';
+import { rangeOfConstant } from '../../model/problems/assumption.js';
+import type { FloatFunction, Noise, Objective, Problem } from '../../model/problems/problem.js';
+import { UNIFORM_SAMPLING } from '../../model/problems/problemSetup.js';
+import { allFacts, impliedProperties, requirementsOf } from '../../model/simulation/registry.js';
+import type { Stream } from '../../numerics/random.js';
+import { library } from '../handbook.js';
+import { oraclesOf } from '../problems.js';
 
 /** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all rows. */
 export type Loss = (w: Float64Array, rows: readonly number[]) => readonly [value: number, gradient: ArrayLike<number>];

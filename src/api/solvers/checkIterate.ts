@@ -7,6 +7,7 @@
 
 import * as fc from 'fast-check';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import { expectDimension } from '../../engines/reproduce/problem/penalty.js';
 import { decide } from '../../engines/testing/confirm.js';
 import { describeCase } from '../../engines/testing/describeTestCase.js';
 import { testClaim } from '../../engines/testing/testClaim.js';
@@ -30,7 +31,6 @@ import {
 import { catchUnsupported, type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { claimNumber } from '../../model/simulation/userTestCase.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
-import { expectDimension } from '../problems.js';
 import { isFeasible, iterateSpacing, restoreFeasibility } from './iterateRounding.js';
 import { probeSolver, referenceIterate, restoringStart, runSolver, type Solver } from './solverRuns.js';
 import { expectSolverSetting, type TestProblemReference, testCaseOn, unsetParameters } from './testProblems.js';

@@ -1,7 +1,9 @@
 /** The use case `compareIterates`: runs the user's solver and a known method on the same gradients. */
 
 import { InstanceError, unsupportedOperation } from '../../common/errors.js';
+import { bindToProblem } from '../../engines/reproduce/curves/methodAlone.js';
 import { methodSymbols } from '../../engines/reproduce/planRun.js';
+import { expectDimension } from '../../engines/reproduce/problem/penalty.js';
 import { evaluate, freeSymbols } from '../../language/ir/formula.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { WHOLE_SPACE } from '../../model/problems/functions/sets.js';
@@ -13,11 +15,9 @@ import { methodParameters } from '../../model/simulation/trajectory.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
-import { listCurves, type Subject } from '../curves.js';
-import { bindToProblem } from '../methodAt.js';
+import { listCurves, type Subject } from '../experiments/curves.js';
+import { budgetOf } from '../experiments/run.js';
 import { validateOptions } from '../optionFields.js';
-import { expectDimension } from '../problems.js';
-import { budgetOf } from '../runMethods.js';
 import { expectFormulas } from '../theoremAt.js';
 import { type Iterates, listIterates } from './solverRuns.js';
 

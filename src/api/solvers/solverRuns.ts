@@ -1,6 +1,7 @@
 /** Runs the user's complete solver, and the theorem's method for comparison, on the stochastic gradients of a test case. */
 
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
+import { expectDimension } from '../../engines/reproduce/problem/penalty.js';
 import type { Method } from '../../model/definitions/method.js';
 import type { MethodContext } from '../../model/definitions/methodContext.js';
 import {
@@ -10,7 +11,6 @@ import {
   theoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
-import { expectDimension } from '../problems.js';
 
 /** The point x_k, or the last iterates in order, ending with x_k. */
 export type Iterates = ArrayLike<number> | readonly ArrayLike<number>[];

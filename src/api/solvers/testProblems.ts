@@ -1,8 +1,10 @@
 /** The use case `testProblems`: problems on which to test an implementation of a theorem's method. */
 
 import * as fc from 'fast-check';
+import { type Control, reporter } from '../../common/control.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { worstCase } from '../../engines/pep/worstCase.js';
+import { expectMethod } from '../../engines/reproduce/curves/runCurves.js';
 import { describeCase } from '../../engines/testing/describeTestCase.js';
 import { iterationText } from '../../language/print/notation.js';
 import { determinedParameters } from '../../model/simulation/bindParameters.js';
@@ -19,7 +21,6 @@ import { type Library, requirementsOf } from '../../model/simulation/registry.js
 import { simplerTestCases } from '../../model/simulation/simplerTestCases.js';
 import { combinationOf, completeTestCase, parametersOf } from '../../model/simulation/userTestCase.js';
 import { hash } from '../../numerics/random.js';
-import { type Control, reporter } from '../control.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
 import {
   describeProblem,
@@ -284,21 +285,6 @@ function* worstFunctions(underTest: TheoremUnderTest, { T, ...symbols }: Values,
       if (!(error instanceof UnsupportedError || error instanceof InstanceError)) throw error;
     }
   }
-}
-
-/** @throws {@link InstanceError} unless the theorem is about a method on a class of functions. */
-export function expectMethod(id: string, { method, problem, system }: TheoremUnderTest['theorem']): void {
-  if (system?.hasIterate === false)
-    throw new InstanceError({
-      where: `theorem ${id}`,
-      problem: 'no variable of the method is a point of the problem in each iteration, so it cannot run on another one',
-      advice: 'Add a line for the iterate, as in x_{k+1} = y_{k,H}.',
-    });
-  if (!method || problem)
-    throw new InstanceError({
-      where: `theorem ${id}`,
-      problem: 'the theorem defines its own computation or function, so it cannot run on another problem',
-    });
 }
 
 /** Lists the free parameters that `set` does not determine, including the horizon T if the theorem depends on it. */

@@ -1,13 +1,13 @@
 /** Runs the experiments of the survey, each of which shows what one method is for. */
 
 import storedTunings from '../../../scenarios/survey/results/tunings.json' with { type: 'json' };
+import type { Control } from '../../common/control.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { isSeparated } from '../../engines/reproduce/separation.js';
 import type { Tuning } from '../../model/reader/demoSpec.js';
 import type { Finding } from '../../model/reader/surveyRow.js';
-import type { Control } from '../control.js';
-import { trustedDemo } from '../declaredDemos.js';
-import { runDemo } from '../reproduce.js';
-import type { Reproduction } from '../reproduction.js';
+import { trustedDemo } from '../experiments/declaredDemos.js';
+import { runDemo } from '../experiments/reproduceTheorem.js';
 import { isMethodRow } from './rows.js';
 
 /** The measured curve of one method, with its bound and its ablation. */

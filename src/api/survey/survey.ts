@@ -1,8 +1,8 @@
 /** The use case `survey`: measures the rate in every cell, tests every claim, and runs the ablations. */
 
+import type { Control } from '../../common/control.js';
 import type { Outcome } from '../../engines/testing/verdict.js';
 import type { NetworkSize } from '../../model/reader/surveyRow.js';
-import type { Control } from '../control.js';
 import { validateOptions } from '../optionFields.js';
 import { type ExperimentEntry, runFinding } from './findings.js';
 import { isMethodRow, listFindings, listPositions, selectRows, surveyKey } from './rows.js';

@@ -1,8 +1,10 @@
 /** The theorems of the surveys' tables: their measured rates, and the tests of their claims. */
 
+import { type Control, reporter } from '../../common/control.js';
 import { DefinitionError } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
 import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { check } from '../../engines/testing/check.js';
 import { retryUntilApplicable, testClaim } from '../../engines/testing/testClaim.js';
 import type { Outcome, Verdict } from '../../engines/testing/verdict.js';
@@ -14,12 +16,10 @@ import { effortOf } from '../../model/simulation/effort.js';
 import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
 import { TestRunner } from '../../model/simulation/testRunner.js';
-import { type Control, reporter } from '../control.js';
-import { cellDemo, cellsOf, findClaim } from '../declaredDemos.js';
 import { engines } from '../engines.js';
+import { cellDemo, cellsOf, findClaim } from '../experiments/declaredDemos.js';
+import { runDemo } from '../experiments/reproduceTheorem.js';
 import { library } from '../handbook.js';
-import { runDemo } from '../reproduce.js';
-import type { Reproduction } from '../reproduction.js';
 import { verdictStatus } from '../verdictStatus.js';
 import { listCells, listPositions, principalPosition } from './rows.js';
 

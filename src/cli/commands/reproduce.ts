@@ -3,10 +3,11 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import type { DataOptions } from '../../api/data.js';
-import { rateTable } from '../../api/rateTable.js';
-import { countRates, reproduce as reproduceOne } from '../../api/reproduce.js';
-import type { DemoOptions, Reproduction } from '../../api/reproduction.js';
+import type { DemoOptions } from '../../api/experiments/experimentOptions.js';
+import { rateTable } from '../../api/experiments/rateTable.js';
+import { countRates, reproduceTheorem } from '../../api/experiments/reproduceTheorem.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { explainReproduction, formatExponent, formatFactor } from '../../output/format/reproduction.js';
 import { columns, green, red } from '../../output/format/table.js';
 import { reproductionSvg } from '../../output/plots/reproduction.js';
@@ -43,7 +44,7 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
   const saved = tasks.map((task) => folder?.find(task));
   const progress = showProgress(saved.filter((result) => !result).length, quiet);
   const compute = (task: Task): Reproduction => {
-    const result = reproduceOne(
+    const result = reproduceTheorem(
       loadedTheorem(workspace, task.id),
       { ...options, demoIndex: task.demo },
       { onProgress: ({ message, fraction = 0 }) => progress.during(`${task.id}: ${message}`, fraction) },

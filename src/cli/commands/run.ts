@@ -1,19 +1,19 @@
 /** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
 
 import type { DataOptions, DataWithLoss } from '../../api/data.js';
-import type { LoadedTheorem } from '../../api/handbook.js';
-import { problemOfFile } from '../../api/problem/realData.js';
-import type { RecordColumn } from '../../api/records.js';
-import type { ResultTable } from '../../api/resultTable.js';
-import { runMethods } from '../../api/runMethods.js';
+import type { RecordColumn } from '../../api/experiments/records.js';
+import { runMethods } from '../../api/experiments/run.js';
 import {
   type SimulationOptions,
   type SimulationRow,
   type SimulationTable,
   simulateTestCase,
-} from '../../api/simulateTestCase.js';
+} from '../../api/experiments/simulateTestCase.js';
+import { problemOfFile } from '../../api/problem/realData.js';
 import { theoremAt } from '../../api/theoremAt.js';
 import { formatRows } from '../../common/layout.js';
+import type { ResultTable } from '../../engines/reproduce/resultTable.js';
+import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { columns, dim, shortNumber } from '../../output/format/table.js';
 import { dataProblem, dataProgress } from '../dataFile.js';
 import { expectWritable, writeOutput } from '../files.js';

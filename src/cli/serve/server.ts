@@ -1,5 +1,5 @@
 /** JSON-RPC 2.0 with one message per line. docs/reference/serve.md describes the protocol. */
-import type { Progress } from '../../api/control.js';
+import type { Progress } from '../../common/control.js';
 import { BoundlabError, hintText, InstanceError, ScenarioError, UnsupportedError } from '../../common/errors.js';
 import { METHODS, type Params } from './methods.js';
 

@@ -283,3 +283,14 @@ export function nameOf(library: Library, scenario: Scenario): string {
   const entry = Object.entries(library.scenarios).find(([, candidate]) => candidate === scenario);
   return entry?.[0] ?? scenario.title;
 }
+
+/** A theorem that the caller has already added to a library, as the command line does with the user's files. */
+export interface LoadedTheorem {
+  readonly id: string;
+  readonly theorem: Theorem;
+  readonly library: Library;
+  /** The arguments that select the theorem in suggested commands. */
+  readonly displayName: string;
+  /** Whether the theorem comes from the user rather than from the built handbook. */
+  readonly isUserTheorem: boolean;
+}

@@ -1,7 +1,7 @@
 /** Formats the result of `reproduce` as text: the measured slope next to the slope of the bound, and the controls. */
 
-import type { Reproduction } from '../../api/reproduction.js';
 import { formatNumber, formatRows, type LabeledRow, plural } from '../../common/layout.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { counterexampleLines } from './counterexample.js';
 
 const short = (value: number | null): string =>

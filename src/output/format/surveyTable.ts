@@ -1,9 +1,9 @@
 /** Decides what each cell of the survey's tables says. */
 
-import type { ReproductionPlot } from '../../api/rateTable.js';
-import type { Reproduction } from '../../api/reproduction.js';
+import type { ReproductionPlot } from '../../api/experiments/rateTable.js';
 import { isMethodRow, rowOf, surveyRows } from '../../api/survey/rows.js';
 import { type ClaimTests, citeWork, type SurveyTheorem } from '../../api/survey/theorems.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { type MethodPosition, SETTINGS, type SurveySetting } from '../../model/definitions/surveyPosition.js';
 import type { EmptyCell, MethodRow } from '../../model/reader/surveyRow.js';
 import type { Absence } from '../plots/cell.js';

@@ -1,11 +1,11 @@
 /** Formats the survey for a terminal. The columns have fixed widths, so that rows can be printed one by one. */
 
-import type { Reproduction } from '../../api/reproduction.js';
 import type { ExperimentResult } from '../../api/survey/findings.js';
 import { isMethodRow, listCells, listPositions, rowOf, surveyRows } from '../../api/survey/rows.js';
 import { outcomeOfStatuses, type SurveyLine, surveyOutcome } from '../../api/survey/survey.js';
 import type { SurveyEntry } from '../../api/survey/theorems.js';
 import { COLUMNS, plural } from '../../common/layout.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { SETTINGS, type SurveySetting } from '../../model/definitions/surveyPosition.js';
 import type { MethodRow } from '../../model/reader/surveyRow.js';
 import { formatDecay } from './reproduction.js';

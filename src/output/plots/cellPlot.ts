@@ -1,6 +1,6 @@
 /** Draws a measured curve under its bound, small enough for a cell of the survey's grid. */
 
-import type { Reproduction } from '../../api/reproduction.js';
+import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { element, round, text, textWidth } from './svgText.js';
 
 export type CellCurves = Pick<Reproduction, 'xLabel' | 'yLabel' | 'xScale' | 'yScale' | 'points'>;

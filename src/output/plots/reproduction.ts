@@ -1,6 +1,6 @@
 /** Arranges the figures of measured rates as the panels of one SVG image. */
 
-import { type ReproductionPlot, rateTable } from '../../api/rateTable.js';
+import { type ReproductionPlot, rateTable } from '../../api/experiments/rateTable.js';
 import { type ResultsFigureOptions, resultsFigure } from './results.js';
 import { toSvg } from './svg.js';
 import { element } from './svgText.js';

@@ -1,8 +1,8 @@
 /** Draws the table of `run` or `reproduce`. Runs are solid, bounds dashed, and controls dotted. */
 
-import type { CurveSummary, ResultRow, ResultTable } from '../../api/resultTable.js';
 import { escapeContent } from '../../common/escaped.js';
 import { unicodeSymbol } from '../../common/greek.js';
+import type { CurveSummary, ResultRow, ResultTable } from '../../engines/reproduce/resultTable.js';
 import { fitLine } from '../../numerics/fitLine.js';
 import type { Figure, Trace } from './figure.js';
 import { wrapWords } from './notation.js';

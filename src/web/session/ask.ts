@@ -2,8 +2,7 @@
 
 import { answerUnknowns, hasUnknowns } from '../../api/ask.js';
 import { check } from '../../api/check.js';
-import { type Control, reporter } from '../../api/control.js';
-import type { LoadedTheorem } from '../../api/handbook.js';
+import { type Control, reporter } from '../../common/control.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { unicodeSymbol } from '../../common/greek.js';
 import type { Answer } from '../../engines/inference/answer.js';
@@ -13,6 +12,7 @@ import { type Question, withRight } from '../../engines/inference/query.js';
 import { rangeText } from '../../engines/inference/validity.js';
 import { type Observation, worstValue } from '../../engines/inference/values.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
+import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { explainFindings, headline } from '../../output/format/explain.js';
 import { queryStatement } from '../data/queryStatement.js';
 import type { AskAnswer, AskFound, AskRequest, Checked } from './askProtocol.js';

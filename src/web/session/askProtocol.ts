@@ -1,6 +1,6 @@
 /** The messages between the page and its worker for a typed query. */
 
-import type { Progress } from '../../api/control.js';
+import type { Progress } from '../../common/control.js';
 import type { ErrorFacts } from '../../common/errors.js';
 import type { AnswerStatus } from '../../engines/inference/answer.js';
 import type { Verdict } from '../../engines/testing/verdict.js';

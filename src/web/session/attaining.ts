@@ -1,6 +1,6 @@
 /** Finds a Huber function that attains a tight bound, for the figure next to an answer. */
 
-import { seriesOf } from '../../api/seriesData.js';
+import { seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type Curve, pictureOf } from './picture.js';

@@ -1,6 +1,6 @@
 /** Moves the initial point of a test case away from the minimizer, so that a figure shows convergence. */
 
-import { seriesOf } from '../../api/seriesData.js';
+import { seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';

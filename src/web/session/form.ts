@@ -1,10 +1,10 @@
 /** Reads the form of the Ask page as a theorem, and finds the field that an error is about. */
 
 import { builtinRegistry } from '../../api/builtinRegistry.js';
-import type { LoadedTheorem } from '../../api/handbook.js';
 import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.js';
 import { BoundlabError, type UnsupportedError } from '../../common/errors.js';
 import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { requirementsOf } from '../../model/simulation/registry.js';
 import { FIELDS, type FormError, type TheoremForm } from './askProtocol.js';
 

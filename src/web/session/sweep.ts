@@ -1,6 +1,6 @@
 /** Evaluates a claim along the range of one slider. */
 
-import { seriesOf } from '../../api/seriesData.js';
+import { seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type Slider, valueAt } from './control.js';

@@ -3,7 +3,7 @@
  * 'drops' and 'lacks'.
  */
 
-import { type Series, seriesOf } from '../../api/seriesData.js';
+import { type Series, seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import type { Ablation } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';

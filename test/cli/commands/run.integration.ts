@@ -1,7 +1,7 @@
 /** Tests the `run` command: its table, its choice of the problem, and diverging runs. */
 
 import { describe, expect, it } from 'vitest';
-import type { SimulationTable } from '../../../src/api/simulateTestCase.js';
+import type { SimulationTable } from '../../../src/api/experiments/simulateTestCase.js';
 import { boundlab, jsonLines } from '../boundlab.js';
 
 const GD = 'gd/convex-last-iterate-exact';

@@ -1,7 +1,7 @@
 /** Tests the proof search and the search for the best linear rate. */
 
 import { describe, expect, it } from 'vitest';
-import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../../bench/proofCases.js';
+import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../../bench/proofs/proofCases.js';
 import { proveClaim } from '../../../src/engines/proofs/prove.js';
 import { searchBestRate } from '../../../src/engines/proofs/search/rate.js';
 import type { SearchOptions } from '../../../src/engines/proofs/search/search.js';

@@ -1,7 +1,7 @@
 /** The experiments of the cells are fixed, so their audits and their control run here, and not in every survey. */
 import { describe, expect, it } from 'vitest';
-import { cellDemo } from '../../../src/api/declaredDemos.js';
-import { reproduce } from '../../../src/api/reproduce.js';
+import { cellDemo } from '../../../src/api/experiments/declaredDemos.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
 import { listCells } from '../../../src/api/survey/rows.js';
 import { measureRow } from '../../../src/api/survey/theorems.js';
 import { keepsUp, measureDecay } from '../../../src/engines/reproduce/decay.js';
@@ -79,5 +79,5 @@ it('changes no problem with the horizon', () => {
 
 it('gives the same points in the survey and in reproduce', () => {
   for (const { id, rate } of measureRow('smoothout', 5))
-    expect(reproduce(id, { seed: 5, demoIndex: rate!.demoIndex }).points).toEqual(rate!.points);
+    expect(reproduceTheorem(id, { seed: 5, demoIndex: rate!.demoIndex }).points).toEqual(rate!.points);
 });

@@ -1,6 +1,6 @@
 /** Tests demonstrations with the field `observe`. */
 import { describe, expect, it } from 'vitest';
-import { reproduce } from '../../../src/api/reproduce.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
 import { theorem } from '../../../src/index.js';
 import type { DemoSpec } from '../../../src/model/reader/demoSpec.js';
 
@@ -14,7 +14,7 @@ describe('an observation', () => {
       run++;
       return { main: values.map((m) => run / m), other: values.map((m) => m ** 2) };
     };
-    const { status, points, fitted, controls } = reproduce(observed({ observe, runs: 3 }));
+    const { status, points, fitted, controls } = reproduceTheorem(observed({ observe, runs: 3 }));
     expect(status).toBe('measured');
     expect(points[0]).toMatchObject({ x: 1, measured: 2, bound: null, high: expect.closeTo(2 + 4.303 / Math.sqrt(3)) });
     expect(fitted).toBeCloseTo(-1);
@@ -23,8 +23,8 @@ describe('an observation', () => {
 
   it('rejects a curve of the wrong length, and settings that it would ignore', () => {
     const observe = () => ({ main: [1] });
-    expect(() => reproduce(observed({ observe }))).toThrow(/curves of 4 numbers/);
-    expect(() => reproduce(observed({ observe, against: 'a' }))).toThrow(/cannot be combined/);
-    expect(() => reproduce(observed({ observe }), { data: 'fashion-mnist' })).toThrow(/its own data/);
+    expect(() => reproduceTheorem(observed({ observe }))).toThrow(/curves of 4 numbers/);
+    expect(() => reproduceTheorem(observed({ observe, against: 'a' }))).toThrow(/cannot be combined/);
+    expect(() => reproduceTheorem(observed({ observe }), { data: 'fashion-mnist' })).toThrow(/its own data/);
   });
 });

@@ -1,6 +1,6 @@
 /** Tests that a bound separates a method only from a real ablation, and that a bound that is too small fails. */
 import { describe, expect, it } from 'vitest';
-import { reproduce } from '../../../src/api/reproduce.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
 import { on } from '../../../src/model/definitions/caseSpec.js';
 import type { DemoSpec } from '../../../src/model/reader/demoSpec.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
@@ -21,7 +21,7 @@ describe('a demonstration with an ablation', () => {
   const DESCENT = 'x+ = x - ∇f(x)/L';
 
   it('is separated if the ablation ends above the bound', () => {
-    const { status, points, controls } = reproduce(nesterov('2', DESCENT));
+    const { status, points, controls } = reproduceTheorem(nesterov('2', DESCENT));
     expect(status).toBe('separated');
     expect(controls.map(({ name }) => name)).toEqual(['without momentum']);
     expect(controls[0].points.at(-1)!.measured).toBeGreaterThan(10 * points.at(-1)!.bound!);

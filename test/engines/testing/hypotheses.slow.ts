@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { ask } from '../../../src/api/ask.js';
 import { check } from '../../../src/api/check.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { prove } from '../../../src/api/prove.js';
 import { show } from '../../../src/api/show.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { theorem } from '../../../src/model/reader/theorem.js';

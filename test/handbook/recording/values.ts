@@ -1,7 +1,7 @@
 /** Evaluates both sides of a theorem's claims on fixed test cases, for the recording. */
 
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { library } from '../../../src/api/handbook.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { drawPool } from '../../../src/model/simulation/testCasePool.js';

@@ -1,7 +1,7 @@
 /** Tests claims about the run of a method: their values, how they are read, and why some are rejected. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { aboutRun, expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.js';
 
 describe('after the iterates with the norms 8, 4, 2 and 1, the formula', () => {

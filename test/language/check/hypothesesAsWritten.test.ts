@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 
 const tex = String.raw;

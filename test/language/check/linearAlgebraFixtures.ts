@@ -1,6 +1,6 @@
 /** Definitions that linearAlgebra.test.ts and linearAlgebra.slow.ts share. */
 
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { check as judge } from '../../../src/engines/testing/check.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { theorem } from '../../../src/model/reader/theorem.js';

@@ -4,7 +4,7 @@ import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';

@@ -5,7 +5,7 @@ import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../../scenarios/convex/huber.js';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';

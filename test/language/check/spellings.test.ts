@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { symbolic } from '../../../src/language/ir/formula.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { latexOf } from '../../../src/language/print/latex.js';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { ask } from '../../../src/api/ask.js';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { worstCase } from '../../../src/api/worstCase.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { counterexampleLines } from '../../../src/output/format/counterexample.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isotropicQuadratic } from '../../../scenarios/index.generated.js';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { on } from '../../../src/model/definitions/caseSpec.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { expectClose } from '../../support/expectClose.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { on } from '../../../src/model/definitions/caseSpec.js';
 import { parseDefinitions } from '../../../src/model/reader/complete/trees.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 
 const norms = {

@@ -1,7 +1,7 @@
 /** Gives every built-in method by its name, with values for its parameters, and runs it. */
 
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { parseExpression } from '../../../src/language/syntax/parser.js';
 import { symbolsIn } from '../../../src/model/reader/complete/scalars.js';
 import { BUILTIN_METHODS, theoremFromJson } from '../../../src/model/reader/json.js';

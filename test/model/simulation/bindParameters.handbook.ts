@@ -1,7 +1,7 @@
 /** Tests that every use case treats the definition of a parameter as a hypothesis. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { InstanceError, UnsupportedError } from '../../../src/common/errors.js';
 import { readClaim } from '../../../src/engines/pep/query/readClaim.js';
 import { completed } from '../../../src/engines/pep/query/symbols.js';

@@ -1,10 +1,10 @@
 /** Tests that the survey's outputs hide nothing that weakens a result. */
 
 import { expect, it } from 'vitest';
-import type { Reproduction } from '../../../src/api/reproduction.js';
 import type { ExperimentEntry, ExperimentResult } from '../../../src/api/survey/findings.js';
 import { surveyOutcome } from '../../../src/api/survey/survey.js';
 import { cellVerdict, type SurveyEntry } from '../../../src/api/survey/theorems.js';
+import type { Reproduction } from '../../../src/engines/reproduce/reproduction.js';
 import type { Verdict } from '../../../src/engines/testing/verdict.js';
 import { cellHtml } from '../../../src/output/format/surveyHtml.js';
 import { surveyTable } from '../../../src/output/format/surveyTable.js';

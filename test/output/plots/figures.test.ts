@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { tabulate } from '../../../src/api/resultTable.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
+import { tabulate } from '../../../src/engines/reproduce/resultTable.js';
 import { Problem, run } from '../../../src/index.js';
 import {
   type Figure,

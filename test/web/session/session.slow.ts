@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { library } from '../../../src/api/handbook.js';
-import { simulateTestCase } from '../../../src/api/simulateTestCase.js';
 import { on, theorem } from '../../../src/index.js';
 import { linearLosses } from '../../../src/scenarios.js';
 import type { ControlValues } from '../../../src/web/session/control.js';

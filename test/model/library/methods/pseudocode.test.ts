@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
 import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { trustedDemo } from '../../../../src/api/declaredDemos.js';
+import { trustedDemo } from '../../../../src/api/experiments/declaredDemos.js';
 import { Sweep } from '../../../../src/engines/reproduce/sweep.js';
 import * as math from '../../../../src/math.js';
 import { type CaseInput, on } from '../../../../src/model/definitions/caseSpec.js';

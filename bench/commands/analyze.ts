@@ -1,0 +1,47 @@
+/** Measures the time and memory of `analyze` on large generated files. The goal for each is 60 s and 1.5 GB. */
+import { appendFileSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Stream, stream } from '../../src/numerics/random.js';
+import { table } from '../shared/table.js';
+import { timed } from '../shared/timed.js';
+
+const ROWS = 100_000;
+
+/** Draws the label from a logistic model. */
+const label = (score: number, random: Stream): number => (random.uniform() < 1 / (1 + Math.exp(-score)) ? 1 : -1);
+
+/** Correlated Gaussian features, written with all digits. */
+function denseLine(random: Stream): string {
+  const common = random.normal();
+  const row = Array.from({ length: 100 }, () => random.normal() + common / 2);
+  const score = row.reduce((sum, value, j) => sum + (value * Math.sin(j)) / 3, 0);
+  return `${row.join(',')},${label(score, random)}`;
+}
+
+/** About 50 of 100,000 features, with frequencies like those of words. In dense form the matrix would take 80 GB. */
+function sparseLine(random: Stream): string {
+  const drawn = Array.from({ length: 55 }, () => Math.ceil(100_000 ** random.uniform()));
+  const indices = [...new Set(drawn)].sort((a, b) => a - b);
+  const score = indices.reduce((sum, j) => sum + Math.sin(j) / 2, 0);
+  return `${label(score, random)} ${indices.map((j) => `${j}:${(random.uniform() / 4).toFixed(4)}`).join(' ')}`;
+}
+
+const FILES = { 'dense.csv': denseLine, 'sparse.libsvm': sparseLine };
+
+export function analyzeBench(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'boundlab-analyze-'));
+  try {
+    const rows = Object.entries(FILES).map(([name, line]) => {
+      const random = stream(name);
+      for (let written = 0; written < ROWS; written += 1000)
+        appendFileSync(join(folder, name), Array.from({ length: 1000 }, () => `${line(random)}\n`).join(''));
+      const megabytes = (statSync(join(folder, name)).size / 1e6).toFixed(0);
+      return [...timed(['analyze', name, '--loss', 'logistic', '--ridge', '0.001'], folder), megabytes];
+    });
+    const head = ['command', 'seconds', 'peak MB', 'exit status', 'file MB'];
+    return `100,000 rows: 100 dense features, or about 50 of 100,000 sparse ones\n\n${table(head, rows)}`;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,39 @@
+/** The problem on which bench/methods/timed.ts times the methods. */
+
+import type { MethodContext, Step } from '../../src/model/definitions/methodContext.js';
+import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.js';
+import { square } from '../../src/model/problems/functions/links.js';
+import { ridges } from '../../src/model/problems/functions/ridges.js';
+import { interpretFloat } from '../../src/model/simulation/interpret.js';
+import { sharedArena } from '../../src/numerics/arena.js';
+import { seededStreams } from '../../src/numerics/random.js';
+import { floatsOf } from '../../src/numerics/spaces/float64.js';
+import { system } from '../simulation/leastSquares.js';
+
+export type Init = (context: MethodContext) => Step;
+
+const arena = sharedArena();
+
+/** Gaussian linear equations for methods that sample components, and a quadratic for the others. */
+function problemOf(d: number) {
+  const { rows, offsets, minimizer } = system('gaussian', d);
+  const components = rows.slice(0, 50).map((row, i) => ridges(square, [row], [offsets[i]]));
+  const objective = diagonalQuadratic(minimizer.map((_, i) => 0.1 + i / d));
+  const start = minimizer.map((_, i) => 1 + (i % 5));
+  return { objective: { dim: d, start, objective, components, facts: {} }, noise: { facts: {}, sampling: 'uniform' } };
+}
+
+/** Runs a method and returns its last iterate. Its vectors are freed afterwards. */
+export type Run = (steps: number) => Float64Array;
+export function runOf(init: Init, d: number): Run {
+  const setup = problemOf(d);
+  const { space, oracle, vectorFrom: place } = interpretFloat(setup as never, arena);
+  const streams = seededStreams('methods');
+  return (steps) =>
+    arena.during(() => {
+      const x = place(setup.objective.start);
+      const step = init({ space, oracle, start: place(setup.objective.start), streams });
+      for (let k = 0; k < steps; k++) step(x, k);
+      return floatsOf(x).slice();
+    });
+}

@@ -1,0 +1,87 @@
+/** Reads the first argument of `run` and `reproduce`: theorems and methods, with their names and values. */
+
+import { DefinitionError, formatValue } from '../../common/errors.js';
+import { didYouMean, ownValue } from '../../common/suggestions.js';
+import type { Curve } from '../../engines/reproduce/curves/curve.js';
+import { titleOf } from '../../engines/reproduce/curves/methodAlone.js';
+import { shortValue } from '../../engines/reproduce/setting.js';
+import type { MethodText } from '../../model/definitions/method.js';
+import { BUILTIN_METHODS } from '../../model/reader/json.js';
+import { library, resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
+import { combinations, hasReplacedMethod, type TheoremAt } from '../theoremAt.js';
+import { isUpdateRule, type MethodAt, methodAt, suggestMethod } from './methodAt.js';
+
+/** A theorem or its id, a method or its name, or an update rule. The results of `at` can stand for several curves. */
+export type Subject = TheoremInput | TheoremAt | MethodText | MethodAt;
+
+/** One theorem or method, a list of them, or an object whose keys name the curves. */
+export type Curves = Exclude<Subject, readonly string[]> | readonly Subject[] | Readonly<Record<string, Subject>>;
+
+const isTheorem = (value: unknown): boolean =>
+  ['subject', 'statement', 'isUserTheorem'].some((key) => key in Object(value));
+
+/** The value of `method` tells a method with values from an object of curves, one of which is called "method". */
+const isMethod = (value: unknown): boolean =>
+  typeof Object(value).init === 'function' ||
+  ('method' in Object(value) && ('with' in Object(value) || 'at' in Object(value)));
+
+const isOneSubject = (value: unknown): boolean => typeof value === 'string' || isTheorem(value) || isMethod(value);
+
+const isLines = (value: unknown): boolean =>
+  Array.isArray(value) && value.length > 0 && value.every((line) => typeof line === 'string');
+
+/** Expands lists of values, and gives each curve a distinct name. */
+export function listCurves(given: Curves, definitions: UserDefinitions = {}): Curve[] {
+  const hasNames = !isOneSubject(given) && !Array.isArray(given);
+  const subjects = Object.entries<Subject>(isOneSubject(given) ? [given] : Object(given));
+  if (subjects.length === 0 || !subjects.every(([, subject]) => isOneSubject(subject) || isLines(subject)))
+    throw new DefinitionError({
+      where: 'curves',
+      expected: 'theorems, methods, their names or update rules',
+      received: formatValue(given),
+    });
+  const curves = subjects.flatMap(([key, subject]) => {
+    const { title, values, ...source } = resolveSubject(subject, definitions);
+    return combinations(values).map((chosen): Curve => {
+      const listed = Object.entries(chosen).filter(([name]) => Array.isArray(values[name]));
+      const texts = listed.map(([name, x]) => `${name} = ${typeof x === 'number' ? shortValue(x) : x}`);
+      const needsTitle = hasNames || subjects.length > 1 || listed.length === 0;
+      const name = [...(needsTitle ? [hasNames ? key : title] : []), ...texts].join(', ');
+      const named = listed.flatMap(([symbol, x]) => (typeof x === 'number' ? symbol : []));
+      return { ...source, name, values: chosen, named };
+    });
+  });
+  return curves.map((curve, i) => {
+    const earlier = curves.slice(0, i).filter(({ name }) => name === curve.name).length;
+    return earlier === 0 ? curve : { ...curve, name: `${curve.name} (${earlier + 1})` };
+  });
+}
+
+function resolveSubject(subject: Subject, definitions: UserDefinitions) {
+  const isId = typeof subject === 'string' && ownValue(library.theorems, subject) !== undefined;
+  if (isId || isTheorem(subject)) {
+    const { subject: input = subject as TheoremInput, values = {} } = Object(subject) as Partial<TheoremAt>;
+    const loaded = resolveTheorem(input, definitions, []);
+    return { loaded, values, title: loaded.theorem.title };
+  }
+  if (typeof subject === 'string' && !isUpdateRule(subject) && !ownValue(BUILTIN_METHODS, subject))
+    throw new DefinitionError({
+      where: 'curves',
+      problem: `no theorem of the handbook and no built-in method is called ${formatValue(subject)}`,
+      advice:
+        suggestMethod(subject) ||
+        didYouMean(subject, Object.keys(library.theorems)) ||
+        "builtins('methods') lists the methods, and list() the theorems.",
+    });
+  const selected =
+    'values' in Object(subject) && !Array.isArray(subject)
+      ? (subject as MethodAt)
+      : methodAt(subject as MethodText, {});
+  return { method: selected.method, values: selected.values, title: titleOf(selected.method) };
+}
+
+/** Returns the note that accompanies a bound, if it is not that of the method. */
+export const caveatOf = ({ loaded }: Curve): string | null =>
+  loaded && hasReplacedMethod(loaded.theorem)
+    ? 'the bound is for the original method, and only a conjecture for this one'
+    : null;

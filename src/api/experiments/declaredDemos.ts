@@ -1,0 +1,55 @@
+/** Finds the demonstrations that are written down for a theorem: in the user's file, or in the rows of the survey. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { type Demo, parseDemo, readDemo } from '../../engines/reproduce/definition.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { idOf } from '../../model/library/loadTheorem.js';
+import type { DemoSpec } from '../../model/reader/demoSpec.js';
+import type { SurveyExperiment } from '../../model/reader/surveyRow.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { library } from '../handbook.js';
+import { type GridCell, listCells, selectRows, surveyRows } from '../survey/rows.js';
+
+/** Returns the claim that a row names. */
+export function findClaim(id: string, name: string | undefined): Claim {
+  const where = 'scenarios/survey';
+  if (!Object.hasOwn(library.theorems, id))
+    throw new DefinitionError({ where, problem: `there is no file theorems/${id}.ts` });
+  const claims = library.theorems[id].claims.filter(({ expected }) => expected === 'holds');
+  const preferred = claims.find(({ standing }) => standing?.kind === 'published') ?? claims.at(0);
+  const found = name === undefined ? preferred : claims.find((claim) => claim.name === name);
+  if (found) return found;
+  throw new DefinitionError({ where, problem: `the theorem ${id} has no claim "${name}"` });
+}
+
+function readExperiment(experiment: SurveyExperiment): Demo {
+  const id = experiment.theorem;
+  return readDemo(theoremUnderTest(id, library.theorems[id], library), experiment, `the experiment for ${id}`);
+}
+
+/** Reads an experiment that the survey runs. The tests of the repository have audited its problem. */
+export const trustedDemo = (experiment: SurveyExperiment): Demo => ({ ...readExperiment(experiment), isTrusted: true });
+
+/** Reads the experiment of a cell that has one. */
+export function cellDemo({ theorem, claim, rate }: GridCell): Demo {
+  return trustedDemo({ theorem, claim: findClaim(theorem, claim).name, ...rate! });
+}
+
+/** Lists the cells in which a theorem has a rate. A cell that only follows from another comes last. */
+export function cellsOf(id: string | undefined): GridCell[] {
+  const cells = listCells().filter(({ theorem, rate }) => theorem === id && rate);
+  return [...cells.filter(({ implied }) => !implied), ...cells.filter(({ implied }) => implied)];
+}
+
+/** Returns a reader for each demonstration. The rows do not apply to a changed copy of a handbook theorem. */
+export function declaredDemos(theorem: Theorem): ((underTest: TheoremUnderTest) => Demo)[] {
+  const id = idOf(theorem);
+  const own = [theorem.demo ?? []].flat() as DemoSpec[];
+  const sweeps = selectRows([]).flatMap((row) => surveyRows[row].sweeps ?? []);
+  const field = (index: number): string => (own.length > 1 ? `demo[${index}]` : 'demo');
+  return [
+    ...own.map((spec, i) => (underTest: TheoremUnderTest) => parseDemo(underTest, spec, field(i))),
+    ...cellsOf(id).map((cell) => () => cellDemo(cell)),
+    ...sweeps.filter((sweep) => sweep.theorem === id).map((sweep) => () => readExperiment(sweep)),
+  ];
+}

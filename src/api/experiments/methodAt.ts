@@ -1,0 +1,86 @@
+/** The public `method`, and the methods that `run` and `reproduce` take without a theorem. */
+
+import { BoundlabError, DefinitionError, formatValue } from '../../common/errors.js';
+import { didYouMean, ownValue } from '../../common/suggestions.js';
+import type { ConfiguredMethod, Method, MethodText, Tunable } from '../../model/definitions/method.js';
+import type { MethodParameters } from '../../model/definitions/methodContext.js';
+import { BUILTIN_METHODS } from '../../model/reader/json.js';
+import { method as defineMethod, type UpdateRuleMethod } from '../../model/simulation/defineMethod.js';
+import { expectFormulas, type ParameterValues } from '../theoremAt.js';
+
+/** A method with values for some of its parameters, as `method(...).at` returns it. */
+export interface MethodAt {
+  readonly method: Method | string | readonly string[];
+  readonly values: ParameterValues;
+  /**
+   * Sets parameters by their names in the method.
+   *
+   * @param values - A formula may use the counter, the horizon `T`, the other values, and the constants `L`, `Lmax`, `mu`,
+   *   `G`, `sigma2`, `n`, `d`, `D` and `Delta` of the problem. A list gives one curve for each entry.
+   */
+  at(values: ParameterValues): MethodAt;
+}
+
+/**
+ * Selects a method for `run` and `reproduce`, which need no theorem. Common built-in methods have usual values for
+ * their parameters.
+ *
+ * @param text - The name of a built-in method, an update rule or its lines, or a method in code.
+ * @throws {@link DefinitionError} if no built-in method has this name.
+ * @example
+ * method('svrg').at({ eta: '0.25/Lmax', m: 'n' });
+ * method('x+ = x - eta*g(x)').at({ eta: [0.1, '1/sqrt(k + 1)'] });
+ */
+export function method(text: string | readonly string[] | ConfiguredMethod): MethodAt;
+/**
+ * Defines a method by its update rule, or by a system of indexed equations. Every symbol that the steps do not define is
+ * a parameter.
+ *
+ * @returns The method. Call it to set parameters to numbers or formulas.
+ * @throws {@link BoundlabError} if a field is unknown or the rule cannot be read.
+ * @example
+ * const momentum = method({ title: 'Heavy ball', steps: 'x+ = x - eta*∇f(x) + beta*(x - x-)' });
+ * momentum({ eta: '1/L', beta: 0.9 });
+ */
+export function method(definition: UpdateRuleMethod): Tunable<MethodParameters>;
+/** Defines a method in code. */
+export function method<const P extends MethodParameters>(definition: Method<P>): Tunable<P>;
+export function method(given: MethodText | UpdateRuleMethod): MethodAt | Tunable<MethodParameters> {
+  const isDefinition = typeof given !== 'string' && !Array.isArray(given) && !('method' in Object(given));
+  return isDefinition ? defineMethod(given as Method) : methodAt(given as MethodText, {});
+}
+
+/** An update rule has an equation, so a text without one can only be a name. */
+export const isUpdateRule = (text: string): boolean => text.includes('=');
+
+/** @throws {@link DefinitionError} if a name is unknown, or a value is neither a number nor a formula. */
+export function methodAt(text: MethodText, given: ParameterValues): MethodAt {
+  expectFormulas(given);
+  const { method: resolved, with: settings = {} } =
+    typeof text === 'object' && 'method' in text ? text : { method: text };
+  const selected = typeof resolved === 'string' && !isUpdateRule(resolved) ? builtinNamed(resolved) : resolved;
+  const numbers = Object.entries(settings as ConfiguredMethod['with']).map(([name, formula]) => [
+    name,
+    Number.isFinite(Number(formula)) ? Number(formula) : formula,
+  ]);
+  const values = { ...Object.fromEntries(numbers), ...given };
+  return { method: selected, values, at: (more) => methodAt(selected, { ...values, ...more }) };
+}
+
+function builtinNamed(name: string): Method {
+  const builtin = ownValue(BUILTIN_METHODS, name);
+  if (builtin) return builtin;
+  throw new DefinitionError({
+    where: 'method',
+    problem: `no built-in method is called ${formatValue(name)}`,
+    advice: `${suggestMethod(name)}builtins('methods') lists them all.`,
+  });
+}
+
+/** Suggests the built-in methods whose names are similar, or have these initials. */
+export function suggestMethod(name: string): string {
+  const names = Object.keys(BUILTIN_METHODS);
+  const initials = (words: string): string => words[0] + words.replace(/[^A-Z]/g, '').toLowerCase();
+  const spelled = names.filter((other) => [other.toLowerCase(), initials(other)].includes(name.toLowerCase()));
+  return spelled.length > 0 ? `Did you mean ${spelled.map(formatValue).join(' or ')}? ` : didYouMean(name, names);
+}

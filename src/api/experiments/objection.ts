@@ -1,0 +1,24 @@
+/** Checks a user's theorem before its rate is measured, since a false bound can have the right slope on one problem. */
+
+import type { Control } from '../../common/control.js';
+import type { Counterexample } from '../../engines/testing/verdict.js';
+import type { LoadedTheorem } from '../../model/simulation/registry.js';
+import { check } from '../check.js';
+
+/** Evidence against a theorem, which replaces the status of a measured rate. */
+export interface Objection {
+  readonly status: 'violated' | 'inconclusive';
+  readonly reason: string;
+  readonly counterexample?: Counterexample;
+}
+
+/** Runs the quick check on a theorem that is not in the handbook. */
+export function findObjection(loaded: LoadedTheorem, seed?: number, control?: Control): Objection | undefined {
+  if (!loaded.isUserTheorem) return undefined;
+  const { claims, counterexample, order } = check(loaded, { quick: true, seed }, control);
+  const violated = claims.find(({ expected, verdict }) => expected === 'holds' && verdict === 'violated');
+  if (violated) return { status: 'violated', reason: `the quick check refutes ${violated.statement}`, counterexample };
+  if (order?.status === 'grows')
+    return { status: 'inconclusive', reason: 'in the quick check, the constant of the O(...) claim keeps growing' };
+  return undefined;
+}

@@ -1,0 +1,149 @@
+/** The use case `run`: several methods on one problem, each next to the bound of its theorem. */
+
+import type { Control } from '../../common/control.js';
+import { DefinitionError } from '../../common/errors.js';
+import type { Budget } from '../../engines/reproduce/budget.js';
+import type { CostUnit } from '../../engines/reproduce/cost.js';
+import { joinNotes } from '../../engines/reproduce/curves/curve.js';
+import {
+  captionOfRuns,
+  describeParameters,
+  describeProblem,
+  describeTraining,
+} from '../../engines/reproduce/curves/describeRuns.js';
+import { MAX_POINTS, type Outcome, runCurves, toPoint } from '../../engines/reproduce/curves/runCurves.js';
+import { type MeasuredCurve, type TableWithIterates, tabulate } from '../../engines/reproduce/resultTable.js';
+import type { MeasureChoice } from '../../engines/reproduce/sharedMeasure.js';
+import { validateOptions } from '../optionFields.js';
+import { Problem } from '../problem/problem.js';
+import { type Curves, caveatOf, listCurves } from './curves.js';
+import { onEachProblem, type Problems } from './severalProblems.js';
+
+/** The length of each run, in one of four units. Default: 1000 steps. */
+export interface RunLength {
+  /** The number of iterations T. */
+  readonly steps?: number;
+  /** The number of gradients of single examples. A full gradient of n examples counts n. */
+  readonly gradients?: number;
+  /** The number of passes over the data, each of which is n gradients. */
+  readonly passes?: number;
+  /** The number of rounds of communication. */
+  readonly rounds?: number;
+}
+
+/** The options of `run`. */
+export interface RunOptions extends RunLength {
+  /** The problem of all methods, including its noise. An object such as `{ ring, star }` names several problems. */
+  readonly on: Problems;
+  /** The cost on the horizontal axis. Default: the unit in which the length is given. */
+  readonly axis?: 'iterations' | 'gradients' | 'passes' | 'rounds';
+  /** The number of independent runs of a random method. Default 10. */
+  readonly runs?: number;
+  /** Selects the sample paths, which are the same for all methods. Default 1. */
+  readonly seed?: number;
+  /**
+   * A measure such as 'gap', 'loss' or 'testLoss', or a formula such as '|∇f(x)|^2'. Default: the one that most theorems
+   * bound. Without a theorem it is the gap, or the loss if the optimum is unknown.
+   *
+   * A function of the iterate is a measure without a bound. Its name labels the axis, or its key in `{ 'test error': f }`.
+   */
+  readonly measure?: MeasureChoice;
+  /** Whether the result has the `iterates`. Fewer iterations are recorded if they could exceed 128 MB. Default false. */
+  readonly keepIterates?: boolean;
+}
+
+/** The unit of each option that sets the length. */
+export const UNITS: Readonly<Record<keyof RunLength, CostUnit>> = {
+  steps: 'iterations',
+  gradients: 'gradients',
+  passes: 'passes',
+  rounds: 'rounds',
+};
+
+export const LENGTH_OPTIONS = Object.keys(UNITS) as (keyof RunLength)[];
+
+export const AXIS_LABELS: Readonly<Record<CostUnit, string>> = {
+  iterations: 'k (iteration)',
+  gradients: 'gradient evaluations',
+  passes: 'passes over the data',
+  rounds: 'rounds of communication',
+};
+
+const DEFAULT_STEPS = 1000;
+
+/** @throws {@link DefinitionError} if the length is given in two units, or is 0. */
+export function budgetOf(length: RunLength): Budget {
+  const [name = 'steps', other] = LENGTH_OPTIONS.filter((option) => length[option] !== undefined);
+  if (other)
+    throw new DefinitionError({
+      where: `${name} and ${other}`,
+      problem: 'a run has one length',
+      advice: `Give one of them. To plot against another cost, add axis: '${UNITS[other]}'.`,
+    });
+  const amount = length[name] ?? DEFAULT_STEPS;
+  if (amount === 0) throw new DefinitionError({ where: name, expected: 'an integer >= 1', received: '0' });
+  return { unit: UNITS[name], amount };
+}
+
+export function runMethods(given: Curves, options: RunOptions, control?: Control): TableWithIterates {
+  validateOptions(options, ['on', ...LENGTH_OPTIONS, 'axis', 'runs', 'seed', 'measure', 'keepIterates']);
+  return onEachProblem(options.on, (on, count) => runOn(on, given, options, MEGABYTES_OF_ITERATES / count, control));
+}
+
+const MEGABYTES_OF_ITERATES = 128;
+
+/** Returns the number of iterations at which the iterates of all runs fit into the memory. */
+function affordablePoints({ dimension }: Problem, runs: number, megabytes: number): number {
+  const bytesPerPoint = Float64Array.BYTES_PER_ELEMENT * dimension * runs;
+  // One point is reserved for the end of an incomplete round.
+  const points = Math.floor((1e6 * megabytes) / bytesPerPoint) - 1;
+  if (points >= 2) return Math.min(points, MAX_POINTS);
+  throw new DefinitionError({
+    where: 'iterates',
+    problem: `${runs} runs in dimension ${dimension} exceed the limit of ${MEGABYTES_OF_ITERATES} MB`,
+    advice: 'Use fewer runs or curves, or give a function of the iterate as the measure, which stores no iterates.',
+  });
+}
+
+const iteratesOf = ({ iterates, points }: Outcome): Float64Array[][] =>
+  iterates.map((ofRun) => points.map(([{ x }]) => ofRun.get(x)!));
+
+function runOn(
+  on: Problem,
+  given: Curves,
+  options: RunOptions,
+  megabytes: number,
+  control?: Control,
+): TableWithIterates {
+  const { runs = 10, seed = 1, measure, keepIterates } = options;
+  const { details = [] } = Problem.partsOf(on);
+  const budget = budgetOf(options);
+  const { axis = budget.unit } = options;
+  const all = listCurves(given);
+  const jobs = all.map((curve) => ({ curve, on, budget }));
+  const maxPoints = keepIterates ? affordablePoints(on, runs * all.length, megabytes) : MAX_POINTS;
+  const recording = { isByRound: axis === 'rounds', maxPoints, keepsIterates: keepIterates };
+  const { shared, outcomes } = runCurves(jobs, { measure, runs, seed, ...recording }, control);
+  const curves = outcomes.map((outcome, i): MeasuredCurve => {
+    const points = outcome.points.map((samples) => toPoint(samples, outcome));
+    const note = joinNotes(outcome.summary.note, outcome.summary.claim && caveatOf(all[i]));
+    const placed = points.map((point) => ({ ...point, x: point.cost![axis] }));
+    return { ...outcome.summary, name: all[i].name, note, points: placed };
+  });
+  const setting = [
+    ...describeProblem(on, curves, seed),
+    ...all.flatMap((curve, i) => describeParameters(curve, [outcomes[i]], on)),
+    ...(maxPoints < MAX_POINTS ? [`The memory for the iterates limits each run to ${maxPoints} points.`] : []),
+  ];
+  const caption = captionOfRuns(on, curves, [
+    [`d = ${on.dimension}`, ...details].join(', '),
+    ...describeTraining(outcomes),
+  ]);
+  const labels = { title: on.title, xLabel: AXIS_LABELS[axis], yLabel: shared.title, setting, caption };
+  const table = tabulate(
+    { ...labels, variable: axis === 'iterations' ? 'k' : axis, measure: shared.name, seed },
+    curves,
+  );
+  if (!keepIterates) return table;
+  return { ...table, iterates: Object.fromEntries(all.map(({ name }, i) => [name, iteratesOf(outcomes[i])])) };
+}

@@ -1,0 +1,284 @@
+/** The command `run`: one simulation of a theorem on one of its test cases, as a table of both sides of each claim. */
+
+import { type Control, reporter } from '../../common/control.js';
+import { InstanceError } from '../../common/errors.js';
+import { formatValues } from '../../common/layout.js';
+import { type ResultTable, tabulate } from '../../engines/reproduce/resultTable.js';
+import { leftSideTitle } from '../../engines/reproduce/sharedMeasure.js';
+import { allConstants } from '../../engines/reproduce/tuning.js';
+import { isMeasured } from '../../model/definitions/measure.js';
+import type { Claim, Measurements, Theorem } from '../../model/definitions/theorem.js';
+import { definedParameters, determinedParameters } from '../../model/simulation/bindParameters.js';
+import { rowScope } from '../../model/simulation/compare.js';
+import { type ComparisonRecord, rowIndices } from '../../model/simulation/comparisonRecords.js';
+import { claimStatement, claimText, inEngineSymbols, statedValues } from '../../model/simulation/describe.js';
+import {
+  evaluateGiven,
+  type GivenValues,
+  solveDefinitions,
+  withoutFormulas,
+} from '../../model/simulation/givenValues.js';
+import {
+  floatField,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../../model/simulation/prepareTestCase.js';
+import { type ByRow, type RunSides, Simulation, sampledMean } from '../../model/simulation/simulation.js';
+import {
+  claimNumber,
+  completeTestCase,
+  exactTestCase,
+  type UserTestCase,
+} from '../../model/simulation/userTestCase.js';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
+import { apartFromSet } from '../optionFields.js';
+import {
+  type SamplingOptions,
+  SIMULATION_OPTIONS,
+  type TestCaseOptions,
+  toSimulationOptions,
+} from '../testCaseOptions.js';
+import { type RecordColumn, recordsOf } from './records.js';
+import { type ChosenRun, demoRun, tightRun, typicalRun } from './runDefaults.js';
+import { type Series, seriesIn } from './seriesData.js';
+
+/** The options of {@link run}. */
+export interface SimulationOptions extends Omit<TestCaseOptions, 'set'>, SamplingOptions, UserDefinitions {
+  /** Values of parameters, such as `{ h: 0.5 }` or `{ eta: '1/L' }`. */
+  readonly set?: GivenValues;
+  /** Uses the longest test case that the theorem lists as tight or as an example. Default false. */
+  readonly tight?: boolean;
+}
+
+export interface SimulationRow {
+  readonly at: Readonly<Record<string, number>>;
+  /** The values of the measures, averaged over the runs. */
+  readonly measured: Readonly<Record<string, number>>;
+  /** For each claim its sides, or null where the claim does not apply. */
+  readonly claims: readonly (RunSides | null)[];
+}
+
+/** The result of {@link run}: the test case, and both sides of each claim at each iteration. */
+export interface SimulationTable {
+  readonly schema: 'boundlab/run@2';
+  readonly id: string;
+  readonly title: string;
+  readonly scenario: string;
+  readonly instance: unknown;
+  readonly params: Readonly<Record<string, number>>;
+  /** The condition of the theorem that this test case does not meet, if there is one. */
+  readonly outside?: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly constants: Readonly<Record<string, number>>;
+  /** How each claim's left side was obtained. */
+  readonly claims: readonly { readonly text: string; readonly quantifier: string; readonly testMethod: string }[];
+  readonly rows: readonly SimulationRow[];
+}
+
+/**
+ * Runs the method on one test case and returns both sides of each claim at each iteration. Nothing is tested.
+ *
+ * @param options - Without an instance or a scenario, the test case comes from the theorem's demonstration. If there is none, the
+ * problem is random and the parameters are typical. The same scenario and seed give the same problem for every theorem.
+ * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
+ * @example
+ * simulateTestCase('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);
+ */
+export function simulateTestCase(
+  theorem: TheoremInput,
+  options: SimulationOptions = {},
+  control?: Control,
+  { plot, claimIndex, records }: RunExports = {},
+): SimulationTable & { readonly plots?: ResultTable[]; readonly records?: RecordColumn[] } {
+  const simulation = simulate(theorem, options, control);
+  if (claimIndex !== undefined) claimNumber(simulation.underTest, claimIndex);
+  return {
+    ...tableOf(simulation),
+    ...(plot && { plots: plotData(simulation, claimIndex) }),
+    ...(records && { records: recordsOf(simulation) }),
+  };
+}
+
+interface RunExports {
+  /** Whether to return plot data, and for which claim (default: all that apply to the run). */
+  readonly plot?: boolean;
+  readonly claimIndex?: number;
+  /** Whether to return every iteration of every run. */
+  readonly records?: boolean;
+}
+
+function simulate(theorem: TheoremInput, options: SimulationOptions, control?: Control): Simulation {
+  const loaded = resolveTheorem(theorem, apartFromSet(options), [...SIMULATION_OPTIONS, 'tight']);
+  reporter(control)('simulating');
+  const { set = {} } = options;
+  const early = independentOfProblem(loaded.theorem, set);
+  const given = toSimulationOptions({ ...options, set: early });
+  const chosen = chooseRun(theoremUnderTest(loaded.id, loaded.theorem, loaded.library), given, options);
+  const isComplete = Object.keys(set).every((name) => name in early);
+  const testCase = isComplete ? chosen.testCase : withGivenValues(chosen, set, given.outside);
+  return new Simulation(chosen.underTest, testCase, { ...given, runs: given.runs ?? chosen.runs });
+}
+
+/** Leaves out the values that need the problem first: formulas, and definitions that must be solved numerically. */
+function independentOfProblem({ parameters }: Theorem, set: GivenValues): TestCase['parameters'] {
+  const numbers = withoutFormulas(set);
+  const defined = definedParameters(parameters, numbers);
+  if (defined.length === determinedParameters(parameters, numbers).length) return numbers;
+  return Object.fromEntries(Object.entries(numbers).filter(([name]) => !defined.includes(name)));
+}
+
+function withGivenValues({ underTest, testCase }: ChosenRun, set: GivenValues, outside?: boolean): TestCase {
+  const { theorem } = underTest;
+  const { instance, parameters } = testCase;
+  const constants = allConstants(underTest, instance, parameters.T);
+  const values = evaluateGiven(theorem, inEngineSymbols(theorem, set), () => constants);
+  // The swept variable of a demonstration has already selected the instance.
+  const remaining = Object.entries(values).filter(
+    ([name]) => name in theorem.parameters || typeof set[name] === 'string',
+  );
+  const solved = solveDefinitions(theorem.parameters, Object.fromEntries(remaining), constants);
+  return exactTestCase(underTest, { instance, params: { ...parameters, ...solved }, outside });
+}
+
+function chooseRun(
+  underTest: TheoremUnderTest,
+  given: UserTestCase,
+  { tight, seed = 1 }: SimulationOptions,
+): ChosenRun {
+  const hasProblem = given.instance !== undefined || given.scenario !== undefined;
+  if (tight && hasProblem)
+    throw new InstanceError({ where: 'tight', problem: 'this cannot be combined with an instance or a scenario' });
+  if (tight) return tightRun(underTest, given);
+  if (given.instance !== undefined) return { underTest, testCase: completeTestCase(underTest, given, seed) };
+  return (hasProblem ? undefined : demoRun(underTest, given)) ?? typicalRun(underTest, given, seed);
+}
+
+function plotData(simulation: Simulation, claimIndex: number | undefined): ResultTable[] {
+  const indices = claimIndex === undefined ? [...simulation.underTest.theorem.claims.keys()] : [claimIndex];
+  const series = indices.map((index) => seriesIn(simulation, index)).filter(({ at }) => at.length > 0);
+  if (series.length === 0)
+    throw new InstanceError({
+      where: '--plot',
+      problem: 'the claim applies to no iteration of this run',
+      advice: 'Try another instance, or more --steps.',
+    });
+  return series.map((plotted) => plotTable(simulation, plotted));
+}
+
+function plotTable({ underTest, testCase, runs }: Simulation, series: Series): ResultTable {
+  const { id, title, index, at, bound, measured, scenario, params, seed, outside } = series;
+  const claim = underTest.theorem.claims[series.claim];
+  const text = claimStatement(claim);
+  const measure = leftSideTitle(underTest.theorem, claim);
+  const failure = at[series.violated.indexOf(true)];
+  const notes = [
+    failure !== undefined && `the claim fails at ${index} = ${failure}`,
+    outside && `the hypotheses do not hold: ${outside}`,
+  ];
+  const curve = {
+    name: `measured: ${measured.estimator}`,
+    theorem: id,
+    claim: text,
+    problem: scenario,
+    runs,
+    noise: testCase.instance.noise?.scenario ?? 'none',
+    note: notes.filter(Boolean).join('; ') || null,
+    points: at.map((x, i) => ({
+      x,
+      value: measured.values[i],
+      low: measured.lower?.[i],
+      high: measured.upper?.[i],
+      bound: bound[i],
+    })),
+  };
+  const setting = [`Claim: ${text}`, `Problem: ${scenario}; ${formatValues(params)}`];
+  return tabulate({ title, xLabel: index, yLabel: measure, setting, variable: index, measure, seed }, [curve]);
+}
+
+function tableOf(simulation: Simulation): SimulationTable {
+  const { underTest, testCase, seed, runs, scenario, outside, constants } = simulation;
+  const { id, theorem } = underTest;
+  const observed = Array.from({ length: runs }, (_, number) => simulation.observed(number));
+  const columns = theorem.claims.map((claim) => columnOf(simulation, claim));
+  return {
+    schema: 'boundlab/run@2',
+    id,
+    title: theorem.title,
+    scenario,
+    instance: testCase.instance,
+    params: testCase.parameters,
+    outside,
+    seed,
+    runs,
+    constants: withoutQuantities(statedValues(theorem, constants)),
+    claims: theorem.claims.map((claim, i) => ({
+      text: claimText(claim),
+      quantifier: claim.quantifier.kind,
+      testMethod: columns[i].testMethod,
+    })),
+    rows: observed[0].rows.map((measurements, index) => ({
+      at: rowIndices(measurements, floatField),
+      measured: meansOf(
+        observed.map(({ rows }) => rows[index]),
+        (symbol) => isMeasured(theorem, symbol, index, testCase.parameters.T),
+      ),
+      claims: columns.map(({ sides }) => sides[index] ?? null),
+    })),
+  };
+}
+
+/** Leaves out the parts of claims that have no name. */
+const withoutQuantities = (values: Readonly<Record<string, number>>): Record<string, number> =>
+  Object.fromEntries(Object.entries(values).filter(([symbol]) => !symbol.startsWith('#')));
+
+function meansOf(rows: readonly Measurements[], hasValue: (symbol: string) => boolean): Record<string, number> {
+  const measured = Object.keys(rowScope({}, rows[0], floatField)).filter(
+    (symbol) => !(symbol in rowIndices(rows[0], floatField)) && hasValue(symbol),
+  );
+  const values = (symbol: string): number[] =>
+    rows.map((measurements) => floatField.toNumber(rowScope({}, measurements, floatField)[symbol]));
+  const mean = (all: readonly number[]): number => all.reduce((sum, value) => sum + value, 0) / all.length;
+  return Object.fromEntries(measured.map((symbol) => [symbol, mean(values(symbol))]));
+}
+
+interface Column {
+  readonly testMethod: string;
+  readonly sides: ByRow<RunSides>;
+}
+
+/** Summarizes a claim in each row by the worst run, the exact or sampled mean, or the frequency of violations. */
+function columnOf(simulation: Simulation, claim: Claim): Column {
+  const { runs } = simulation;
+  const { kind } = claim.quantifier;
+  if (kind === 'with-probability' || kind === 'almost-surely') return frequencies(simulation, claim);
+  if (kind === 'in-expectation') {
+    const exact = simulation.expectation(claim);
+    if (exact)
+      return { testMethod: exact.testMethod, sides: exact.records.map((compared) => compared && sidesOf(compared)) };
+    const sides = simulation.ranked(claim).map((compared) => compared && sampledMean(claim, compared).sides);
+    return { testMethod: `mean of ${runs} runs`, sides };
+  }
+  const { testMethod, records } = simulation.worst(claim);
+  return { testMethod, sides: records.map((compared) => compared && sidesOf(compared)) };
+}
+
+/** Compares the frequency of violations in each row with the probability that the claim allows. */
+function frequencies(simulation: Simulation, claim: Claim): Column {
+  const { runs } = simulation;
+  const delta = simulation.failureProbability(claim);
+  const sides = simulation.ranked(claim).map((compared, index) => {
+    if (!compared) return undefined;
+    const fails = compared.filter(({ comparison }) => comparison.outcome === 'violated');
+    const left = fails.length / runs;
+    const right = delta(index);
+    return { left, right, ratio: left / right };
+  });
+  return { testMethod: `frequency of failures in ${runs} runs, against delta`, sides };
+}
+
+function sidesOf({ comparison }: ComparisonRecord): RunSides {
+  const { left, right, ratio } = comparison;
+  return { left, right, ratio };
+}

@@ -1,0 +1,138 @@
+/** Describes the problem and the parameters of runs, in the setting of a result and in the caption of its figure. */
+
+import { formatNumber } from '../../../common/layout.js';
+import { symbolText } from '../../../model/simulation/describe.js';
+import { methodSymbols } from '../planRun.js';
+import type { RunnableProblem } from '../problem/parts.js';
+import { describePart } from '../problem/parts.js';
+import { captionOf, type MeasuredCurve } from '../resultTable.js';
+import { describeArbitraryValues, shortValue } from '../setting.js';
+import type { Curve } from './curve.js';
+import { IGNORES_PENALTY, NO_NOISE, type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.js';
+import { sizesOf } from './trainingRuns.js';
+
+const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared', 'pilot run': 'estimated' };
+const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];
+
+const isTrained = ({ noise }: MeasuredCurve): boolean => noise === OWN_TRAINING_SET;
+const mostRuns = (curves: readonly MeasuredCurve[]): number => Math.max(...curves.map(({ runs }) => runs));
+
+export function describeProblem(on: RunnableProblem, curves: readonly MeasuredCurve[], seed: number): string[] {
+  const parts = on.parts;
+  const { accuracy, details = [] } = parts;
+  const constants = CONSTANTS.flatMap((name) =>
+    Number.isFinite(on.constants[name]) ? `${name} = ${formatNumber(on.constants[name], 3)}` : [],
+  );
+  const runs = mostRuns(curves);
+  const ignoring = curves
+    .filter(({ noise }) => on.noise !== 'none' && ['none', OWN_SAMPLING].includes(noise))
+    .map(({ name }) => name);
+  const sampling = curves.filter(({ noise }) => noise === OWN_SAMPLING).map(({ name }) => name);
+  const lines = {
+    Problem: [
+      [`d = ${on.dimension}`, ...details].join(', '),
+      constants.length > 0 && `${ORIGINS[parts.source]} ${constants.join(', ')}`,
+      !on.minimizer && on.minimum !== undefined && `f* is the lower bound ${shortValue(on.minimum)}`,
+      accuracy && `f* is ${accuracy.isCertified ? 'certified' : 'estimated'} to ${formatNumber(accuracy.value, 2)}`,
+    ],
+    Scenario: [parts.source === 'scenario' && describePart(parts, 'objective')],
+    Network: [describePart(parts, 'network')],
+    Compressor: [describePart(parts, 'compressor')],
+    Noise: [
+      !curves.every(isTrained) && on.noise,
+      curves.some(isTrained) && OWN_TRAINING_SET,
+      ignoring.length > 0 && `not used by ${ignoring.join(' and ')}`,
+      sampling.length > 0 && `separate sampling in ${sampling.join(' and ')}`,
+      runs > 1 && `mean of ${runs} runs with its 95% interval, seed ${seed}`,
+    ],
+  };
+  return Object.entries(lines).flatMap(([label, texts]) =>
+    texts.some(Boolean) ? `${label}: ${texts.filter(Boolean).join('; ')}` : [],
+  );
+}
+
+/**
+ * @param on - Undefined in a sweep over the problem, whose noise and graph may differ between the points.
+ * @param details - What else to say about the problem.
+ */
+export function captionOfRuns(
+  on: RunnableProblem | undefined,
+  curves: readonly MeasuredCurve[],
+  details: readonly string[],
+): string {
+  const runs = mostRuns(curves);
+  const noise = on && on.noise !== 'none' && curves.some((curve) => curve.noise === on.noise) ? [on.noise] : [];
+  const exact = curves.some(({ note }) => note?.includes(NO_NOISE)) ? ['exact gradients'] : [];
+  const ignoring = curves.flatMap(({ name, note }) =>
+    note?.includes(IGNORES_PENALTY) ? `${name} ${IGNORES_PENALTY}` : [],
+  );
+  const parts = (['network', 'compressor'] as const).flatMap((axis) => (on && describePart(on.parts, axis)) ?? []);
+  const mean = runs > 1 ? [`mean of ${runs} runs with 95% interval`] : [];
+  return captionOf(curves, [...ignoring, ...details, ...parts, ...noise, ...exact, ...mean]);
+}
+
+/** Joins the distinct values of a symbol in the first and in the last run. */
+function rangeText(outcomes: readonly Outcome[], read: (outcome: Outcome) => number): string {
+  return [...new Set([outcomes[0], outcomes.at(-1)!].map((outcome) => shortValue(read(outcome))))].join(' to ');
+}
+
+/** States the sizes of the training sets, if the runs draw any. */
+export function describeTraining(outcomes: readonly Outcome[]): string[] {
+  const sizes = outcomes.flatMap(({ plan }) => (plan.underTest.theorem.training ? sizesOf(plan) : []));
+  const counts = sizes.map(({ n, m }) => n * m);
+  const range = new Set([Math.min(...counts), Math.max(...counts)]);
+  return counts.length > 0 ? [`each run draws ${[...range].join(' to ')} training examples`] : [];
+}
+
+/** Lists the parameters of a curve from its first to its last run, and marks those that the user did not give. */
+export function describeParameters(curve: Curve, outcomes: readonly Outcome[], on: RunnableProblem): string[] {
+  const parts = (outcomes[0].alone ? ofMethod(curve, outcomes) : ofTheorem(curve, outcomes, on)).filter(Boolean);
+  parts.push(...describeTraining(outcomes));
+  const { underTest, testCase } = outcomes[0].plan;
+  const arbitrary = describeArbitraryValues(underTest, testCase);
+  return [
+    ...(parts.length > 0 ? [`${curve.name}: ${parts.join('; ')}`] : []),
+    ...(arbitrary ? [`Arbitrary values of ${curve.name}: ${arbitrary}`] : []),
+  ];
+}
+
+function ofMethod({ named, values: given }: Curve, outcomes: readonly Outcome[]): string[] {
+  const { values } = outcomes[0].alone!;
+  const text = (name: string): string => {
+    const number = name in outcomes[0].parameters ? [rangeText(outcomes, ({ parameters }) => parameters[name])] : [];
+    return [name, ...(typeof values[name] === 'string' ? [values[name]] : []), ...number].join(' = ');
+  };
+  const texts = (isGiven: boolean): string =>
+    Object.keys(values)
+      .filter((name) => !named.includes(name) && name in given === isGiven)
+      .map(text)
+      .join(', ');
+  return [texts(true), texts(false) && `by default ${texts(false)}`];
+}
+
+function ofTheorem({ named, loaded }: Curve, outcomes: readonly Outcome[], on: RunnableProblem): string[] {
+  const { theorem } = loaded!;
+  const given = Object.keys(outcomes[0].plan.underTest.theorem.fixedValues ?? {});
+  const symbols = [...new Set([...given, ...methodSymbols(theorem)])].filter(
+    (symbol) => !named.includes(symbol) && outcomes.every(({ parameters }) => symbol in parameters),
+  );
+  const texts = (isGiven: boolean): string =>
+    symbols
+      .filter((symbol) => given.includes(symbol) === isGiven)
+      .map(
+        (symbol) => `${symbolText(theorem, symbol)} = ${rangeText(outcomes, ({ parameters }) => parameters[symbol])}`,
+      )
+      .join(', ');
+  // A theorem on a finite sum calls the constant of the components L.
+  const { scope } = outcomes[0];
+  const own = CONSTANTS.filter(
+    (name) =>
+      name in scope && name in on.constants && !(name in theorem.parameters) && scope[name] !== on.constants[name],
+  );
+  const constants = own.map((name) => `${name} = ${rangeText(outcomes, (outcome) => outcome.scope[name])}`).join(', ');
+  return [
+    texts(true),
+    texts(false) && `from the theorem ${texts(false)}`,
+    constants && `its assumptions hold with ${constants}`,
+  ];
+}

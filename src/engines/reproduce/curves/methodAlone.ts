@@ -1,0 +1,159 @@
+/** Wraps a method in a theorem without a bound, so that it runs on a problem like any other curve. */
+
+import { BoundlabError, DefinitionError, FormulaError, InstanceError } from '../../../common/errors.js';
+import { parseFormula } from '../../../language/check/formula.js';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
+import type { Method, MethodText } from '../../../model/definitions/method.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
+import { BUILTIN_METHODS } from '../../../model/reader/json.js';
+import { namedSystemOf } from '../../../model/reader/system/namedSystem.js';
+import { theorem as defineTheorem } from '../../../model/reader/theorem.js';
+import type { AssumptionText } from '../../../model/reader/theoremSpec.js';
+import type { GivenValues } from '../../../model/simulation/givenValues.js';
+import { USUAL_VALUES } from './usualValues.js';
+
+/** A method in code, or the lines of an update rule. */
+export type SelectedMethod = Method | string | readonly string[];
+
+const isCode = (selected: SelectedMethod): selected is Method => 'init' in Object(selected);
+
+export const titleOf = (selected: SelectedMethod): string =>
+  isCode(selected) ? selected.title : [selected].flat().join('; ');
+
+/** The constants of a problem that a formula may use, besides those that every theorem has. */
+const CONSTANTS = ['L', 'Lmax', 'mu', 'G', 'sigma2'];
+
+/** A theorem without claims whose method has formulas for its parameters. */
+export interface MethodAlone {
+  readonly theorem: Theorem;
+  /** The usual values that the method gets, after the given ones. */
+  readonly values: GivenValues;
+  /** The constants that the values use. */
+  readonly constants: Readonly<Record<string, number>>;
+}
+
+/**
+ * Binds a method to the constants of a problem.
+ *
+ * @throws {@link BoundlabError} if a parameter has no value, or a value has no parameter.
+ */
+export function bindToProblem(
+  original: SelectedMethod,
+  given: GivenValues,
+  ofProblem: Readonly<Record<string, number>>,
+): MethodAlone {
+  const title = titleOf(original);
+  const system = namedSystemOf(original);
+  const selected = system?.lines ?? original;
+  // The L of a sum does not bound that of its components.
+  const Lmax = 'n' in ofProblem ? undefined : ofProblem.L;
+  const available: Record<string, number | undefined> = { Lmax, ...ofProblem };
+  const name = Object.keys(USUAL_VALUES).find((key) => BUILTIN_METHODS[key] === original);
+  const usual = Object.entries({ ...system?.formulas, ...(name && USUAL_VALUES[name]) }).filter(
+    ([key]) => !(key in given),
+  );
+  const values = { ...given, ...Object.fromEntries(usual) };
+  const defaults = isCode(selected)
+    ? Object.entries(selected.parameters).flatMap(([key, [, formula]]) => (key in values ? [] : formula))
+    : [];
+  const used = new Set(
+    [...Object.values(values), ...defaults].flatMap((formula) => freeSymbols(parseFormula(String(formula)))),
+  );
+  const constants: Record<string, number> = {};
+  for (const symbol of CONSTANTS.filter((constant) => used.has(constant) && !(constant in values)))
+    constants[symbol] = available[symbol] ?? rejectMissingConstant(title, symbol, values);
+  const isParameter = (key: string): boolean => isCode(selected) && key in selected.parameters;
+  const entries = Object.entries(values).map(([key, value]) => [key, String(value)] as const);
+  const settings = Object.fromEntries(entries.filter(([key]) => isParameter(key)));
+  const defined = entries.filter(([key]) => !isParameter(key) || used.has(key));
+  const where = Object.fromEntries([
+    ...Object.entries(constants).map(([key, value]) => [key, String(value)]),
+    ...defined,
+  ]);
+  const text = isCode(selected) ? { method: selected, with: settings } : selected;
+  const ofSum: AssumptionText[] = 'n' in ofProblem && !('n' in values) ? ['finite-sum(n)'] : [];
+  const read = (some: Definitions): Theorem => readMethod(title, text, some, ofSum);
+  const theorem = read(where);
+  const parameters = Object.keys(theorem.method!.parameters).filter((own) => own !== 'k');
+  const isNeeded = (key: string): boolean =>
+    used.has(key) || (theorem.system ? isNeededBySystem(read, where, key) : parameters.includes(key));
+  const unused = Object.keys(given).find((key) => !isNeeded(key));
+  if (unused !== undefined)
+    throw new DefinitionError({
+      where: `method ${title}`,
+      problem: `the method has no parameter "${unused}"`,
+      advice: parameters.length > 0 ? `Its parameters are: ${parameters.join(', ')}.` : 'Remove it.',
+    });
+  return { theorem, values, constants };
+}
+
+function rejectMissingConstant(title: string, symbol: string, values: GivenValues): never {
+  const [name = symbol] = Object.keys(values).filter((key) =>
+    freeSymbols(parseFormula(String(values[key]))).includes(symbol),
+  );
+  throw new InstanceError({
+    where: `method ${title}`,
+    problem: `${name in values ? `${name} = ${values[name]}, but ` : ''}the problem has no constant ${symbol}`,
+    advice: `Give a number with method(...).at({ ${name}: 0.1 }).`,
+  });
+}
+
+/** A system has no list of parameters. Without a value that it needs, it has a free parameter or cannot be read. */
+function isNeededBySystem(read: (where: Definitions) => Theorem, where: Definitions, key: string): boolean {
+  const { [key]: _value, ...others } = where;
+  const count = (values: Definitions): number => Object.keys(read(values).parameters).length;
+  try {
+    return count(others) > count(where);
+  } catch (error) {
+    if (error instanceof BoundlabError) return true;
+    throw error;
+  }
+}
+
+/**
+ * The reader takes g(x) for a stochastic gradient and W for a mixing matrix only under these assumptions, and refuses a
+ * system that does not use them. So the first list that fits is taken.
+ */
+const ORACLE_ASSUMPTIONS: readonly AssumptionText[][] = [
+  ['unbiased'],
+  [],
+  ['unbiased', 'doubly-stochastic'],
+  ['doubly-stochastic'],
+];
+
+/** The reader also needs a claim. It is then dropped. */
+function readMethod(title: string, text: MethodText, where: Definitions, ofSum: readonly AssumptionText[]): Theorem {
+  let plainError: BoundlabError | undefined;
+  for (const ofOracles of ORACLE_ASSUMPTIONS)
+    try {
+      const assumes = [...ofSum, ...ofOracles];
+      const read = defineTheorem({ title, assumes, method: text, where, claim: 'gap >= 0', standardSymbols: true });
+      // Here the method has no stochastic gradient, and the reader has taken a drawn component for one.
+      if (ofOracles.includes('unbiased') && read.assumptions.includes('uniform-sampling')) continue;
+      const assumptions = read.assumptions.filter((assumption) => assumption !== 'unbiased');
+      return { ...read, assumptions, claims: [], measures: [] };
+    } catch (error) {
+      if (!(error instanceof BoundlabError)) throw error;
+      if (ofOracles.length === 0) plainError = error;
+    }
+  if (!(plainError instanceof FormulaError)) throw plainError;
+  const { problem, source, span } = plainError;
+  const advice = problem.startsWith('the symbol') ? 'Give it a value with method(...).at({ ... }).' : plainError.advice;
+  throw new FormulaError({ where: `method ${title}`, problem, source, span, advice });
+}
+
+/** Returns the numbers of the values. A formula with the counter has none. */
+export function evaluateValues({ values, constants }: MethodAlone, scope: Readonly<Record<string, number>>) {
+  const numbers: Record<string, number> = {};
+  const ofProblem = Object.entries({ ...scope, ...constants }).filter(([name]) => !(name in values));
+  // Each pass evaluates at least one more formula, since they have no cycle.
+  for (const _ of Object.keys(values))
+    for (const [name, value] of Object.entries(values)) {
+      const available = { ...Object.fromEntries(ofProblem), ...numbers };
+      if (freeSymbols(parseFormula(String(value))).every((symbol) => symbol in available))
+        numbers[name] = evaluate(parseFormula(String(value)), available);
+    }
+  return numbers;
+}
+
+type Definitions = Readonly<Record<string, string>>;

@@ -1,0 +1,326 @@
+/** Runs curves on problems, and compares each with its bound. `run` and the sweeps of `reproduce` share this. */
+
+import { type Control, reporter } from '../../../common/control.js';
+import { InstanceError, MissingOracleError } from '../../../common/errors.js';
+import { formatNumber } from '../../../common/layout.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
+import type { Problem } from '../../../model/problems/problem.js';
+import { expectNoOptimum } from '../../../model/reader/training.js';
+import { claimStatement } from '../../../model/simulation/describe.js';
+import { theoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { impliedProperties, requirementsOf } from '../../../model/simulation/registry.js';
+import { type Budget, measurePace, planWithin } from '../budget.js';
+import { confirmViolation } from '../confirmation.js';
+import { explainContradictions, findContradictions } from '../contradictions.js';
+import type { Prices } from '../cost.js';
+import { exceedsBound, meanInterval, type Samples, summarize } from '../fit.js';
+import type { Accuracy } from '../optimum.js';
+import { planRun, type RunPlan } from '../planRun.js';
+import type { RunnableProblem } from '../problem/parts.js';
+import { buildPart, type ProblemParts, pricesOf, withZeroPenalty } from '../problem/parts.js';
+import type { MeasuredCurve } from '../resultTable.js';
+import { type SampledRuns, type SamplingOptions, sampleRuns } from '../sampleRuns.js';
+import { parameterValues } from '../setting.js';
+import { chooseMeasure, type MeasureChoice, type SharedMeasure } from '../sharedMeasure.js';
+import { type Curve, joinNotes, withValues } from './curve.js';
+import { bindToProblem, evaluateValues, type MethodAlone } from './methodAlone.js';
+
+import { onPopulation, pricesOnTrainingSet } from './trainingRuns.js';
+
+/** One curve on one problem. */
+export interface Job {
+  readonly curve: Curve;
+  readonly on: RunnableProblem;
+  readonly budget: Budget;
+}
+
+export interface JobOptions extends Partial<Pick<SamplingOptions, 'maxPoints' | 'keepsIterates'>> {
+  readonly measure?: MeasureChoice;
+  readonly runs: number;
+  readonly seed: number;
+  /** Whether the points are plotted against the rounds of communication. */
+  readonly isByRound: boolean;
+  /** Whether only the last point of each run is shown. */
+  readonly isEndOnly?: boolean;
+}
+
+/** A longer run is recorded at this many iterations or fewer. */
+export const MAX_POINTS = 200;
+/** The iterations 0, 1, T/2 and T. The first two are the reference for divergence. */
+const POINTS_FOR_END = 4;
+
+export interface Outcome extends SampledRuns {
+  readonly summary: Omit<MeasuredCurve, 'name' | 'points'>;
+  readonly parameters: Readonly<Record<string, number>>;
+  /** Set if the method has no theorem. */
+  readonly alone?: MethodAlone;
+  /** Whether the points end early, at the accuracy of the optimum. */
+  readonly isCut: boolean;
+}
+
+interface PlannedJob extends Job {
+  readonly parts: ProblemParts;
+  readonly prices: Prices;
+  readonly shared: SharedMeasure;
+  readonly alone?: MethodAlone;
+  readonly planFor: (T: number) => RunPlan;
+  readonly plan: RunPlan;
+}
+
+export const OWN_SAMPLING = 'sampled by the method';
+export const OWN_TRAINING_SET = 'a new training set in each run';
+export const IGNORES_PENALTY = 'ignores the penalty or the constraint';
+export const NO_NOISE = 'the problem has no noise, so the stochastic gradients are exact';
+
+/** Plans all runs before the first starts, so that invalid input is reported at once. */
+export function runCurves(jobs: readonly Job[], options: JobOptions, control?: Control) {
+  const progress = reporter(control);
+  const theorems = jobs.flatMap(({ curve }) => curve.loaded?.theorem ?? []);
+  const planned = jobs.map((job) =>
+    withAdvice(job, () => planJob(job, theorems, theorems.length < jobs.length, options)),
+  );
+  let lastPercent = -1;
+  const sampled = planned.map((job, i) => {
+    const report = (message: string, fraction: number): void => {
+      control?.signal?.throwIfAborted();
+      const percent = Math.floor((100 * (i + fraction)) / jobs.length);
+      if (percent > lastPercent) progress(`${job.curve.name}, ${message}`, undefined, (lastPercent = percent) / 100);
+    };
+    return withAdvice(job, () => (options.isEndOnly ? sampleEnd : sampleWithin)(job, options, report));
+  });
+  progress('testing the bounds', undefined, 1);
+  const contradictions = findContradictions(sampled.filter((_, i) => planned[i].parts.source === 'function'));
+  const outcomes = sampled.map((result, i) => outcomeOf(planned[i], result, contradictions, options.seed));
+  return { shared: planned[0].shared, outcomes };
+}
+
+const ORACLE_ADVICE =
+  'Your own problem gets further oracles from the options "workers", "network", "compressor" and "constraint". ' +
+  "For others, choose a scenario from builtins('scenarios').";
+const ONLINE_ADVICE = "For an online problem, choose a measure such as 'regret'.";
+
+function withAdvice<T>({ curve, on }: Job, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    if (!(error instanceof MissingOracleError)) throw error;
+    const { facts } = buildPart<Problem>(on.parts, 'objective')!;
+    const advice = facts['online-losses'] ? ONLINE_ADVICE : ORACLE_ADVICE;
+    throw new MissingOracleError(`${curve.name}: ${error.reason}`, advice);
+  }
+}
+
+function planJob(job: Job, theorems: readonly Theorem[], hasMethods: boolean, options: JobOptions): PlannedJob {
+  const { curve, on, budget } = job;
+  if (curve.loaded) expectMethod(curve.loaded.id, curve.loaded.theorem);
+  const shared = chooseMeasure(theorems, { hasMinimizer: on.minimizer !== undefined, hasMethods }, options.measure);
+  const whole = on.parts;
+  const trained = (shared.measure?.training ?? curve.loaded?.theorem.training) && onPopulation(curve, whole);
+  if (trained && shared.measure) expectNoOptimum(shared.measure, 'measure');
+  const given = trained?.parts ?? whole;
+  const { values } = trained ?? curve;
+  const alone = curve.method && bindToProblem(curve.method, values, on.constants);
+  const stated = alone ? alone.theorem : withValues(curve.loaded!.theorem, values);
+  const theorem = trained ? { ...stated, training: trained.training } : stated;
+  const id = curve.loaded?.id ?? theorem.title;
+  const parts = alone || assumesPenalty(theorem, given) ? withZeroPenalty(given) : given;
+  const underTest = theoremUnderTest(id, theorem, parts.library);
+  const planFor = (T: number): RunPlan => planRun(underTest, parts.instance, T, shared);
+  const ofProblem = pricesOf(whole, options.isByRound || budget.unit === 'rounds');
+  const prices = trained ? pricesOnTrainingSet(ofProblem, planFor(Math.ceil(budget.amount))) : ofProblem;
+  return {
+    ...job,
+    parts,
+    prices,
+    shared,
+    alone: alone || undefined,
+    planFor,
+    plan: planWithin(planFor, prices, budget),
+  };
+}
+
+function assumesPenalty(theorem: Theorem, { library }: ProblemParts): boolean {
+  const assumed = requirementsOf(library, theorem, theorem.title, 'all').map(({ requirement }) => requirement.fact);
+  return impliedProperties(library, assumed).has('composite');
+}
+
+/** A random cost may miss the budget by this fraction. Otherwise the runs are repeated once, with another horizon. */
+const BUDGET_TOLERANCE = 0.1;
+
+/** Records the whole curve only if the last iteration has no value or exceeds the budget, so that an earlier one is shown. */
+function sampleEnd(job: PlannedJob, options: JobOptions, report: SamplingOptions['report']): SampledRuns {
+  const result = sampleWithin(job, { ...options, maxPoints: POINTS_FOR_END }, report);
+  const hasEnd = result.points.at(-1)?.[0].x === result.plan.testCase.parameters.T;
+  return hasEnd ? result : sampleWithin(job, options, report);
+}
+
+function sampleWithin(
+  job: PlannedJob,
+  { seed, runs, isByRound, maxPoints = MAX_POINTS, keepsIterates = false }: JobOptions,
+  report: SamplingOptions['report'],
+): SampledRuns {
+  const { parts, prices, shared, budget } = job;
+  const sample = (plan: RunPlan): SampledRuns => {
+    const period = isByRound ? Math.round(measurePace(plan, prices, 'rounds').period) : 1;
+    const recording = { period, maxPoints, keepsIterates, isApproximate: isApproximate(parts, plan) };
+    return sampleRuns(plan, shared, { seed, runs, report, prices, ...recording });
+  };
+  const first = sample(job.plan);
+  const { T } = job.plan.testCase.parameters;
+  const ratio = budget.amount / first.costs.get(T)![budget.unit];
+  const corrected = Math.max(1, Math.floor(T * ratio));
+  const runsAgain = Math.abs(ratio - 1) > BUDGET_TOLERANCE && corrected !== T;
+  const result = runsAgain ? sample(job.planFor(corrected)) : first;
+  // A theorem with a horizon may bound only the last point.
+  if (result.plan.underTest.mentioned.has('T')) return result;
+  const isPaid = ([{ x }]: Samples): boolean =>
+    x <= 1 || result.costs.get(x)![budget.unit] <= (1 + BUDGET_TOLERANCE) * budget.amount;
+  return { ...result, points: result.points.filter(isPaid) };
+}
+
+const isApproximate = ({ isLarge = false }: ProblemParts, { testCase }: RunPlan): boolean =>
+  isLarge && testCase.instance.noise !== undefined;
+
+function outcomeOf(
+  job: PlannedJob,
+  all: SampledRuns,
+  contradictions: ReadonlyMap<string, string>,
+  seed: number,
+): Outcome {
+  const { on, parts, shared, alone } = job;
+  const { plan, calls, isRandom, scope } = all;
+  const resolution = resolutionOf(shared, parts.accuracy);
+  const end = all.points.findIndex((samples, i) => i > 0 && summarize(samples, { kind: 'mean' }).measured < resolution);
+  const result = end < 0 ? all : { ...all, points: all.points.slice(0, end) };
+  const contradiction = plan.claim && explainContradictions(plan, contradictions);
+  const { status, note } = contradiction
+    ? { status: 'assumption contradicted' as const, note: contradiction }
+    : statusOf(job, result, seed);
+  const isNoisy = plan.testCase.instance.noise && (calls.sample || !alone);
+  const ownNoise = plan.underTest.theorem.training ? OWN_TRAINING_SET : isRandom ? OWN_SAMPLING : 'none';
+  const summary = {
+    theorem: plan.underTest.id,
+    claim: plan.claim && !contradiction ? claimStatement(plan.claim) : null,
+    problem: on.title,
+    noise: isNoisy ? on.noise : ownNoise,
+    runs: all.points[0].length,
+    status,
+    note: joinNotes(
+      note,
+      plan.toGap && 'the bound on the distance is converted with gap <= L/2*|x - x*|^2',
+      calls.sample && !isNoisy && !plan.underTest.theorem.training && NO_NOISE,
+      ignoresPenalty(job, all) && `the method ${IGNORES_PENALTY}`,
+      end >= 0 && `the curve ends at the accuracy ${formatNumber(resolution, 2)} of the optimum`,
+    ),
+  };
+  const parameters = alone
+    ? evaluateValues(alone, { ...on.constants, ...scope })
+    : parameterValues(plan.underTest.theorem, scope);
+  return { ...result, summary, parameters, alone, isCut: end >= 0 };
+}
+
+/** The measures that subtract f*. */
+const GAPS = ['gap', 'avgGap', 'meanGap', 'bestGap'];
+
+/** Returns the value below which a measure shows the error of the computed optimum, and not that of the method. */
+function resolutionOf({ name: title, measure }: SharedMeasure, accuracy: Accuracy | undefined): number {
+  // A function of the user may have the title of a built-in measure.
+  const name = measure?.symbol ?? title;
+  const { value = Number.NaN, distance = Number.NaN } = accuracy ?? {};
+  return GAPS.includes(name) ? value : ({ dist: distance, distSquared: distance ** 2 }[name] ?? Number.NaN);
+}
+
+function ignoresPenalty({ on }: Job, { calls }: SampledRuns): boolean {
+  const { proximal, facts } = buildPart<Problem>(on.parts, 'objective')!;
+  return proximal !== undefined && !facts.minimizer && !calls.prox;
+}
+
+/** A run has diverged if its measure has grown by this factor. */
+const DIVERGENCE = 1e6;
+
+function statusOf(job: PlannedJob, result: SampledRuns, seed: number): Pick<MeasuredCurve, 'status' | 'note'> {
+  const compared = job.alone ? { status: 'measured' as const, note: null } : compareWithBound(job, result, seed);
+  if (compared.status !== 'measured' && compared.status !== 'no bound') return compared;
+  const values = result.points.map((samples) => Math.abs(summarize(samples, { kind: 'mean' }).measured));
+  // A measure such as the generalization gap starts at 0.
+  const first = Math.max(...values.slice(0, 2).filter(Number.isFinite), 0);
+  // Outside a feasible set, the objective is infinite at finite iterates.
+  const isInfeasible = values.at(-1) === Number.POSITIVE_INFINITY && ignoresPenalty(job, result);
+  const isGrowing = first > 0 ? !(values.at(-1)! <= DIVERGENCE * first) : !Number.isFinite(values.at(-1));
+  return isGrowing && !isInfeasible ? { ...compared, status: 'diverged' } : compared;
+}
+
+/** Returns why an excess on this problem says nothing against a theorem, if there is a reason. */
+function whyInconclusive({ parts }: PlannedJob, plan: RunPlan): string | undefined {
+  if (parts.source === 'function') return 'check your constants, and test the theorem with check';
+  if (parts.source === 'pilot run') return 'the constants are only estimated';
+  if (isApproximate(parts, plan)) return 'the measured values are approximate';
+  return parts.accuracy?.isCertified === false
+    ? 'the optimum is only estimated; test the theorem with check'
+    : undefined;
+}
+
+function compareWithBound(
+  job: PlannedJob,
+  { plan, points, statistic }: SampledRuns,
+  seed: number,
+): Pick<MeasuredCurve, 'status' | 'note'> {
+  const { underTest, testCase, claim, reason } = plan;
+  if (!claim) return { status: 'no bound', note: reason };
+  const bounded = points.filter((samples) => samples.every(({ bound }) => !Number.isNaN(bound)));
+  if (bounded.length === 0) return { status: 'no bound', note: 'the condition of the claim fails in these runs' };
+  const above = bounded.filter((samples) => {
+    const { measured, bound } = summarize(samples, statistic);
+    return exceedsBound(samples, statistic) || (!(measured <= bound) && samples.some(({ exceeds }) => exceeds));
+  });
+  if (above.length === 0) {
+    const chance = statistic.kind === 'quantile' && formatNumber(1 - statistic.failureProbability);
+    // Many bounds are equalities at k = 0.
+    const crossing = bounded
+      .map((samples) => summarize(samples, statistic))
+      .find(({ x, measured, bound }) => x > 0 && measured > bound);
+    const note = joinNotes(
+      chance && `the bound is for each run, with probability ${chance}`,
+      crossing && `above the bound only at the level of rounding errors, first at k = ${crossing.x}`,
+    );
+    return { status: 'within bound', note };
+  }
+  const excess = `the measured value is above the bound at k = ${above[0][0].x}`;
+  const significant = above.find((samples) => exceedsBound(samples, statistic));
+  if (!significant) return { status: 'inconclusive', note: `${excess}, but within the sampling error; use more runs` };
+  const obstacle = whyInconclusive(job, plan);
+  if (obstacle) return { status: 'inconclusive', note: `${excess}; ${obstacle}` };
+  const T = underTest.mentioned.has('T') ? testCase.parameters.T : Math.max(1, significant[0].x);
+  return confirmViolation(underTest, [{ ...testCase, parameters: { ...testCase.parameters, T } }], seed)
+    ? { status: 'bound exceeded', note: `${excess}, and a counterexample was confirmed` }
+    : { status: 'inconclusive', note: `${excess}, but no counterexample was confirmed; test the theorem with check` };
+}
+
+export function toPoint(samples: Samples, { summary, parameters, costs }: Outcome): MeasuredCurve['points'][number] {
+  const { measured, bound } = summarize(samples, { kind: 'mean' });
+  const [{ x }] = samples;
+  return {
+    x,
+    value: measured,
+    ...meanInterval(samples),
+    bound: summary.claim ? bound : null,
+    cost: costs.get(x),
+    noise: summary.noise,
+    parameters,
+  };
+}
+
+/** @throws {@link InstanceError} unless the theorem is about a method on a class of functions. */
+export function expectMethod(id: string, { method, problem, system }: Theorem): void {
+  if (system?.hasIterate === false)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      problem: 'no variable of the method is a point of the problem in each iteration, so it cannot run on another one',
+      advice: 'Add a line for the iterate, as in x_{k+1} = y_{k,H}.',
+    });
+  if (!method || problem)
+    throw new InstanceError({
+      where: `theorem ${id}`,
+      problem: 'the theorem defines its own computation or function, so it cannot run on another problem',
+    });
+}

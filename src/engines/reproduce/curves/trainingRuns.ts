@@ -1,0 +1,80 @@
+/** Prepares a curve whose runs each draw a training set from the examples of a problem. */
+
+import { InstanceError } from '../../../common/errors.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
+import type { Problem } from '../../../model/problems/problem.js';
+import { buildSetup, floatField, scopeOf } from '../../../model/simulation/prepareTestCase.js';
+import { trainingSizes } from '../../../model/simulation/training.js';
+import type { Prices } from '../cost.js';
+import type { RunPlan } from '../planRun.js';
+import { buildPart, type ProblemParts } from '../problem/parts.js';
+import type { Curve } from './curve.js';
+
+/** By default, a training set has half of the examples, and at most this many. */
+const USUAL_EXAMPLES = 1000;
+export const USUAL_WORKERS = 4;
+
+interface TrainedCurve {
+  /** The problem, with single examples as its components. */
+  readonly parts: ProblemParts;
+  readonly values: Curve['values'];
+  readonly training: Theorem['training'];
+}
+
+/**
+ * Gives the sizes n and m of a theorem on generalization their defaults. For any other curve, the value n is the number
+ * of training examples, which the workers of the problem share.
+ *
+ * @throws {@link InstanceError} if the problem has no single population of examples.
+ */
+export function onPopulation({ loaded, values }: Curve, given: ProblemParts): TrainedCurve {
+  const parts = given.shards ? poolWorkers(given) : given;
+  const { components } = buildPart<Problem>(parts, 'objective')!;
+  if (!components)
+    throw new InstanceError({
+      where: 'training set',
+      problem: 'the problem has no examples to draw from',
+      advice: 'Use a data set, a finite sum, or a function with the option "examples".',
+    });
+  const size = Math.min(USUAL_EXAMPLES, Math.ceil(components.length / 2));
+  const workers = given.shards?.length;
+  if (!loaded?.theorem.training) {
+    const { n = size, ...others } = values;
+    const sizes = workers ? { n: workers, m: Math.floor(Number(n) / workers) } : { n: Number(n), m: 1 };
+    return { parts, values: others, training: { hasWorkers: workers !== undefined, isAveraged: true, sizes } };
+  }
+  const { training, parameters, fixedValues = {} } = loaded.theorem;
+  const n = Number(values.n ?? fixedValues.n) || (workers ?? USUAL_WORKERS);
+  const usual = Object.entries(training.hasWorkers ? { n, m: Math.ceil(size / n) } : { n: size });
+  const open = usual.filter(
+    ([name]) => name in parameters && parameters[name].kind !== 'formula' && !(name in fixedValues),
+  );
+  return { parts, values: { ...Object.fromEntries(open), ...values }, training };
+}
+
+function poolWorkers({ pooled, library, instance: { network } }: ProblemParts): ProblemParts {
+  if (!pooled)
+    throw new InstanceError({
+      where: 'training set',
+      problem: 'all workers draw from one population, but this problem has a split or constants for its own workers',
+      advice: 'Remove "split" and "constants", or measure the test loss with a function of the iterate.',
+    });
+  const parts = pooled();
+  if (!network) return parts;
+  const scenarios = { ...parts.library.scenarios, [network.scenario]: library.scenarios[network.scenario] };
+  return { ...parts, library: { ...parts.library, scenarios }, instance: { ...parts.instance, network } };
+}
+
+/** Returns the sizes of the training set of a planned run. */
+export function sizesOf({ underTest, testCase }: RunPlan): { n: number; m: number } {
+  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  return trainingSizes(underTest.theorem, scope, floatField);
+}
+
+/** A pass reads the training set, and not the population. */
+export function pricesOnTrainingSet(prices: Prices, plan: RunPlan): Prices {
+  const { n, m } = sizesOf(plan);
+  const workers = plan.underTest.theorem.training!.hasWorkers ? new Array<number>(n).fill(m) : undefined;
+  const batch = (plan.testCase.instance.noise && prices.batch) ?? 1;
+  return { ...prices, examples: n * m, workers, batch, samplesComponent: false };
+}

@@ -1,0 +1,204 @@
+import { standardSymbol } from '../../language/ir/symbolTable.js';
+import { formulaText } from '../../language/print/formula.js';
+import { AXES } from '../../model/problems/assumption.js';
+import type { AxisScale } from '../../model/reader/demoSpec.js';
+import type { ModelOptions } from '../data/model.js';
+import type { ControlResult } from '../engines/reproduce/controls.js';
+import type { Counterexample } from '../testing/verdict.js';
+import type { ControlResult } from './controls.js';
+import type { ModelName } from './dataProblem.js';
+import { fittedPoints } from './decay.js';
+import { type Demo, hasExplicitBound, showsLinearRate, sweepsIterations } from './definition.js';
+import { meanInterval } from './fit.js';
+import type { RateStatus } from './resultTable.js';
+import type { Fit } from './rules.js';
+import { describeNoise, describeSetting, parameterValues } from './setting.js';
+import { leftSideTitle } from './sharedMeasure.js';
+import type { Sweep } from './sweep.js';
+
+/** The result of one demonstration. A number that is not finite is null. */
+export interface Reproduction {
+  readonly schema: 'boundlab/reproduce@2';
+  readonly id: string;
+  readonly title: string;
+  readonly demoIndex: number;
+  /** The number of demonstrations that the theorem has. */
+  readonly demoCount: number;
+  readonly claim: string;
+  /**
+   * `separated` means that the method satisfies the bound and its ablation does not. Only `bound exceeded` (on this problem)
+   * and `violated` (in the quick check) are evidence against the theorem. Only a cell of the survey can be `slower`,
+   * which suggests a broken method. On real data the slope is `measured`, but not tested.
+   */
+  readonly status: RateStatus;
+  /** Why the result is inconclusive, where the bound is exceeded, or where the ablation ends. */
+  readonly reason?: string;
+  /** For `violated`: the counterexample of the quick check. */
+  readonly counterexample?: Counterexample;
+  /** Set if the controls do not show that the slope comes from the method. */
+  readonly caveat?: string;
+  /** The symbol on the horizontal axis, such as 'k', 'T' or 'kappa'. */
+  readonly variable: string;
+  readonly xLabel: string;
+  readonly yLabel: string;
+  /** Default 'log'. */
+  readonly xScale?: AxisScale;
+  readonly yScale?: AxisScale;
+  /** The measured slope on log-log axes. For a linear rate against k, it is the logarithm of the factor per iteration. */
+  readonly fitted: number | null;
+  /** The half-width of the 95% interval of `fitted`. It is null for a single run. */
+  readonly interval: number | null;
+  /** The exponent of the bound itself over the same range. */
+  readonly boundSlope: number | null;
+  /** For a linear rate against k: the factors per iteration. */
+  readonly factors?: { readonly measured: number; readonly bound: number };
+  /** The slope is fitted to this many points at the end of the sweep, or of the linear phase. */
+  readonly fittedPoints: number;
+  /** Empty if no experiment fits the theorem. */
+  readonly points: readonly {
+    readonly x: number;
+    readonly measured: number | null;
+    readonly bound: number | null;
+    /** The 95% interval of a mean. */
+    readonly low?: number;
+    readonly high?: number;
+    readonly parameters?: Readonly<Record<string, number>>;
+  }[];
+  /** The measured quantity at the initial point, for a quantity that falls with the number of iterations. */
+  readonly initial: number | null;
+  /** Whether the bound is above `initial` at every point, so that it guarantees no progress. */
+  readonly vacuous: boolean;
+  /** The same sweep without a part of the method. The points end where a control diverges or misses the target. */
+  readonly controls: readonly {
+    readonly name: string;
+    readonly runs?: number;
+    readonly fitted: number | null;
+    readonly points: readonly { readonly x: number; readonly measured: number }[];
+  }[];
+  /** The problem, the noise and the rule for the parameters, in words. */
+  readonly setting: readonly string[];
+  readonly noise?: string;
+  /** The left side of the claim, unless iterations are counted. */
+  readonly measure?: string;
+  /** The parts of the problem, and the constants and parameters, at the last point. */
+  readonly problem: readonly { readonly scenario: string; readonly title: string; readonly instance: unknown }[];
+  readonly constants: Readonly<Record<string, number>>;
+  readonly runs: number;
+  readonly seed: number;
+  readonly note?: string;
+  readonly data?: {
+    readonly name: string;
+    /** For the user's data: the loss. */
+    readonly model: ModelName | ModelOptions['loss'];
+    /** Whether f* is certified. Otherwise the lower bound 0 takes its role. */
+    readonly hasMinimizer?: boolean;
+    /** Estimated constants are not bounds, so the theorem need not hold with them. With `unknown` ones there is no bound. */
+    readonly constants: 'certified' | 'estimated' | 'unknown';
+    /** Whether the measured values come from one run, with full gradients at log-spaced iterations only. */
+    readonly approximate: boolean;
+  };
+}
+
+export type Measurement = Omit<Reproduction, 'schema' | 'id' | 'title' | 'demoIndex' | 'demoCount' | 'seed' | 'claim'>;
+
+export const NOT_MEASURED: Measurement = {
+  status: 'inconclusive',
+  variable: 'k',
+  xLabel: '',
+  yLabel: '',
+  fitted: null,
+  interval: null,
+  boundSlope: null,
+  fittedPoints: 0,
+  points: [],
+  initial: null,
+  vacuous: false,
+  controls: [],
+  setting: [],
+  problem: [],
+  constants: {},
+  runs: 0,
+};
+
+export function describeSweep(sweep: Sweep, fit: Fit, controls: readonly ControlResult[]): Omit<Measurement, 'status'> {
+  const { demo } = sweep;
+  const isDecreasing = demo.underTest.theorem.method && sweepsIterations(demo) && fit.boundSlope < 0;
+  const initial = isDecreasing && !demo.ablation && hasExplicitBound(demo) ? sweep.initialValue() : undefined;
+  const note = hasExplicitBound(demo) ? demo.spec.note : 'The constant of the bound is unspecified, and is shown as 1.';
+  return {
+    ...labelsOf(demo),
+    fitted: slopeOf(demo, fit.fitted),
+    interval: slopeOf(demo, fit.interval),
+    boundSlope: slopeOf(demo, fit.boundSlope),
+    ...(showsLinearRate(demo) && { factors: { measured: Math.exp(fit.fitted), bound: Math.exp(fit.boundSlope) } }),
+    fittedPoints: fittedPoints(demo, fit.points).length,
+    points: pointsOf(sweep, fit),
+    initial: finite(initial),
+    vacuous: initial !== undefined && fit.points.every(({ bound }) => bound >= initial),
+    controls: controls.map((control) => controlOf(demo, control)),
+    setting: describeSetting(sweep),
+    noise: describeNoise(sweep),
+    problem: problemOf(sweep),
+    constants: sweep.constants(),
+    runs: sweep.isRandom ? sweep.options.runs : 1,
+    ...(note !== undefined && { note }),
+  };
+}
+
+/** A linear axis has no slope, unless it shows a linear rate. */
+export function slopeOf(demo: Demo, slope: number | undefined): number | null {
+  const isLogLog = demo.spec.xScale !== 'linear' && demo.spec.yScale !== 'linear';
+  return isLogLog || showsLinearRate(demo) ? finite(slope) : null;
+}
+
+export const controlOf = (demo: Demo, { name, runs, fitted, points }: Omit<ControlResult, 'kind' | 'isCutShort'>) => ({
+  name,
+  runs,
+  fitted: slopeOf(demo, fitted),
+  points: points.map(({ x, measured }) => ({ x, measured })),
+});
+
+const pointsOf = (sweep: Sweep, fit: Fit): Reproduction['points'] =>
+  fit.points.map(({ x, measured, bound }, i) => ({
+    x,
+    measured: finite(measured),
+    bound: finite(bound),
+    ...(sweep.statistic().kind !== 'quantile' && meanInterval(sweep.first(i + 1)[i])),
+    parameters: parameterValues(sweep.demo.underTest.theorem, sweep.scopeAt(i)),
+  }));
+
+export const finite = (value: number | undefined): number | null => (Number.isFinite(value) ? value! : null);
+
+export function labelsOf({
+  spec,
+  swept,
+  claim,
+  underTest,
+}: Demo): Pick<Reproduction, 'variable' | 'measure' | 'xLabel' | 'yLabel' | 'xScale' | 'yScale'> {
+  const { symbolInfo } = underTest.theorem;
+  const variable = spec.against ?? swept;
+  const description = standardSymbol(variable, symbolInfo)?.description;
+  const title = leftSideTitle(underTest.theorem, claim);
+  // Titles are written for the iteration k. Other sweeps measure at the end of a run.
+  // The title of a system's claim about the horizon is the author's text.
+  const isWritten = underTest.theorem.system !== undefined && underTest.mentioned.has('T');
+  const measured = swept === 'k' || isWritten ? title : title.replace(/(?<![A-Za-z])k\b/g, 'T');
+  return {
+    variable,
+    ...(!spec.stepsTo && !spec.observe && { measure: formulaText(claim.left, claim.notation) }),
+    xLabel: spec.xLabel ?? (description ? `${variable} (${description})` : variable),
+    yLabel:
+      spec.yLabel ?? (spec.stepsTo ? `iterations to relative accuracy ${spec.stepsTo.toExponential()}` : measured),
+    ...(spec.xScale && { xScale: spec.xScale }),
+    ...(spec.yScale && { yScale: spec.yScale }),
+  };
+}
+
+function problemOf(sweep: Sweep): Reproduction['problem'] {
+  const { instance } = sweep.lastTestCase();
+  return AXES.flatMap((axis) => instance[axis] ?? []).map(({ scenario, instance }) => ({
+    scenario,
+    title: sweep.demo.underTest.library.scenarios[scenario].title,
+    instance,
+  }));
+}

@@ -1,0 +1,180 @@
+/** The one table that `run` and `reproduce` return, and its construction from curves. */
+
+import type { AxisScale } from '../../model/reader/demoSpec.js';
+import { COSTS, type Cost } from './cost.js';
+
+/** The status of a measured rate. */
+export type RateStatus =
+  | 'separated'
+  | 'same rate'
+  | 'faster'
+  | 'slower'
+  | 'bound exceeded'
+  | 'violated'
+  | 'inconclusive'
+  | 'measured';
+
+/** A point of a curve. A number that is missing or not finite is null. */
+export interface CurvePoint {
+  readonly x: number;
+  /** The mean over the runs. Without `on`, `reproduce` uses the quantile that a claim with a probability bounds. */
+  readonly value: number | null;
+  /** The pointwise 95% interval of the mean, if the runs are random. */
+  readonly low: number | null;
+  readonly high: number | null;
+  /** It is null where no claim on the measure applies. */
+  readonly bound: number | null;
+}
+
+/** One row of the table. It has a further column for each parameter, which is null for a curve without it. */
+export interface ResultRow extends CurvePoint {
+  readonly curve: string;
+  /** The id of the theorem, or the title of a method without one. */
+  readonly theorem: string;
+  readonly role: 'method' | 'control';
+  /** The meaning of `x`, such as 'k', 'passes', 'T' or 'eta'. */
+  readonly variable: string;
+  readonly measure: string;
+  readonly problem: string;
+  readonly noise: string;
+  readonly runs: number;
+  readonly seed: number;
+  /**
+   * On a given problem: the mean cost of the runs up to this point. A gradient is that of one example, and a pass is as
+   * many gradients as there are examples. Rounds of communication are null unless they are counted.
+   */
+  readonly iterations: number | null;
+  readonly gradients: number | null;
+  readonly passes: number | null;
+  readonly rounds: number | null;
+  readonly [parameter: string]: string | number | null;
+}
+
+/** The summary of the rows of one curve. */
+export type CurveSummary = {
+  readonly name: string;
+  readonly theorem: string;
+  /** A control is the same experiment without a part of the method. */
+  readonly role: 'method' | 'control';
+  /** Only 'bound exceeded' (on this problem) and 'violated' (in the quick check of `reproduce`) refute the theorem. */
+  readonly status: RateStatus | 'within bound' | 'no bound' | 'assumption contradicted' | 'diverged';
+  /** The reason for the status, or a caveat. */
+  readonly note: string | null;
+  /** The claim that gives the bound. */
+  readonly claim: string | null;
+  readonly variable: string;
+  /**
+   * For `reproduce`: the slope on log-log axes, the half-width of its 95% interval, and the slope of the bound. On a given
+   * problem, a slope is null unless its points follow a power law. If `xScale` is linear, a slope is the logarithm of the
+   * factor per iteration.
+   */
+  readonly fitted: number | null;
+  readonly interval: number | null;
+  readonly boundSlope: number | null;
+  /** The value at the last point, and bound/value there. */
+  readonly last: number | null;
+  readonly slack: number | null;
+};
+
+/** Measured curves with their bounds, as a tidy table. */
+export interface ResultTable {
+  readonly schema: 'boundlab/results@1';
+  readonly title: string;
+  readonly xLabel: string;
+  readonly yLabel: string;
+  /** Set if the experiment chooses the scales of its figure. */
+  readonly xScale?: AxisScale;
+  readonly yScale?: AxisScale;
+  /** The problem, the noise and the parameters, in words. */
+  readonly setting: readonly string[];
+  /** If it is set, the figure shows this one line in place of the setting and the notes of the curves. */
+  readonly caption?: string;
+  /** The measure at the initial point, if a bound above it would guarantee no progress. */
+  readonly initial?: number | null;
+  readonly curves: readonly CurveSummary[];
+  readonly rows: readonly ResultRow[];
+}
+
+export interface TableWithIterates extends ResultTable {
+  /**
+   * Set by `run` with `keepIterates`. `iterates[curve][run][i]` is the iterate in row i of the curve with that name. A
+   * deterministic method has one run. With several workers it is the mean of their points.
+   */
+  readonly iterates?: Readonly<Record<string, readonly (readonly Float64Array[])[]>>;
+}
+
+export interface MeasuredCurve extends Partial<CurveSummary>, Pick<ResultRow, 'problem' | 'noise' | 'runs'> {
+  readonly name: string;
+  readonly theorem: string;
+  readonly points: readonly (Partial<CurvePoint> & {
+    readonly x: number;
+    readonly cost?: Cost;
+    /** A sweep may change the noise of the curve. */
+    readonly noise?: string;
+    readonly parameters?: Readonly<Record<string, number>>;
+  })[];
+}
+
+type Heading = Omit<ResultTable, 'schema' | 'curves' | 'rows'> & Pick<ResultRow, 'variable' | 'measure' | 'seed'>;
+
+const finite = (value: number | null | undefined): number | null => (Number.isFinite(value) ? value! : null);
+
+export function tabulate({ variable, measure, seed, ...heading }: Heading, all: readonly MeasuredCurve[]): ResultTable {
+  const names = new Set(all.flatMap(({ points }) => points.flatMap(({ parameters = {} }) => Object.keys(parameters))));
+  const rows = all.flatMap(({ name, theorem, role = 'method', problem, noise: ofCurve, runs, points }) =>
+    points.map(({ x, value, low, high, bound, cost, parameters, noise = ofCurve }): ResultRow => {
+      const numbers = { value: finite(value), low: finite(low), high: finite(high), bound: finite(bound) };
+      const costs = Object.fromEntries(COSTS.map((unit) => [unit, finite(cost?.[unit])]));
+      const row = {
+        curve: name,
+        theorem,
+        role,
+        variable,
+        x,
+        measure,
+        ...numbers,
+        problem,
+        noise,
+        runs,
+        seed,
+        ...costs,
+      };
+      const columns = [...names].map((symbol) => [symbol in row ? `${symbol}_` : symbol, finite(parameters?.[symbol])]);
+      return { ...row, ...Object.fromEntries(columns) };
+    }),
+  );
+  const curves = all.map((curve): CurveSummary => {
+    const { name, theorem, role = 'method', status = 'measured', note = null, claim = null } = curve;
+    const { value, bound } = curve.points.at(-1) ?? {};
+    return {
+      name,
+      theorem,
+      role,
+      status,
+      note,
+      claim,
+      variable,
+      fitted: finite(curve.fitted),
+      interval: finite(curve.interval),
+      boundSlope: finite(curve.boundSlope),
+      last: finite(value),
+      slack: value && bound && value > 0 ? finite(bound / value) : null,
+    };
+  });
+  return { schema: 'boundlab/results@1', ...heading, curves, rows };
+}
+
+/** These statuses need no remark in a figure. */
+const UNREMARKABLE: readonly CurveSummary['status'][] = ['within bound', 'measured'];
+
+/** Returns the one line under the title of a figure: the statuses that a reader must not miss, and then some details. */
+export function captionOf(
+  curves: readonly Pick<MeasuredCurve, 'name' | 'status' | 'role'>[],
+  details: readonly string[],
+): string {
+  const methods = curves.filter(({ role }) => role !== 'control');
+  const remarks = methods.flatMap(({ name, status = 'measured' }) =>
+    UNREMARKABLE.includes(status) ? [] : `${methods.length > 1 ? `${name}: ` : ''}${status}`,
+  );
+  return [...remarks, ...details].join('; ');
+}
