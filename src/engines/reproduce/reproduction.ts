@@ -1,9 +1,10 @@
+/** The result of an experiment, and its conversion from a finished sweep. */
+
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { formulaText } from '../../language/print/formula.js';
 import { AXES } from '../../model/problems/assumption.js';
 import type { AxisScale } from '../../model/reader/demoSpec.js';
 import type { ModelOptions } from '../data/model.js';
-import type { ControlResult } from '../engines/reproduce/controls.js';
 import type { Counterexample } from '../testing/verdict.js';
 import type { ControlResult } from './controls.js';
 import type { ModelName } from './dataProblem.js';
