@@ -14,6 +14,7 @@ const LAYERS = [
   'engines/reproduce',
   'engines/pep',
   'engines/proofs',
+  'engines/check',
   'engines/inference',
   'engines/data',
   'engines/external',
@@ -47,6 +48,7 @@ const ENGINES = [
   'engines/reproduce',
   'engines/pep',
   'engines/proofs',
+  'engines/check',
   'engines/inference',
 ];
 

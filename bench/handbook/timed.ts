@@ -1,8 +1,7 @@
 /** The timed program of bench/handbook/index.ts, which checks all theorems in a process of its own. */
 
-import { engines } from '../../src/api/engines.js';
 import { setV8Flags } from '../../src/api/node/jitFlags.js';
-import { check } from '../../src/engines/testing/check.js';
+import { check } from '../../src/engines/check/check.js';
 import { library } from '../../test/support/library.js';
 
 export interface Job {
@@ -31,7 +30,7 @@ function measure({ copies }: Job): Measured {
     for (const [id, theorem] of Object.entries(library.theorems)) {
       const name = copy === 1 ? id : `${id}-${copy}`;
       const from = clock();
-      const { verdict, expected, stages } = check(name, theorem, library, engines);
+      const { verdict, expected, stages } = check(name, theorem, library);
       seconds[id] = (seconds[id] ?? 0) + (clock() - from) / copies;
       const sound = Object.values(stages).every((stage) => stage === 'holds' || stage === 'not-applicable');
       if (verdict !== expected || !sound) unexpected.push(name);

@@ -1,4 +1,5 @@
 /** The grid of ordinary combinations of assumptions, and its cells that the scenarios do not cover. */
+import { requirement } from '../../src/model/problems/assumption.js';
 import type { Scenario } from '../../src/model/problems/scenario.js';
 import { candidates, factNames, type Library } from '../../src/model/simulation/registry.js';
 
@@ -67,7 +68,12 @@ function listAssumptions(cell: Cell): string[] {
 }
 
 function findObjectives(library: Library, cell: Cell, which: 'ordinary' | 'all'): Scenario[] {
-  const [{ scenarios }] = candidates(library, { assumptions: listAssumptions(cell), claims: [] }, 'grid', which);
+  const [{ scenarios }] = candidates(
+    library,
+    { assumptions: listAssumptions(cell).map(requirement), claims: [] },
+    'grid',
+    which,
+  );
   const objectives = scenarios.map(([, scenario]) => scenario);
   return objectives.filter((scenario) => cell.term !== 'free' || !factNames(library, scenario).has('bounded-set'));
 }

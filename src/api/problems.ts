@@ -3,6 +3,7 @@
 import { DefinitionError, InstanceError } from '../common/errors.js';
 import { expectDimension } from '../engines/reproduce/problem/penalty.js';
 import type { Theorem } from '../model/definitions/theorem.js';
+import { type Requirement, requirement, textsOf } from '../model/problems/assumption.js';
 import { sample } from '../model/problems/generators.js';
 import type { Problem } from '../model/problems/problem.js';
 import type { Scenario } from '../model/problems/scenario.js';
@@ -49,7 +50,7 @@ export function drawFromScenario(
   library: Library,
   scenario: string,
   seed: number,
-  assumptions: readonly string[],
+  assumptions: readonly Requirement[],
 ): ProblemDescription {
   for (let attempt = 1; ; attempt++)
     try {
@@ -64,7 +65,7 @@ export function drawFromScenario(
 export function describeProblem(
   library: Library,
   { scenario, instance }: ProblemReference,
-  assumptions: readonly string[] = [],
+  assumptions: readonly Requirement[] = [],
 ): ProblemDescription {
   const problem = buildProblem(library, { scenario, instance });
   const { dim: dimension, start, minimizer, minimum } = problem;
@@ -135,7 +136,7 @@ interface ResolvedSource {
   readonly library: Library;
   /** The scenarios to draw from. */
   readonly names: readonly string[];
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Requirement[];
 }
 
 export function resolveSource(source: ProblemSource, library: Library): ResolvedSource {
@@ -144,19 +145,21 @@ export function resolveSource(source: ProblemSource, library: Library): Resolved
     const name = nameOf(library, source);
     return resolveSource(name, { ...library, scenarios: { ...library.scenarios, [name]: source } });
   }
-  const assumptions = 'assumptions' in source ? source.assumptions : source;
+  const assumptions = 'assumptions' in source ? source.assumptions : source.map(requirement);
   return { library, names: objectivesSatisfying(library, assumptions), assumptions };
 }
 
 /** Lists the scenarios whose objective functions satisfy the assumptions. */
-export function objectivesSatisfying(library: Library, assumptions: readonly string[]): string[] {
+export function objectivesSatisfying(library: Library, assumptions: readonly Requirement[]): string[] {
   const objectives = candidates(library, { assumptions, claims: [] }, 'assumptions').find(
     ({ axis }) => axis === 'objective',
   );
   if (objectives?.scenarios.length) return objectives.scenarios.map(([name]) => name);
   throw new DefinitionError({
     where: 'assumptions',
-    problem: objectives ? `no scenario satisfies ${assumptions.join(', ')}` : 'none concerns the objective function',
+    problem: objectives
+      ? `no scenario satisfies ${textsOf(assumptions).join(', ')}`
+      : 'none concerns the objective function',
     advice: "Give assumptions such as ['convex', 'smooth(L)', 'minimizer'], or the name of a scenario.",
   });
 }
@@ -187,7 +190,7 @@ export function buildProblem(library: Library, { scenario, instance }: ProblemRe
 export function constantsOf(
   library: Library,
   problem: Problem,
-  assumptions: readonly string[],
+  assumptions: readonly Requirement[],
 ): Record<string, number> {
   const { facts: declared, start, minimizer, minimum } = problem;
   const facts = allFacts(library, declared);

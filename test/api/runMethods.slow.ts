@@ -1,4 +1,5 @@
 /** Runs `Problem`, `at` and `withMethod` across the scenarios and the theorems of the handbook. */
+
 import { expect, it } from 'vitest';
 import { rateClaims } from '../../src/engines/reproduce/plan.js';
 import {
@@ -11,6 +12,7 @@ import {
   theorem,
   UnsupportedError,
 } from '../../src/index.js';
+import { textsOf } from '../../src/model/problems/assumption.js';
 import { isOfFamily } from '../../src/model/simulation/hypotheses.js';
 
 it.each(builtins('scenarios'))('accepts the listed scenario $name', ({ name }) => {
@@ -22,7 +24,7 @@ it.each(builtins('scenarios'))('accepts the listed scenario $name', ({ name }) =
 /** Returns no problem if none has the assumptions and the oracles that the theorem needs. */
 function problemFor(id: string): Problem[] {
   try {
-    const on = Problem.fromAssumptions(library.theorems[id].assumptions, { d: 8 });
+    const on = Problem.fromAssumptions(textsOf(library.theorems[id].assumptions), { d: 8 });
     run(id, { on, steps: 31, runs: 1 });
     return [on];
   } catch (error) {

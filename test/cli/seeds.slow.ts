@@ -3,10 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
 import { seedProblems } from '../../src/api/seeds.js';
-import { check } from '../../src/engines/testing/check.js';
 import { on } from '../../src/model/definitions/caseSpec.js';
 import { gradientDescent } from '../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../src/model/reader/theorem.js';
+import { check } from '../support/checkByTests.js';
 import { library } from '../support/library.js';
 import { boundlab } from './boundlab.js';
 

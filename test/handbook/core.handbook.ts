@@ -1,10 +1,12 @@
 /** Checks the requirements on the handbook's theorems: tiers, standings, summaries, and tests that are able to fail. */
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../../src/common/mathml.js';
 import { testClaim } from '../../src/engines/testing/testClaim.js';
 import { citation } from '../../src/model/definitions/reference.js';
 import type { Claim, Theorem } from '../../src/model/definitions/theorem.js';
+import { hasFact } from '../../src/model/problems/assumption.js';
 import { specOf } from '../../src/model/reader/theorem.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
 import { drawTestCase, scenarioCombinations } from '../../src/model/simulation/generateTestCase.js';
@@ -115,14 +117,14 @@ describe.each(withMethod)('%s', (id) => {
     expect(passes, HINT).toBe(true);
   });
 
-  if (assumptions.includes('unbiased'))
+  if (hasFact(assumptions, 'unbiased'))
     it('holds with the noise of sampled components', () => {
       const sampled = scenarioCombinations(underTest).filter(({ parts }) =>
         parts.some(([axis, , { needs }]) => axis === 'noise' && needs.includes('finite-sum')),
       );
       // The data sets have more components than any network has nodes.
       const setting = sampled.find(
-        ({ name }) => !(assumptions.includes('doubly-stochastic') && name.startsWith('data/')),
+        ({ name }) => !(hasFact(assumptions, 'doubly-stochastic') && name.startsWith('data/')),
       );
       expect(setting, HINT).toBeDefined();
       if (!setting) return;

@@ -7,7 +7,6 @@ import { listCells, listFindings, selectRows, surveyKey } from '../../src/api/su
 import { survey } from '../../src/api/survey/survey.js';
 import { listSurvey } from '../../src/api/survey/theorems.js';
 import { property } from '../../src/fastCheck.js';
-import { requirement } from '../../src/model/problems/assumption.js';
 import { claimStatement } from '../../src/model/simulation/describe.js';
 import { reduceResults, storedResults, tableOf } from '../../src/web/data/storedSurvey.js';
 import { surveyData } from '../../src/web/data/survey.js';
@@ -25,6 +24,11 @@ it('stores each experiment with its current headline', () => {
   const stored = Object.values(storedResults.experiments).flat();
   const headlines = (all: readonly { headline: string }[]) => all.map(({ headline }) => headline);
   expect(headlines(stored), ADVICE).toEqual(headlines(selectRows([]).flatMap((row) => listFindings(row))));
+});
+
+it('stores the current index of the claim of each experiment', () => {
+  for (const { id, claim, claimIndex } of Object.values(storedResults.experiments).flat())
+    if (claimIndex >= 0) expect(claimStatement(library.theorems[id].claims[claimIndex]), ADVICE).toBe(claim);
 });
 
 it.each(Object.entries(surveyFiles(tableOf(storedResults))))('has the current results in %s', (file, text) => {
@@ -61,7 +65,7 @@ it('counts no theorem in a column whose class is larger than its assumptions all
     const { assumptions, claims } = library.theorems[place.id];
     const { assumes } = claims.find((claim) => claimStatement(claim) === place.statement)!;
     const excluded = ['quadratic', 'isotropic', ...tooStrong[place.setting]];
-    return [...assumptions, ...assumes].some((text) => excluded.includes(requirement(text).property));
+    return [...assumptions, ...assumes].some(({ property }) => excluded.includes(property));
   });
   expect(misplaced.map(surveyKey)).toEqual([]);
 });

@@ -1,8 +1,10 @@
 /** Theorems as fast-check properties, and solvers tested against the handbook. */
+
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { type GeneratedProblem, problems, property } from '../../src/fastCheck.js';
 import { testProblems, theorem } from '../../src/index.js';
+import { textsOf } from '../../src/model/problems/assumption.js';
 import '../../src/vitest.js';
 import { everyNth } from '../support/nightly.js';
 
@@ -109,7 +111,7 @@ describe('problems', () => {
 
   it('satisfy given assumptions, or those of a theorem', () => {
     const mine = descent('gap <= M*D^2');
-    for (const source of [mine, mine.assumptions])
+    for (const source of [mine, textsOf(mine.assumptions)])
       fc.assert(
         fc.property(problems(source), ({ constants: { M, D }, gradient, start }) => {
           expect(length(gradient(start))).toBeLessThanOrEqual(M * D * (1 + 1e-9) + 1e-9);

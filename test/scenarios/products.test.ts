@@ -1,7 +1,9 @@
 /** Tests the coverage, the sizes and the formulas of products. `survey/scenarios.test.ts` audits their constants. */
+
 import { describe, expect, it } from 'vitest';
 import { CELLS, findGaps } from '../../bench/search/combinations.js';
 import { products } from '../../scenarios/products/products.js';
+import { requirement } from '../../src/model/problems/assumption.js';
 import { sample } from '../../src/model/problems/generators.js';
 import { candidates } from '../../src/model/simulation/registry.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
@@ -20,7 +22,7 @@ describe('the grid of ordinary assumptions', () => {
 
 describe('a product', () => {
   const productsFor = (...assumptions: string[]): string[] =>
-    candidates(library, { assumptions, claims: [] }, 'test', 'all')[0]
+    candidates(library, { assumptions: assumptions.map(requirement), claims: [] }, 'test', 'all')[0]
       .scenarios.map(([name]) => name)
       .filter((name) => name in products);
 

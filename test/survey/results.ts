@@ -1,10 +1,12 @@
 /** Turns a list of the survey's results into property tests. */
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findClaim } from '../../src/api/experiments/declaredDemos.js';
 import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.js';
 import { property } from '../../src/fastCheck.js';
 import type { SurveyPosition, SurveySetting } from '../../src/model/definitions/surveyPosition.js';
+import { textsOf } from '../../src/model/problems/assumption.js';
 import { library } from '../support/library.js';
 
 /** The theorem with an id is in theorems/ID.ts. */
@@ -33,7 +35,7 @@ export function testResults(column: SurveySetting | 'networks', results: readonl
       const theorem = library.theorems[position.id];
       // A file may have claims for several classes of functions, and the test cases must be of this one.
       const { assumes } = findClaim(position.id, position.claim);
-      const claims = theorem.claims.filter((claim) => String(claim.assumes) === String(assumes));
+      const claims = theorem.claims.filter((claim) => String(textsOf(claim.assumes)) === String(textsOf(assumes)));
       fc.assert(property({ ...theorem, claims }), { numRuns: TEST_CASES });
     });
 }

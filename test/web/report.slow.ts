@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { areasOf } from '../../src/api/catalog/areas.js';
-import { check } from '../../src/engines/testing/check.js';
 import type { Verdict } from '../../src/engines/testing/verdict.js';
 import { parseFormula } from '../../src/language/check/formula.js';
 import { conjuncts } from '../../src/language/ir/traverse.js';
@@ -10,6 +9,7 @@ import { firstClaim } from '../../src/web/data/data.js';
 import { prose } from '../../src/web/data/prose.js';
 import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
+import { check } from '../support/checkByTests.js';
 import { library } from '../support/library.js';
 import { everyNth } from '../support/nightly.js';
 import { answer, expectWithin } from './session/opened.js';

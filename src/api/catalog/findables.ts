@@ -3,7 +3,6 @@
 import { mathText } from '../../common/mathText.js';
 import { citation } from '../../model/definitions/reference.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { requirement } from '../../model/problems/assumption.js';
 import type { Library } from '../../model/simulation/registry.js';
 import { listPositions } from '../survey/rows.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
@@ -32,7 +31,7 @@ export function findables(library: Library): (id: string) => Findable {
       analyzes: analyzedMethods(theorem, positions),
       surveyMethods: surveyMethods(positions),
       kinds: kindsText(theorem),
-      assumes: assumptions.map((text) => requirement(text).property.replaceAll('-', ' ')).join(', '),
+      assumes: assumptions.map(({ property }) => property.replaceAll('-', ' ')).join(', '),
       bounds: boundsText(theorem),
       area: areasOf([id])[0].title,
       about: [

@@ -7,6 +7,7 @@ import { leavesOf, soleSymbol } from '../../language/ir/formula.js';
 import { type Standing, standingOf } from '../../model/definitions/standing.js';
 import { type Claim, STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
 import { type Tier, tierOf } from '../../model/library/loadTheorem.js';
+import { textsOf } from '../../model/problems/assumption.js';
 import { claimExpression } from '../../model/simulation/claimLatex.js';
 import { claimStatement, claimText, hasFalseClaim, methodParameterTexts } from '../../model/simulation/describe.js';
 import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
@@ -68,7 +69,7 @@ export function listEntry(id: string, library: Library): ListEntry {
       text: claim.text,
       standing: standingOf(claim, library.works),
     })),
-    assumptions,
+    assumptions: textsOf(assumptions),
     quantifiers: [...new Set(claims.map(({ quantifier }) => quantifier.kind))],
     expected: hasFalseClaim(theorem) ? 'violated' : 'holds',
     stages: stagesOf(id, theorem, library),

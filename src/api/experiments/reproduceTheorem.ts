@@ -157,6 +157,7 @@ const headerOf = ({ id, theorem }: TheoremUnderTest, claim: Claim, { demoIndex =
   demoCount: Math.max(1, countRates(theorem)),
   seed,
   claim: theorem.asymptoticClaims.find((order) => order.claim === claim)?.text ?? claimStatement(claim),
+  claimIndex: theorem.claims.indexOf(claim),
 });
 
 /** Tests the bound and the decay. Then it runs the ablation if there is one, or else the controls. */

@@ -27,7 +27,7 @@ import {
   withoutWorkers,
 } from '../../engines/reproduce/problem/rows.js';
 import { evaluate } from '../../language/ir/formula.js';
-import { rangeOfConstant } from '../../model/problems/assumption.js';
+import { rangeOfConstant, requirement } from '../../model/problems/assumption.js';
 import type { FloatFunction, Noise, Objective, Problem } from '../../model/problems/problem.js';
 import { UNIFORM_SAMPLING } from '../../model/problems/problemSetup.js';
 import { allFacts, impliedProperties, requirementsOf } from '../../model/simulation/registry.js';
@@ -128,7 +128,8 @@ function declaredFacts(options: FunctionOptions) {
   const facts: Record<string, number[]> = {};
   const noiseFacts: Record<string, number[]> = {};
   const unused = new Set(Object.keys(constants));
-  for (const { requirement, assumption } of requirementsOf(library, { assumptions: assumes, claims: [] }, 'assumes')) {
+  const assumptions = assumes.map(requirement);
+  for (const { requirement, assumption } of requirementsOf(library, { assumptions, claims: [] }, 'assumes')) {
     const { fact, symbols, target } = requirement;
     const isOfNoise = assumption.axis === 'noise';
     if (isOfNoise && !hasBatches(options))

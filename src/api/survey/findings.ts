@@ -32,6 +32,8 @@ export type ExperimentEntry = ({ readonly method: string } | { readonly topic: s
   readonly schema: 'boundlab/survey@2';
   readonly seed: number;
   readonly experiment: ExperimentResult;
+  /** The position of the experiment in its row, from 0. */
+  readonly experimentIndex: number;
   /** Set if the result was read from the folder of an earlier run. */
   readonly stored?: true;
 };
@@ -75,7 +77,7 @@ function runWithRetuning(finding: Finding, seed: number, control?: Control) {
   return { ...curves, tuning, retuning: survives ? 'survives' : 'catches up' } as const;
 }
 
-export function runFinding(row: string, finding: Finding, seed: number, control?: Control): ExperimentEntry {
+export function runFinding(row: string, finding: Finding, seed: number, control?: Control) {
   const { headline, label, ablation, caveat } = finding;
   const main = runWithRetuning(finding, seed, control);
   const others = (finding.others ?? []).map((curve) => ({
@@ -84,10 +86,11 @@ export function runFinding(row: string, finding: Finding, seed: number, control?
   }));
   const withStatus = (expected: Reproduction['status']) => [main, ...others].find(({ status }) => status === expected);
   const { status, reason } = withStatus('bound exceeded') ?? withStatus('inconclusive') ?? main;
+  const experiment: ExperimentResult = { headline, label, ...main, status, reason, ablation, caveat, others };
   return {
-    schema: 'boundlab/survey@2',
+    schema: 'boundlab/survey@2' as const,
     ...(isMethodRow(row) ? { method: row } : { topic: row }),
     seed,
-    experiment: { headline, label, ...main, status, reason, ablation, caveat, others },
+    experiment,
   };
 }

@@ -44,7 +44,9 @@ function surveyTasks({ rows, seed = 1, ...sizes }: SurveyPlan, control?: Control
     tasks.set(ratesTask(row), () => ({ entries: measureRow(row, seed, control) }));
   for (const row of rows) {
     for (const [i, finding] of listFindings(row, sizes).entries())
-      tasks.set(`experiment/${row}-${i + 1}`, () => ({ entries: [runFinding(row, finding, seed, control)] }));
+      tasks.set(`experiment/${row}-${i + 1}`, () => ({
+        entries: [{ ...runFinding(row, finding, seed, control), experimentIndex: i }],
+      }));
     for (const { id } of listPositions([row])) tasks.set(id, () => surveyTheorem(positionsOf(id), seed, control));
   }
   return tasks;

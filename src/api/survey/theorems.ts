@@ -4,8 +4,8 @@ import { type Control, reporter } from '../../common/control.js';
 import { DefinitionError } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
 import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
+import { check } from '../../engines/check/check.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
-import { check } from '../../engines/testing/check.js';
 import { retryUntilApplicable, testClaim } from '../../engines/testing/testClaim.js';
 import type { Outcome, Verdict } from '../../engines/testing/verdict.js';
 import { type Standing, standingOf } from '../../model/definitions/standing.js';
@@ -16,7 +16,6 @@ import { effortOf } from '../../model/simulation/effort.js';
 import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
 import { TestRunner } from '../../model/simulation/testRunner.js';
-import { engines } from '../engines.js';
 import { cellDemo, cellsOf, findClaim } from '../experiments/declaredDemos.js';
 import { runDemo } from '../experiments/reproduceTheorem.js';
 import { library } from '../handbook.js';
@@ -102,7 +101,7 @@ export function cellVerdict(verdict: Verdict): ClaimTests['verdict'] {
 /** Tests the claims of a theorem, with long runs, and verifies their proofs. Mutants and worst cases are left to `check`. */
 export function testClaims(id: string, theorem: Theorem, seed: number, control?: Control): Verdict {
   const claimsOnly = { ...theorem, mutants: [], ablations: [], worstCaseClaims: [], asymptoticClaims: [] };
-  return check(id, claimsOnly, library, { seed, prove: engines.prove, onStage: (step) => reporter(control)(step) });
+  return check(id, claimsOnly, library, { seed, skip: ['worstCase'], onStage: (step) => reporter(control)(step) });
 }
 
 /** A lemma needs no long run: the theorem's named test cases and a few random ones suffice. */

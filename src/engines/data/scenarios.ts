@@ -4,7 +4,7 @@
  */
 
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { requirement } from '../../model/problems/assumption.js';
+import { textsOf } from '../../model/problems/assumption.js';
 import type { Facts } from '../../model/problems/facts.js';
 import { record } from '../../model/problems/generators.js';
 import type { Noise, Problem } from '../../model/problems/problem.js';
@@ -97,7 +97,7 @@ function buildProblem({ model, constants, minimizer }: CertifiedModel): Problem 
 /** Returns the assumptions of a theorem that are not certified for the data. */
 export function unmetAssumptions(theorem: Theorem, library: Library, { problem, sampling }: DataScenarios): string[] {
   const certified = impliedProperties(library, Object.keys({ ...problem.facts, ...sampling.facts }));
-  return theorem.assumptions.filter((text) => !certified.has(requirement(text).fact));
+  return textsOf(theorem.assumptions.filter(({ fact }) => !certified.has(fact)));
 }
 
 /** Tests whether a theorem is about a method on an arbitrary objective, and not about a function or computation of its own. */

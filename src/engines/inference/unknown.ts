@@ -2,7 +2,7 @@
 
 import { hasPlaceholder } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
+import type { Theorem, TheoremTests } from '../../model/definitions/theorem.js';
 
 /** A parameter to be found: `?` is one value for all iterations, and `?_k` is one for each. */
 export interface OpenParameter {
@@ -10,7 +10,7 @@ export interface OpenParameter {
   readonly eachStep: boolean;
 }
 
-export const openParameters = ({ parameters }: Theorem): OpenParameter[] =>
+export const openParameters = ({ parameters }: TheoremTests): OpenParameter[] =>
   Object.entries(parameters).flatMap(([name, rule]) =>
     rule.kind === 'formula' && rule.formula.op === 'placeholder' ? [{ name, eachStep: rule.formula.isSchedule }] : [],
   );

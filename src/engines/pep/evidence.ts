@@ -18,8 +18,8 @@ import type { Sdp } from '../../numerics/sdp/sdp.js';
 import type { ExactRecord } from '../testing/verdict.js';
 import {
   type CertificateResult,
-  type ExactEngine,
   noPepReason,
+  type WorstCaseAnswer,
   type WorstCaseResult,
 } from '../testing/worstCaseStage.js';
 import { certify } from './certificate/certify.js';
@@ -66,7 +66,7 @@ const ACCURACY = 1e-6;
  * Compares each claim of a theorem with its worst cases. Above the default level, it also certifies an upper bound on
  * each worst case in exact arithmetic.
  */
-export const exactEvidence: ExactEngine = (underTest, level, isThorough = false) =>
+export const exactEvidence = (underTest: TheoremUnderTest, level: Level, isThorough = false): WorstCaseAnswer[] =>
   underTest.theorem.claims.map(({ expected }, claim) => {
     const first = checkClaim(underTest, claim, level);
     const isUnchallenged =

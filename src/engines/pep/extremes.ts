@@ -6,7 +6,6 @@ import { evaluate, operation, symbolic } from '../../language/ir/formula.js';
 import type { WorstCaseClaim } from '../../model/definitions/theorem.js';
 import type { Level } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
-import type { ExtremeEngine } from '../testing/extremes.js';
 import { minimize } from './minimize.js';
 import { type WorstCase, worstCase } from './worstCase.js';
 
@@ -16,8 +15,20 @@ const HORIZONS: Readonly<Record<Level, readonly number[]>> = { default: [4], ful
 const RESOLUTION = 1e-4;
 const ACCURACY = 1e-6;
 
+/** The worst case at one horizon, at the best value of a parameter, together with the right sides. */
+export interface ExtremePoint {
+  readonly horizon: number;
+  readonly worst: number;
+  /** The relative error of the solver. */
+  readonly accuracy: number;
+  /** The value of the parameter that was chosen. */
+  readonly best?: number;
+  /** The right side of the claim, followed by those of its mutants. */
+  readonly right: readonly number[];
+}
+
 /** Computes the worst case of `sup[...]` at a few horizons, at the best value of the parameter if one is tuned. */
-export const extremePoints: ExtremeEngine = (underTest, extreme, level) => {
+export function extremePoints(underTest: TheoremUnderTest, extreme: WorstCaseClaim, level: Level): ExtremePoint[] {
   const { horizon } = underTest.theorem;
   const horizons = HORIZONS[level].map((steps) => Math.min(Math.max(steps, horizon[0]), horizon[1]));
   return [...new Set(horizons)].map((steps) => {
@@ -36,7 +47,7 @@ export const extremePoints: ExtremeEngine = (underTest, extreme, level) => {
       right: sides,
     };
   });
-};
+}
 
 function solved(
   underTest: TheoremUnderTest,

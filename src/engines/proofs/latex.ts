@@ -181,7 +181,7 @@ export function proofLatex(
   );
   return [
     '\\begin{proposition}',
-    `Assume ${[...theorem.assumptions, ...claim.assumes].map((text) => `\\verb!${text}!`).join(', ')}.`,
+    `Assume ${[...theorem.assumptions, ...claim.assumes].map(({ text }) => `\\verb!${text}!`).join(', ')}.`,
     ...(theorem.method
       ? [`Consider the method $${theorem.method.latex}$${method.length > 0 ? ` with ${method.join(', ')}` : ''}.`]
       : []),

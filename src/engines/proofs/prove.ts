@@ -4,7 +4,7 @@ import { apply, COUNTER, HORIZON } from '../../language/ir/build.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { constantIndex, isApply, isSame, isVariable, mentions, references } from '../../language/ir/traverse.js';
 import { leavesOf, type Proof } from '../../model/definitions/proof.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim, Theorem, TheoremStatement } from '../../model/definitions/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
 import { openCases } from './checker/excludedCases.js';
 import { canonicalKey, type ProofStatement, readStatement } from './checker/statement.js';
@@ -71,7 +71,7 @@ function outcomeOf(theorem: Theorem, claim: Claim, decide: (statement: ProofStat
 }
 
 /** Every `proved` comes from here. */
-function checkedOutcome({ isLemma }: Theorem, statement: ProofStatement, proof: Proof): ProofOutcome {
+function checkedOutcome({ isLemma }: TheoremStatement, statement: ProofStatement, proof: Proof): ProofOutcome {
   const verdict = checkProof(statement, proof, HINTS);
   if (!verdict.isValid) return { status: 'not found', why: verdict.reason, solves: 0 };
   const print = printerOf(statement);

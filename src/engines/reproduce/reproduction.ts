@@ -26,6 +26,8 @@ export interface Reproduction {
   /** The number of demonstrations that the theorem has. */
   readonly demoCount: number;
   readonly claim: string;
+  /** The index of that claim in the theorem, or -1 for a claim with an unspecified constant. */
+  readonly claimIndex: number;
   /**
    * `separated` means that the method satisfies the bound and its ablation does not. Only `bound exceeded` (on this problem)
    * and `violated` (in the quick check) are evidence against the theorem. Only a cell of the survey can be `slower`,
@@ -100,7 +102,10 @@ export interface Reproduction {
   };
 }
 
-export type Measurement = Omit<Reproduction, 'schema' | 'id' | 'title' | 'demoIndex' | 'demoCount' | 'seed' | 'claim'>;
+export type Measurement = Omit<
+  Reproduction,
+  'schema' | 'id' | 'title' | 'demoIndex' | 'demoCount' | 'seed' | 'claim' | 'claimIndex'
+>;
 
 export const NOT_MEASURED: Measurement = {
   status: 'inconclusive',

@@ -2,8 +2,10 @@
  * The verdicts on a theorem's claims with an unspecified constant, such as `gap = O(1/k)`, and on their mutants
  * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
  */
+
 import { withBudget, workLeft } from '../../common/work.js';
 import { type AsymptoticClaim, firstAsymptoticIndex } from '../../model/definitions/theorem.js';
+import { textsOf } from '../../model/problems/assumption.js';
 import type { TestRunner } from '../../model/simulation/testRunner.js';
 import { buildCounterexample, type ReplaySettings } from './counterexample.js';
 import { mutationRunner } from './mutationTesting.js';
@@ -57,7 +59,7 @@ export function checkAsymptoticClaims(
       text,
       statement: text,
       relation: '<=',
-      ...(assumes.length > 0 && { assumes }),
+      ...(assumes.length > 0 && { assumes: textsOf(assumes) }),
       verdict: OUTCOMES[order.status],
       expected: 'holds',
       tightness: null,

@@ -4,7 +4,6 @@ import { ownValue } from '../../common/suggestions.js';
 import { leavesOf } from '../../language/ir/formula.js';
 import { userName } from '../../language/ir/symbols.js';
 import { isOfRun } from '../../language/ir/time.js';
-import { requirement } from '../../model/problems/assumption.js';
 import { closureOfNames } from '../../model/problems/facts.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { rules } from '../../model/simulation/registry.js';
@@ -15,7 +14,7 @@ import { rules } from '../../model/simulation/registry.js';
  */
 export function untestedConstantFunction({ theorem, library }: TheoremUnderTest): string | undefined {
   if (!theorem.method || theorem.problem) return undefined;
-  const requirements = theorem.assumptions.map(requirement);
+  const requirements = theorem.assumptions;
   const facts = closureOfNames(
     requirements.map(({ fact }) => fact),
     rules(library),

@@ -1,10 +1,10 @@
 /** Lists the tests of an update rule that a system of indexed equations does not get. */
 
-import type { Theorem } from '../../model/definitions/theorem.js';
+import type { TheoremStatement } from '../../model/definitions/theorem.js';
 import { MAX_OUTCOMES } from '../../model/simulation/dense/conditionalMean.js';
 
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
-export function listSkippedTests({ system }: Theorem): string[] {
+export function listSkippedTests({ system }: TheoremStatement): string[] {
   if (!system) return [];
   const tests = [`units: the method has ${system.feature}`];
   if (!system.hasObjective) tests.push('search at large sizes: the method has no objective');

@@ -4,6 +4,7 @@ import { DefinitionError } from '../../common/errors.js';
 import { compile } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Claim, Measurements } from '../../model/definitions/theorem.js';
+import { textsOf } from '../../model/problems/assumption.js';
 import { effortOf } from '../../model/simulation/effort.js';
 import { NoTestCase } from '../../model/simulation/generateTestCase.js';
 import {
@@ -49,7 +50,7 @@ function holds(assumed: readonly string[], scope: Measurements): boolean {
 function noScenarioError(where: string, claim: Claim): NoTestCase {
   return new NoTestCase({
     where,
-    problem: `no scenario of the theorem satisfies the assumptions of the claim on "${formulaText(claim.left, claim.notation)}": ${claim.assumes.join(', ')}`,
+    problem: `no scenario of the theorem satisfies the assumptions of the claim on "${formulaText(claim.left, claim.notation)}": ${textsOf(claim.assumes).join(', ')}`,
 
     advice: 'Add one, or check the spelling of the assumptions.',
   });

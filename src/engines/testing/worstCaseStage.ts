@@ -6,8 +6,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { type ComparisonMode, comparisonRecords } from '../../model/simulation/comparisonRecords.js';
-import type { Level } from '../../model/simulation/effort.js';
-import { scenarioLabel, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { scenarioLabel, type TestCase } from '../../model/simulation/prepareTestCase.js';
 import { catchUnsupported, type TestRunner } from '../../model/simulation/testRunner.js';
 import type { Violation } from './claimResult.js';
 import { decide } from './confirm.js';
@@ -49,15 +48,8 @@ export interface CertificateResult {
   readonly reason?: string;
 }
 
-/**
- * Computes the worst cases of each claim, or the reason why it has none. It is passed in, so that this folder does not
- * depend on the solver.
- */
-export type ExactEngine = (
-  underTest: TheoremUnderTest,
-  level: Level,
-  isThorough?: boolean,
-) => readonly (WorstCaseResult | { readonly why: string })[];
+/** The worst cases of a claim, or the reason why it has none. */
+export type WorstCaseAnswer = WorstCaseResult | { readonly why: string };
 
 /** The results of the two stages, with the refuted claims. */
 export interface WorstCaseStage {
@@ -84,44 +76,49 @@ export function noPepReason(reasons: readonly string[]): string {
   return `no PEP formulation: ${[...new Set(reasons)].join('; ')}`;
 }
 
-/**
- * Runs both stages. A known false claim may hold at the points that were solved.
- *
- * @param isProved - Whether a claim has a complete proof, which outranks an unresolved worst case.
- */
-export function worstCaseStage(
-  runner: TestRunner,
-  level: Level,
-  engine: ExactEngine | undefined,
-  isProved: (claim: number) => boolean = () => false,
-): WorstCaseStage {
-  const none = {
+/** The result of both stages if no worst case is available. */
+export function withoutWorstCases(why: string): WorstCaseStage {
+  const certified = nothingCertified('no worst case was computed');
+  return {
+    outcome: 'not-applicable',
+    why,
     refuted: new Map(),
     open: new Map(),
     suspicions: new Map(),
     worst: [],
-    certified: nothingCertified('no worst case was computed'),
+    certified,
   };
-  if (!engine) return { outcome: 'not-applicable', why: 'no PEP solver was provided', ...none };
+}
+
+/**
+ * Decides both stages from the solver's answer for each claim.
+ * A known false claim may hold at the points that were solved.
+ *
+ * @param isProved - Whether a claim has a complete proof, which outranks an unresolved worst case.
+ * @param claimIndices - The numbers by which messages name the claims. Default: their positions.
+ */
+export function worstCaseStage(
+  runner: TestRunner,
+  answers: readonly WorstCaseAnswer[],
+  isProved: (claim: number) => boolean = () => false,
+  claimIndices?: readonly number[],
+): WorstCaseStage {
   const { claims } = runner.underTest.theorem;
-  if (claims.length === 0)
-    return { outcome: 'not-applicable', why: 'the theorem has no claim about runs with an explicit bound', ...none };
-  const answers = engine(runner.underTest, level, runner.effort.isThorough);
+  if (claims.length === 0) return withoutWorstCases('the theorem has no claim about runs with an explicit bound');
+  const aboutClaim = (index: number, text?: string): string => `claim ${claimIndices?.[index] ?? index}: ${text}`;
   const found = answers.flatMap((answer, claim) =>
     'verdict' in answer ? [confirmed(runner, { ...answer, claim })] : [],
   );
   if (found.length === 0) {
     const reasons = answers.flatMap((answer) => ('why' in answer ? [answer.why] : []));
     const ofAsserted = reasons.filter((_, index) => claims[index].expected === 'holds');
-    return { outcome: 'not-applicable', why: noPepReason(ofAsserted.length > 0 ? ofAsserted : reasons), ...none };
+    return withoutWorstCases(noPepReason(ofAsserted.length > 0 ? ofAsserted : reasons));
   }
-  const modelErrors = found.flatMap(({ claim, modelError }) => (modelError ? [`claim ${claim}: ${modelError}`] : []));
-  if (modelErrors.length > 0)
-    return {
-      outcome: 'violated',
-      why: `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${modelErrors.join('; ')}`,
-      ...none,
-    };
+  const modelErrors = found.flatMap(({ claim, modelError }) => (modelError ? [aboutClaim(claim, modelError)] : []));
+  if (modelErrors.length > 0) {
+    const why = `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${modelErrors.join('; ')}`;
+    return { ...withoutWorstCases(why), outcome: 'violated' };
+  }
   const unsupported = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
   const withoutResult = unsupported.filter(
     ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || isProved(claim)),
@@ -131,7 +128,7 @@ export function worstCaseStage(
   const reported = failing.length > 0 ? failing : [...withoutResult, ...remarks];
   return {
     outcome: stageOutcome(failing, withoutResult),
-    why: reported.length > 0 ? reported.map(({ claim, reason }) => `claim ${claim}: ${reason}`).join('; ') : undefined,
+    why: reported.length > 0 ? reported.map(({ claim, reason }) => aboutClaim(claim, reason)).join('; ') : undefined,
     refuted: new Map(
       found.flatMap(({ claim, reason, violation }) =>
         violation ? [[claim, { reason: `worst case (PEP): ${reason}`, violation }] as const] : [],

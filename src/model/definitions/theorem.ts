@@ -12,6 +12,7 @@ import type { SymbolInfo } from '../../language/ir/symbolTable.js';
 import type { Node } from '../../language/syntax/ast.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Field, Scalar, Space, Vector } from '../../numerics/spaces/space.js';
+import type { Requirement } from '../problems/assumption.js';
 import type { InstanceGenerator } from '../problems/generators.js';
 import type { Oracle } from '../problems/oracle.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
@@ -20,6 +21,160 @@ import type { Measure } from './measure.js';
 import type { BoundMethod, ConfiguredMethod, Method } from './method.js';
 import type { Proof } from './proof.js';
 import type { DeclaredStanding } from './standing.js';
+
+/** A parsed and type-checked theorem, as {@link theorem} returns it. */
+export interface Theorem extends TheoremStatement, TheoremTests, TheoremPresentation {}
+
+/** What a theorem says: its hypotheses, its method and its claims. */
+export interface TheoremStatement {
+  /** The assumptions on the problem that all claims share. */
+  readonly assumptions: readonly Requirement[];
+  /** The numerical hypotheses as they were written. Change them with `withParameters`. */
+  readonly statement: Statement;
+  /** The horizons for which the theorem is claimed, if it restricts them. The upper end may be infinite. */
+  readonly horizonHypothesis?: readonly [number, number];
+  readonly constantFormulas?: ConstantFormulas;
+  /** The theorem's own function, if it is about a single one. */
+  readonly problem?: Scenario;
+  /** Functions that are composed of others, such as `{ f: 'p(x) - q(x)' }` with assumptions on p and q. */
+  readonly functions?: Readonly<Record<string, Expr>>;
+  readonly method?: Method;
+  /** The formulas of the method's parameters that differ from their defaults. Schedules may use k. */
+  readonly with: Readonly<Record<string, Expr>>;
+  /**
+   * A custom computation. `twoRunsOf` is set if it measures the distance between two runs of a method from different
+   * initial points.
+   */
+  readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
+    readonly twoRunsOf?: ConfiguredMethod;
+    /** The symbols whose values are unbiased estimates of their expectations. */
+    readonly estimates?: readonly string[];
+  };
+  /** The method that a custom computation analyzes, if it does not run it. */
+  readonly iterated?: BoundMethod;
+  /** Whether the theorem has iterations, because it has a method or a computation with a horizon. */
+  readonly steps: boolean;
+  /** Set for a lemma about all points of a function. Its method is a placeholder that stays at these points. */
+  readonly isLemma?: true;
+  /** Set if the method is a system of indexed equations. */
+  readonly system?: {
+    /** What an update rule cannot have, with the text that has it. Completes the sentence "The method has ...". */
+    readonly feature: string;
+    readonly hasObjective: boolean;
+    /** Whether its steps move a point, which other measures and the controls can use. */
+    readonly hasIterate: boolean;
+    /** Whether the number of nodes is independent of the number of components. */
+    readonly hasOwnNodes: boolean;
+    readonly hasHessians: boolean;
+    /** Whether a claim has a conditional expectation, whose outcomes must be enumerated in each iteration. */
+    readonly hasConditionalMeans: boolean;
+    /** Whether it has stochastic gradients of single components. */
+    readonly samplesComponents: boolean;
+    /** Returns the quantities that depend only on the problem, such as an eigenvalue of the mixing matrix. */
+    constants(setup: ProblemSetup, A: Field, known: Readonly<Record<string, Scalar>>): Record<string, Scalar>;
+  };
+  /** Set if the claims are about generalization, so that the method runs on training sets. */
+  readonly training?: {
+    /** Whether each of the n components is a worker with m examples. */
+    readonly hasWorkers: boolean;
+    /** Whether the claims and mutants use the generalization gap only through its mean. */
+    readonly isAveraged: boolean;
+    /** Set if only the measure of a run needs a training set, so that n and m are no symbols of the theorem. */
+    readonly sizes?: { readonly n: number; readonly m: number };
+  };
+  readonly claims: readonly Claim[];
+  readonly worstCaseClaims: readonly WorstCaseClaim[];
+  readonly asymptoticClaims: readonly AsymptoticClaim[];
+  readonly measures: readonly Measure[];
+  /** The equations of each name in `where`. Unless the theorem is about data, its formulas contain their values instead. */
+  readonly definitions: Readonly<Record<string, readonly DefiningLine[]>>;
+  /** The units of symbols that have no standard unit. */
+  readonly symbols: Readonly<Record<string, string>>;
+  /** The user's names for the iterate, the counter and the objective. */
+  readonly notation?: Notation;
+  /**
+   * Reads a scalar formula in the theorem's symbols, such as another bound.
+   *
+   * @param extraSymbols - Further names that stand for numbers.
+   * @throws {@link FormulaError} if the text has no meaning.
+   */
+  readonly parse: (text: string, extraSymbols?: readonly string[]) => Expr;
+  readonly checked?: CheckedFormulas;
+  /** The alternatives to what was guessed in reading the text, such as whether the initial point is x_0 or x_1. */
+  readonly otherReadings?: readonly OtherReading[];
+  /**
+   * For a theorem about generalization: restates a claim for two explicit runs, which proofs can read.
+   *
+   * @throws {@link UnsupportedError} if the claim has no such form, or `theorem` has another method or other hypotheses.
+   */
+  readonly coupledRuns?: (theorem: Theorem, claim: Claim) => Theorem;
+}
+
+/** How a theorem is tested: what test cases are drawn from, its examples, and its false variants. */
+export interface TheoremTests {
+  /** The generator of the theorem's own instance data. */
+  readonly instance?: InstanceGenerator<unknown>;
+  /** Returns the sizes of such an instance that parameters can use, such as d in `eta: '(0, 1/d]'`. */
+  readonly counts?: (instance: unknown) => Readonly<Record<string, number>>;
+  /** The rules that tests draw from. `hypothesesOf` returns the ranges for which the theorem is claimed. */
+  readonly parameters: Readonly<Record<string, ParameterRule>>;
+  /** The `testRanges` of the theorem's text, each with its hypothesis, as they were written. They include sizes of data. */
+  readonly testRanges?: Readonly<Record<string, { readonly range: string; readonly hypothesis: string }>>;
+  /** The conditions by which tests reject a draw from these rules. */
+  readonly where: readonly Expr[];
+  readonly proposals: Proposals;
+  /** The smallest and the largest number of iterations that tests generate. */
+  readonly horizon: readonly [number, number];
+  /** Whether `horizon` is only the default range, which the search and the worst cases may exceed. */
+  readonly hasOpenHorizon: boolean;
+  /** 'any' if `observe` computes in the arithmetic it is given. */
+  readonly precision: 'float64' | 'any';
+  /** The constants of the theorem's own function that only a numerical search has determined. */
+  readonly estimatedConstants?: readonly string[];
+  readonly tight: readonly DeclaredCase[];
+  readonly mutants: readonly Mutant[];
+  readonly ablations: readonly Ablation[];
+  /** The `demo` field as it was written. `parseDemo` validates it. */
+  readonly demo?: unknown;
+  /**
+   * Reads a result of `on` for a demonstration, in the same way as those of the mutants.
+   * @internal
+   */
+  readonly readCase: (input: object, where: string) => DeclaredCase;
+  /**
+   * The numbers or formulas that the user gave to some parameters. Only tuning reads them.
+   * @internal
+   */
+  readonly fixedValues?: Readonly<Record<string, number | string>>;
+}
+
+/** What readers are told about a theorem: its prose, its sources, its symbols, and how its text was understood. */
+export interface TheoremPresentation {
+  readonly title: string;
+  /** One sentence with the hypothesis and the result. It may contain LaTeX between dollar signs. */
+  readonly summary?: string;
+  /** Notes for readers who want more. */
+  readonly notes?: string;
+  /** The setting in words, and the idea of the proof of the first claim. No machine checks them. */
+  readonly setting?: string;
+  readonly proofIdea?: string;
+  /** 'drori2014, Theorem 3.1': a key of the bibliography with a locator, or a text such as 'folklore'. */
+  readonly sources: readonly string[];
+  /** A theorem of the handbook without a tier belongs to the supplement. */
+  readonly tier?: 'core';
+  /** The description, unit and LaTeX of the theorem's own symbols. */
+  readonly symbolInfo: Readonly<Record<string, SymbolInfo>>;
+  /** Returns the method and the claims as they were understood, with all indices and initial values written out. */
+  readonly reading: () => readonly string[];
+  /** Restores the author's letters in a printed text. The reader renames one of two symbols such as z and z_i. */
+  readonly asWritten?: (text: string) => string;
+  /** The source text that defines this function or the data, such as 'f(x) = log(1 + exp(-x))' and 'x0 in [-4, 4]'. */
+  readonly given: readonly string[];
+  /** The assumptions and ranges that the text left out, such as 'minimizer'. */
+  readonly inferred: readonly string[];
+  /** The assumptions whose constants occur in neither the method nor the claims. */
+  readonly unused?: readonly string[];
+}
 
 /**
  * In which sense a claim holds.
@@ -130,7 +285,7 @@ export interface Claim {
   /** The condition under which the claim applies to a row. Default: all rows. */
   readonly when?: Expr;
   /** The assumptions of this claim in addition to the theorem's, such as 'quadratic'. */
-  readonly assumes: readonly string[];
+  readonly assumes: readonly Requirement[];
   readonly quantifier: Quantifier;
   /** The scale to which the tolerance of an equality is relative. Default: max(|left|, |right|). */
   readonly scale?: Expr;
@@ -306,7 +461,7 @@ export interface AsymptoticClaim {
 }
 
 /** Claims are numbered in the order: ordinary ones, those about `sup[...]`, asymptotic ones. */
-export const firstAsymptoticIndex = ({ claims, worstCaseClaims }: Theorem): number =>
+export const firstAsymptoticIndex = ({ claims, worstCaseClaims }: TheoremStatement): number =>
   claims.length + worstCaseClaims.length;
 
 export const STAGES = [
@@ -377,148 +532,6 @@ export interface ConstantFormulas {
   readonly definitions: () => Readonly<Record<string, Expr>>;
   /** The conditions that compare a constant with the value that the author gave it. */
   readonly conditions: readonly Expr[];
-}
-
-/** A parsed and type-checked theorem, as {@link theorem} returns it. */
-export interface Theorem {
-  readonly title: string;
-  /** One sentence with the hypothesis and the result. It may contain LaTeX between dollar signs. */
-  readonly summary?: string;
-  /** Notes for readers who want more. */
-  readonly notes?: string;
-  /** The setting in words, and the idea of the proof of the first claim. No machine checks them. */
-  readonly setting?: string;
-  readonly proofIdea?: string;
-  /** 'drori2014, Theorem 3.1': a key of the bibliography with a locator, or a text such as 'folklore'. */
-  readonly sources: readonly string[];
-  /** A theorem of the handbook without a tier belongs to the supplement. */
-  readonly tier?: 'core';
-  /** The description, unit and LaTeX of the theorem's own symbols. */
-  readonly symbolInfo: Readonly<Record<string, SymbolInfo>>;
-  /** The equations of each name in `where`. Unless the theorem is about data, its formulas contain their values instead. */
-  readonly definitions: Readonly<Record<string, readonly DefiningLine[]>>;
-  /**
-   * Reads a scalar formula in the theorem's symbols, such as another bound.
-   *
-   * @param extraSymbols - Further names that stand for numbers.
-   * @throws {@link FormulaError} if the text has no meaning.
-   */
-  readonly parse: (text: string, extraSymbols?: readonly string[]) => Expr;
-  readonly assumptions: readonly string[];
-  /** The generator of the theorem's own instance data. */
-  readonly instance?: InstanceGenerator<unknown>;
-  /** Returns the sizes of such an instance that parameters can use, such as d in `eta: '(0, 1/d]'`. */
-  readonly counts?: (instance: unknown) => Readonly<Record<string, number>>;
-  /** The rules that tests draw from. `hypothesesOf` returns the ranges for which the theorem is claimed. */
-  readonly parameters: Readonly<Record<string, ParameterRule>>;
-  /** The `testRanges` of the theorem's text, each with its hypothesis, as they were written. They include sizes of data. */
-  readonly testRanges?: Readonly<Record<string, { readonly range: string; readonly hypothesis: string }>>;
-  /** The conditions by which tests reject a draw from these rules. */
-  readonly where: readonly Expr[];
-  /** The numerical hypotheses as they were written. Change them with `withParameters`. */
-  readonly statement: Statement;
-  readonly proposals: Proposals;
-  readonly constantFormulas?: ConstantFormulas;
-  /** The smallest and the largest number of iterations that tests generate. */
-  readonly horizon: readonly [number, number];
-  /** The horizons for which the theorem is claimed, if it restricts them. The upper end may be infinite. */
-  readonly horizonHypothesis?: readonly [number, number];
-  /** Whether `horizon` is only the default range, which the search and the worst cases may exceed. */
-  readonly hasOpenHorizon: boolean;
-  /** Whether the theorem has iterations, because it has a method or a computation with a horizon. */
-  readonly steps: boolean;
-  /** Set for a lemma about all points of a function. Its method is a placeholder that stays at these points. */
-  readonly isLemma?: true;
-  readonly method?: Method;
-  /** The user's names for the iterate, the counter and the objective. */
-  readonly notation?: Notation;
-  readonly checked?: CheckedFormulas;
-  /** Returns the method and the claims as they were understood, with all indices and initial values written out. */
-  readonly reading: () => readonly string[];
-  /** Restores the author's letters in a printed text. The reader renames one of two symbols such as z and z_i. */
-  readonly asWritten?: (text: string) => string;
-  /** The assumptions and ranges that the text left out, such as 'minimizer'. */
-  readonly inferred: readonly string[];
-  /** The alternatives to what was guessed in reading the text, such as whether the initial point is x_0 or x_1. */
-  readonly otherReadings?: readonly OtherReading[];
-  /** The assumptions whose constants occur in neither the method nor the claims. */
-  readonly unused?: readonly string[];
-  /** The constants of the theorem's own function that only a numerical search has determined. */
-  readonly estimatedConstants?: readonly string[];
-  /** The method that a custom computation analyzes, if it does not run it. */
-  readonly iterated?: BoundMethod;
-  /** The theorem's own function, if it is about a single one. */
-  readonly problem?: Scenario;
-  /** Functions that are composed of others, such as `{ f: 'p(x) - q(x)' }` with assumptions on p and q. */
-  readonly functions?: Readonly<Record<string, Expr>>;
-  /** The source text that defines this function or the data, such as 'f(x) = log(1 + exp(-x))' and 'x0 in [-4, 4]'. */
-  readonly given: readonly string[];
-  /** The formulas of the method's parameters that differ from their defaults. Schedules may use k. */
-  readonly with: Readonly<Record<string, Expr>>;
-  readonly measures: readonly Measure[];
-  /**
-   * A custom computation. `twoRunsOf` is set if it measures the distance between two runs of a method from different
-   * initial points.
-   */
-  readonly observe?: ((setup: ProblemSetup, context: ObserveContext) => Observation) & {
-    readonly twoRunsOf?: ConfiguredMethod;
-    /** The symbols whose values are unbiased estimates of their expectations. */
-    readonly estimates?: readonly string[];
-  };
-  /** Set if the claims are about generalization, so that the method runs on training sets. */
-  readonly training?: {
-    /** Whether each of the n components is a worker with m examples. */
-    readonly hasWorkers: boolean;
-    /** Whether the claims and mutants use the generalization gap only through its mean. */
-    readonly isAveraged: boolean;
-    /** Set if only the measure of a run needs a training set, so that n and m are no symbols of the theorem. */
-    readonly sizes?: { readonly n: number; readonly m: number };
-  };
-  /**
-   * For a theorem about generalization: restates a claim for two explicit runs, which proofs can read.
-   *
-   * @throws {@link UnsupportedError} if the claim has no such form, or `theorem` has another method or other hypotheses.
-   */
-  readonly coupledRuns?: (theorem: Theorem, claim: Claim) => Theorem;
-  /** Set if the method is a system of indexed equations. */
-  readonly system?: {
-    /** What an update rule cannot have, with the text that has it. Completes the sentence "The method has ...". */
-    readonly feature: string;
-    readonly hasObjective: boolean;
-    /** Whether its steps move a point, which other measures and the controls can use. */
-    readonly hasIterate: boolean;
-    /** Whether the number of nodes is independent of the number of components. */
-    readonly hasOwnNodes: boolean;
-    readonly hasHessians: boolean;
-    /** Whether a claim has a conditional expectation, whose outcomes must be enumerated in each iteration. */
-    readonly hasConditionalMeans: boolean;
-    /** Whether it has stochastic gradients of single components. */
-    readonly samplesComponents: boolean;
-    /** Returns the quantities that depend only on the problem, such as an eigenvalue of the mixing matrix. */
-    constants(setup: ProblemSetup, A: Field, known: Readonly<Record<string, Scalar>>): Record<string, Scalar>;
-  };
-  /** 'any' if `observe` computes in the arithmetic it is given. */
-  readonly precision: 'float64' | 'any';
-  /** The units of symbols that have no standard unit. */
-  readonly symbols: Readonly<Record<string, string>>;
-  readonly claims: readonly Claim[];
-  readonly worstCaseClaims: readonly WorstCaseClaim[];
-  readonly asymptoticClaims: readonly AsymptoticClaim[];
-  readonly tight: readonly DeclaredCase[];
-  readonly mutants: readonly Mutant[];
-  readonly ablations: readonly Ablation[];
-  /** The `demo` field as it was written. `parseDemo` validates it. */
-  readonly demo?: unknown;
-  /**
-   * Reads a result of `on` for a demonstration, in the same way as those of the mutants.
-   * @internal
-   */
-  readonly readCase: (input: object, where: string) => DeclaredCase;
-  /**
-   * The numbers or formulas that the user gave to some parameters. Only tuning reads them.
-   * @internal
-   */
-  readonly fixedValues?: Readonly<Record<string, number | string>>;
 }
 
 /** Returns the statement that some parameters follow their rules. */

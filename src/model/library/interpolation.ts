@@ -8,11 +8,13 @@
  * In every inequality, x is the point at which the gradient is taken, and t is a number.
  */
 
+import { type Requirement, requirement } from '../problems/assumption.js';
+
 export interface DerivedCondition {
   /** The name in a proof. Of several conditions with one name, the first whose assumptions hold is meant. */
   readonly name: string;
   /** The assumptions. They are about the same function: f, each component of f, or a further function. */
-  readonly needs: readonly string[];
+  readonly needs: readonly Requirement[];
   readonly holds: string;
   /** Whether it is known only for points of the feasible set. */
   readonly isOnSet?: boolean;
@@ -112,10 +114,10 @@ export const DERIVED_CONDITIONS: readonly DerivedCondition[] = [
     isOnSet: true,
     source: 'the definition',
   },
-];
+].map((condition) => ({ ...condition, needs: condition.needs.map(requirement) }));
 
 /** Assumptions that follow from others. The constants keep their meaning. */
-export const IMPLICATIONS: readonly (readonly [premise: string, conclusion: string])[] = [
+export const IMPLICATIONS = [
   ['strongly-convex(mu)@each', 'strongly-convex(mu)'],
   ['strongly-convex(mu)@each', 'convex@each'],
   ['convex@each', 'convex'],
@@ -133,7 +135,7 @@ export const IMPLICATIONS: readonly (readonly [premise: string, conclusion: stri
   ['constrained', 'composite'],
   ['feasible-set', 'convex@h'],
   ['composite', 'convex@h'],
-];
+].map(([premise, conclusion]) => ({ premise: requirement(premise), conclusion: requirement(conclusion) }));
 
 /** Assumptions without a `holds` whose meaning the proof checker has built in, or uses in a derived condition. */
 export const MODELED_ASSUMPTIONS: readonly string[] = [

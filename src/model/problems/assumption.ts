@@ -175,6 +175,8 @@ function parseConditions(
 
 /** A parsed reference to an assumption, such as 'smooth(L)@each'. */
 export interface Requirement {
+  /** The reference in standard form, for display. */
+  readonly text: string;
   readonly property: string;
   readonly symbols: readonly string[];
   readonly target: string;
@@ -182,6 +184,11 @@ export interface Requirement {
   readonly fact: string;
 }
 
+/**
+ * Parses a reference to an assumption. Theorems and claims carry the result, so engines never call this.
+ *
+ * @throws {@link DefinitionError} if the text is neither a property nor a condition.
+ */
 export function requirement(text: string): Requirement {
   if (isCondition(text)) return conditionRequirement(text);
   const match = /^([a-z][a-z0-9-]*)(?:\(([^)]*)\))?(?:@([a-z]\w*))?$/i.exec(text.trim());
@@ -193,12 +200,25 @@ export function requirement(text: string): Requirement {
     });
   const [, property, symbols, target = ''] = match;
   return {
+    text,
     property: property!,
     symbols: symbols ? symbols.split(',').map((name) => symbolFor(name.trim())) : [],
     target,
     fact: target ? `${property}@${target}` : property!,
   };
 }
+
+/** Returns the texts of some assumptions, for messages and JSON. */
+export const textsOf = (requirements: readonly Requirement[]): string[] => requirements.map(({ text }) => text);
+
+/** Tests whether one of some assumptions has a key such as 'smooth@each'. Implied facts do not count. */
+export const hasFact = (requirements: readonly Requirement[], key: string): boolean =>
+  requirements.some(({ fact }) => fact === key);
+
+/** Keeps one of several references to the same assumption with the same constants. */
+export const distinctRequirements = (requirements: readonly Requirement[]): Requirement[] => [
+  ...new Map(requirements.map((need) => [need.text, need])).values(),
+];
 
 /** Tests whether an assumption is written as a formula, such as '|∇f(x)| <= G', and not by name. */
 export const isCondition = (text: string): boolean => /[<>=≤≥]|\\[lg]eq?\b/.test(text);
@@ -226,9 +246,9 @@ function conditionRequirement(text: string): Requirement {
   const { constants, holds } = conditionAssumption(text);
   const symbols = constants!.map(({ symbol }) => symbolFor(symbol));
   const map = mapConditionIn(holds![0])?.map.name;
-  if (map) return { property: text, symbols, target: map, fact: `${text}@${map}` };
+  if (map) return { text, property: text, symbols, target: map, fact: `${text}@${map}` };
   const other = holds!.length === 1 ? aboutObjective(holds![0]) : undefined;
-  if (!other) return { property: text, symbols, target: '', fact: text };
+  if (!other) return { text, property: text, symbols, target: '', fact: text };
   const property = conditionText(other.plain);
-  return { property, symbols, target: other.target, fact: `${property}@${other.target}` };
+  return { text, property, symbols, target: other.target, fact: `${property}@${other.target}` };
 }

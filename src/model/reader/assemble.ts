@@ -66,7 +66,7 @@ export function assemble(
     proofIdea: spec.proofIdea,
     sources: listSources(spec.source),
     tier: spec.tier,
-    assumptions: context.assumptions,
+    assumptions: context.assumptions.map(requirement),
     ...(iterated ?? { with: {} }),
     ...(longRun && { iterated: longRun }),
     ...(notation && { notation }),

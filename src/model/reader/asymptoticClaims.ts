@@ -12,6 +12,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, substitute } from '../../language/ir/traverse.js';
 import { parseStanding } from '../definitions/standing.js';
 import type { AsymptoticClaim, Claim } from '../definitions/theorem.js';
+import { requirement } from '../problems/assumption.js';
 import type { ClaimReader } from './claims.js';
 import { CLAIM_FIELDS, type ClaimSpec, type Rules } from './theoremSpec.js';
 
@@ -44,7 +45,7 @@ export function asymptoticClaim(
   const { notation, accuracy } = checked.asymptotic!;
   const explicit = (changes: Partial<CheckedClaim>): Claim => ({
     ...reader.convert({ ...checked, asymptotic: undefined, ...changes }).parts,
-    assumes,
+    assumes: assumes.map(requirement),
     expected: 'holds',
     nonNegative: false,
   });

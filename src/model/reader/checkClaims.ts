@@ -133,8 +133,10 @@ function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
   const { name, where, spec } = claim;
   // The summary and the assumptions of a single claim are those of the theorem.
   const own =
-    name === undefined ? { assumes: [] } : { name, summary: spec.summary, assumes: standardNames(spec.assumes) };
-  const assumed = [...context.assumptions, ...own.assumes].map((assumption) => requirement(assumption).property);
+    name === undefined
+      ? { assumes: [] }
+      : { name, summary: spec.summary, assumes: standardNames(spec.assumes).map(requirement) };
+  const assumed = [...context.assumptions.map(requirement), ...own.assumes].map(({ property }) => property);
   return defined({
     ...withAccuracy(context, claim, spec, where),
     ...own,
@@ -164,7 +166,7 @@ function falseClaims(context: CheckedTheorem): EngineClaim[] {
     return {
       ...withAccuracy(context, claim, spec, where),
       original: claim.isSwapped ? undefined : originalOf(text, claim.parts),
-      assumes: standardNames(spec.assumes),
+      assumes: standardNames(spec.assumes).map(requirement),
       expected: 'violated',
       summary: spec.source.startsWith('folklore') ? spec.source : `published: ${spec.source}`,
     };

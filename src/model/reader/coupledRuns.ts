@@ -24,7 +24,7 @@ import { formulaText } from '../../language/print/formula.js';
 import { TextPrinter } from '../../language/print/text.js';
 import type { Claim, Theorem } from '../definitions/theorem.js';
 import { argumentStability } from '../library/measures/generalization.js';
-import { requirement } from '../problems/assumption.js';
+import { textsOf } from '../problems/assumption.js';
 import { parseReading } from './parseReading.js';
 import type { Rules, TheoremSpec } from './theoremSpec.js';
 
@@ -83,18 +83,18 @@ function splitRule({ statements, iterate }: UpdateRule) {
 }
 
 function restate(stated: TheoremSpec<Rules>, single: Theorem, claim: Claim): TheoremSpec<Rules> {
-  const ofEach = [...single.assumptions, ...claim.assumes].filter((text) => requirement(text).target === 'each');
-  const lipschitz = ofEach.find((text) => requirement(text).property === 'lipschitz');
-  const [G] = lipschitz ? requirement(lipschitz).symbols : [];
+  const ofEach = [...single.assumptions, ...claim.assumes].filter(({ target }) => target === 'each');
+  const lipschitz = ofEach.find(({ property }) => property === 'lipschitz');
+  const G = lipschitz?.symbols[0];
   if (!G) reject('coupling two runs needs the assumption lipschitz(G)@each');
-  const kept = ofEach.filter((text) => KEPT_BY_MEANS.includes(requirement(text).property));
+  const kept = textsOf(ofEach.filter(({ property }) => KEPT_BY_MEANS.includes(property)));
   const { method, distance, isStochastic } = coupledRule(single, G);
   const left = claim.quantifier.kind === 'in-expectation' ? `E[${distance}]` : distance;
   const condition = claim.when ? ` when ${formulaText(claim.when, single.notation)}` : '';
   const { n: _, ...withoutCount } = stated.parameters ?? {};
   // With full gradients, f is the mean loss of the n - 1 common examples.
   const hypotheses = isStochastic
-    ? { assumes: ['finite-sum(n)', ...kept, lipschitz], parameters: withoutCount }
+    ? { assumes: ['finite-sum(n)', ...kept, lipschitz.text], parameters: withoutCount }
     : { assumes: kept.map((text) => text.replace('@each', '')), parameters: { [G]: '[0, inf)', ...stated.parameters } };
   const { claims: __, ...setting } = stated;
   const bound = formulaText(claim.right, single.notation);

@@ -12,7 +12,7 @@ import type { Measure } from '../definitions/measure.js';
 import { type Claim, hasSamplingBound, type ParameterRule, type Theorem } from '../definitions/theorem.js';
 import { assumptions as library } from '../library/assumptions/index.generated.js';
 import { generalizationGap, uniformStability } from '../library/measures/generalization.js';
-import { conditionAssumption, isCondition, requirement } from '../problems/assumption.js';
+import { conditionAssumption, isCondition, type Requirement, requirement } from '../problems/assumption.js';
 import { PROBE, REPLACED } from '../simulation/training.js';
 import type { FieldName } from './subject.js';
 
@@ -31,7 +31,7 @@ const OF_SAMPLING = ['uniform-sampling', 'unbiased'];
 
 type Sides = Partial<Pick<Claim, 'left' | 'right' | 'when'>>;
 
-const axisOf = (text: string) => library[requirement(text).property as keyof typeof library]?.axis;
+const axisOf = ({ property }: Requirement) => library[property as keyof typeof library]?.axis;
 
 /** Tests whether a claim uses any of some measures. */
 function uses({ left, right, when }: Sides, measures: readonly Measure[]): boolean {
@@ -52,7 +52,7 @@ export function withTrainingSet(theorem: Theorem, at: FieldName): Theorem {
   for (const measure of measures) expectNoOptimum(measure, at('claim'));
   if (theorem.system?.hasIterate === false)
     reject(at('method'), 'no variable of the method is its output in each iteration', 'Add a line for x_{k+1}.');
-  const hasNetwork = assumptions.some((text) => axisOf(text) === 'network');
+  const hasNetwork = assumptions.some((need) => axisOf(need) === 'network');
   if ([theorem.notation?.horizon, theorem.notation?.counter].includes('n'))
     reject(
       at('where'),
@@ -75,7 +75,7 @@ export function withTrainingSet(theorem: Theorem, at: FieldName): Theorem {
     ...theorem,
     training: { hasWorkers, isAveraged: usesOnlyMeanGap(theorem) },
     reading: () => withDefinitions(theorem.reading(), measures, hasWorkers),
-    assumptions: assumptions.filter((text) => !OF_SAMPLING.includes(text)),
+    assumptions: assumptions.filter(({ fact }) => !OF_SAMPLING.includes(fact)),
     parameters: {
       ...(!hasNetwork && { n: { ...integers(least, least + 3), hypothesis: integers(1, Infinity) } }),
       ...parameters,
@@ -98,9 +98,9 @@ function withDefinitions(reading: readonly string[], measures: readonly Measure[
 }
 
 function expectAssumptionsOnEachLoss({ assumptions, claims }: Theorem, where: string): void {
-  for (const text of [...assumptions, ...claims.flatMap(({ assumes }) => assumes)]) {
-    const { fact, target } = requirement(text);
-    const isOfOtherPart = axisOf(text) === 'network' || axisOf(text) === 'compressor';
+  for (const need of [...assumptions, ...claims.flatMap(({ assumes }) => assumes)]) {
+    const { text, fact, target } = need;
+    const isOfOtherPart = axisOf(need) === 'network' || axisOf(need) === 'compressor';
     if (target === 'each' || isOfOtherPart || [...OF_POPULATION, ...OF_SAMPLING].includes(fact) || isOfOneLoss(fact))
       continue;
     reject(

@@ -11,6 +11,7 @@ import { isApply, isLiteral, rewrite, substitute, timeOf } from '../../language/
 import { LatexPrinter } from '../../language/print/latex.js';
 import { nameLatex, relationSign, standardLatex } from '../../language/print/latexLayout.js';
 import type { Claim, Theorem } from '../definitions/theorem.js';
+import { hasFact } from '../problems/assumption.js';
 import { variableFor } from './describe.js';
 
 /** Returns a claim without its condition as one expression, with its expectation, probability or limit. */
@@ -94,7 +95,7 @@ export class Typesetter {
     const { checked, assumptions } = this.theorem;
     try {
       const meaning = checked?.meaningOf(measure);
-      return meaning && !assumptions.includes('composite') ? withoutRegularizer(meaning) : meaning;
+      return meaning && !hasFact(assumptions, 'composite') ? withoutRegularizer(meaning) : meaning;
     } catch (error) {
       // A method in code need not declare the variables that its measures read.
       if (error instanceof FormulaError) return undefined;

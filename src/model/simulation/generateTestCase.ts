@@ -18,7 +18,7 @@ import { formulaText } from '../../language/print/formula.js';
 import { hash } from '../../numerics/random.js';
 import { parameterFormula } from '../definitions/method.js';
 import type { ParameterRule, Theorem } from '../definitions/theorem.js';
-import { isCondition } from '../problems/assumption.js';
+import { isCondition, type Requirement, textsOf } from '../problems/assumption.js';
 import { arbitraryOf, EDGE_BIAS, FilterExhausted } from '../problems/generators.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
@@ -75,7 +75,7 @@ function findCombinations(underTest: TheoremUnderTest): ScenarioCombination[] {
   if (empty && empty.axis === 'objective' && theorem.problem)
     throw new DefinitionError({
       where: `theorem ${id}, assumes`,
-      problem: `the theorem's function does not provide all of ${theorem.assumptions.join(', ')}`,
+      problem: `the theorem's function does not provide all of ${textsOf(theorem.assumptions).join(', ')}`,
       advice: "Give its minimizer as 'x*' under `where`, or remove the assumption.",
     });
   if (empty) {
@@ -130,7 +130,7 @@ export function supplementaryCombinations(underTest: TheoremUnderTest, seed: num
 /** Returns combinations of the theorem's scenarios that also satisfy further assumptions, such as those of one claim. */
 export function combinationsSatisfying(
   underTest: TheoremUnderTest,
-  assumptions: readonly string[],
+  assumptions: readonly Requirement[],
 ): ScenarioCombination[] {
   const { library, theorem, id } = underTest;
   const needs = requirementsOf(library, { assumptions, claims: [] }, `theorem ${id}`);
@@ -387,7 +387,7 @@ const WORK_PER_ATTEMPT = 0.005 * WORK_PER_SECOND;
 
 function costOfRejection(underTest: TheoremUnderTest, instance: ComposedInstance, work: number): number {
   const estimated = estimatedHypothesis(underTest.theorem);
-  if (estimated && !buildSetup(underTest, instance).written?.[estimated]) return ATTEMPTS_PER_ESTIMATE;
+  if (estimated && !buildSetup(underTest, instance).written?.[estimated.text]) return ATTEMPTS_PER_ESTIMATE;
   return underTest.theorem.system?.hasConditionalMeans ? Math.max(1, Math.floor(work / WORK_PER_ATTEMPT)) : 1;
 }
 

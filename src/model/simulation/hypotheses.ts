@@ -111,7 +111,7 @@ export function conditionsBeyondRanges({ statement, parameters, where, proposals
 
 /** Explains why a test problem on which a claim fails is no counterexample, if it may not satisfy the assumptions. */
 export function doubtfulAssumption(theorem: Theorem, known?: () => KnownProblem): string | undefined {
-  const estimated = estimatedHypothesis(theorem, known);
+  const estimated = estimatedHypothesis(theorem, known)?.text;
   return estimated && `${estimated} was only tested at random points of that problem`;
 }
 

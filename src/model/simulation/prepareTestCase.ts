@@ -31,7 +31,7 @@ import { floatField } from '../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
 import { stochasticDecimals } from '../../numerics/stochastic.js';
 import type { Claim, DeclaredCase, Measurements, ParameterRule, Theorem } from '../definitions/theorem.js';
-import { AXES, type Axis, isCondition, requirement } from '../problems/assumption.js';
+import { AXES, type Axis, hasFact, isCondition, type Requirement } from '../problems/assumption.js';
 import type { Facts } from '../problems/facts.js';
 import { eachComponent } from '../problems/functions/noiseFacts.js';
 import { checkHypotheses } from '../problems/generators.js';
@@ -300,7 +300,7 @@ function withWrittenHypotheses(
 /** Tests whether the noise may be added to the gradients of components. A method that is not a rule does not tell. */
 function maySampleComponents({ method, system, assumptions }: Theorem): boolean {
   if (system) return system.samplesComponents;
-  if (!method?.checked) return assumptions.some((text) => requirement(text).fact === 'finite-sum');
+  if (!method?.checked) return hasFact(assumptions, 'finite-sum');
   return allStatements(method.checked.statements)
     .flatMap(expressionsOf)
     .some((expr) => contains(expr, (part) => sampledComponent(part) !== undefined));
@@ -308,7 +308,7 @@ function maySampleComponents({ method, system, assumptions }: Theorem): boolean 
 
 /** A theorem that samples components does so even if a test case names no noise. Otherwise gradients are then exact. */
 function defaultNoise({ assumptions }: Theorem, objective?: Problem): ProblemSetup['noise'] {
-  return objective?.components && assumptions.includes('uniform-sampling') ? UNIFORM_SAMPLING : undefined;
+  return objective?.components && hasFact(assumptions, 'uniform-sampling') ? UNIFORM_SAMPLING : undefined;
 }
 
 /** Returns all properties of a problem setup, declared or implied. */
@@ -394,8 +394,8 @@ const looseningOf = ({ slack }: ComposedInstance, fact: string): number =>
   hasMonotoneConstants(fact) ? (slack?.[fact] ?? 1) : 1;
 
 /** Returns the key under which a scope records that an assumption holds. No formula can contain it. */
-export function assumedName(assumption: string): string {
-  return `@${requirement(assumption).fact}`;
+export function assumedName({ fact }: Requirement): string {
+  return `@${fact}`;
 }
 
 function distance(A: Field, x: readonly number[], y: readonly number[]): Scalar {

@@ -11,14 +11,14 @@ import { DefinitionError } from '../../common/errors.js';
 import { extensionOf } from '../../common/lazy.js';
 import { didYouMean, listed, ownValue, suggestKnown } from '../../common/suggestions.js';
 import type { Work } from '../definitions/reference.js';
-import type { Theorem } from '../definitions/theorem.js';
+import type { Theorem, TheoremStatement } from '../definitions/theorem.js';
 import {
   type Assumption,
   type Axis,
   conditionAssumption,
+  distinctRequirements,
   isCondition,
   type Requirement,
-  requirement,
 } from '../problems/assumption.js';
 import { closure, closureOfNames, type Facts, type Rule } from '../problems/facts.js';
 import type { Scenario } from '../problems/scenario.js';
@@ -90,10 +90,10 @@ function unknownAssumptionAdvice({ assumptions }: Library, property: string): st
 }
 
 type Assuming = Pick<Theorem, 'assumptions' | 'claims'>;
-type Needed = { readonly text: string; readonly requirement: Requirement; readonly assumption: Assumption };
+type Needed = { readonly requirement: Requirement; readonly assumption: Assumption };
 
 /**
- * Parses and looks up the assumptions of a theorem. `all` includes those of single claims.
+ * Looks up the assumptions of a theorem. `all` includes those of single claims.
  *
  * @throws DefinitionError for an unknown assumption, or one with too many constants.
  */
@@ -111,18 +111,17 @@ const allNeeded = memoize((library, { assumptions, claims }: Assuming, where) =>
   lookUpAll(library, [...assumptions, ...claims.flatMap(({ assumes }) => assumes)], where),
 );
 
-function lookUpAll(library: Library, texts: readonly string[], where: string): readonly Needed[] {
-  const all = [...new Set(texts)].map((text) => {
-    const parsed = requirement(text);
-    const assumption = lookUpAssumption(library, parsed, where);
+function lookUpAll(library: Library, requirements: readonly Requirement[], where: string): readonly Needed[] {
+  const all = distinctRequirements(requirements).map((requirement) => {
+    const assumption = lookUpAssumption(library, requirement, where);
     const constants = assumption.constants ?? [];
-    if (parsed.symbols.length > constants.length)
+    if (requirement.symbols.length > constants.length)
       throw new DefinitionError({
         where,
-        problem: `"${text}" has too many constants`,
-        advice: `Write ${parsed.property}${constants.length > 0 ? `(${constants.map((c) => c.symbol).join(', ')})` : ''}.`,
+        problem: `"${requirement.text}" has too many constants`,
+        advice: `Write ${requirement.property}${constants.length > 0 ? `(${constants.map((c) => c.symbol).join(', ')})` : ''}.`,
       });
-    return { text, requirement: parsed, assumption };
+    return { requirement, assumption };
   });
   // A composite or constrained problem has a minimizer by definition, so assuming one adds nothing. In a scenario, the
   // fact `minimizer` is stronger: x* minimizes f alone. Requiring it would exclude every active constraint.
@@ -197,7 +196,7 @@ const ownScenario = (problem: Scenario): Library['scenarios'] => ({ [problem.tit
 const joined = new WeakMap<Library, WeakMap<Scenario, Library>>();
 
 /** Adds the theorem's own function, if it has one, to the scenarios of a library. */
-export function libraryFor({ problem }: Theorem, library: Library): Library {
+export function libraryFor({ problem }: TheoremStatement, library: Library): Library {
   if (!problem || library.scenarios[problem.title] === problem) return library;
   const cache = joined.get(library) ?? new WeakMap<Scenario, Library>();
   joined.set(library, cache);

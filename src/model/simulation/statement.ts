@@ -21,7 +21,7 @@ import {
   type Theorem,
   type WorstCaseClaim,
 } from '../definitions/theorem.js';
-import { isCondition } from '../problems/assumption.js';
+import { isCondition, textsOf } from '../problems/assumption.js';
 import { statedAssumption } from '../problems/statedAssumption.js';
 import { Typesetter } from './claimLatex.js';
 import {
@@ -146,11 +146,11 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     claims: theorem.claims.map((claim) => claimOf(claim, typesetter, library)),
     worstCaseClaims: theorem.worstCaseClaims.map((claim) => ({ ...describe(claim), best: claim.best })),
     asymptoticClaims: theorem.asymptoticClaims.map(describe),
-    assumptions: requirementsOf(library, theorem, location).map(({ text: stated, requirement, assumption }) => {
+    assumptions: requirementsOf(library, theorem, location).map(({ requirement, assumption }) => {
       const { definition, text, latex } = statedAssumption(assumption, requirement);
       const isSelfDescribing = text === undefined || isCondition(requirement.property);
       return {
-        text: stated,
+        text: requirement.text,
         property: requirement.property,
         definition: isSelfDescribing ? definition : `${definition} ${text}`,
         latex,
@@ -235,7 +235,7 @@ function claimOf(claim: Claim, typesetter: Typesetter, { works }: Library): Clai
     summary,
     standing: standingOf(claim, works),
     expected,
-    assumes,
+    assumes: textsOf(assumes),
     quantifier: mapQuantifier(quantifier, text),
     latex: typesetter.claim(claim),
   };

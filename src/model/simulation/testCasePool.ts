@@ -9,7 +9,7 @@
 import * as fc from 'fast-check';
 import { hash } from '../../numerics/random.js';
 import { type DeclaredCase, isConditional, needsExactMeans } from '../definitions/theorem.js';
-import { requirement } from '../problems/assumption.js';
+import { type Requirement, requirement } from '../problems/assumption.js';
 import { readUpperCurvature } from '../problems/conditions/upperCurvature.js';
 import { chooseCombinations } from './chooseScenarios.js';
 import type { Effort } from './effort.js';
@@ -73,16 +73,16 @@ const INDEFINITE_COUNT = 12;
 /** Only these problems are certified to satisfy an upper bound L on the Hessian without being L-smooth. */
 function indefiniteQuadratics(underTest: TheoremUnderTest): ScenarioCombination | undefined {
   const estimated = estimatedHypothesis(underTest.theorem);
-  if (!estimated || !readUpperCurvature(requirement(estimated).property)) return undefined;
-  return combinationsSatisfying(underTest, ['quadratic']).find(({ parts }) =>
+  if (!estimated || !readUpperCurvature(estimated.property)) return undefined;
+  return combinationsSatisfying(underTest, [requirement('quadratic')]).find(({ parts }) =>
     parts.every(([, , scenario]) => !factNames(underTest.library, scenario).has('convex')),
   );
 }
 
 /** Whether a test case has the properties that some assumptions name. */
-function satisfies(underTest: TheoremUnderTest, { testCase }: Entry, assumptions: readonly string[]): boolean {
+function satisfies(underTest: TheoremUnderTest, { testCase }: Entry, assumptions: readonly Requirement[]): boolean {
   const facts = factsOf(underTest.library, buildSetup(underTest, testCase.instance));
-  return assumptions.every((text) => requirement(text).fact in facts);
+  return assumptions.every(({ fact }) => fact in facts);
 }
 
 /** A run of at most this many iterations has so few sample paths that they can be enumerated. */

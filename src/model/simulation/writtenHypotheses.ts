@@ -105,12 +105,9 @@ function curvatureCertificate({ property }: Requirement, { setup, facts }: Known
 export function estimatedHypothesis(
   { assumptions, claims, problem }: Theorem,
   known?: () => KnownProblem,
-): string | undefined {
-  const texts = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
-  return texts.find((text) => {
-    const need = requirement(text);
-    return isEstimated(need) && !(known && curvatureCertificate(need, known()));
-  });
+): Requirement | undefined {
+  const needs = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
+  return needs.find((need) => isEstimated(need) && !(known && curvatureCertificate(need, known())));
 }
 
 /**

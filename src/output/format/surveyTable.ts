@@ -10,7 +10,10 @@ import type { Absence } from '../plots/cell.js';
 
 /** The fields of a measured rate that the page shows. */
 export type MeasuredRate = Omit<ReproductionPlot, 'title'> &
-  Pick<Reproduction, 'id' | 'claim' | 'demoIndex' | 'variable' | 'factors' | 'yScale' | 'note' | 'reason'>;
+  Pick<
+    Reproduction,
+    'id' | 'claim' | 'claimIndex' | 'demoIndex' | 'variable' | 'factors' | 'yScale' | 'note' | 'reason'
+  >;
 
 /** The fields that a cell shows. A theorem that was not run has no verdict. */
 export type TableEntry = SurveyTheorem & Partial<ClaimTests> & { readonly rate?: MeasuredRate; readonly stored?: true };

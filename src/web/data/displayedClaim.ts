@@ -14,7 +14,7 @@ import { PRECEDENCE, relationSign, within } from '../../language/print/latexLayo
 import { tidyForDisplay } from '../../language/print/tidy.js';
 import type { Claim, DefiningLine, Theorem } from '../../model/definitions/theorem.js';
 import { claimExpression, Typesetter } from '../../model/simulation/claimLatex.js';
-import { isOfRounding } from './typeset.js';
+import { isRoundingGuard } from './typeset.js';
 
 export interface DisplayedClaim {
   readonly latex: string;
@@ -69,8 +69,8 @@ export function displayedClaim(theorem: Theorem, claim: Claim): DisplayedClaim {
   return {
     latex: latexOf(comparison),
     terms: termsOf(comparison, inFull, typesetter.printer, describe),
-    when: conditions.filter((condition) => !isOfRounding(condition)).map(latexOf),
-    compared: conditions.filter(isOfRounding).map(latexOf),
+    when: conditions.filter((condition) => !isRoundingGuard(condition)).map(latexOf),
+    compared: conditions.filter(isRoundingGuard).map(latexOf),
     names: [...counts.keys()].filter((name) => !isInserted(name)),
     meaningOf: (name) => {
       const lines = ownValue(definitions, name);

@@ -11,7 +11,7 @@ import { formulaText } from '../../language/print/formula.js';
 import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import type { Claim, Theorem } from '../../model/definitions/theorem.js';
-import { isCondition, requirement } from '../../model/problems/assumption.js';
+import { distinctRequirements, isCondition, type Requirement } from '../../model/problems/assumption.js';
 import { closureOfNames } from '../../model/problems/facts.js';
 import { statedAssumption } from '../../model/problems/statedAssumption.js';
 import { claimExpression, Typesetter } from '../../model/simulation/claimLatex.js';
@@ -37,7 +37,7 @@ export interface SentencePart {
 export function sentenceOf(theorem: Theorem, claim: Claim, library: Library, setting?: string): SentencePart[] {
   const typesetter = new Typesetter(theorem);
   const dropped = droppedFrom(theorem, claim);
-  const assumed = assumedIn(theorem, claim, library, dropped).map((text) => clauseFor(text, library, typesetter));
+  const assumed = assumedIn(theorem, claim, library, dropped).map((need) => clauseFor(need, library, typesetter));
   const sentences: SentencePart[] = [
     ...(setting ? [{ text: `${setting} ` }] : []),
     ...[...new Set(assumed.map(({ about }) => about))].flatMap((about) =>
@@ -82,12 +82,11 @@ function droppedFrom({ ablations, claims }: Theorem, claim: Claim): string[] {
 }
 
 /** Returns the assumptions, without those that follow from others and have no ablation. */
-function assumedIn(theorem: Theorem, claim: Claim, library: Library, dropped: readonly string[]): string[] {
-  const all = [...new Set([...theorem.assumptions, ...claim.assumes])];
-  const facts = all.map((text) => requirement(text).fact);
+function assumedIn(theorem: Theorem, claim: Claim, library: Library, dropped: readonly string[]): Requirement[] {
+  const all = distinctRequirements([...theorem.assumptions, ...claim.assumes]);
+  const facts = all.map(({ fact }) => fact);
   const implications = rules(library);
-  return all.filter((text, i) => {
-    const { property, symbols } = requirement(text);
+  return all.filter(({ property, symbols }, i) => {
     // The phrase for a constraint set already mentions the minimizer.
     if (property === 'minimizer' && facts.includes('constrained')) return false;
     const others = facts.filter((fact) => fact !== facts[i]);
@@ -113,9 +112,8 @@ const SUBJECTS: Readonly<Record<PhraseTarget, string>> = {
   losses: 'the losses $\\ell_t$',
 };
 
-function clauseFor(text: string, library: Library, typesetter: Typesetter): Clause {
-  const needed = requirement(text);
-  const { property, target } = needed;
+function clauseFor(needed: Requirement, library: Library, typesetter: Typesetter): Clause {
+  const { text, property, target } = needed;
   const assumption = lookUpAssumption(library, needed, text);
   if (!Object.hasOwn(PHRASES, property)) {
     const { latex, definition } = statedAssumption(assumption, needed);

@@ -7,7 +7,7 @@ import { mathml } from '../../common/mathml.js';
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import type { Claim, Theorem } from '../../model/definitions/theorem.js';
-import { requirement } from '../../model/problems/assumption.js';
+import type { Requirement } from '../../model/problems/assumption.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import type { SymbolEntry } from './data.js';
@@ -28,7 +28,7 @@ export function unexplained(
 ): string[] {
   const { parameters, method, iterated } = theorem;
   const chosen = sentence.flatMap(({ drops = '' }) => (Object.hasOwn(parameters, drops) ? [drops] : []));
-  const assumed = [...theorem.assumptions, ...claim.assumes].flatMap((text) => requirement(text).symbols);
+  const assumed = [...theorem.assumptions, ...claim.assumes].flatMap(({ symbols }) => symbols);
   const introduced = new Set([...chosen, ...assumed, ...(method || iterated ? ['k'] : [])]);
   const inParameters = chosen.flatMap((name) => {
     const rule = parameters[name];
@@ -84,9 +84,9 @@ export function descriptionOf(name: string, { symbolInfo, measures }: Theorem): 
 }
 
 /** Describes a constant by its assumption, as in 'the constant of “curvature”'. */
-function describeConstant(name: string, assumed: readonly string[]): string {
-  const one = assumed.map(requirement).find(({ symbols }) => symbols.includes(name));
-  return one ? `the constant of “${one.property.replaceAll('-', ' ')}”` : '';
+function describeConstant(name: string, assumed: readonly Requirement[]): string {
+  const owner = assumed.find(({ symbols }) => symbols.includes(name));
+  return owner ? `the constant of “${owner.property.replaceAll('-', ' ')}”` : '';
 }
 
 /** Typesets the formula or the range of a parameter. */

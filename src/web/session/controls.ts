@@ -4,7 +4,7 @@ import { unicodeSymbol } from '../../common/greek.js';
 import { compile } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { ParameterRule, Theorem } from '../../model/definitions/theorem.js';
+import type { ParameterRule, TheoremPresentation } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import {
@@ -34,7 +34,7 @@ export function controlsOf(underTest: TheoremUnderTest, testCase: TestCase): Con
 }
 
 /** Adds the description of its symbol to a control. Keys look like 'parameters.h', 'own width' and 'objective.L'. */
-function explained({ symbolInfo }: Theorem, control: Control): Control {
+function explained({ symbolInfo }: TheoremPresentation, control: Control): Control {
   const [, part, name, ofList] = /^(\w+)[. ](\w+)(?: (\w+))?$/.exec(control.key) ?? [];
   if (name === undefined || name === 'T') return control;
   const own = Object.hasOwn(symbolInfo, name) ? symbolInfo[name] : undefined;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { check } from '../../../src/engines/check/check.js';
 import { exactEvidence, verdictOf } from '../../../src/engines/pep/evidence.js';
 import { worstCase } from '../../../src/engines/pep/worstCase.js';
-import { check } from '../../../src/engines/testing/check.js';
 import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
@@ -28,10 +28,10 @@ const stated = (factor: string) =>
 describe('the stage of exact worst cases', () => {
   it('refutes a bound that no sample refutes, and says where', () => {
     const text = stated('0.95');
-    const sampled = check('test', text, library);
+    const sampled = check('test', text, library, { skip: ['worstCase', 'proof'] });
     expect(sampled.claims[0]).toMatchObject({ verdict: 'holds' });
 
-    const verdict = check('test', text, library, { exact: exactEvidence });
+    const verdict = check('test', text, library, { skip: ['proof'] });
     expect(verdict).toMatchObject({
       verdict: 'violated',
       stages: { randomTests: 'holds', search: 'not-applicable', worstCase: 'violated' },

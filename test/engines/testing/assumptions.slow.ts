@@ -1,10 +1,10 @@
 /** Tests that a theorem is tested only on problems that it is about, and that `check` says so if there are none. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { sample } from '../../../src/model/problems/generators.js';
 import type { Problem } from '../../../src/model/problems/problem.js';
 import { floatField } from '../../../src/model/simulation/prepareTestCase.js';
 import { candidates } from '../../../src/model/simulation/registry.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { stated, type TestText } from '../../support/stated.js';
 

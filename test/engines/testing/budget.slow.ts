@@ -3,7 +3,6 @@
 import { describe, expect, it } from 'vitest';
 import { WORK_PER_SECOND, WORK_PER_TEST_CASE, withBudget, workDone } from '../../../src/common/work.js';
 import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { check } from '../../../src/engines/testing/check.js';
 import { testAsymptoticClaim } from '../../../src/engines/testing/scaling/asymptoticStage.js';
 import { search, targets } from '../../../src/engines/testing/search.js';
 import { testClaim } from '../../../src/engines/testing/testClaim.js';
@@ -14,6 +13,7 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import { drawPool } from '../../../src/model/simulation/testCasePool.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const descent = (claim: string): Theorem =>

@@ -1,7 +1,7 @@
 /** Tests that a difference of two nearly equal values never refutes a true claim, for each built-in function. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import type { ScalarFunction } from '../../../src/language/ir/primitives.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { stated, type TestText } from '../../support/stated.js';
 

@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { check } from '../../../src/engines/testing/check.js';
 import { untestedGenerality } from '../../../src/engines/testing/coverage.js';
 import { worstCaseStage } from '../../../src/engines/testing/worstCaseStage.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { byRun } from '../../support/nightly.js';
 
@@ -20,9 +20,11 @@ const SEEDS = byRun({ regular: [1], nightly: [1, 2] });
 describe.each(readdirSync(folder))('the false theorem %s', async (file) => {
   const { default: theorem } = (await import(new URL(file, folder).href)) as { default: Theorem };
   const id = `false/${file}`;
-  const byWorstCase = (): string =>
-    worstCaseStage(new TestRunner(theoremUnderTest(id, theorem, library), 1, effortOf({})), 'default', exactEvidence)
-      .outcome;
+  const byWorstCase = (): string => {
+    const underTest = theoremUnderTest(id, theorem, library);
+    const runner = new TestRunner(underTest, 1, effortOf({}));
+    return worstCaseStage(runner, exactEvidence(underTest, 'default', runner.effort.isThorough)).outcome;
+  };
 
   it('is violated or inconclusive', { timeout: 300_000 }, () => {
     if (DOUBTS.includes(byWorstCase()) || untestedGenerality(theoremUnderTest(id, theorem, library))) return;

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { check } from '../../../src/engines/testing/check.js';
+import { check } from '../../../src/engines/check/check.js';
 import { library } from '../../support/library.js';
 import { stated } from '../../support/stated.js';
 
@@ -14,7 +13,7 @@ const unguarded = (claim: string): readonly string[] => {
     method: 'x+ = x - ∇f(x)/L',
     claim,
   });
-  return check(id, theorem, all, { exact: exactEvidence }).claims[0].insensitiveConstants ?? [];
+  return check(id, theorem, all, { skip: ['proof'] }).claims[0].insensitiveConstants ?? [];
 };
 
 it('names each numeric constant of a bound that could be reduced without failing a test', () => {
@@ -33,13 +32,11 @@ it('reports nothing if only sampling could decide', () => {
     method: 'x+ = x - g(x)/L',
     claim: 'E[|∇f(x)|^2] <= 1000*(L*(f(x0) - f*) + sigma2)',
   });
-  expect(check(id, theorem, all).claims[0]).toMatchObject({ verdict: 'holds' });
-  expect(check(id, theorem, all).claims[0].insensitiveConstants).toBeUndefined();
+  expect(check(id, theorem, all, { skip: ['worstCase', 'proof'] }).claims[0]).toMatchObject({ verdict: 'holds' });
+  expect(check(id, theorem, all, { skip: ['worstCase', 'proof'] }).claims[0].insensitiveConstants).toBeUndefined();
 });
 
 it('does not report a constant that the exact worst case determines', () => {
   const id = 'gd/convex-last-iterate-exact';
-  expect(
-    check(id, library.theorems[id], library, { exact: exactEvidence }).claims[0].insensitiveConstants,
-  ).toBeUndefined();
+  expect(check(id, library.theorems[id], library, { skip: ['proof'] }).claims[0].insensitiveConstants).toBeUndefined();
 });

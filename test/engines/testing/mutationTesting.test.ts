@@ -2,7 +2,7 @@ import { computation, on, theorem } from 'boundlab';
 import { fista, gradientDescent } from 'boundlab/methods';
 import { quadratic, wavyBowl } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 describe('a counterexample', () => {

@@ -1,6 +1,5 @@
 /** Tests that rounding, overflow and NaN never refute a true claim, and never hide a false one. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { computation } from '../../../src/model/library/computations/computation.js';
 import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
 import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.js';
@@ -9,6 +8,7 @@ import { scenario } from '../../../src/model/problems/scenario.js';
 import { comparer } from '../../../src/model/simulation/compare.js';
 import { floatField } from '../../../src/model/simulation/prepareTestCase.js';
 import type { Library } from '../../../src/model/simulation/registry.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { stated, type TestText } from '../../support/stated.js';
 

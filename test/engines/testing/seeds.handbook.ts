@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { check } from '../../../src/engines/testing/check.js';
+import { check } from '../../../src/engines/check/check.js';
 import { library } from '../../support/library.js';
 
 /** The theorems below that have been renamed since their seed was found. */
@@ -33,7 +32,7 @@ describe('a true theorem with a seed that once gave a wrong verdict', () => {
   ])('%s', (_, id, seed) => {
     // Random streams depend on the id, so each case keeps the id under which its seed was found.
     const theorem = library.theorems[CURRENT_IDS[id] ?? id];
-    const { verdict, expected, stages } = check(id, theorem, library, { seed, exact: exactEvidence });
+    const { verdict, expected, stages } = check(id, theorem, library, { seed, skip: ['proof'] });
     expect(verdict).toBe(expected);
     expect(Object.values(stages).filter((stage) => !['holds', 'not-applicable'].includes(stage))).toEqual([]);
   });

@@ -1,11 +1,11 @@
 /** Tests that rounding errors and degenerate constants do not make a long search refute a true theorem. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import {
   gradientDescent,
   polyakGradientDescent,
   stochasticGradientDescent,
 } from '../../../src/model/library/methods/gradientSteps.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { byRun } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';

@@ -1,13 +1,13 @@
 /** Tests that rounding errors of a quantity that is exactly 0 never refute a claim. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { computation } from '../../../src/model/library/computations/computation.js';
 import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { comparer } from '../../../src/model/simulation/compare.js';
 import { floatField } from '../../../src/model/simulation/prepareTestCase.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { byRun } from '../../support/nightly.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'variance-at-minimizer(sigma2)'];

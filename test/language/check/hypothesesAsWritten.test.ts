@@ -5,6 +5,7 @@ import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
+import { textsOf } from '../../../src/model/problems/assumption.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 
 const tex = String.raw;
@@ -261,7 +262,10 @@ it.each<[Spec, string]>([
 });
 
 it('does not take a bound on the first gradient for a Lipschitz constant', () => {
-  expect(define({ where: ['|∇f(x_0)| <= G'], claim: '|∇f(x_k)| <= G' }).assumptions).toEqual(['convex', 'smooth(L)']);
+  expect(textsOf(define({ where: ['|∇f(x_0)| <= G'], claim: '|∇f(x_k)| <= G' }).assumptions)).toEqual([
+    'convex',
+    'smooth(L)',
+  ]);
 });
 
 it('refutes nothing if the claim holds for a step size that changes with the counter', () => {

@@ -1,9 +1,9 @@
 /** Definitions that linearAlgebra.test.ts and linearAlgebra.slow.ts share. */
 
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { check as judge } from '../../../src/engines/testing/check.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { check as judge } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 export const parameters = {

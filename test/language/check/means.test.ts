@@ -1,7 +1,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { Typesetter } from '../../../src/model/simulation/claimLatex.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const saying = (claim: string) =>

@@ -10,6 +10,7 @@ import { worstCase } from '../../../src/api/worstCase.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { textsOf } from '../../../src/model/problems/assumption.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
@@ -307,7 +308,7 @@ describe('a theorem in one line', () => {
       where: ['eta <= 1/L'],
       claim: 'gap <= D^2/(2*eta*k) when k >= 1',
     });
-    expect(inline.assumptions).toContain(assumption);
+    expect(textsOf(inline.assumptions)).toContain(assumption);
     expect(inline.inferred.includes(assumption)).toBe(assumption !== 'proximable');
     expect(check(inline, { quick: true }).claims[0].verdict).toBe('holds');
   });
@@ -381,5 +382,5 @@ it('ignores a final quantifier of an assumption, and a fixed space', () => {
     assumes: [String.raw`\|\nabla f(x) - \nabla f(y)\| \leq L\|x - y\| \quad \forall x, y`],
     method: String.raw`x_{t+1} = x_t - g_t/L, \text{where} ~g_t = \nabla f(x_t)`,
   });
-  expect(assumptions).toContain('smooth(L)');
+  expect(textsOf(assumptions)).toContain('smooth(L)');
 });

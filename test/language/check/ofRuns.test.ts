@@ -1,8 +1,8 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { Typesetter } from '../../../src/model/simulation/claimLatex.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const HEAVY_BALL = [

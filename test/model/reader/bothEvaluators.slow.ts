@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { soleSymbol } from '../../../src/language/ir/formula.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { requirement } from '../../../src/model/problems/assumption.js';
+import { textsOf } from '../../../src/model/problems/assumption.js';
 import { parseReading } from '../../../src/model/reader/parseReading.js';
 import { specOf } from '../../../src/model/reader/theorem.js';
 import {
@@ -43,7 +43,7 @@ function restated(theorem: Theorem, definitions?: Record<string, string>): Theor
     assumes: [
       ...new Set([
         ...(fields.assumes ?? []),
-        ...theorem.claims.map(({ assumes }) => assumes).toSorted((a, b) => b.length - a.length)[0],
+        ...theorem.claims.map(({ assumes }) => textsOf(assumes)).toSorted((a, b) => b.length - a.length)[0],
       ]),
     ],
     symbols: definitions ? undefined : specOf(theorem)!.symbols,
@@ -83,7 +83,7 @@ function compare(theorem: Theorem): [number[], number[]] | undefined {
   const { parameters, definitions, assumptions } = rule.theorem;
   const declared = [
     ...Object.keys({ ...parameters, ...definitions }),
-    ...assumptions.flatMap((text) => requirement(text).symbols),
+    ...assumptions.flatMap(({ symbols }) => symbols),
   ];
   const ofScenarios = Object.keys(specOf(theorem)!.symbols ?? {});
   const used = [...OF_RULES, ...ofScenarios].filter((name) => name in scope && !declared.includes(name));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { withFixedSymbols } from '../../../src/api/theoremJson.js';
 import { checkDimensions } from '../../../src/engines/testing/units.js';
+import { textsOf } from '../../../src/model/problems/assumption.js';
 import {
   formatTheoremFile,
   statementToJson,
@@ -26,14 +27,14 @@ describe('a theorem in one line', () => {
     ['x+ = (x + T(x))/2', 'nonexpansive', 'fixed-point', 'nonexpansive@T'],
   ])('applies an assumption to the only operator of %s', (method, assumed, solution, named) => {
     const theorem = theoremFromJson({ assumes: [assumed, solution], method, claim: '|x - x*| <= D' });
-    expect(theorem.assumptions).toContain(named);
+    expect(textsOf(theorem.assumptions)).toContain(named);
   });
 
   it('infers nothing that is stated', () => {
     const stated = { assumes: ['pl(mu)', 'smooth(L)', 'minimizer'], method: STEP, parameters: { eta: '1/L' } };
     const theorem = theoremFromJson({ ...stated, claim: 'gap <= (1 - mu/L)^k*Delta' });
     expect(theorem.inferred).toEqual([]);
-    expect(theorem.assumptions).toEqual(stated.assumes);
+    expect(textsOf(theorem.assumptions)).toEqual(stated.assumes);
   });
 
   it('writes the file of a method in several lines, and of a method of the library', () => {
@@ -107,4 +108,19 @@ it.each<[object, string]>([
   [{ method: { name: 'constructor' } }, 'no built-in method'],
 ])('rejects the fields %j', (fields, message) => {
   expect(() => theoremFromJson({ ...DESCENT, ...fields })).toThrow(message);
+});
+
+it('carries its assumptions in parsed form', () => {
+  const { assumptions } = theoremFromJson({
+    assumes: ['smooth(L)@each', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: 'gap >= 0',
+  });
+  expect(assumptions).toContainEqual({
+    text: 'smooth(L)@each',
+    property: 'smooth',
+    symbols: ['L'],
+    target: 'each',
+    fact: 'smooth@each',
+  });
 });

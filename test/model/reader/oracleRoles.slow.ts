@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { check } from '../../../src/index.js';
+import { textsOf } from '../../../src/model/problems/assumption.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
 
 const define = (method: string, assumes: string[], claim: string, where: string[] = []) =>
@@ -33,7 +34,7 @@ it.each(LETTERS)('finds the fixed point of a nonexpansive map %s', (name) => {
 it.each(LETTERS)('rejects x* if the method and the class of %s suggest different solutions', (name) => {
   expect(() => define(`x+ = x - ${name}(x)/2`, ['nonexpansive'], CLOSER)).toThrow('a zero or a fixed point');
   expect(() => define(`x+ = ${name}(x)`, ['cocoercive(beta)'], CLOSER)).toThrow('a zero or a fixed point');
-  expect(define(`x+ = x - ${name}(x)/2`, ['nonexpansive', 'zero'], CLOSER).assumptions).toEqual([
+  expect(textsOf(define(`x+ = x - ${name}(x)/2`, ['nonexpansive', 'zero'], CLOSER).assumptions)).toEqual([
     'nonexpansive@A',
     'zero',
   ]);
@@ -49,7 +50,7 @@ it('takes separate proximal steps on f and h', () => {
 
 it('does not list the linear minimizer as an assumption', () => {
   const theorem = define('x+ = (x + lmo(∇f(x)))/2', ['convex'], 'gap >= 0');
-  expect(theorem.assumptions).toContain('linearly-minimizable');
+  expect(textsOf(theorem.assumptions)).toContain('linearly-minimizable');
   expect(theorem.inferred).toEqual(['constrained']);
 });
 
@@ -70,6 +71,6 @@ it.each(['h', 'r'])('reads convex@%s as a composite problem, which the scenarios
   const theorem = define(`x+ = prox(${name}/L, x - ∇f(x)/L)`, ['convex', 'L-smooth', `convex@${name}`], CLOSER, [
     `F = f + ${name}`,
   ]);
-  expect(theorem.assumptions).toEqual(['convex', 'smooth(L)', 'composite']);
+  expect(textsOf(theorem.assumptions)).toEqual(['convex', 'smooth(L)', 'composite']);
   expect(theorem.inferred ?? []).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { computation } from '../../../src/model/library/computations/computation.js';
 import { rows } from '../../../src/model/library/computations/vectors.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const doubled = computation({

@@ -1,10 +1,10 @@
 /** Tests the fast-check arbitrary of test cases. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/testing/check.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 
 const underTest = theoremUnderTest(

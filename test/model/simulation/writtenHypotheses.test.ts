@@ -77,7 +77,7 @@ it.each([
   'E[|g(x) - ∇f(x)|^4] <= s^4',
 ])('certifies constants with which %s holds at random points', (text) => {
   const assumption = conditionAssumption(text);
-  expect(estimatedHypothesis({ assumptions: [text], claims: [] } as never)).toBeUndefined();
+  expect(estimatedHypothesis({ assumptions: [requirement(text)], claims: [] } as never)).toBeUndefined();
   const results = premisesOf(text)
     .flatMap((premises) => setupsWith(premises, assumption.axis).slice(0, 3))
     .flatMap((setup) => {
@@ -96,5 +96,5 @@ it.each([
   '|∇f(x)| <= a*<∇f(x), x - x*> + b',
   'mean_i |∇f_i(x)|^2 <= a*|∇f_i(x)|^2',
 ])('has no certificate for %s', (text) => {
-  expect(estimatedHypothesis({ assumptions: [text], claims: [] } as never)).toBe(text);
+  expect(estimatedHypothesis({ assumptions: [requirement(text)], claims: [] } as never)?.text).toBe(text);
 });

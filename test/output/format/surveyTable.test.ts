@@ -33,6 +33,7 @@ const experimentWith = (status: Reproduction['status']): ExperimentEntry => ({
   schema: 'boundlab/survey@2',
   method: 'sam',
   seed: 1,
+  experimentIndex: 0,
   experiment: { headline: 'It helps', id: 'a', status, reason: 'the reason' } as ExperimentResult,
 });
 

@@ -83,7 +83,7 @@ function embedIn(
   const setup = buildSetup(underTest, testCase.instance);
   if ((setup.objective?.components?.length ?? 0) > MAX_COMPONENTS)
     throw new UnsupportedError(`there are more than ${MAX_COMPONENTS} components`);
-  const sampled = underTest.theorem.assumptions.some((fact) => fact.startsWith('uniform-sampling'));
+  const sampled = underTest.theorem.assumptions.some(({ property }) => property === 'uniform-sampling');
   for (let calls = 1; ; calls++)
     try {
       const plan = { seed, sampled, calls };

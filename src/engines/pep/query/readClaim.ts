@@ -8,7 +8,7 @@ import { freeSymbols, keysOfMeasure, previousKey } from '../../../language/ir/fo
 import type { Expr } from '../../../language/ir/nodes.js';
 import type { Measure } from '../../../model/definitions/measure.js';
 import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
-import { type Assumption, type Requirement, requirement } from '../../../model/problems/assumption.js';
+import { type Assumption, distinctRequirements, type Requirement } from '../../../model/problems/assumption.js';
 import { describeHypothesis, isOfFamily } from '../../../model/simulation/hypotheses.js';
 import { resolveDeclaredCase, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../../model/simulation/registry.js';
@@ -65,7 +65,7 @@ function parseClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
   const { method, parameters, functions, tight } = theorem;
   const where = `theorem ${id}`;
   const symbolsIn = (formulas: readonly Expr[]): string[] => formulas.flatMap(freeSymbols);
-  const needs = [...new Set([...theorem.assumptions, ...claim.assumes])].map(requirement);
+  const needs = distinctRequirements([...theorem.assumptions, ...claim.assumes]);
   const assumptionOf = (need: Requirement): Assumption => lookUpAssumption(library, need, where);
   const computed = Object.values(parameters).flatMap((rule) => (rule.kind === 'formula' ? [rule.formula] : []));
   const inSteps = symbolsIn([...computed, ...Object.values(theorem.with)]);
@@ -146,8 +146,13 @@ export function withoutNoise({ library, needs, assumptionOf }: ReadClaim, declar
   return {
     needs: [
       ...needs.filter((need) => !ofNoise.includes(need)),
-      ...lengths.filter(({ symbols }) => symbols.length > 0).map(({ symbols: [G] }) => requirement(`lipschitz(${G})`)),
+      ...lengths.filter(({ symbols }) => symbols.length > 0).map(({ symbols: [G] }) => lipschitz(G)),
     ],
     constants: Object.fromEntries(own.map((symbol) => [symbol, declared])),
   };
+}
+
+/** The assumption that f is G-Lipschitz. */
+function lipschitz(G: string): Requirement {
+  return { text: `lipschitz(${G})`, property: 'lipschitz', symbols: [G], target: '', fact: 'lipschitz' };
 }

@@ -10,7 +10,12 @@ import { symbolFor } from '../../../language/ir/symbols.js';
 import { conjuncts, contains, isQuery, mentions, rewrite } from '../../../language/ir/traverse.js';
 import { assumptions as BUILT_IN } from '../../../model/library/assumptions/index.generated.js';
 import * as table from '../../../model/library/interpolation.js';
-import { conditionAssumption, isCondition, rangeOfConstant, requirement } from '../../../model/problems/assumption.js';
+import {
+  conditionAssumption,
+  isCondition,
+  type Requirement,
+  rangeOfConstant,
+} from '../../../model/problems/assumption.js';
 import type { BoundDirection } from '../../../model/problems/conditions/constants.js';
 import { reject } from './field.js';
 
@@ -80,24 +85,25 @@ const instantiated = ({ holds, when }: CheckedCondition, values: ReadonlyMap<str
  * @throws {@link UnsupportedError} for an assumption that proofs do not model.
  */
 export function readAssumptions(
-  texts: readonly string[],
+  assumed: readonly Requirement[],
   bounds: readonly string[],
   recognitions: readonly Recognition[] = [],
 ): Assumptions {
   const restricted = recognitions.filter(({ impliesClassOn }) => impliesClassOn !== 'space');
-  const declared = texts.filter((text) => !restricted.some(({ tested }) => tested === text)).map(requirement);
+  const declared = assumed.filter(({ text }) => !restricted.some(({ tested }) => tested === text));
   const { facts, constants, domain, definitions, directions } = readConstants(declared);
   addImpliedFacts(facts, declared);
   const conditions = definingConditions(facts, declared);
   addDerivedConditions(conditions, facts);
   // An assumption on some points gives only its own inequality there, and none of the consequences of its class.
   for (const [i, { tested, impliesClassOn }] of restricted.entries()) {
-    const own = readConstants([requirement(tested)]);
+    const need = assumed.find(({ text }) => text === tested) ?? reject(`${tested} is not assumed`);
+    const own = readConstants([need]);
     for (const name of own.constants) constants.add(name);
     if (impliesClassOn === 'nothing') continue;
     domain.push(...own.domain);
     directions.push(...own.directions);
-    for (const [name, condition] of definingConditions(own.facts, [requirement(tested)]))
+    for (const [name, condition] of definingConditions(own.facts, [need]))
       conditions.set(conditions.has(name) ? `restricted${i + 1}` : name, {
         ...condition,
         isOnSet: true,
@@ -114,7 +120,7 @@ export function readAssumptions(
     hasFixedPoint,
     hasMinimum: has('bounded-below') || has('composite'),
     isAttained,
-    canMoveStart: texts.every((text) => table.ALLOW_MOVING_START.includes(requirement(text).property)),
+    canMoveStart: assumed.every(({ property }) => table.ALLOW_MOVING_START.includes(property)),
     nameOf: (symbol) => (has('splittable') ? ({ A: 'f', B: 'h' }[symbol] ?? symbol) : symbol),
     constantsOf: (fact) => facts.get(fact),
     declared: declared.map(({ fact }) => fact),
@@ -130,11 +136,10 @@ export function readAssumptions(
   };
 }
 
-type Declared = ReturnType<typeof requirement>;
 /** The constants of each property of the problem. */
 type Facts = Map<string, readonly Expr[]>;
 
-function modeledDefinition({ property, target, fact }: Declared) {
+function modeledDefinition({ property, target, fact }: Requirement) {
   const definition = isCondition(property)
     ? conditionAssumption(property)
     : Object.hasOwn(BUILT_IN, property) && BUILT_IN[property];
@@ -147,7 +152,7 @@ function modeledDefinition({ property, target, fact }: Declared) {
 }
 
 /** Names the constants of the declared assumptions, and collects their ranges. */
-function readConstants(declared: readonly Declared[]) {
+function readConstants(declared: readonly Requirement[]) {
   const facts = new Map<string, readonly Expr[]>();
   const constants = new Set<string>();
   const domain: Expr[] = [];
@@ -175,14 +180,13 @@ function readConstants(declared: readonly Declared[]) {
   return { facts, constants, domain, definitions, directions };
 }
 
-function addImpliedFacts(facts: Facts, declared: readonly Declared[]): void {
-  for (const [premise, conclusion] of table.IMPLICATIONS) {
+function addImpliedFacts(facts: Facts, declared: readonly Requirement[]): void {
+  for (const { premise, conclusion } of table.IMPLICATIONS) {
     const values = match([premise], '', facts);
-    const implied = requirement(conclusion);
-    if (values && !facts.has(implied.fact))
+    if (values && !facts.has(conclusion.fact))
       facts.set(
-        implied.fact,
-        implied.symbols.map((name) => values.get(name)!),
+        conclusion.fact,
+        conclusion.symbols.map((name) => values.get(name)!),
       );
   }
   // With a feasible set, h is its indicator function and x* lies in it.
@@ -195,10 +199,11 @@ function addImpliedFacts(facts: Facts, declared: readonly Declared[]): void {
 }
 
 /** Returns the inequalities that define the properties, by the names under which a proof cites them. */
-function definingConditions(facts: Facts, declared: readonly Declared[]): Map<string, Condition> {
+function definingConditions(facts: Facts, declared: readonly Requirement[]): Map<string, Condition> {
   const conditions = new Map<string, Condition>();
+  const known = [...declared, ...table.IMPLICATIONS.map(({ conclusion }) => conclusion)];
   for (const [fact, values] of facts) {
-    const { property, target } = declared.find((assumption) => assumption.fact === fact) ?? requirement(fact);
+    const { property, target } = known.find((assumption) => assumption.fact === fact)!;
     const definition = isCondition(property) ? conditionAssumption(property) : BUILT_IN[property];
     const named = new Map((definition?.constants ?? []).map(({ symbol }, i) => [symbol, values[i]]));
     const name = isCondition(property)
@@ -226,7 +231,7 @@ function addDerivedConditions(conditions: Map<string, Condition>, facts: Facts):
     for (const { name, needs, holds, isOnSet = false } of table.DERIVED_CONDITIONS) {
       const values = match(needs, target, facts);
       const key = target ? `${name}@${target}` : name;
-      const used = needs.map((need) => requirement(need).fact + (target && `@${target}`));
+      const used = needs.map((need) => need.fact + (target && `@${target}`));
       if (!values || conditions.has(key)) continue;
       const checked = checkCondition(
         { text: holds, where: name },
@@ -253,9 +258,9 @@ function removeInapplicable(conditions: Map<string, Condition>, facts: Facts): v
 }
 
 /** Returns the theorem's constants by the names that some assumptions use, if it has them all. */
-function match(needs: readonly string[], target: string, facts: ReadonlyMap<string, readonly Expr[]>) {
+function match(needs: readonly Requirement[], target: string, facts: ReadonlyMap<string, readonly Expr[]>) {
   const values = new Map<string, Expr>();
-  for (const { fact, symbols } of needs.map(requirement)) {
+  for (const { fact, symbols } of needs) {
     const own = facts.get(target ? `${fact}@${target}` : fact);
     if (!own) return undefined;
     for (const [i, name] of symbols.entries()) values.set(name, own[i]);

@@ -22,7 +22,7 @@ import * as IR from '../../../language/ir/traverse.js';
 import type { Node } from '../../../language/syntax/ast.js';
 import { parseExpression } from '../../../language/syntax/parser.js';
 import type { ConfiguredMethod } from '../../../model/definitions/method.js';
-import type { CheckedFormulas, Claim, Theorem } from '../../../model/definitions/theorem.js';
+import type { CheckedFormulas, Claim, Theorem, TheoremStatement } from '../../../model/definitions/theorem.js';
 import { withSquaresAsSequences } from './adaptiveSteps.js';
 import { type Assumptions, readAssumptions, symbolNamed } from './assumptions.js';
 import { expectSharedParameters } from './coupling.js';
@@ -198,7 +198,7 @@ function horizonBounds([first, last]: readonly number[]): Expr[] {
 }
 
 /** Joins the parameters with the constants of the assumptions. */
-function readSymbols({ statement }: Theorem, numerical: NumericalHypotheses, assumptions: Assumptions) {
+function readSymbols({ statement }: TheoremStatement, numerical: NumericalHypotheses, assumptions: Assumptions) {
   const count = [...assumptions.definitions].find(([, value]) => IR.isVariable(value, COUNT));
   if (count && statement.symbols.has(COUNT.symbol))
     reject(`the parameter n would be taken for the count ${count[0]}; rename it`);
@@ -243,7 +243,7 @@ export const isLongNumeral = (expr: Expr): boolean =>
   expr.op === 'literal' && expr.digits.length > 15 && String(Number(expr.digits)) !== expr.digits;
 
 /** A lemma or a flow is represented by a method that stays at one point, so its other iterates mean nothing. */
-function expectOneTime({ isLemma }: Theorem, formulas: readonly Expr[], hypotheses: readonly Expr[]): void {
+function expectOneTime({ isLemma }: TheoremStatement, formulas: readonly Expr[], hypotheses: readonly Expr[]): void {
   if (isLemma && formulas.some(usesTimeAsNumber)) reject('a lemma has no iterations');
   if (
     [...formulas, ...hypotheses].flatMap(IR.references).some((use) => isOfRun(use) && !IR.isSame(IR.timeOf(use)!, NOW))

@@ -5,6 +5,7 @@ import { parseFormula } from '../../../language/check/formula.js';
 import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
 import type { Method, MethodText } from '../../../model/definitions/method.js';
 import type { Theorem } from '../../../model/definitions/theorem.js';
+import { hasFact } from '../../../model/problems/assumption.js';
 import { BUILTIN_METHODS } from '../../../model/reader/json.js';
 import { namedSystemOf } from '../../../model/reader/system/namedSystem.js';
 import { theorem as defineTheorem } from '../../../model/reader/theorem.js';
@@ -129,8 +130,8 @@ function readMethod(title: string, text: MethodText, where: Definitions, ofSum: 
       const assumes = [...ofSum, ...ofOracles];
       const read = defineTheorem({ title, assumes, method: text, where, claim: 'gap >= 0', standardSymbols: true });
       // Here the method has no stochastic gradient, and the reader has taken a drawn component for one.
-      if (ofOracles.includes('unbiased') && read.assumptions.includes('uniform-sampling')) continue;
-      const assumptions = read.assumptions.filter((assumption) => assumption !== 'unbiased');
+      if (ofOracles.includes('unbiased') && hasFact(read.assumptions, 'uniform-sampling')) continue;
+      const assumptions = read.assumptions.filter(({ fact }) => fact !== 'unbiased');
       return { ...read, assumptions, claims: [], measures: [] };
     } catch (error) {
       if (!(error instanceof BoundlabError)) throw error;

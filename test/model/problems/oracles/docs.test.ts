@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../../src/engines/testing/check.js';
+import { check } from '../../../support/checkByTests.js';
 import { library } from '../../../support/library.js';
 
 const text = (file: string): string => readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8');

@@ -1,24 +1,19 @@
 /** Joins the verdicts on the parts of a theorem, which were checked separately. */
 
 import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
-import { worstOrder } from './asymptoticClaims.js';
-import { counterexampleFields, counterexamplesOf } from './counterexample.js';
-import { mutationStage } from './mutationTesting.js';
+import { worstOrder } from '../testing/asymptoticClaims.js';
+import { counterexampleFields, counterexamplesOf } from '../testing/counterexample.js';
+import { mutationStage } from '../testing/mutationTesting.js';
+import { largestSizes } from '../testing/searchStage.js';
+import { joinSettingReports, overall, worstStage } from '../testing/summary.js';
+import type { SearchRecord, StageOutcome, Statistics, Verdict } from '../testing/verdict.js';
 import { summarizeProofs } from './proofStage.js';
-import { largestSizes } from './searchStage.js';
-import { joinSettingReports, overall, worstStage } from './summary.js';
-import type { SearchRecord, StageOutcome, Statistics, Verdict } from './verdict.js';
 
 /** Gives the claims in the verdict on a part the indices that they have in the whole theorem. */
 export function renumbered(verdict: Verdict, indices: readonly number[]): Verdict {
   const inWhole = <T extends { readonly claim: number }>(record: T): T => ({ ...record, claim: indices[record.claim] });
-  const reasons = Object.entries(verdict.stageReasons).map(([stage, reason]) => [
-    stage,
-    reason.replaceAll(/(?<=\bclaim )\d+(?=:)/g, (index) => String(indices[Number(index)])),
-  ]);
   return {
     ...verdict,
-    stageReasons: Object.fromEntries(reasons),
     claims: verdict.claims.map((claim) => ({ ...claim, index: indices[claim.index] })),
     tightness: verdict.tightness && inWhole(verdict.tightness),
     statistics: { ...verdict.statistics, intervals: verdict.statistics.intervals?.map(inWhole) },

@@ -1,17 +1,11 @@
 /** The stage `proof`: checks the proofs in a theorem, and briefly searches for those that it lacks. */
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
-import type { ProofRecord, StageOutcome } from './verdict.js';
+import { WORK_PER_SECOND } from '../../common/work.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { checkClaim, proveClaim } from '../proofs/prove.js';
+import type { ProofRecord, StageOutcome } from '../testing/verdict.js';
 
-/** Checks the proof of a claim in exact arithmetic. Returns the region that it covers, or why it is rejected. */
-export type ProofEngine = (
-  theorem: Theorem,
-  claim: Claim,
-) =>
-  | { readonly status: 'proved'; readonly region: readonly string[] }
-  | { readonly status: 'refused'; readonly why: string };
-
-/** Searches briefly for a proof of a claim on its entire region. Returns that region if an exact check confirms one. */
-export type ProofFinder = (theorem: Theorem, claim: Claim) => readonly string[] | undefined;
+/** The limits of the search for a proof. */
+const SHORT_SEARCH = { work: WORK_PER_SECOND, simplify: false, partial: false };
 
 export interface ProofStage {
   readonly outcome: StageOutcome;
@@ -23,24 +17,20 @@ export interface ProofStage {
  * Runs the stage. It holds if every claim that should hold is proved, and is violated if a proof in the theorem is
  * rejected.
  *
- * @param find - Searches for a proof of a claim that has none, given its index.
+ * @param shouldSearch - Whether to search for a proof of a claim that has none, given its index.
  */
-export function proofStage(
-  theorem: Theorem,
-  engine: ProofEngine | undefined,
-  find: (claim: number) => readonly string[] | undefined,
-): ProofStage {
+export function proofStage(theorem: Theorem, shouldSearch: (claim: number) => boolean): ProofStage {
   const claims = [...theorem.claims.entries()].filter(([, { expected }]) => expected === 'holds');
   const records = claims.flatMap(([index, claim]): ProofRecord[] => {
-    if (!claim.proof) {
-      const region = find(index);
-      return region ? [{ claim: index, region, found: true }] : [];
+    if (claim.proof) {
+      const checked = checkClaim(theorem, claim);
+      return [
+        checked.status === 'proved' ? { claim: index, region: checked.region } : { claim: index, why: checked.why },
+      ];
     }
-    const checked = engine?.(theorem, claim);
-    if (!checked) return [];
-    return [
-      checked.status === 'proved' ? { claim: index, region: checked.region } : { claim: index, why: checked.why },
-    ];
+    if (!shouldSearch(index)) return [];
+    const { status, region } = proveClaim(theorem, claim, SHORT_SEARCH);
+    return status === 'proved' && region ? [{ claim: index, region, found: true }] : [];
   });
   return summarizeProofs(theorem, records);
 }

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { ScenarioError } from '../../../src/common/errors.js';
-import { check } from '../../../src/engines/testing/check.js';
 import { checkRescaling } from '../../../src/engines/testing/rescale.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
@@ -19,6 +18,7 @@ import { effortOf } from '../../../src/model/simulation/effort.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import type { Library } from '../../../src/model/simulation/registry.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
+import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 import { byRun } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';

@@ -1,8 +1,7 @@
 /** Tests how an inconclusive worst case is weighed against a proof. */
 import { expect, it } from 'vitest';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { DeterministicStages } from '../../../src/engines/testing/deterministicStages.js';
-import type { WorstCaseResult } from '../../../src/engines/testing/worstCaseStage.js';
+import { DeterministicStages } from '../../../src/engines/check/deterministicStages.js';
+import { type WorstCaseResult, worstCaseStage } from '../../../src/engines/testing/worstCaseStage.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { stated, type TestText } from '../../support/stated.js';
@@ -25,7 +24,15 @@ it.each<[string, string, WorstCaseResult['unresolved'], TestText['proof']]>([
   });
   const result: WorstCaseResult = { verdict: 'inconclusive', worst: [], reason: 'the reason', unresolved };
   const runner = new TestRunner(underTest, 1, effortOf({}));
-  const stage = new DeterministicStages(runner, 'full', { exact: () => [result], prove: checkClaim }).worstCases();
-  expect(stage).toMatchObject({ outcome, why: 'claim 0: the reason' });
+  const stages = new DeterministicStages(runner, 'full', {});
+  const stage = worstCaseStage(runner, [result], (claim) => stages.hasCompleteProof(claim), [3]);
+  expect(stage).toMatchObject({ outcome, why: 'claim 3: the reason' });
   expect(stage.open.has(0)).toBe(outcome === 'inconclusive');
+});
+
+it('does not call the solver if worst cases are skipped', () => {
+  const underTest = stated({ assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap >= 0' });
+  const runner = new TestRunner(underTest, 1, effortOf({}));
+  const stage = new DeterministicStages(runner, 'full', { skip: ['worstCase'] }).worstCases();
+  expect(stage).toMatchObject({ outcome: 'not-applicable', why: 'worst cases were skipped', worst: [] });
 });

@@ -9,34 +9,25 @@ import { formulaText } from '../../language/print/formula.js';
 import type { WorstCaseClaim } from '../../model/definitions/theorem.js';
 import type { Level } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
-import { mutantStatus } from './mutationTesting.js';
-import type { ClaimVerdict, MutantResult, Outcome } from './verdict.js';
+import { type ExtremePoint, extremePoints } from '../pep/extremes.js';
+import { mutantStatus } from '../testing/mutationTesting.js';
+import type { ClaimVerdict, MutantResult, Outcome } from '../testing/verdict.js';
 
-/** The worst case at one horizon, at the best value of a parameter, together with the right sides. */
-export interface ExtremePoint {
-  readonly horizon: number;
-  readonly worst: number;
-  /** The relative error of the solver. */
-  readonly accuracy: number;
-  /** The value of the parameter that was chosen. */
-  readonly best?: number;
-  /** The right side of the claim, followed by those of its mutants. */
-  readonly right: readonly number[];
+export interface WorstCaseClaimResults {
+  readonly claims: readonly ClaimVerdict[];
+  readonly mutants: readonly MutantResult[];
 }
 
-/** Computes these points at a few horizons. It throws an UnsupportedError if the theorem has no PEP. */
-export type ExtremeEngine = (
-  underTest: TheoremUnderTest,
-  extreme: WorstCaseClaim,
-  level: Level,
-) => readonly ExtremePoint[];
-
-/** Returns the verdicts on all such claims of a theorem, and on their mutants. */
+/**
+ * Returns the verdicts on all such claims of a theorem, and on their mutants.
+ *
+ * @param whySkipped - If given, nothing is solved, and each claim is inconclusive for this reason.
+ */
 export function testWorstCaseClaims(
   underTest: TheoremUnderTest,
   level: Level,
-  engine: ExtremeEngine | undefined,
-): { readonly claims: readonly ClaimVerdict[]; readonly mutants: readonly MutantResult[] } {
+  whySkipped?: string,
+): WorstCaseClaimResults {
   const { claims, worstCaseClaims } = underTest.theorem;
   const mutants: MutantResult[] = [];
   const verdicts = worstCaseClaims.map((extreme, i): ClaimVerdict => {
@@ -49,7 +40,7 @@ export function testWorstCaseClaims(
       expected: 'holds',
       flags: [],
     } as const;
-    const points = engine ? resultOrReason(() => engine(underTest, extreme, level)) : 'no PEP solver was provided';
+    const points = whySkipped ?? resultOrReason(() => extremePoints(underTest, extreme, level));
     if (typeof points === 'string')
       return { ...header, verdict: 'inconclusive', tightness: null, testMethod: 'exact worst cases', reason: points };
     for (const [position, { right, why }] of declaredMutants.entries()) {

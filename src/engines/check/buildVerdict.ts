@@ -1,0 +1,177 @@
+/** Assembles the verdict on a theorem from the evidence of its stages. */
+
+import { mapWithinBudget } from '../../common/work.js';
+import { notationField } from '../../language/print/notation.js';
+import { STAGES, type Stage } from '../../model/definitions/theorem.js';
+import { claimStatement, quantifiedText } from '../../model/simulation/describe.js';
+import type { NoTestCase } from '../../model/simulation/generateTestCase.js';
+import type { TestRunner } from '../../model/simulation/testRunner.js';
+import { auditTestCase } from '../../model/simulation/validateScenario.js';
+import { estimatedHypothesis } from '../../model/simulation/writtenHypotheses.js';
+import type { Violation } from '../testing/claimResult.js';
+import { buildCounterexample, counterexampleFields } from '../testing/counterexample.js';
+import { shrink } from '../testing/shrink.js';
+import { listSkippedTests } from '../testing/skippedTests.js';
+import { overall, settingReports, statisticsOf, tightnessRecord } from '../testing/summary.js';
+import { listTestedRanges } from '../testing/testedRanges.js';
+import { type StageOutcome, VERDICT_SCHEMA, type Verdict } from '../testing/verdict.js';
+import { claimVerdict, highestComparison, refutationOf } from './claimVerdict.js';
+import type { CheckContext } from './context.js';
+import type { Evidence } from './stages.js';
+
+/** Decides each claim, shrinks the counterexamples, and collects the records of all stages. */
+export function buildVerdict(context: CheckContext, evidence: Evidence): Verdict {
+  const { runner, budget, outcomes, reasons, options } = context;
+  const { theorem } = context.underTest;
+  const { units, randomTests, worstCases, proofs, search, mutation } = evidence;
+  const { asymptotic } = search;
+  const ordinaryClaims = budget.run('warnings', () =>
+    mapWithinBudget(theorem.claims, (_, index) => claimVerdict(runner, evidence, index)),
+  );
+  const claims = [...ordinaryClaims, ...worstCases.supremumClaims.claims, ...asymptotic.claims];
+  const counterexamples = counterexamplesToReport(context, evidence);
+  const highest = theorem.claims.map((_, index) => highestComparison(theorem, evidence, index));
+  const estimated = estimatedHypothesis(theorem);
+  const testedRanges = listTestedRanges(theorem, search);
+  const skippedTests = listSkippedTests(theorem);
+  const drawnSymbols = theorem.proposals.families.map(({ name }) => name);
+  return {
+    ...header(context, overall(claims, Object.values(outcomes))),
+    ...(options.quick && { quick: true }),
+    seconds: context.elapsedSeconds(),
+    stages: outcomes,
+    stageReasons: reasons,
+    ...(skippedTests.length > 0 && { skippedTests }),
+    ...(estimated && { estimatedHypothesis: estimated.text }),
+    ...(budget.cutShort.length > 0 && { cutShort: budget.cutShort }),
+    ...(units.warning && { unitWarning: units.warning }),
+    claims,
+    ...(claims.some(({ vacuous }) => vacuous) && { vacuous: true }),
+    ...(asymptotic.order && { order: asymptotic.order }),
+    tightness: tightnessRecord(theorem, randomTests, highest),
+    scenarios: settingReports(randomTests),
+    ...(search.record ? { search: search.record } : {}),
+    ...(testedRanges.length > 0 && { testedRanges }),
+    ...mutation,
+    statistics: statisticsOf(randomTests, runner.effort),
+    worstCases: worstCases.worst,
+    ...(drawnSymbols.length > 0 && { auxiliaryParameters: drawnSymbols }),
+    certificates: worstCases.certified.records,
+    proofs: proofs.records,
+    ...counterexampleFields(counterexamples),
+  };
+}
+
+/** The fields that say what was checked and how, with the overall outcome. */
+function header({ underTest, circumstances }: CheckContext, verdict: Verdict['verdict']) {
+  const { id, theorem } = underTest;
+  const { seed, level, displayName } = circumstances;
+  const hasFalseClaim = theorem.claims.some(({ expected }) => expected === 'violated');
+  return {
+    schema: VERDICT_SCHEMA,
+    id,
+    title: theorem.title,
+    ...(displayName !== id && { argument: displayName }),
+    reading: theorem.reading(),
+    ...notationField(theorem.notation),
+    verdict,
+    expected: hasFalseClaim ? 'violated' : 'holds',
+    seed,
+    level,
+  } as const;
+}
+
+/** A counterexample to an O(...) claim is reported only if no ordinary claim fails unexpectedly. */
+function counterexamplesToReport(context: CheckContext, evidence: Evidence) {
+  const { underTest, runner, budget, circumstances, options } = context;
+  const { claims } = underTest.theorem;
+  const refutations = claims.map((_, index) => refutationOf(evidence, index));
+  const violations = budget.run('shrinking', () => violationsToReport(runner, refutations, options.isNew));
+  const unexpected = violations.filter(({ claim }) => claims[claim].expected === 'holds');
+  for (const { record } of unexpected) auditTestCase(underTest, record.entry.testCase);
+  const ordinary = violations.map((violation) => buildCounterexample(underTest, violation, circumstances));
+  const asymptotic = evidence.search.asymptotic.counterexample;
+  return unexpected.length === 0 && asymptotic ? [asymptotic] : ordinary;
+}
+
+/**
+ * Selects the counterexamples to report, and shrinks them. A violation of a claim that should hold is preferred.
+ *
+ * @param isForEach - Whether each such claim gets one, and not only the first.
+ */
+function violationsToReport(
+  runner: TestRunner,
+  refutations: readonly (Violation | undefined)[],
+  isForEach = false,
+): (Violation & { claim: number })[] {
+  const { claims } = runner.underTest.theorem;
+  const all = refutations.flatMap((violation, claim) => (violation ? [{ ...violation, claim }] : []));
+  const unexpected = all.filter(({ claim }) => claims[claim].expected === 'holds');
+  const selected = isForEach && unexpected.length > 0 ? unexpected : [...unexpected, ...all].slice(0, 1);
+  return mapWithinBudget(selected, (violation) => {
+    const { record, mode, claim } = violation;
+    // Shrinking an example of the theorem or a worst-case function would hide by how much the bound fails.
+    if (['tight', 'worst'].includes(record.entry.origin)) return violation;
+    // Shrinking by sampling is slow, and a known false claim is refuted in every run of the handbook.
+    if (mode === 'sampled' && claims[claim].expected === 'violated') return violation;
+    return { ...shrink(runner, claims[claim], violation, runner.effort.shrink), claim };
+  });
+}
+
+/** The verdict if no test case satisfies the assumptions: a check that can't fail shows nothing. */
+export function untestedVerdict(context: CheckContext, error: NoTestCase): Verdict {
+  const { theorem } = context.underTest;
+  const reason = `nothing was tested: ${error.problem}. ${error.advice}`;
+  const outcomes: Partial<Record<Stage, StageOutcome>> = {
+    validation: 'holds',
+    units: 'holds',
+    randomTests: 'inconclusive',
+  };
+  const skipped = STAGES.filter((stage) => !outcomes[stage]);
+  const claims = [
+    ...theorem.claims.map((claim) => ({
+      text: quantifiedText(claim),
+      statement: claimStatement(claim),
+      relation: claim.is,
+      expected: claim.expected,
+    })),
+    ...theorem.worstCaseClaims.map(({ text, is }) => ({
+      text,
+      statement: text,
+      relation: is,
+      expected: 'holds' as const,
+    })),
+    ...theorem.asymptoticClaims.map(({ text }) => ({
+      text,
+      statement: text,
+      relation: '<=' as const,
+      expected: 'holds' as const,
+    })),
+  ];
+  return {
+    ...header(context, 'inconclusive'),
+    seconds: 0,
+    stages: { ...context.outcomes, ...outcomes },
+    stageReasons: {
+      randomTests: reason,
+      ...Object.fromEntries(skipped.map((stage) => [stage, 'there is no test case'])),
+    },
+    claims: claims.map((claim, index) => ({
+      ...claim,
+      index,
+      verdict: 'inconclusive',
+      tightness: null,
+      testMethod: '',
+      reason,
+      flags: [],
+    })),
+    tightness: null,
+    scenarios: [],
+    mutants: [],
+    ablations: [],
+    statistics: { logEValue: null, level: null, runs: 0 },
+    worstCases: [],
+    certificates: [],
+    proofs: [],
+  };
+}

@@ -1,0 +1,33 @@
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { NoTestCase } from '../../model/simulation/generateTestCase.js';
+import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import type { Library } from '../../model/simulation/registry.js';
+import type { Verdict } from '../testing/verdict.js';
+import { buildVerdict, untestedVerdict } from './buildVerdict.js';
+import { CheckContext, type CheckOptions } from './context.js';
+import {
+  checkProofs,
+  checkUnits,
+  computeWorstCases,
+  runMutationTests,
+  runRandomTests,
+  searchForCounterexamples,
+  validate,
+} from './stages.js';
+
+/** Checks one theorem with all stages that apply at the level. */
+export function check(id: string, theorem: Theorem, library: Library, options: CheckOptions = {}): Verdict {
+  const underTest = theoremUnderTest(id, theorem, library);
+  const context = new CheckContext(underTest, options);
+
+  const pool = validate(context);
+  if (pool instanceof NoTestCase) return untestedVerdict(context, pool);
+  const units = checkUnits(context, pool);
+  const randomTests = runRandomTests(context, pool);
+  const worstCases = computeWorstCases(context);
+  const proofs = checkProofs(context, { randomTests, worstCases });
+  const search = searchForCounterexamples(context, { pool, randomTests, worstCases, proofs });
+  const mutation = runMutationTests(context, { pool, worstCases, search });
+
+  return buildVerdict(context, { pool, units, randomTests, worstCases, proofs, search, mutation });
+}

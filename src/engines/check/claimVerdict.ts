@@ -1,0 +1,75 @@
+/** Decides one ordinary claim from the evidence of all stages. */
+
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { textsOf } from '../../model/problems/assumption.js';
+import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
+import { claimStatement, quantifiedText } from '../../model/simulation/describe.js';
+import type { TestRunner } from '../../model/simulation/testRunner.js';
+import type { Violation } from '../testing/claimResult.js';
+import { findInsensitiveConstants } from '../testing/insensitiveConstants.js';
+import { tightnessOf } from '../testing/summary.js';
+import { findZeroTerms, isLeftSideZero, isVacuous } from '../testing/vacuity.js';
+import type { ClaimVerdict } from '../testing/verdict.js';
+import type { Evidence } from './stages.js';
+
+/** Returns the verdict on a claim, with warnings if it holds for a trivial reason. */
+export function claimVerdict(runner: TestRunner, evidence: Evidence, index: number): ClaimVerdict {
+  const { pool, randomTests, worstCases, search } = evidence;
+  const { theorem } = runner.underTest;
+  const claim = theorem.claims[index];
+  const result = randomTests[index];
+  const byWorstCase = worstCases.refuted.get(index)?.reason;
+  const isViolated = search.refuted.has(index) || byWorstCase !== undefined;
+  const whyUndecided =
+    result.verdict === 'holds' && !isViolated ? (search.open.get(index) ?? worstCases.open.get(index)) : undefined;
+  const verdict = isViolated ? 'violated' : whyUndecided === undefined ? result.verdict : 'inconclusive';
+  const holds = verdict === 'holds' && claim.expected === 'holds';
+  const best = search.highest.get(index) ?? result.best;
+  const closest = [...(best ? [best.entry] : []), ...pool.filter(({ origin }) => origin === 'tight')];
+  const evidenceOfClaim = {
+    entries: [...new Set([...closest, ...pool])],
+    worst: worstCases.worst.filter((record) => record.claim === index),
+  };
+  const insensitiveConstants = holds ? findInsensitiveConstants(runner, claim, evidenceOfClaim) : [];
+  const zeroTerms = holds && runner.effort.isOfUser ? findZeroTerms(runner, claim, evidenceOfClaim.entries) : [];
+  return {
+    index,
+    text: quantifiedText(claim),
+    statement: claimStatement(claim),
+    relation: claim.is,
+    ...(claim.assumes.length > 0 ? { assumes: textsOf(claim.assumes) } : {}),
+    verdict,
+    expected: claim.expected,
+    tightness: tightnessOf(claim, result, highestComparison(theorem, evidence, index), search.farRatios?.get(index)),
+    testMethod: result.testMethods.join(', '),
+    reason: result.reason ?? byWorstCase ?? whyUndecided,
+    flags: result.flags,
+    ...(holds && isVacuous(runner, claim, evidenceOfClaim.entries) && { vacuous: true }),
+    ...(holds && isLeftSideZero(runner, claim, best, pool) && { leftSideIsZero: true }),
+    ...(zeroTerms.length > 0 && { zeroTerms }),
+    ...(insensitiveConstants.length > 0 && { insensitiveConstants }),
+  };
+}
+
+/** Returns the clearest violation of a claim that any stage has found. */
+export function refutationOf({ randomTests, search, worstCases }: Evidence, index: number): Violation | undefined {
+  const found = randomTests[index].violation ?? search.refuted.get(index);
+  const worst = worstCases.refuted.get(index)?.violation;
+  return found && worst ? clearerCounterexample(found, worst) : (found ?? worst);
+}
+
+/** Returns the counterexample to a claim that should hold, or else the comparison with the largest ratio in the search. */
+export function highestComparison(theorem: Theorem, evidence: Evidence, index: number): ComparisonRecord | undefined {
+  const { expected } = theorem.claims[index];
+  const counterexample = expected === 'holds' ? refutationOf(evidence, index) : undefined;
+  return counterexample?.record ?? evidence.search.highest.get(index);
+}
+
+/** Prefers the worst-case function if it violates the claim much earlier, or as early and by much more. */
+function clearerCounterexample(found: Violation, worst: Violation): Violation {
+  const iteration = ({ record }: Violation): number => record.at.k ?? 1;
+  const excess = ({ record }: Violation): number => record.comparison.ratio - 1;
+  const isMuchEarlier = iteration(worst) < iteration(found) / 2;
+  const isMuchLarger = iteration(worst) <= iteration(found) && excess(worst) > 5 * excess(found);
+  return isMuchEarlier || isMuchLarger ? worst : found;
+}

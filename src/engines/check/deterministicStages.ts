@@ -1,0 +1,100 @@
+/** The stages of a check that do not depend on the seed: worst cases, certificates and proofs. */
+
+import { firstAsymptoticIndex } from '../../model/definitions/theorem.js';
+import type { Level } from '../../model/simulation/effort.js';
+import type { TestRunner } from '../../model/simulation/testRunner.js';
+import { exactEvidence } from '../pep/evidence.js';
+import { checkClaim } from '../proofs/prove.js';
+import type { Verdict } from '../testing/verdict.js';
+import { type WorstCaseStage, withoutWorstCases, worstCaseStage } from '../testing/worstCaseStage.js';
+import { type ProofStage, proofStage } from './proofStage.js';
+import { testWorstCaseClaims, type WorstCaseClaimResults } from './worstCaseClaims.js';
+
+export interface DeterministicOptions {
+  /** The stages that are not run. Without worst cases there are no certificates either. */
+  readonly skip?: readonly ('worstCase' | 'proof')[];
+  /**
+   * The verdict for another seed at the same level, whose deterministic results are reused. They are computed again if
+   * a worst-case function may be needed, since a verdict does not store that function.
+   */
+  readonly before?: Verdict;
+  /** For a part of a theorem: the index of each claim in the whole theorem, by which messages name it. */
+  readonly claimIndices?: readonly number[];
+}
+
+const SKIPPED = 'worst cases were skipped';
+
+/** Runs the deterministic stages, or takes their results from the verdict for another seed. */
+export class DeterministicStages {
+  private readonly reusable?: Verdict;
+
+  constructor(
+    private readonly runner: TestRunner,
+    private readonly level: Level,
+    private readonly options: DeterministicOptions,
+  ) {
+    const { before } = options;
+    const hasFalseClaim = runner.underTest.theorem.claims.some(({ expected }) => expected === 'violated');
+    const needsWitness =
+      before?.stages.worstCase === 'violated' ||
+      before?.stages.worstCase === 'inconclusive' ||
+      before?.stages.search === 'inconclusive';
+    this.reusable = hasFalseClaim || needsWitness ? undefined : before;
+  }
+
+  worstCases(): WorstCaseStage {
+    if (!this.reusable) return this.solveWorstCases(this.runner, (claim) => this.hasCompleteProof(claim));
+    const { stages, stageReasons, worstCases, certificates } = this.reusable;
+    return {
+      outcome: stages.worstCase,
+      why: stageReasons.worstCase,
+      refuted: new Map(),
+      open: new Map(),
+      suspicions: new Map(),
+      worst: worstCases,
+      certified: { outcome: stages.certificate, why: stageReasons.certificate ?? '', records: certificates },
+    };
+  }
+
+  /** Solves the performance estimation problems of the theorem, or of a mutant of it. */
+  solveWorstCases(runner: TestRunner, isProved?: (claim: number) => boolean): WorstCaseStage {
+    if (this.skips('worstCase')) return withoutWorstCases(SKIPPED);
+    const answers = exactEvidence(runner.underTest, this.level, runner.effort.isThorough);
+    return worstCaseStage(runner, answers, isProved, this.options.claimIndices);
+  }
+
+  private skips(stage: 'worstCase' | 'proof'): boolean {
+    return this.options.skip?.includes(stage) ?? false;
+  }
+
+  /** Whether the written proof of a claim covers all of its parameters. */
+  hasCompleteProof(index: number): boolean {
+    const { theorem } = this.runner.underTest;
+    const claim = theorem.claims[index];
+    return !this.skips('proof') && claim.proof !== undefined && checkClaim(theorem, claim).status === 'proved';
+  }
+
+  /** Tests the claims about `sup[...]`. In a verdict, they and their mutants come after the ordinary ones. */
+  worstCaseClaims(): WorstCaseClaimResults {
+    const { underTest } = this.runner;
+    if (!this.reusable)
+      return testWorstCaseClaims(underTest, this.level, this.skips('worstCase') ? SKIPPED : undefined);
+    const { claims, mutants, worstCaseClaims } = underTest.theorem;
+    const count = worstCaseClaims.flatMap((extreme) => Object.keys(extreme.mutants)).length;
+    return {
+      claims: this.reusable.claims.slice(claims.length, firstAsymptoticIndex(underTest.theorem)),
+      mutants: this.reusable.mutants.slice(mutants.length, mutants.length + count),
+    };
+  }
+
+  /** @param isPromising - Whether the earlier stages suggest that a claim can be proved. */
+  proofs(isPromising: (claim: number) => boolean): ProofStage {
+    if (this.reusable) {
+      const { stages, stageReasons, proofs } = this.reusable;
+      return { outcome: stages.proof, why: stageReasons.proof, records: proofs };
+    }
+    if (this.skips('proof')) return { outcome: 'not-applicable', why: 'proofs were skipped', records: [] };
+    const { underTest, effort } = this.runner;
+    return proofStage(underTest.theorem, (claim) => effort.searchesProofs && isPromising(claim));
+  }
+}

@@ -1,0 +1,188 @@
+/** The stages of a check, in their order. Each records its outcome in the context, and returns its evidence. */
+
+import { formatRatio } from '../../common/layout.js';
+import { mapWithinBudget } from '../../common/work.js';
+import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import { NoTestCase } from '../../model/simulation/generateTestCase.js';
+import { untestedAssumption } from '../../model/simulation/hypotheses.js';
+import { untestedRandomness } from '../../model/simulation/missingOracles.js';
+import { drawPool } from '../../model/simulation/testCasePool.js';
+import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
+import { checkAsymptoticClaims } from '../testing/asymptoticClaims.js';
+import type { ClaimResult } from '../testing/claimResult.js';
+import { untestedConstantFunction } from '../testing/constantFunction.js';
+import { untestedGenerality } from '../testing/coverage.js';
+import { refutedByClimbing } from '../testing/hillClimbing.js';
+import { mutationStage, testChanges } from '../testing/mutationTesting.js';
+import { withProbabilityRestarts } from '../testing/probabilityRestarts.js';
+import { testUnits } from '../testing/rescale.js';
+import { type EarlierResults, type SearchStage, searchStage } from '../testing/searchStage.js';
+import { tightnessOf, worstStage } from '../testing/summary.js';
+import { retryUntilApplicable, testClaim } from '../testing/testClaim.js';
+import { checkWellFormed } from '../testing/validation.js';
+import type { ClaimVerdict, Verdict } from '../testing/verdict.js';
+import type { WorstCaseStage } from '../testing/worstCaseStage.js';
+import type { CheckContext } from './context.js';
+import type { ProofStage } from './proofStage.js';
+import type { WorstCaseClaimResults } from './worstCaseClaims.js';
+
+/** What the stages have found. */
+export interface Evidence {
+  readonly pool: readonly Entry[];
+  readonly units: { readonly warning?: Verdict['unitWarning'] };
+  /** One result for each ordinary claim. */
+  readonly randomTests: readonly ClaimResult[];
+  readonly worstCases: WorstCaseStage & { readonly supremumClaims: WorstCaseClaimResults };
+  readonly proofs: ProofStage;
+  readonly search: SearchStage & {
+    /** What the search knew when it started. Mutation tests repeat it with other seeds. */
+    readonly earlier: EarlierResults;
+    readonly asymptotic: ReturnType<typeof checkAsymptoticClaims>;
+  };
+  readonly mutation: Pick<Verdict, 'mutants' | 'ablations'>;
+}
+
+/** Draws the pool, and checks that the theorem's formulas can be evaluated on it. */
+export function validate(context: CheckContext): Entry[] | NoTestCase {
+  context.announce('validation');
+  const pool = drawValidPool(context, context.runner.seed);
+  context.outcomes.validation = 'holds';
+  return pool;
+}
+
+function drawValidPool({ underTest, runner }: CheckContext, seed: number): Entry[] | NoTestCase {
+  try {
+    const pool = drawPool(underTest, seed, runner.effort);
+    checkWellFormed(underTest, pool);
+    return pool;
+  } catch (error) {
+    if (error instanceof NoTestCase) return error;
+    throw error;
+  }
+}
+
+/** Tests the units of the claims on the first test cases. */
+export function checkUnits(context: CheckContext, pool: readonly Entry[]): Evidence['units'] {
+  const firstCases = pool.slice(0, 3).map(({ testCase }) => testCase);
+  const units = testUnits(context.underTest, firstCases);
+  context.finish('units', units);
+  return units;
+}
+
+/** Tests each ordinary claim on the pool. The stage is inconclusive if the pool misses a part of the theorem's class. */
+export function runRandomTests(context: CheckContext, pool: readonly Entry[]): Evidence['randomTests'] {
+  const { underTest, runner, budget } = context;
+  const { theorem } = underTest;
+  context.announce('random tests');
+  const results = budget.run('random tests', () =>
+    mapWithinBudget(theorem.claims, (claim) => testOnPool(runner, claim, pool)),
+  );
+  const outcomes = results.map(({ verdict }, i) => (verdict === theorem.claims[i].expected ? 'holds' : verdict));
+  const coverageWarning =
+    untestedAssumption(theorem) ??
+    untestedGenerality(underTest) ??
+    untestedConstantFunction(underTest) ??
+    untestedRandomness(underTest, pool);
+  if (coverageWarning)
+    context.finish('randomTests', { outcome: worstStage([...outcomes, 'inconclusive']), why: coverageWarning });
+  else if (results.length > 0 || theorem.worstCaseClaims.length > 0)
+    context.finish('randomTests', { outcome: worstStage(outcomes) }, largestRatioText(theorem, results));
+  else context.finish('randomTests', { outcome: 'not-applicable', why: 'the theorem has only asymptotic claims' });
+  return results;
+}
+
+function testOnPool(runner: TestRunner, claim: Claim, pool: readonly Entry[]): ClaimResult {
+  const firstResult = testClaim(runner, claim, pool);
+  const result = retryUntilApplicable(runner, claim, firstResult);
+  if (claim.expected === 'violated') return refutedByClimbing(runner, claim, result);
+  return withProbabilityRestarts(runner, claim, result);
+}
+
+/** Says how close the random tests came to the inequalities that they did not refute. */
+function largestRatioText({ claims }: Theorem, results: readonly ClaimResult[]): string | undefined {
+  const ratios = claims.flatMap((claim, i) =>
+    results[i].verdict === 'holds' && claim.is !== '=' ? (tightnessOf(claim, results[i], undefined) ?? []) : [],
+  );
+  return ratios.length > 0 ? `largest measured/bound ${formatRatio(Math.max(...ratios))}` : undefined;
+}
+
+/** Compares the claims with their exact worst cases, and certifies these in rational arithmetic. */
+export function computeWorstCases(context: CheckContext): Evidence['worstCases'] {
+  context.announce('worst case (PEP)');
+  const worstCases = context.deterministic.worstCases();
+  const supremumClaims = context.deterministic.worstCaseClaims();
+  context.finish('worstCase', worstCases);
+  context.finish('certificate', worstCases.certified);
+  return { ...worstCases, supremumClaims };
+}
+
+type EvidenceBeforeProofs = Pick<Evidence, 'randomTests' | 'worstCases'>;
+
+function isRefuted({ randomTests, worstCases }: EvidenceBeforeProofs, index: number): boolean {
+  return randomTests[index].verdict === 'violated' || worstCases.refuted.has(index);
+}
+
+/** Checks the written proofs. For a new theorem, it also searches for proofs of the claims that are not in doubt. */
+export function checkProofs(context: CheckContext, evidence: EvidenceBeforeProofs): ProofStage {
+  context.announce('proofs');
+  const isPromising = (index: number): boolean => !isRefuted(evidence, index) && !evidence.worstCases.open.has(index);
+  const proofs = context.deterministic.proofs(isPromising);
+  context.finish('proof', proofs);
+  return proofs;
+}
+
+/** Searches for test cases that violate an ordinary claim, or on which the constant of an O(...) claim is unbounded. */
+export function searchForCounterexamples(
+  context: CheckContext,
+  evidence: Pick<Evidence, 'pool' | 'randomTests' | 'worstCases' | 'proofs'>,
+): Evidence['search'] {
+  const { runner, budget, circumstances } = context;
+  const { helper, maxConstant, onStage: onProgress, onSearchResult: onResult } = context.options;
+  const { pool, worstCases, proofs } = evidence;
+  context.announce('adversarial search');
+  const earlier: EarlierResults = {
+    isRefuted: (index) => isRefuted(evidence, index),
+    isProved: (index) => proofs.records.some(({ claim, region }) => claim === index && region !== undefined),
+    hasWorstCase: worstCases.outcome !== 'not-applicable',
+    suspicions: worstCases.suspicions,
+  };
+  const search = searchStage(runner, pool, earlier, { budget, helper, onProgress, onResult });
+  const asymptotic = budget.run('O(...) claims', () =>
+    checkAsymptoticClaims(runner, circumstances, { maxConstant, onProgress }),
+  );
+  context.finish('search', searchOutcome(search, asymptotic.claims));
+  return { ...search, earlier, asymptotic };
+}
+
+function searchOutcome(search: SearchStage, asymptoticClaims: readonly ClaimVerdict[]) {
+  const outcomes = asymptoticClaims.map(({ verdict }) => verdict);
+  if (search.outcome !== 'not-applicable')
+    return { outcome: worstStage([search.outcome, ...outcomes]), why: search.why };
+  return outcomes.length > 0 ? { outcome: worstStage(outcomes) } : search;
+}
+
+/** Tests that each mutant and each ablation is refuted. */
+export function runMutationTests(
+  context: CheckContext,
+  { pool, worstCases, search }: Pick<Evidence, 'pool' | 'worstCases' | 'search'>,
+): Evidence['mutation'] {
+  const { runner, budget, deterministic } = context;
+  context.announce('mutation tests');
+  const { mutants: ordinaryMutants, ablations } = testChanges(runner, {
+    budget,
+    worstCase: (mutantRunner) => deterministic.solveWorstCases(mutantRunner),
+    poolAt(seed) {
+      const otherPool = seed === runner.seed ? pool : drawValidPool(context, seed);
+      return otherPool instanceof NoTestCase ? pool : otherPool;
+    },
+    closestCases(otherRunner, otherPool) {
+      const isSameSeed = otherRunner.seed === runner.seed;
+      const { highest } = isSameSeed ? search : searchStage(otherRunner, otherPool, search.earlier, { budget });
+      return [...highest.values()].map(({ entry }) => entry);
+    },
+  });
+  const mutants = [...ordinaryMutants, ...worstCases.supremumClaims.mutants, ...search.asymptotic.mutants];
+  const outcome = mutationStage(mutants, ablations, context.reasons);
+  context.finish('mutation', { outcome });
+  return { mutants, ablations };
+}
