@@ -16,7 +16,7 @@ import { answer, type SolvedWorstCase, type SolvingWatch, type WorstCase } from 
 import { hasPlaceholder } from '../language/ir/formula.js';
 import type { Notation } from '../language/ir/nodes.js';
 import { notationField } from '../language/print/notation.js';
-import type { Claim } from '../model/definitions/theorem.js';
+import type { Claim } from '../model/definitions/claim.js';
 import { claimStatement, inEngineSymbols, statedValues } from '../model/simulation/describe.js';
 import { evaluateGiven, withoutFormulas } from '../model/simulation/givenValues.js';
 import { expectWholeClasses } from '../model/simulation/hypotheses.js';

@@ -5,7 +5,7 @@
 
 import { decreasesWithSteps } from '../../src/engines/testing/rates.js';
 import { fails, mutantRunners } from '../../src/engines/testing/vacuity.js';
-import type { Claim } from '../../src/model/definitions/theorem.js';
+import type { Claim } from '../../src/model/definitions/claim.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { caseEntries, drawPool } from '../../src/model/simulation/testCasePool.js';

@@ -4,7 +4,8 @@
 
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { float64 } from '../../numerics/arithmetic.js';
 import { boundTerms, contractionFactor, limitBehavior } from './boundTerms.js';
 import { canonicalSymbol, type SymbolValues } from './formula.js';

@@ -2,7 +2,8 @@
 
 import { DefinitionError } from '../../common/errors.js';
 import { type Demo, parseDemo, readDemo } from '../../engines/reproduce/definition.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { idOf } from '../../model/library/loadTheorem.js';
 import type { DemoSpec } from '../../model/reader/demoSpec.js';
 import type { SurveyExperiment } from '../../model/reader/surveyRow.js';

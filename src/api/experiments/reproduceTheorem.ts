@@ -36,7 +36,8 @@ import {
 import { runUntilDecided, testSeparation } from '../../engines/reproduce/separation.js';
 import { upperBounds } from '../../engines/reproduce/sharedMeasure.js';
 import { soleSymbol } from '../../language/ir/formula.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { generalizationGap } from '../../model/library/measures/generalization.js';
 import { claimStatement } from '../../model/simulation/describe.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';

@@ -6,7 +6,8 @@
 
 import { InstanceError } from '../../common/errors.js';
 import { hallLower, hallUpper } from '../../engines/testing/statistics/limits.js';
-import type { Claim, DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
 import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMutant.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';

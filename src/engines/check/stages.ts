@@ -2,7 +2,8 @@
 
 import { formatRatio } from '../../common/layout.js';
 import { mapWithinBudget } from '../../common/work.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { NoTestCase } from '../../model/simulation/generateTestCase.js';
 import { untestedAssumption } from '../../model/simulation/hypotheses.js';
 import { untestedRandomness } from '../../model/simulation/missingOracles.js';

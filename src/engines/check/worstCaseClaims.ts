@@ -6,7 +6,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import { steps } from '../../common/pluralize.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { WorstCaseClaim } from '../../model/definitions/theorem.js';
+import type { WorstCaseClaim } from '../../model/definitions/claim.js';
 import type { Level } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type ExtremePoint, extremePoints } from '../pep/extremes.js';

@@ -1,6 +1,6 @@
 /** Inverts the bound of a theorem: finds the parameters that guarantee a target in the fewest iterations. */
 
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import { comparer } from '../../model/simulation/compare.js';
 import { brokenConditions } from '../../model/simulation/generateTestCase.js';

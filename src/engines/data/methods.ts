@@ -4,8 +4,9 @@
  */
 
 import { soleSymbol } from '../../language/ir/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Measure } from '../../model/definitions/measure.js';
-import type { Claim, Measurements, Theorem } from '../../model/definitions/theorem.js';
+import type { Measurements, Theorem } from '../../model/definitions/theorem.js';
 import { distanceSquared } from '../../model/library/measures/distances.js';
 import { averageGap, averageIterateGap, gap } from '../../model/library/measures/gaps.js';
 import { claimText } from '../../model/simulation/describe.js';

@@ -10,8 +10,8 @@ import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from
 import type { Expr } from '../../language/ir/nodes.js';
 import { isApply } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Proof } from '../../model/definitions/proof.js';
-import type { Claim } from '../../model/definitions/theorem.js';
 import { variableFor } from '../../model/simulation/describe.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { STARTS } from '../pep/query/symbols.js';

@@ -9,7 +9,7 @@ import { literal } from '../../language/ir/build.js';
 import { operation } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { UNKNOWN } from '../../language/ir/solve.js';
-import { withParameters } from '../../model/definitions/theorem.js';
+import { withParameters } from '../../model/definitions/applyChange.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { minimize } from '../pep/minimize.js';
 import type { Symbols } from '../pep/query/symbols.js';

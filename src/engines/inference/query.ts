@@ -13,7 +13,7 @@ import { type Dimension, isPure, product } from '../../language/ir/dimension.js'
 import { hasPlaceholder, leavesOf, operation, storedTimeOf, symbolic, valueKey } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { UNKNOWN } from '../../language/ir/solve.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { claimNumber } from '../../model/simulation/userTestCase.js';
 import { pose } from '../pep/formulate.js';

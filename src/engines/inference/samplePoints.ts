@@ -9,9 +9,10 @@
 import { InstanceError } from '../../common/errors.js';
 import { type Dimension, isPure } from '../../language/ir/dimension.js';
 import { freeSymbols, numeralValue } from '../../language/ir/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { parameterFormula } from '../../model/definitions/method.js';
 import { checkRule, ruleOf } from '../../model/definitions/parameterRules.js';
-import type { Claim, ParameterRule } from '../../model/definitions/theorem.js';
+import type { ParameterRule } from '../../model/definitions/theorem.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { lookUpAssumption } from '../../model/simulation/registry.js';
 import { pow } from '../../numerics/pow.js';

@@ -3,7 +3,7 @@
 import { UnsupportedError } from '../../common/errors.js';
 import { NOW } from '../../language/ir/build.js';
 import { evaluate, operation, symbolic } from '../../language/ir/formula.js';
-import type { WorstCaseClaim } from '../../model/definitions/theorem.js';
+import type { WorstCaseClaim } from '../../model/definitions/claim.js';
 import type { Level } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { minimize } from './minimize.js';

@@ -3,8 +3,9 @@
 import { apply, COUNTER, HORIZON } from '../../language/ir/build.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { constantIndex, isApply, isSame, isVariable, mentions, references } from '../../language/ir/traverse.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { leavesOf, type Proof } from '../../model/definitions/proof.js';
-import type { Claim, Theorem, TheoremStatement } from '../../model/definitions/theorem.js';
+import type { Theorem, TheoremStatement } from '../../model/definitions/theorem.js';
 import { checkProof, negated, reasonOf, type Verdict } from './checker/check.js';
 import { openCases } from './checker/excludedCases.js';
 import { canonicalKey, type ProofStatement, readStatement } from './checker/statement.js';

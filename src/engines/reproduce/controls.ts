@@ -7,9 +7,10 @@ import { DefinitionError, FormulaError, UnsupportedError } from '../../common/er
 import { formatNumber } from '../../common/layout.js';
 import { suggestKnown } from '../../common/suggestions.js';
 import { literal } from '../../language/ir/build.js';
+import { applyChange } from '../../model/definitions/applyChange.js';
 import type { Method } from '../../model/definitions/method.js';
 import type { Step, Views } from '../../model/definitions/methodContext.js';
-import { type Ablation, applyChange, type Theorem } from '../../model/definitions/theorem.js';
+import type { Ablation, Theorem } from '../../model/definitions/theorem.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import {
   buildSetup,

@@ -12,7 +12,8 @@ import { dimension, sameDimension } from '../../language/ir/dimension.js';
 import { keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { type CaseInput, on } from '../../model/definitions/caseSpec.js';
-import type { Ablation, Claim, DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Ablation, DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
 import type { DemoSpec, Tuning } from '../../model/reader/demoSpec.js';
 import {
   resolveDeclaredCase,

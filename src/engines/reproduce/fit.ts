@@ -4,7 +4,7 @@
  */
 
 import { evaluate } from '../../language/ir/formula.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { fitLine } from '../../numerics/fitLine.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 

@@ -4,7 +4,8 @@
  */
 
 import { freeSymbols, initialKey } from '../../language/ir/formula.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { hypothesisOf, isOfFamily } from '../../model/simulation/hypotheses.js';
 import {
   type ComposedInstance,

@@ -3,8 +3,9 @@
 import { InstanceError } from '../../common/errors.js';
 import { formatValues } from '../../common/layout.js';
 import { freeSymbols } from '../../language/ir/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { parameterFormula } from '../../model/definitions/method.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { excessRisk } from '../../model/library/measures/generalization.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { definedParameters } from '../../model/simulation/bindParameters.js';

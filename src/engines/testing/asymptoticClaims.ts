@@ -4,7 +4,8 @@
  */
 
 import { withBudget, workLeft } from '../../common/work.js';
-import { type AsymptoticClaim, firstAsymptoticIndex } from '../../model/definitions/theorem.js';
+import type { AsymptoticClaim } from '../../model/definitions/claim.js';
+import { firstAsymptoticIndex } from '../../model/definitions/theorem.js';
 import { textsOf } from '../../model/problems/assumption.js';
 import type { TestRunner } from '../../model/simulation/testRunner.js';
 import { buildCounterexample, type ReplaySettings } from './counterexample.js';

@@ -8,7 +8,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { isOutOfWork } from '../../common/work.js';
-import { averagedIn, type Claim } from '../../model/definitions/theorem.js';
+import { averagedIn, type Claim } from '../../model/definitions/claim.js';
 import { scenarioLabel, type TestCase } from '../../model/simulation/prepareTestCase.js';
 import { MAX_TESTS } from '../../model/simulation/samplingSchedule.js';
 import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';

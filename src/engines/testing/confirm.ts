@@ -13,7 +13,7 @@ import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts, isApply } from '../../language/ir/traverse.js';
 import { iterationText } from '../../language/print/notation.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Comparison } from '../../model/simulation/compare.js';
 import {
   type ComparisonMode,

@@ -6,7 +6,7 @@
  */
 
 import { UnsupportedError } from '../../common/errors.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Comparison } from '../../model/simulation/compare.js';
 import { type FailureEvent, probabilityPaths } from '../../model/simulation/exactProbability.js';
 import { buildSetup, type TestCase } from '../../model/simulation/prepareTestCase.js';

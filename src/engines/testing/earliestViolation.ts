@@ -4,7 +4,7 @@
  */
 
 import { isOutOfWork } from '../../common/work.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,

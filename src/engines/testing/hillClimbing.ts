@@ -1,6 +1,6 @@
 /** A local search for a counterexample to a claim that is expected to be false, such as a mutant. */
 
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { TestRunner } from '../../model/simulation/testRunner.js';
 import type { ClaimResult } from './claimResult.js';
 import { search } from './search.js';

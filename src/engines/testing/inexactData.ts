@@ -6,7 +6,8 @@
  * natural scale.
  */
 
-import type { Claim, Measurements } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Measurements } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import type { Comparison } from '../../model/simulation/compare.js';

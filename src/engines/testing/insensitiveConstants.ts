@@ -7,7 +7,7 @@ import { compile, freeSymbols, operation } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, isLiteral, rewrite } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { FLOAT_MARGIN } from '../../model/simulation/tolerances.js';
 import { floatField } from '../../numerics/spaces/float64.js';

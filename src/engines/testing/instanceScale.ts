@@ -1,7 +1,7 @@
 /** Estimates the natural size of a quantity on an instance, which determines its rounding error. */
 
 import { UnitError, unitsOf } from '../../language/check/units.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Objective } from '../../model/problems/problem.js';
 import { buildSetup, factsOf, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { plainKernels } from '../../numerics/kernels.js';

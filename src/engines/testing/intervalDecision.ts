@@ -3,7 +3,7 @@
 import { compile } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isTrue } from '../../language/ir/scalarOperations.js';
-import { averagedIn, type Claim } from '../../model/definitions/theorem.js';
+import { averagedIn, type Claim } from '../../model/definitions/claim.js';
 import { rowScope } from '../../model/simulation/compare.js';
 import type { ComparisonMode, ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import { CERTAIN, pathWeight } from '../../model/simulation/enumerate.js';

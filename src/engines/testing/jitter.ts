@@ -1,6 +1,6 @@
 /** Distinguishes a violation from a rounding error in float64, by perturbing the initial point. */
 
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import {
   type ComparisonMode,

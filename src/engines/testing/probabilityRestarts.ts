@@ -6,7 +6,7 @@
  */
 
 import { WORK_PER_SECOND, workDone, workLeft } from '../../common/work.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
 import { TestRunner } from '../../model/simulation/testRunner.js';
 import { hash } from '../../numerics/random.js';

@@ -1,7 +1,7 @@
 /** Decides whether a bound decreases as the number of iterations grows. */
 
 import { compile, freeSymbols } from '../../language/ir/formula.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import {
   buildSetup,
   floatField,

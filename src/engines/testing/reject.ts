@@ -2,7 +2,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { isOutOfWork } from '../../common/work.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,

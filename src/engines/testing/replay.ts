@@ -3,13 +3,8 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { formulaText } from '../../language/print/formula.js';
 import { iterationText } from '../../language/print/notation.js';
-import {
-  averagedIn,
-  type Claim,
-  firstAsymptoticIndex,
-  isQualitativeLimit,
-  type Theorem,
-} from '../../model/definitions/theorem.js';
+import { averagedIn, type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
+import { firstAsymptoticIndex, type Theorem } from '../../model/definitions/theorem.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,

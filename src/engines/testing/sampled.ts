@@ -12,7 +12,7 @@ import { abortingAfter, noteCutShort, workLeft } from '../../common/work.js';
 import { literal } from '../../language/ir/build.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../../model/definitions/theorem.js';
+import { type Claim, everyRun, hasSamplingBound, needsExactMeans } from '../../model/definitions/claim.js';
 import { generalizationGap } from '../../model/library/measures/generalization.js';
 import { type Comparison, comparer, rowScope, rowScopes } from '../../model/simulation/compare.js';
 import {

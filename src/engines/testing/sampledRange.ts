@@ -3,7 +3,7 @@
 import { DefinitionError, MissingSamplingBound } from '../../common/errors.js';
 import { literal } from '../../language/ir/build.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import { type Claim, everyRun, hasSamplingBound } from '../../model/definitions/theorem.js';
+import { type Claim, everyRun, hasSamplingBound } from '../../model/definitions/claim.js';
 import { comparisonRecords } from '../../model/simulation/comparisonRecords.js';
 import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { FLOAT_SLACK } from '../../model/simulation/tolerances.js';

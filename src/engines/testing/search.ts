@@ -8,7 +8,8 @@
  */
 
 import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../../common/work.js';
-import { type Claim, isQualitativeLimit, type Theorem } from '../../model/definitions/theorem.js';
+import { type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { withLargestSizes } from '../../model/problems/edgeCases.js';
 import { chooseCombinations } from '../../model/simulation/chooseScenarios.js';

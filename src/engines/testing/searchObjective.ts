@@ -7,7 +7,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { abortingAfter, countWork, WORK_PER_TEST_CASE, workDone } from '../../common/work.js';
-import { averagedIn, type Claim } from '../../model/definitions/theorem.js';
+import { averagedIn, type Claim } from '../../model/definitions/claim.js';
 import {
   applicableSteps,
   type ComparisonMode,

@@ -1,6 +1,6 @@
 /** Makes a counterexample small: few iterations, few coordinates and round numbers. */
 import { withBudget, workLeft } from '../../common/work.js';
-import type { Claim } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,

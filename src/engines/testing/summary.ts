@@ -3,7 +3,8 @@
  * and the statistics.
  */
 
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import type { Effort } from '../../model/simulation/effort.js';
 import type { ClaimResult } from './claimResult.js';

@@ -2,7 +2,7 @@
 
 import { UnsupportedError } from '../../common/errors.js';
 import { isOutOfWork, withBudget, workLeft } from '../../common/work.js';
-import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../../model/definitions/theorem.js';
+import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../../model/definitions/claim.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,

@@ -5,7 +5,8 @@ import { dimension, sameDimension, showDimension, standardDimensions } from '../
 import { numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { Claim, ParameterRule } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { ParameterRule } from '../../model/definitions/theorem.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { requirementsOf } from '../../model/simulation/registry.js';
 

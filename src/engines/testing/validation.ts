@@ -3,7 +3,8 @@
 import { DefinitionError } from '../../common/errors.js';
 import { compile } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';
-import type { Claim, Measurements } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Measurements } from '../../model/definitions/theorem.js';
 import { textsOf } from '../../model/problems/assumption.js';
 import { effortOf } from '../../model/simulation/effort.js';
 import { NoTestCase } from '../../model/simulation/generateTestCase.js';

@@ -5,7 +5,8 @@
  */
 
 import type { Notation } from '../../language/ir/nodes.js';
-import type { Relation, Stage } from '../../model/definitions/theorem.js';
+import type { Relation } from '../../model/definitions/claim.js';
+import type { Stage } from '../../model/definitions/theorem.js';
 import type { Axis } from '../../model/problems/assumption.js';
 
 export type Outcome = 'holds' | 'violated' | 'inconclusive';

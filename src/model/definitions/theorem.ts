@@ -4,10 +4,8 @@
  * A measure is a quantity of a run that a claim is about. The horizon T is the number of iterations.
  */
 
-import { DefinitionError } from '../../common/errors.js';
-import { numeralValue, operation, symbolic } from '../../language/ir/formula.js';
 import type { Expr, Notation, Variable } from '../../language/ir/nodes.js';
-import type { Hypothesis, Sort, Statement } from '../../language/ir/statement.js';
+import type { Hypothesis, Statement } from '../../language/ir/statement.js';
 import type { SymbolInfo } from '../../language/ir/symbolTable.js';
 import type { Node } from '../../language/syntax/ast.js';
 import type { Streams } from '../../numerics/random.js';
@@ -17,10 +15,9 @@ import type { InstanceGenerator } from '../problems/generators.js';
 import type { Oracle } from '../problems/oracle.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario, ScenarioInstance } from '../problems/scenario.js';
+import type { AsymptoticClaim, Claim, Quantifier, Relation, WorstCaseClaim } from './claim.js';
 import type { Measure } from './measure.js';
 import type { BoundMethod, ConfiguredMethod, Method } from './method.js';
-import type { Proof } from './proof.js';
-import type { DeclaredStanding } from './standing.js';
 
 /** A parsed and type-checked theorem, as {@link theorem} returns it. */
 export interface Theorem extends TheoremStatement, TheoremTests, TheoremPresentation {}
@@ -177,142 +174,6 @@ export interface TheoremPresentation {
 }
 
 /**
- * In which sense a claim holds.
- *
- * - every-run: in every row of every run.
- * - in-expectation: for the expectation of `left` in each row. Upper bounds need left >= 0. Lower bounds and equalities
- * need an exact expectation, or a declared `range`, `secondMoment` bound or `variance` bound for sampling.
- * - with-probability: it fails with probability at most `delta` in each row, or in any row of a run if `simultaneous`.
- * `over` is the index of those rows, by default k.
- * - almost-surely: for the infinite run. The formulas describe a finite event of probability at most `delta`, which
- * `surrogate` explains in words.
- * - limit: left converges to right. They are compared late in the run, where `when` holds, to the claim's tolerance.
- */
-export type Quantifier<F = Expr> =
-  | { readonly kind: 'every-run' }
-  | {
-      readonly kind: 'in-expectation';
-      /**
-       * Whether the quantity may be negative. Without a declared range, only its exact mean can then be compared.
-       * @internal
-       */
-      readonly isSigned?: true;
-      readonly range?: readonly [F, F];
-      readonly secondMoment?: F;
-      readonly variance?: F;
-      /** Whether the right side is an expectation too. Such a claim is tested only with exact expectations. */
-      readonly isOfBothSides?: boolean;
-      /** The condition of a conditional expectation: the whole run before the last iteration. */
-      readonly given?: 'previous-state';
-      /**
-       * For `min_j E[a_j] <= b`. The left side is then the mean of `min_j a_j`, which is smaller, so a violation of it is one
-       * of the claim. `term` is a_k, and the minimum at iteration k is over the iterations `first` to k - `lag`.
-       */
-      readonly least?: {
-        readonly term: Expr;
-        readonly first: number;
-        readonly lag: number;
-        readonly isSampled?: boolean;
-      };
-    }
-  | {
-      readonly kind: 'with-probability';
-      readonly delta: F;
-      readonly simultaneous?: boolean;
-      readonly over?: string;
-    }
-  | { readonly kind: 'almost-surely'; readonly delta: F; readonly surrogate: string }
-  | { readonly kind: 'limit' };
-
-/** Tests whether a claim must hold for each history of the run up to the last iteration. */
-export const isConditional = ({ quantifier }: Pick<Claim, 'quantifier'>): boolean =>
-  quantifier.kind === 'in-expectation' && quantifier.given !== undefined;
-
-/** Converts the formulas of a quantifier. */
-export function mapQuantifier<F, G>(quantifier: Quantifier<F>, convert: (formula: F) => G): Quantifier<G> {
-  if ('delta' in quantifier) return { ...quantifier, delta: convert(quantifier.delta) };
-  if (quantifier.kind !== 'in-expectation') return quantifier;
-  const { range, secondMoment, variance, ...others } = quantifier;
-  return {
-    ...others,
-    ...(range && { range: [convert(range[0]), convert(range[1])] }),
-    ...(secondMoment && { secondMoment: convert(secondMoment) }),
-    ...(variance && { variance: convert(variance) }),
-  };
-}
-
-export const everyRun: Quantifier = { kind: 'every-run' };
-
-/** The sides of a claim of which the mean is taken. */
-export const averagedIn = ({
-  left,
-  right,
-  quantifier,
-}: Pick<Claim, 'left' | 'right' | 'quantifier'>): readonly Expr[] =>
-  quantifier.kind === 'in-expectation' && quantifier.isOfBothSides ? [left, right] : [left];
-
-/**
- * Tests for two expectations, or for one of a quantity with either sign and no known range. Samples cannot decide such a
- * claim, since the values that matter may be too rare to show.
- */
-export function needsExactMeans(claim: Pick<Claim, 'left' | 'right' | 'quantifier'>): boolean {
-  const { quantifier: q } = claim;
-  return averagedIn(claim).length > 1 || (q.kind === 'in-expectation' && !!q.isSigned && !hasSamplingBound(claim));
-}
-
-/** Tests whether a claim declares a range or a moment of the quantity in its expectation. */
-export const hasSamplingBound = ({ quantifier: q }: Pick<Claim, 'quantifier'>): boolean =>
-  q.kind === 'in-expectation' && (q.range ?? q.secondMoment ?? q.variance) !== undefined;
-
-/** Tests for a limit that does not say from which iteration and how closely it holds. No finite run contradicts it. */
-export const isQualitativeLimit = ({ quantifier, when, tolerance }: Claim): boolean =>
-  quantifier.kind === 'limit' && (when === undefined || tolerance === undefined);
-
-export type Relation = '<=' | '>=' | '=' | '<=>';
-
-/** The formulas of a claim are scalar formulas (`language/ir/formula.ts`) of the constants, parameters and measures. */
-export interface Claim {
-  /** The symbols in which the claim is printed. */
-  readonly notation?: Notation;
-  /** The name of the claim in a theorem with several. Unlike its position, it is stable under edits. */
-  readonly name?: string;
-  /** The claim as its author wrote it, and the parts it was parsed to. Reports use it as long as the parts are unchanged. */
-  readonly original?: { readonly text: string } & Pick<Claim, 'left' | 'is' | 'right' | 'when'>;
-  readonly left: Expr;
-  /** '<=>' compares two conditions. */
-  readonly is: Relation;
-  readonly right: Expr;
-  /** The condition under which the claim applies to a row. Default: all rows. */
-  readonly when?: Expr;
-  /** The assumptions of this claim in addition to the theorem's, such as 'quadratic'. */
-  readonly assumes: readonly Requirement[];
-  readonly quantifier: Quantifier;
-  /** The scale to which the tolerance of an equality is relative. Default: max(|left|, |right|). */
-  readonly scale?: Expr;
-  /** The relative tolerance of an equality. Default: the rounding tolerance of float64. */
-  readonly tolerance?: number;
-  readonly expected: 'holds' | 'violated';
-  /** Whether the left side is a measure that is never negative. */
-  readonly nonNegative: boolean;
-  /** One line in words, for readers. */
-  readonly summary?: string;
-  readonly standing?: DeclaredStanding;
-  readonly proof?: Proof;
-  /** The author's sketch of a proof. */
-  readonly proofSketch?: readonly ReasonedLine[];
-}
-
-/** One step of a proof sketch. It is parsed and typeset, but not verified. */
-export interface ReasonedLine {
-  /** '|∇f(x)|^2 >= 2*mu*(f(x) - f*)' */
-  readonly statement: string;
-  /** Its reason in words, with LaTeX between dollars. */
-  readonly reason: string;
-  /** The names of the assumptions that the step uses. */
-  readonly uses?: readonly string[];
-}
-
-/**
  * How a parameter is chosen: computed by a formula, drawn from a range, or one of a few values.
  *
  * @typeParam F - The type of the formulas. They are source text until they are checked.
@@ -426,40 +287,6 @@ export interface Ablation extends Change {
   readonly on: DeclaredCase | readonly DeclaredCase[];
 }
 
-/** A claim about the exact worst case over the whole class, at the best value of a parameter where one is chosen. */
-export interface WorstCaseClaim {
-  readonly name?: string;
-  /** 'min[c] sup[gap] <= 1.036*D*G/sqrt(T + 1)' */
-  readonly text: string;
-  /** The parameter that is chosen best, for this horizon and these constants. */
-  readonly best?: string;
-  readonly left: Expr;
-  readonly is: Relation;
-  readonly right: Expr;
-  readonly summary?: string;
-  readonly standing?: DeclaredStanding;
-  /** False right sides, each with the reason why it is false. */
-  readonly mutants: readonly { readonly right: Expr; readonly why: string }[];
-}
-
-/** A claim with an unspecified constant: `gap = O(L*D^2/k)` or `gap <= eps after O(L*D^2/eps) steps`. */
-export interface AsymptoticClaim {
-  /** The claim as its author wrote it. */
-  readonly text: string;
-  readonly summary?: string;
-  readonly standing?: DeclaredStanding;
-  readonly notation: 'O' | 'Õ' | 'Θ';
-  /** For an iteration complexity: the symbol of the accuracy. The bound is then a number of iterations. */
-  readonly accuracy?: string;
-  /** The left side, and the argument of O(...) as the right side. */
-  readonly claim: Claim;
-  /** The same for each summand of that argument. */
-  readonly terms: readonly Claim[];
-  /** Returns the ordinary inequality that says that a given constant suffices. */
-  withConstant(constant: number): Claim;
-  readonly mutants: readonly { readonly claim: AsymptoticClaim; readonly reason: string }[];
-}
-
 /** Claims are numbered in the order: ordinary ones, those about `sup[...]`, asymptotic ones. */
 export const firstAsymptoticIndex = ({ claims, worstCaseClaims }: TheoremStatement): number =>
   claims.length + worstCaseClaims.length;
@@ -532,73 +359,6 @@ export interface ConstantFormulas {
   readonly definitions: () => Readonly<Record<string, Expr>>;
   /** The conditions that compare a constant with the value that the author gave it. */
   readonly conditions: readonly Expr[];
-}
-
-/** Returns the statement that some parameters follow their rules. */
-export function statementOfRules(rules: Theorem['parameters']): Statement {
-  const symbols = new Map<string, Sort>();
-  const hypotheses: Hypothesis[] = [];
-  for (const [symbol, tested] of Object.entries(rules)) {
-    const rule = tested.hypothesis ?? tested;
-    if (rule.kind !== 'range') {
-      symbols.set(symbol, rule.kind === 'choice' ? rule : { kind: 'defined', value: rule.formula });
-      continue;
-    }
-    symbols.set(symbol, { kind: rule.isInteger ? 'integer' : 'real' });
-    for (const end of ['low', 'high'] as const) {
-      if (Math.abs(numeralValue(rule[end])) === Infinity) continue;
-      const sides = end === 'low' ? [rule.low, symbolic(symbol)] : [symbolic(symbol), rule.high];
-      const holds = operation(rule.open[end] ? '<' : '<=', ...sides);
-      hypotheses.push({ holds, original: holds, origin: rule[end].span, restricts: symbol });
-    }
-  }
-  return { symbols, hypotheses };
-}
-
-/** Gives some parameters other rules, which replace the hypotheses on them. */
-export function withParameters(theorem: Theorem, rules: Theorem['parameters']): Theorem {
-  const added = statementOfRules(rules);
-  const others = theorem.statement.hypotheses.filter(({ restricts = '' }) => !added.symbols.has(restricts));
-  return {
-    ...theorem,
-    parameters: { ...theorem.parameters, ...rules },
-    statement: {
-      ...theorem.statement,
-      symbols: new Map([...theorem.statement.symbols, ...added.symbols]),
-      hypotheses: [...others, ...added.hypotheses],
-    },
-  };
-}
-
-/**
- * Applies a mutant or an ablation. If it has its own test cases, the claim is tested on them whatever assumptions they
- * satisfy.
- */
-export function applyChange(theorem: Theorem, change: Change & { readonly on?: unknown }): Theorem {
-  const index = change.claim ?? 0;
-  const claim = theorem.claims[index];
-  if (!claim)
-    throw new DefinitionError({
-      where: `theorem "${theorem.title}"`,
-      problem: `there is no claim with index ${index}`,
-      advice: `The indices go from 0 to ${theorem.claims.length - 1}.`,
-    });
-  const { left, is, right, when, quantifier } = change;
-  const less = claim.is === '>=' ? 1 / (change.factor ?? 1) : change.factor;
-  const smaller = change.factor === undefined ? undefined : operation('multiply', less!, claim.right);
-  const edits = Object.fromEntries(
-    Object.entries({ left, is, right: right ?? smaller, when, quantifier }).filter(([, value]) => value !== undefined),
-  );
-  const alone = change.on !== undefined;
-  return {
-    ...withParameters(theorem, change.parameters ?? {}),
-    assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
-    claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
-    method: change.method ?? theorem.method,
-    with: change.with ?? theorem.with,
-    observe: change.observe ?? theorem.observe,
-    checked: (change.method ?? change.with ?? change.observe) ? undefined : theorem.checked,
-  };
 }
 
 /** One equation of a definition, such as x_{t+1} = x_t - eta*A*x_t. The value of a random variable is a `draw`. */

@@ -6,16 +6,10 @@ import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.js'
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { standardSymbols } from '../../language/ir/symbolTable.js';
 import type { CaseInput } from '../definitions/caseSpec.js';
+import { averagedIn, type Claim, isConditional } from '../definitions/claim.js';
 import type { Measure } from '../definitions/measure.js';
 import { type BoundMethod, parameterFormula } from '../definitions/method.js';
-import {
-  averagedIn,
-  type CheckedFormulas,
-  type Claim,
-  type ConstantFormulas,
-  isConditional,
-  type Theorem,
-} from '../definitions/theorem.js';
+import type { CheckedFormulas, ConstantFormulas, Theorem } from '../definitions/theorem.js';
 import { gap } from '../library/measures/gaps.js';
 import { gradientNormSquared } from '../library/measures/gradients.js';
 import { requirement } from '../problems/assumption.js';

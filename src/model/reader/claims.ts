@@ -23,7 +23,7 @@ import {
 } from '../../language/ir/traverse.js';
 import type { ClaimNode } from '../../language/syntax/ast.js';
 import { fail, type Source } from '../../language/syntax/source.js';
-import { everyRun, type Quantifier, type Relation } from '../definitions/theorem.js';
+import { everyRun, type Quantifier, type Relation } from '../definitions/claim.js';
 import { type ClaimFormulas, checkScalar, type TheoremSubject } from './subject.js';
 
 /** The two sides of a claim, its condition, and the sense in which it holds. */

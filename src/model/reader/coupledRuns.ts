@@ -22,7 +22,8 @@ import type { Expr, ExprOf, UpdateRule, Variable } from '../../language/ir/nodes
 import { isQuery, isVariable, mentions, rewrite, subexpressions } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
 import { TextPrinter } from '../../language/print/text.js';
-import type { Claim, Theorem } from '../definitions/theorem.js';
+import type { Claim } from '../definitions/claim.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { argumentStability } from '../library/measures/generalization.js';
 import { textsOf } from '../problems/assumption.js';
 import { parseReading } from './parseReading.js';

@@ -3,7 +3,8 @@
 import { DefinitionError } from '../../common/errors.js';
 import { freeSymbols, isAffine } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
-import type { Claim, Theorem } from '../definitions/theorem.js';
+import type { Claim } from '../definitions/claim.js';
+import type { Theorem } from '../definitions/theorem.js';
 
 /** @throws {@link DefinitionError} unless each estimate occurs only linearly, in an expectation on the left side. */
 export function expectAveragedEstimates(

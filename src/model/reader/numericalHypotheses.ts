@@ -15,8 +15,9 @@ import { contains, isApply, mentions, references, rewrite } from '../../language
 import { statementTexts } from '../../language/print/statement.js';
 import { TextPrinter } from '../../language/print/text.js';
 import { fail } from '../../language/syntax/source.js';
+import { statementOfRules } from '../definitions/applyChange.js';
 import { checkRule, ruleOf } from '../definitions/parameterRules.js';
-import { type Proposals, statementOfRules } from '../definitions/theorem.js';
+import type { Proposals } from '../definitions/theorem.js';
 import { requirement } from '../problems/assumption.js';
 import type { Default } from './defaults.js';
 import type { GivenData } from './givenData.js';

@@ -4,7 +4,7 @@ import { DefinitionError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { checkDefinition } from '../../common/validateFields.js';
 import { parseClaim } from '../../language/syntax/parser.js';
-import type { ReasonedLine } from '../definitions/theorem.js';
+import type { ReasonedLine } from '../definitions/claim.js';
 import { LINE_FIELDS } from './theoremSpec.js';
 
 /** A sketch must be short enough to read at a glance. */

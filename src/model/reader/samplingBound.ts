@@ -9,7 +9,7 @@ import { formulaText } from '../../language/print/formula.js';
 import type { Node } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { fail, type Source } from '../../language/syntax/source.js';
-import type { Quantifier } from '../definitions/theorem.js';
+import type { Quantifier } from '../definitions/claim.js';
 import type { ReadClaim } from './claims.js';
 import type { TheoremSubject } from './subject.js';
 

@@ -4,7 +4,9 @@
  */
 
 import { keysOfMeasure } from '../../language/ir/formula.js';
-import { applyChange, type Change, type Claim, type Theorem } from '../definitions/theorem.js';
+import { applyChange } from '../definitions/applyChange.js';
+import type { Claim } from '../definitions/claim.js';
+import type { Change, Theorem } from '../definitions/theorem.js';
 import { type TheoremUnderTest, theoremUnderTest } from './prepareTestCase.js';
 
 /** Expands a change that applies to any claim into one change for each claim that should hold. */

@@ -10,7 +10,8 @@ import { withoutRegularizer } from '../../language/ir/rewrites.js';
 import { isApply, isLiteral, rewrite, substitute, timeOf } from '../../language/ir/traverse.js';
 import { LatexPrinter } from '../../language/print/latex.js';
 import { nameLatex, relationSign, standardLatex } from '../../language/print/latexLayout.js';
-import type { Claim, Theorem } from '../definitions/theorem.js';
+import type { Claim } from '../definitions/claim.js';
+import type { Theorem } from '../definitions/theorem.js';
 import { hasFact } from '../problems/assumption.js';
 import { variableFor } from './describe.js';
 

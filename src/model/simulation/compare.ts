@@ -11,7 +11,8 @@ import { countWork } from '../../common/work.js';
 import { compile, freeSymbols, previousKeys } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import { type Claim, isQualitativeLimit, type Measurements } from '../definitions/theorem.js';
+import { type Claim, isQualitativeLimit } from '../definitions/claim.js';
+import type { Measurements } from '../definitions/theorem.js';
 import { assumedName, floatField, roughField } from './prepareTestCase.js';
 import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from './tolerances.js';
 

@@ -11,16 +11,9 @@ import type { Expr, Notation, Reference } from '../../language/ir/nodes.js';
 import { symbolFor } from '../../language/ir/symbols.js';
 import { formulaText } from '../../language/print/formula.js';
 import { startConstantText } from '../../language/print/notation.js';
+import type { Claim, Quantifier } from '../definitions/claim.js';
 import { printRule } from '../definitions/parameterRules.js';
-import type {
-  Change,
-  Claim,
-  ParameterRule,
-  Quantifier,
-  Theorem,
-  TheoremPresentation,
-  TheoremStatement,
-} from '../definitions/theorem.js';
+import type { Change, ParameterRule, Theorem, TheoremPresentation, TheoremStatement } from '../definitions/theorem.js';
 import { isOfFamily } from './hypotheses.js';
 
 /** Returns a claim without its condition, such as 'gap <= L*D^2/(4*k*h + 2)'. */

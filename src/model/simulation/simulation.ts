@@ -4,7 +4,7 @@ import { UnsupportedError } from '../../common/errors.js';
 import { literal } from '../../language/ir/build.js';
 import { compile } from '../../language/ir/formula.js';
 import { type Moments, moments } from '../../numerics/sampleMoments.js';
-import { averagedIn, type Claim } from '../definitions/theorem.js';
+import { averagedIn, type Claim } from '../definitions/claim.js';
 import { rowScope } from './compare.js';
 import { type ComparisonRecord, comparisonRecords } from './comparisonRecords.js';
 import { type EffortOptions, effortOf } from './effort.js';

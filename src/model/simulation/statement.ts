@@ -8,19 +8,18 @@ import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { formulaText } from '../../language/print/formula.js';
 import { statementTexts } from '../../language/print/statement.js';
-import { type Citation, citation } from '../definitions/reference.js';
-import { type Standing, standingOf } from '../definitions/standing.js';
+import { applyChange } from '../definitions/applyChange.js';
 import {
   type AsymptoticClaim,
-  applyChange,
   type Claim,
-  type DeclaredCase,
   mapQuantifier,
   type Quantifier,
   type Relation,
-  type Theorem,
   type WorstCaseClaim,
-} from '../definitions/theorem.js';
+} from '../definitions/claim.js';
+import { type Citation, citation } from '../definitions/reference.js';
+import { type Standing, standingOf } from '../definitions/standing.js';
+import type { DeclaredCase, Theorem } from '../definitions/theorem.js';
 import { isCondition, textsOf } from '../problems/assumption.js';
 import { statedAssumption } from '../problems/statedAssumption.js';
 import { Typesetter } from './claimLatex.js';

@@ -8,7 +8,8 @@
 
 import * as fc from 'fast-check';
 import { hash } from '../../numerics/random.js';
-import { type DeclaredCase, isConditional, needsExactMeans } from '../definitions/theorem.js';
+import { isConditional, needsExactMeans } from '../definitions/claim.js';
+import type { DeclaredCase } from '../definitions/theorem.js';
 import { type Requirement, requirement } from '../problems/assumption.js';
 import { readUpperCurvature } from '../problems/conditions/upperCurvature.js';
 import { chooseCombinations } from './chooseScenarios.js';

@@ -9,7 +9,7 @@ import { UnsupportedError } from '../../common/errors.js';
 import { isAffine } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { type Streams, streamsByRun, watchedStreams } from '../../numerics/random.js';
-import { isConditional } from '../definitions/theorem.js';
+import { isConditional } from '../definitions/claim.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { checkpoints, Ensemble } from './ensemble.js';

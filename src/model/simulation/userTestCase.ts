@@ -9,7 +9,8 @@
 import { formatValue, InstanceError } from '../../common/errors.js';
 import { listed } from '../../common/suggestions.js';
 import { number, recordOf } from '../../common/validateFields.js';
-import { type Claim, type DeclaredCase, firstAsymptoticIndex } from '../definitions/theorem.js';
+import type { Claim } from '../definitions/claim.js';
+import { type DeclaredCase, firstAsymptoticIndex } from '../definitions/theorem.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { checkHypotheses } from '../problems/generators.js';
 import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';

@@ -5,7 +5,7 @@ import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from 
 import type { CaseDescription, Counterexample } from '../../engines/testing/verdict.js';
 import type { Notation } from '../../language/ir/nodes.js';
 import { inUserSymbols, startText } from '../../language/print/notation.js';
-import type { Relation } from '../../model/definitions/theorem.js';
+import type { Relation } from '../../model/definitions/claim.js';
 import { AXES } from '../../model/problems/assumption.js';
 import type { ComposedInstance } from '../../model/simulation/prepareTestCase.js';
 import { formatData, formatFields, isRecord } from './data.js';

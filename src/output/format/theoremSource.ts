@@ -3,8 +3,8 @@
 import type { AskResult } from '../../api/ask.js';
 import { InstanceError } from '../../common/errors.js';
 import { formulaText } from '../../language/print/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Proof } from '../../model/definitions/proof.js';
-import type { Claim } from '../../model/definitions/theorem.js';
 import { claimText } from '../../model/simulation/describe.js';
 import { sourceStrings } from './sourceStrings.js';
 

@@ -1,7 +1,8 @@
 /** Writes a claim as a LaTeX theorem environment that a reader can copy. */
 
+import type { Claim } from '../../model/definitions/claim.js';
 import { citation } from '../../model/definitions/reference.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import type { Library } from '../../model/simulation/registry.js';
 import type { DisplayedClaim } from './displayedClaim.js';

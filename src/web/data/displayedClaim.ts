@@ -12,7 +12,8 @@ import { formulaText } from '../../language/print/formula.js';
 import type { LatexPrinter } from '../../language/print/latex.js';
 import { PRECEDENCE, relationSign, within } from '../../language/print/latexLayout.js';
 import { tidyForDisplay } from '../../language/print/tidy.js';
-import type { Claim, DefiningLine, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { DefiningLine, Theorem } from '../../model/definitions/theorem.js';
 import { claimExpression, Typesetter } from '../../model/simulation/claimLatex.js';
 import { isRoundingGuard } from './typeset.js';
 

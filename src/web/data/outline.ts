@@ -1,8 +1,9 @@
 /** Summarizes a proof in a few lines: its invariant, and the inequalities that a step uses. */
 
 import { caseOutline } from '../../engines/proofs/latex.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import type { Proof } from '../../model/definitions/proof.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 
 /** A line of an argument, with its reason. */
 export interface OutlineLine {

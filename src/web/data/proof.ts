@@ -3,7 +3,8 @@
 import { mathml } from '../../common/mathml.js';
 import { proofLatex } from '../../engines/proofs/latex.js';
 import type { Verdict } from '../../engines/testing/verdict.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import type { ProofEntry } from './data.js';
 import { typesetText } from './typesetText.js';
 

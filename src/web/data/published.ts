@@ -1,7 +1,7 @@
 /** Finds the origin of a known false claim. */
 
+import type { Claim } from '../../model/definitions/claim.js';
 import { citation } from '../../model/definitions/reference.js';
-import type { Claim } from '../../model/definitions/theorem.js';
 import type { Library } from '../../model/simulation/registry.js';
 import type { Published } from './data.js';
 import { prose } from './prose.js';

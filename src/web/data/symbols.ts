@@ -6,7 +6,8 @@
 import { mathml } from '../../common/mathml.js';
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
-import type { Claim, Theorem } from '../../model/definitions/theorem.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import type { Requirement } from '../../model/problems/assumption.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';

@@ -1,7 +1,9 @@
 /** Pairs of a false variant of a handbook theorem and a proof that is a small change to the proof of the true one. */
 
+import { applyChange } from '../../../src/model/definitions/applyChange.js';
+import type { Claim } from '../../../src/model/definitions/claim.js';
 import type { Proof } from '../../../src/model/definitions/proof.js';
-import { applyChange, type Claim, type Theorem } from '../../../src/model/definitions/theorem.js';
+import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { library } from '../../support/library.js';
 

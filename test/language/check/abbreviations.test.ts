@@ -2,7 +2,7 @@ import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
 import { theorem } from '../../../src/index.js';
 import { formulaText } from '../../../src/language/print/formula.js';
-import { mapQuantifier } from '../../../src/model/definitions/theorem.js';
+import { mapQuantifier } from '../../../src/model/definitions/claim.js';
 import { claimText } from '../../../src/model/simulation/describe.js';
 
 const claimOf = (claim: string) =>

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFormula } from '../../../src/language/check/formula.js';
-import { type Claim, everyRun, type Relation } from '../../../src/model/definitions/theorem.js';
+import { type Claim, everyRun, type Relation } from '../../../src/model/definitions/claim.js';
 import { type Comparison, comparer } from '../../../src/model/simulation/compare.js';
 import { floatField, preciseField } from '../../../src/model/simulation/prepareTestCase.js';
 

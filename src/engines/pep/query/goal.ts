@@ -6,7 +6,7 @@
  */
 
 import { UnsupportedError } from '../../../common/errors.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { Condition } from '../classes/functionClass.js';
 import type { Functions } from '../functions/functions.js';

@@ -6,8 +6,9 @@
 import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
 import { freeSymbols, keysOfMeasure, previousKey } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import type { Measure } from '../../../model/definitions/measure.js';
-import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
 import { type Assumption, distinctRequirements, type Requirement } from '../../../model/problems/assumption.js';
 import { describeHypothesis, isOfFamily } from '../../../model/simulation/hypotheses.js';
 import { resolveDeclaredCase, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';

@@ -7,8 +7,9 @@
  */
 import { countWork } from '../../../common/work.js';
 import { freeSymbols } from '../../../language/ir/formula.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import { parameterFormula } from '../../../model/definitions/method.js';
-import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
 import { sample } from '../../../model/problems/generators.js';
 import type { Scale, Scenario } from '../../../model/problems/scenario.js';
 import { leastOf } from '../../../model/simulation/comparisonRecords.js';

@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { countWork, WORK_PER_SECOND, workDone } from '../../../common/work.js';
-import { type Claim, isQualitativeLimit } from '../../../model/definitions/theorem.js';
+import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.js';
 import { claimedHorizons } from '../../../model/simulation/hypotheses.js';
 import type { TestCase, TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import type { Entry } from '../../../model/simulation/testRunner.js';

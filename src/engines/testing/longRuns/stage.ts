@@ -7,7 +7,8 @@
 
 import { withBudget } from '../../../common/work.js';
 import { userName } from '../../../language/ir/symbols.js';
-import type { Claim, Theorem } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
+import type { Theorem } from '../../../model/definitions/theorem.js';
 import { writtenText } from '../../../model/simulation/describe.js';
 import { isOfFamily } from '../../../model/simulation/hypotheses.js';
 import type { TestCase } from '../../../model/simulation/prepareTestCase.js';

@@ -1,8 +1,8 @@
 /** Screens a test case with a few runs in float64. This decides nothing, but selects what is worth a test. */
 import { abortingAfter, workDone } from '../../../common/work.js';
 import { compile } from '../../../language/ir/formula.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import type { Method } from '../../../model/definitions/method.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
 import { type Comparer, comparer, rowScopes } from '../../../model/simulation/compare.js';
 import {
   buildSetup,

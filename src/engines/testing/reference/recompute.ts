@@ -7,7 +7,7 @@
 import type { BigNumber } from 'mathjs';
 import { UnsupportedError } from '../../../common/errors.js';
 import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import { claimText } from '../../../model/simulation/describe.js';
 import { interpretField } from '../../../model/simulation/interpret.js';
 import {

@@ -12,7 +12,7 @@
 import { isOutOfWork, noteCutShort, workLeft } from '../../../common/work.js';
 import { UnitError } from '../../../language/check/units.js';
 import { freeSymbols } from '../../../language/ir/formula.js';
-import type { AsymptoticClaim, Claim } from '../../../model/definitions/theorem.js';
+import type { AsymptoticClaim, Claim } from '../../../model/definitions/claim.js';
 import type { Scale } from '../../../model/problems/scenario.js';
 import { withOnlyClaim } from '../../../model/simulation/applyMutant.js';
 import { LEVELS } from '../../../model/simulation/effort.js';

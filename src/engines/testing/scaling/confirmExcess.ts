@@ -3,7 +3,7 @@
  * every other stage, it must be confirmed in high precision or by a statistical test.
  */
 import { UnsupportedError } from '../../../common/errors.js';
-import { averagedIn, type Claim } from '../../../model/definitions/theorem.js';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
 import { comparisonRecords } from '../../../model/simulation/comparisonRecords.js';
 import { buildSetup, scenarioLabel, type TestCase } from '../../../model/simulation/prepareTestCase.js';
 import { type Entry, TestRunner } from '../../../model/simulation/testRunner.js';

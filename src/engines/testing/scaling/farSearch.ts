@@ -7,7 +7,7 @@
  * excess is a ratio above 1. Budgets and sizes are in iterations of a method with one short vector.
  */
 import { isOutOfWork } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import { withOnlyClaim } from '../../../model/simulation/applyMutant.js';
 import { claimedHorizons } from '../../../model/simulation/hypotheses.js';
 import { buildSetup } from '../../../model/simulation/prepareTestCase.js';

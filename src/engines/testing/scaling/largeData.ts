@@ -6,7 +6,7 @@
  * a piecewise geometric sequence that a local search tunes.
  */
 import { abortingAfter, isOutOfWork, workDone } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import type { GeneratorForm } from '../../../model/problems/generators.js';
 import { SEGMENT_FIELDS, segmentSequence } from '../../../model/problems/segments.js';
 import { chooseParameters } from '../../../model/simulation/generateTestCase.js';

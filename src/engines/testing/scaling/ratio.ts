@@ -5,7 +5,7 @@
  * ratio is the number of iterations over the number that the bound allows for the accuracy that was reached.
  */
 
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import { type Comparer, comparer, rowScope } from '../../../model/simulation/compare.js';
 import {
   buildSetup,

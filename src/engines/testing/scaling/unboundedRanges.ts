@@ -6,7 +6,7 @@
  */
 
 import { isOutOfWork } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/theorem.js';
+import type { Claim } from '../../../model/definitions/claim.js';
 import type { TestCase } from '../../../model/simulation/prepareTestCase.js';
 import type { Entry, TestRunner } from '../../../model/simulation/testRunner.js';
 import { hash, type Stream, stream } from '../../../numerics/random.js';
