@@ -4,7 +4,7 @@ import { type MethodRow, on } from 'boundlab';
 import { unevenSlopes } from 'boundlab/scenarios';
 import { overfitting, withinOneEpoch } from './shared/generalization.js';
 import { alternatingSlopes, alternatingTargets, noise, nonConvex } from './shared/problems.js';
-import { againstExamples, againstK, logGrid } from './shared/sweeps.js';
+import { againstExamples, againstK } from './shared/sweeps.js';
 
 export default {
   name: 'AdaGrad',
@@ -105,7 +105,7 @@ export default {
       note: '1,000 linear losses on a cube, from its worst corner. The slope of coordinate i alternates in sign, and has a size of about 1/i.',
       caveat:
         'The problem is chosen for AdaGrad. On a fixed sum of absolute values with these scales, one tuned step size can be better.',
-      retune: { eta: logGrid(0.001, 20) },
+      retune: { eta: [0.02, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 2] },
     },
   ],
   sweeps: [

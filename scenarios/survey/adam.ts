@@ -112,7 +112,7 @@ export default {
       ablation: 'no maximum',
       without: 'maximum',
       on: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { alpha: 0.5, beta1: 0, beta2: 0.1 }),
-      sweep: { k: [300, 3e5] },
+      sweep: { k: [100, 1e5] },
       points: 7,
       xLabel: 'iterations',
       yLabel: 'regret',

@@ -15,7 +15,7 @@ const TAILED_CLIQUE: readonly (readonly [number, number])[] = [
 
 const AGAINST_LEADER_WEIGHT: LabeledDemo = {
   sweep: { omega: [0, 0.3] },
-  runs: 3,
+  runs: 2,
   xScale: 'linear',
   xLabel: 'weight of the leaders',
   yLabel: 'relative gap of worst node',

@@ -16,7 +16,7 @@ import {
 import { Network, outputsOf } from './shared/network.js';
 
 const distillation = ({ width }: NetworkSize): Finding => ({
-  headline: 'Soft labels teach more per example',
+  headline: 'Soft labels teach more if there are few examples',
   theorem: 'model-compression/distillation-linear-student-projection',
   label: 'soft labels',
   ablation: 'hard labels',

@@ -105,6 +105,7 @@ export default {
       claim: 'center',
       observe: observeNoisyWorker,
       sweep: { noise: [1, 1000] },
+      points: 5,
       runs: 2,
       xLabel: 'noise of one worker',
       yLabel: 'gradient norm of center',

@@ -127,7 +127,7 @@ export default {
       note: 'A quadratic in 300 dimensions, with exact line search and a memory of 3 pairs. Iterations are counted until the error has fallen by a factor of a million.',
       caveat:
         'On a quadratic with exact line search, L-BFGS equals conjugate gradients. The bound does not extend to other functions. Steepest descent with slightly shortened steps gains most of this.',
-      retune: { relaxation: [0.5, 0.7, 0.8, 0.9, 0.95, 1, 1.5, 1.9] },
+      retune: { relaxation: [0.5, 0.7, 0.8, 0.85, 0.9, 0.93, 0.95, 0.98, 1, 1.5, 1.9] },
     },
   ],
 } satisfies MethodRow;

@@ -38,7 +38,7 @@ function countForOneNumber(target: number, eps: number, draw: () => number, rang
 }
 
 const lotteryTickets = ({ width }: NetworkSize): Finding => ({
-  headline: 'A few random weights contain each trained one',
+  headline: 'A few random weights contain most trained ones',
   theorem: 'model-compression/lottery-ticket-subset-sum',
   label: 'keep a subset',
   ablation: 'keep one',
@@ -82,7 +82,7 @@ const lotteryTickets = ({ width }: NetworkSize): Finding => ({
 });
 
 const rewinding = ({ width }: NetworkSize): Finding => ({
-  headline: 'A pruned network trains best from its own initial weights',
+  headline: 'A pruned network trains better from its own initial weights',
   theorem: 'model-compression/lottery-ticket-subset-sum',
   label: 'own start',
   ablation: 'new start',

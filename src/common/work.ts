@@ -27,7 +27,11 @@ let budget = { end: Number.POSITIVE_INFINITY, isCutShort: false };
 
 class Aborted extends Error {}
 
-/** @param amount - A nonnegative integer. */
+/**
+ * Adds to the work that budgets limit. One float64 operation counts 3.
+ *
+ * @param amount - A nonnegative integer.
+ */
 export function countWork(amount: number): void {
   if ((counter.remaining -= amount) < 0) renew();
 }

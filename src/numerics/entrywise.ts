@@ -13,7 +13,9 @@ export type Entry = LoopEntry<(typeof VECTORS)[number], number>;
 
 /** The entry of the point. */
 export const X: Entry = { vector: 'x' };
+/** The entry of the vector of coefficients. */
 export const COEFFICIENT: Entry = { vector: 'coefficients' };
+/** Applies an operation of the fused loops to entries. */
 export const op = (apply: string, ...args: Entry[]): Entry => ({ apply, args });
 
 type VectorMap = (x: View, out: View) => void;
@@ -26,6 +28,7 @@ export type EntrywiseLoop = (
   fallback: VectorMap,
 ) => VectorMap;
 
+/** Compiles the formula of one entry into a loop over a vector. */
 export function entrywise(value: Entry): EntrywiseLoop {
   const loop = [{ out: 'out' as const, value }];
   const program: Program<string, number> = {

@@ -14,6 +14,7 @@ export function gram(rows: Rows, weights: readonly number[] = rows.map(() => 1))
   );
 }
 
+/** Returns the transpose of a matrix. */
 export function transposed(rows: Rows): number[][] {
   return rows[0].map((_, j) => rows.map((row) => row[j]));
 }

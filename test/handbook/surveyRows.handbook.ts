@@ -49,7 +49,11 @@ describe('a finding', () => {
       expect(gridPoints(finding.retune), 'Run npm run survey:tune -- ROW.').toContainEqual(storedTuning(finding));
   });
 
-  it.each(byRun({ regular: ['gd', 'momentum', 'downpour'], nightly: rows }))('of %s stores the best point', (row) => {
+  const surviving = rows.filter((row) =>
+    storedResults.experiments[row]?.some(({ retuning }) => retuning === 'survives'),
+  );
+
+  it.each(byRun({ regular: surviving, nightly: rows }))('of %s stores the best point', (row) => {
     for (const finding of listFindings(row).filter(({ retune }) => retune))
       expect(searchGrid(finding, 1)).toEqual(storedTuning(finding));
   });
@@ -59,6 +63,11 @@ describe('a finding', () => {
     ['momentum', 'survives'],
   ])('of %s has the result "%s"', (row, retuning) => {
     expect(runFinding(row, listFindings(row)[0], 1).experiment).toMatchObject({ status: 'separated', retuning });
+  });
+
+  it('keeps the decay of a step size that it tunes, so that Adam with a long memory catches up with AMSGrad', () => {
+    const finding = listFindings('adam').find(({ theorem }) => theorem === 'adam/amsgrad-regret')!;
+    expect(runFinding('adam', finding, 1).experiment.retuning).toBe('catches up');
   });
 
   it('cannot tune a parameter that its ablation lacks', () => {

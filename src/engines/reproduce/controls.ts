@@ -7,8 +7,9 @@ import { DefinitionError, FormulaError, UnsupportedError } from '../../common/er
 import { formatNumber } from '../../common/layout.js';
 import { suggestKnown } from '../../common/suggestions.js';
 import { literal } from '../../language/ir/build.js';
+import { freeSymbols, withValue } from '../../language/ir/formula.js';
 import { applyChange } from '../../model/definitions/applyChange.js';
-import type { Method } from '../../model/definitions/method.js';
+import { type Method, parameterFormula } from '../../model/definitions/method.js';
 import type { Step, Views } from '../../model/definitions/methodContext.js';
 import type { Ablation, Theorem } from '../../model/definitions/theorem.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
@@ -111,7 +112,10 @@ export function runRetuned(sweep: Sweep, ablation: Ablation): ControlResult[] {
         const problem = `the ablation has no parameter "${parameter}"`;
         throw new DefinitionError({ where: demo.where, problem, advice: suggestKnown(parameter, known) });
       }
-      tuned[parameter] = literal(value);
+      // A schedule such as alpha/sqrt(k + 1) keeps its decay.
+      const formula = parameterFormula({ method: method!, with: formulas }, parameter);
+      const isScaled = freeSymbols(formula).includes(parameter);
+      tuned[parameter] = isScaled ? withValue(formula, parameter, literal(value)) : literal(value);
     }
     const prepareTuned = (testCase: TestCase) => prepareWith(demo, testCase, { method, with: tuned });
     return measure(sweep, { name, kind: 'part', prepare: prepareTuned }) ?? [];

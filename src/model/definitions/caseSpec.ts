@@ -19,6 +19,7 @@ export interface CaseSpec {
   /** The parameters that depend on the problem's constants, such as { eta: '1/L' }. */
   readonly formulas?: Readonly<Record<string, string>>;
 }
+/** An instance of a scenario, or a result of `on`. */
 export type CaseInput = ScenarioInstance | CaseSpec;
 type Lists = Readonly<Record<string, Table>>;
 type Table = readonly number[] | readonly Table[];

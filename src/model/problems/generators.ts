@@ -57,6 +57,7 @@ export type GeneratorForm =
     };
 
 export type Sizes = Readonly<Record<string, number>>;
+/** The type of the instances of a generator. */
 export type Data<S> = S extends InstanceGenerator<infer T> ? T : never;
 
 /**

@@ -125,6 +125,7 @@ export function summarizeSurvey(results: readonly SurveyLine[], left = 0): strin
   const passed = claims.filter(({ verdict }) => verdict === 'holds');
   const experiments = results.flatMap((result) => (isTheorem(result) ? [] : result.experiment.status));
   const count = (status: string): number => experiments.filter((other) => other === status).length;
+  const surviving = results.filter((result) => !isTheorem(result) && result.experiment.retuning === 'survives');
   const observations = count('measured');
   const stored = results.filter((result) => result.stored && !isImplied(result)).length;
   const counts = [
@@ -132,7 +133,7 @@ export function summarizeSurvey(results: readonly SurveyLine[], left = 0): strin
     claims.length > 0 &&
       `${passed.length} of ${plural(claims.length, 'claim')} passed (${passed.filter(({ proved }) => proved).length} proved)`,
     experiments.length > observations &&
-      `${count('separated')} of ${plural(experiments.length - observations, 'ablation')} separated`,
+      `${count('separated')} of ${plural(experiments.length - observations, 'ablation')} separated (${surviving.length} also if retuned)`,
     observations > 0 && plural(observations, 'observation'),
   ];
   const outcome = overallOutcome(results);

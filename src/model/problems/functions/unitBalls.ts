@@ -11,6 +11,7 @@ type Steepest = NonNullable<Problem['steepest']>;
 
 /** The names of the matrix norms: the spectral norm, the largest absolute entry, and the Frobenius norm. */
 export const NORMS = ['spectral', 'entries', 'euclidean'] as const;
+/** The name of a matrix norm. */
 export type Norm = (typeof NORMS)[number];
 
 /** Returns the largest squared Frobenius norm in a norm's unit ball of m by n matrices. */
