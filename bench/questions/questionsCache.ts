@@ -38,16 +38,16 @@ export class TimedWork implements ResultCache {
   }
 
   get(name: string): unknown {
-    const one = this.known.get(name);
-    if (!one) this.missed = clock();
-    else if (!this.counted.has(name)) this.began -= one.seconds;
+    const entry = this.known.get(name);
+    if (!entry) this.missed = clock();
+    else if (!this.counted.has(name)) this.began -= entry.seconds;
     this.counted.add(name);
-    return one?.result;
+    return entry?.result;
   }
 
   set(name: string, result: unknown): void {
-    const one = { name, result, seconds: clock() - this.missed };
-    this.known.set(name, one);
-    appendFileSync(this.file, `${JSON.stringify(one)}\n`);
+    const entry = { name, result, seconds: clock() - this.missed };
+    this.known.set(name, entry);
+    appendFileSync(this.file, `${JSON.stringify(entry)}\n`);
   }
 }

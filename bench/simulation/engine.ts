@@ -14,7 +14,8 @@ import { gap } from '../../src/model/library/measures/gaps.js';
 import { gradientDescent, stochasticGradientDescent } from '../../src/model/library/methods/gradientSteps.js';
 import { at } from '../../src/model/problems/scenario.js';
 import { theorem } from '../../src/model/reader/theorem.js';
-import { composeInstance, prepare, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
+import { composeInstance, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { simulation } from './leastSquares.js';
 

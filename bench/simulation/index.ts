@@ -107,12 +107,12 @@ export async function simulationBench(): Promise<string> {
       return [String(d), (1e3 / ours.nanoseconds).toFixed(1), rate(c), rate(numpy), ratio(c), ratio(numpy), agree];
     });
     const job = { ...jobOf(20), windows: 20 };
-    const one = await throughput(program, job, 1);
-    const two = await throughput(program, job, 2);
+    const oneWorkerRate = await throughput(program, job, 1);
+    const twoWorkerRate = await throughput(program, job, 2);
     return [
       `Least-squares SGD, n = ${EQUATIONS}, one thread, restarted every 1000 iterations, three scenarios mixed. The rates are in millions of iterations per second.`,
       table(['d', 'boundlab', 'C', 'NumPy', 'time / C', 'time / NumPy', 'same sums as C'], rows),
-      `Two workers do ${(two / one).toFixed(2)} times the work of one (d = 20).`,
+      `Two workers do ${(twoWorkerRate / oneWorkerRate).toFixed(2)} times the work of one (d = 20).`,
     ].join('\n\n');
   } finally {
     rmSync(folder, { recursive: true, force: true });

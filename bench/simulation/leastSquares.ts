@@ -7,12 +7,8 @@ import { ridges } from '../../src/model/problems/functions/ridges.js';
 import { integer, record } from '../../src/model/problems/generators.js';
 import { noise, scenario } from '../../src/model/problems/scenario.js';
 import { theorem } from '../../src/model/reader/theorem.js';
-import {
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-  theoremUnderTest,
-} from '../../src/model/simulation/prepareTestCase.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
+import { type TestCase, type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { type Stream, seededStreams, stream } from '../../src/numerics/random.js';
 
 export const EQUATIONS = 500;

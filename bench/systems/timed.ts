@@ -7,7 +7,8 @@ import { chooseProblems } from '../../src/engines/reproduce/problems.js';
 import type { MethodText } from '../../src/model/definitions/method.js';
 import { svrg } from '../../src/model/library/methods/varianceReduction.js';
 import { specOf, theorem } from '../../src/model/reader/theorem.js';
-import { prepare, type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
 
 export interface Measured {

@@ -34,9 +34,10 @@ import { testClaim } from '../engines/testing/testClaim.js';
 import { arbitraryOf } from '../model/problems/generators.js';
 import { claimStatement } from '../model/simulation/describe.js';
 import { effortOf } from '../model/simulation/effort.js';
-import { scenarioCombinations, TestCaseArbitrary } from '../model/simulation/generateTestCase.js';
+import { TestCaseArbitrary } from '../model/simulation/generateTestCase.js';
 import { scenarioLabel, type TestCase, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
 import type { Library } from '../model/simulation/registry.js';
+import { scenarioCombinations } from '../model/simulation/scenarioCombinations.js';
 import { type Entry, TestRunner } from '../model/simulation/testRunner.js';
 import { counterexampleLines } from '../output/format/counterexample.js';
 

@@ -29,10 +29,10 @@ describe('boundlab run --plot', () => {
     const folder = emptyFolder();
     for (const file of ['one.svg', 'two.svg', 'plot.png'])
       expect((await boundlab(['run', SGD, '--runs', '5', '--plot', file], folder)).status).toBe(0);
-    const [one, two] = ['one.svg', 'two.svg'].map((file) => readFileSync(join(folder, file), 'utf8'));
-    expect(one).toMatch(/^<svg /);
-    expect(one).toMatch(/<text /);
-    expect(two).toBe(one);
+    const [firstSvg, secondSvg] = ['one.svg', 'two.svg'].map((file) => readFileSync(join(folder, file), 'utf8'));
+    expect(firstSvg).toMatch(/^<svg /);
+    expect(firstSvg).toMatch(/<text /);
+    expect(secondSvg).toBe(firstSvg);
     expect(readFileSync(join(folder, 'plot.png')).subarray(1, 4).toString()).toBe('PNG');
   });
 

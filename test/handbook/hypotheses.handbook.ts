@@ -9,8 +9,9 @@ import { endValue, numberOf, ruleOf, tableOf } from '../../src/model/definitions
 import type { ParameterRule, Theorem } from '../../src/model/definitions/theorem.js';
 import { theorem as parseTheorem, specOf } from '../../src/model/reader/theorem.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
-import { drawTestCase, NeverFits, scenarioCombinations } from '../../src/model/simulation/generateTestCase.js';
+import { drawTestCase, NeverFits } from '../../src/model/simulation/generateTestCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../src/model/simulation/scenarioCombinations.js';
 import { type Entry, TestRunner } from '../../src/model/simulation/testRunner.js';
 import { completeTestCase } from '../../src/model/simulation/userTestCase.js';
 

@@ -28,10 +28,10 @@ import {
 import { type CaseInput, on } from '../../src/model/definitions/caseSpec.js';
 import type { DemoSpec } from '../../src/model/reader/demoSpec.js';
 import { comparer, rowScope } from '../../src/model/simulation/compare.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
 import {
   floatField,
   measuredSymbols,
-  prepare,
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../../src/model/simulation/prepareTestCase.js';

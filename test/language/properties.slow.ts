@@ -10,12 +10,8 @@ import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/tra
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { parseReading } from '../../src/model/reader/parseReading.js';
 import { comparer, rowScope } from '../../src/model/simulation/compare.js';
-import {
-  type Precision,
-  prepare,
-  resolveDeclaredCase,
-  theoremUnderTest,
-} from '../../src/model/simulation/prepareTestCase.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
+import { type Precision, resolveDeclaredCase, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { library } from '../support/library.js';
 import { byRun } from '../support/nightly.js';

@@ -4,10 +4,10 @@ import { reduceToClaim } from '../../src/engines/reproduce/definition.js';
 import type { CaseInput } from '../../src/model/definitions/caseSpec.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { comparer, rowScope } from '../../src/model/simulation/compare.js';
+import { prepare } from '../../src/model/simulation/prepareRuns.js';
 import {
   floatField,
   measuredSymbols,
-  prepare,
   resolveDeclaredCase,
   theoremUnderTest,
 } from '../../src/model/simulation/prepareTestCase.js';

@@ -12,11 +12,7 @@ import { moveToPopulation } from '../../engines/reproduce/onData.js';
 import { sample } from '../../model/problems/generators.js';
 import type { Scenario } from '../../model/problems/scenario.js';
 import { withDefaults } from '../../model/simulation/bindParameters.js';
-import {
-  chooseParameters,
-  type ScenarioCombination,
-  scenarioCombinations,
-} from '../../model/simulation/generateTestCase.js';
+import { chooseParameters, type ScenarioCombination } from '../../model/simulation/generateTestCase.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -25,6 +21,7 @@ import {
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { candidates, satisfiesAll } from '../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../model/simulation/scenarioCombinations.js';
 import { Simulation } from '../../model/simulation/simulation.js';
 import {
   combinationOf,

@@ -12,7 +12,7 @@ import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMuta
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import { claimText } from '../../model/simulation/describe.js';
-import { drawTestCase, scenarioCombinations } from '../../model/simulation/generateTestCase.js';
+import { drawTestCase } from '../../model/simulation/generateTestCase.js';
 import {
   resolveDeclaredCase,
   type TestCase,
@@ -20,6 +20,7 @@ import {
   theoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import type { Library } from '../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../model/simulation/scenarioCombinations.js';
 import {
   type ByRow,
   type RunSides,

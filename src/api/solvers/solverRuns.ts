@@ -4,12 +4,8 @@ import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { expectDimension } from '../../engines/reproduce/problem/penalty.js';
 import type { Method } from '../../model/definitions/method.js';
 import type { MethodContext } from '../../model/definitions/methodContext.js';
-import {
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-  theoremUnderTest,
-} from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import { type TestCase, type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 
 /** The point x_k, or the last iterates in order, ending with x_k. */

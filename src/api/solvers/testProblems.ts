@@ -9,7 +9,7 @@ import { describeCase } from '../../engines/testing/describeTestCase.js';
 import { iterationText } from '../../language/print/notation.js';
 import { determinedParameters } from '../../model/simulation/bindParameters.js';
 import { inEngineSymbols } from '../../model/simulation/describe.js';
-import { drawTestCase, NeverFits, scenarioCombinations } from '../../model/simulation/generateTestCase.js';
+import { drawTestCase, NeverFits } from '../../model/simulation/generateTestCase.js';
 import {
   type NamedInstance,
   resolveDeclaredCase,
@@ -18,6 +18,7 @@ import {
   theoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { type Library, requirementsOf } from '../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../model/simulation/scenarioCombinations.js';
 import { simplerTestCases } from '../../model/simulation/simplerTestCases.js';
 import { combinationOf, completeTestCase, parametersOf } from '../../model/simulation/userTestCase.js';
 import { hash } from '../../numerics/random.js';

@@ -2,8 +2,8 @@
 
 import type { Claim } from '../../model/definitions/claim.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
+import { brokenConditions } from '../../model/simulation/admissibility.js';
 import { comparer } from '../../model/simulation/compare.js';
-import { brokenConditions } from '../../model/simulation/generateTestCase.js';
 import { hypothesesOf } from '../../model/simulation/hypotheses.js';
 import {
   constantsOf,

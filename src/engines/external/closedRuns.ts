@@ -115,14 +115,14 @@ export class ClosedRuns implements OutsideMethod {
    * @throws ExternalError if the weights have too few digits to test a claim, or if the optimizer is not deterministic.
    */
   private validate(ask: Ask, settings: RunSegment['settings']): NonNullable<ClosedRuns['started']> {
-    const [one, repeated] = ask([0, 1].map(() => ({ ...IRRATIONAL_RUN, settings })));
-    const [coarse] = precisionDefects(one.flat());
+    const [firstRun, repeated] = ask([0, 1].map(() => ({ ...IRRATIONAL_RUN, settings })));
+    const [coarse] = precisionDefects(firstRun.flat());
     if (coarse)
       throw new ExternalError({
         where: this.name,
         problem: `the weights need at least seven significant digits, but ${coarse}`,
       });
-    if (one.join() === repeated.join()) return { ask, spacing: spacingOf(one.flat()) };
+    if (firstRun.join() === repeated.join()) return { ask, spacing: spacingOf(firstRun.flat()) };
     throw new ExternalError({
       where: this.name,
       problem: 'the optimizer returned different weights for the same gradients',

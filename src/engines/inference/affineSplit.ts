@@ -47,12 +47,12 @@ export class PartValues implements ValueSource {
   ) {}
 
   *at(point: Symbols, k: number): Generator<Observation, Observation | undefined> {
-    const one = yield* this.source.at({ ...point, [this.variable]: 1 }, k);
-    const two = one && (yield* this.source.at({ ...point, [this.variable]: 2 }, k));
-    if (!two) return undefined;
-    const slope = two.value - one.value;
-    const value = this.part === 'slope' ? slope : one.value - slope;
-    const fraction = Math.abs(value / two.value);
-    return fraction < NEGLIGIBLE ? { ...one, value: 0 } : fraction < FEW_DIGITS ? undefined : { ...one, value };
+    const atOne = yield* this.source.at({ ...point, [this.variable]: 1 }, k);
+    const atTwo = atOne && (yield* this.source.at({ ...point, [this.variable]: 2 }, k));
+    if (!atTwo) return undefined;
+    const slope = atTwo.value - atOne.value;
+    const value = this.part === 'slope' ? slope : atOne.value - slope;
+    const fraction = Math.abs(value / atTwo.value);
+    return fraction < NEGLIGIBLE ? { ...atOne, value: 0 } : fraction < FEW_DIGITS ? undefined : { ...atOne, value };
   }
 }

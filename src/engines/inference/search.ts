@@ -156,12 +156,12 @@ export class FormulaSearch {
     const [training, early] = [fullSurvey.training, fullSurvey.tests].map((all) =>
       all.filter(({ k }) => k <= EARLY_HORIZON),
     );
-    const one = fitWithFeatures(featureSets(question, space), space, { training, tests: early }, { most: SHORT });
-    if (!one) return undefined;
+    const earlyFit = fitWithFeatures(featureSets(question, space), space, { training, tests: early }, { most: SHORT });
+    if (!earlyFit) return undefined;
     const last = yield* valuesAfter(values, space, EARLY_HORIZON);
-    if (last.length === 0 || fails(one.found, space.variables, last, one.features)) return undefined;
+    if (last.length === 0 || fails(earlyFit.found, space.variables, last, earlyFit.features)) return undefined;
     const tests = [...early, ...last];
-    return { ...one, tests: one.tests + last.length, space, survey: { training, tests }, isSomeSteps: true };
+    return { ...earlyFit, tests: earlyFit.tests + last.length, space, survey: { training, tests }, isSomeSteps: true };
   }
 
   /**

@@ -39,8 +39,8 @@ export function* fitBranches(
   const { variables, ranges } = space;
   const observations = [...survey.training, ...survey.tests];
   const branches = new Branches(new FormulaFinder(samplesOf(variables, observations)));
-  const one = branches.widest();
-  const both = one && (yield* withSecondBranch(one, values, space, observations));
+  const widestBranch = branches.widest();
+  const both = widestBranch && (yield* withSecondBranch(widestBranch, values, space, observations));
   if (both) return both;
   const side = branches.oneSided();
   if (!side) return undefined;

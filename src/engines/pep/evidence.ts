@@ -344,7 +344,7 @@ function findInfeasibleRun(underTest: TheoremUnderTest, claim: number): string |
     const embeddings = take(attempts(underTest, claim, horizon), FEASIBILITY_RUNS);
     const found = embeddings.find(({ infeasibility: fault }) => fault);
     if (found)
-      return `a run of ${horizon} steps on ${found.scenario} is not feasible for the PEP: ${found.infeasibility!.what}`;
+      return `a run of ${horizon} steps on ${found.scenario} is not feasible for the PEP: ${found.infeasibility!.constraint}`;
     if (embeddings.length > 0) return undefined;
   }
   return undefined;

@@ -71,70 +71,47 @@ export function pose(
   query: WorstCaseQuery,
   listen: Listener = (_space, oracle) => oracle,
 ): FormulatedPep {
-  const { id } = underTest;
-  const { horizon, most = Number.POSITIVE_INFINITY, silent } = query;
   const question = readQuestion(underTest, query);
-  const { symbols, premises, units, usedSymbols, isStartMeasured: isMeasured } = question;
-  const space = gramSpace(premises.blocks, units);
-  const start = space.freshPoint();
-  const functions = functionsOf(premises, space, question.polyak, silent);
-  const solved = premises.implies('zero') || premises.implies('fixed-point');
-  if (solved) settle(functions, space);
-  const attained = solved || premises.implies('minimizer') || premises.implies('composite');
-  const balanced = attained && !solved ? minimize(functions, space, premises.implies('interpolation')) : [];
-  const oracle = gramOracle(space, functions, attained && !solved);
-  if (functions.constrained) for (const x of [start, COMPARATOR]) functions.h?.valueAt(x);
+  const { symbols, units } = question;
+  const problem = declareProblem(question, query);
+  const { space, start, functions, oracle } = problem;
 
-  const problem: Problem = { dim: 1, start, minimizer: attained ? [1] : undefined, minimum: 0, facts: {} };
-  const interpretation = {
-    space,
-    oracle: listen(space, oracle, start, functions),
-    A: gramField,
-    vectorFrom: asVector,
-    reveal: <T>(a: T): T => a,
-  };
-  const measured = isMeasured ? startOf(functions, start) : {};
-  const run: Run = (plan, scope, streams) => trajectory(plan, problem, scope, interpretation, streams);
-  const sides = question.sides(gramField, run, measured);
+  const sides = runSymbolically(problem, question, listen);
   const goal = goalOf(question.is, sides, question.isSize, space, query.term);
-
   expectBoundedByMoments(underTest.theorem.claims[question.claim], goal, functions);
-  const { objective, extra, unit, left, least, squared, measuredRight } = goal;
-  const started = isMeasured ? [] : startConditions(usedSymbols, symbols, functions, start);
-  const variance = premises.constant('variance-at-minimizer');
-  if (variance !== undefined) started.push(varianceAtMinimizer(functions, variance));
-  const bounded = ['lipschitz', 'bounded-set', 'feasible-radius'].some((fact) => premises.implies(fact));
-  if (started.length === 0 && measuredRight === 'none' && goal.bound !== 0 && !bounded)
-    throw new UnsupportedError(
-      'the bound has no initial condition, such as D, Delta or a value at the previous iteration',
-    );
+  const { objective, unit, left, least, squared, measuredRight } = goal;
+  const goalForms = unit ? [objective, unit] : [objective];
 
+  // The constraints other than interpolation determine which points must be interpolated.
+  const initial = initialConditions(problem, question, goal);
   const unknownFunctions = allFunctions(functions);
-  const ofMaps = functions.maps.flatMap((map) => [...map.conditions()]);
-  const imposed = [...started, ...extra, ...oracle.imposed, ...ofMaps];
-  dropUnusedPoints(unknownFunctions, [objective, ...(unit ? [unit] : []), ...imposed.map(({ form }) => form)]);
-  const ofSum = sumConditions(functions, space, attained);
-  const pairs = unknownFunctions.reduce((total, { points }) => total + points.length ** 2, ofSum.pairs);
-  expectFew(id, horizon, pairs, most);
-  const floored = (func: UnknownFunction): boolean =>
-    func === functions.f && !functions.h && (!attained || func.chosen.conditions.nonConvex === true);
-  const all = {
-    objective,
-    conditions: [
-      ...imposed,
-      ...withinMemory(id, horizon, pairs, conditionsOn(unknownFunctions, ofSum.conditions, floored)),
-    ],
-  };
-  const named = unknownFunctions.filter((func) => func.symbol in functions.namedSums);
-  const forms = [objective, ...(unit ? [unit] : []), ...all.conditions.map(({ form }) => form)];
-  all.conditions.push(...pinnedValues(named, forms));
-  const difference = measuredRight === 'difference' ? compared(all, units) : undefined;
-  const program: AffineProgram = unit ? divided(all, unit, space, units) : (difference ?? all);
-  const formulatedForms = [program.objective, ...program.conditions.map(({ form }) => form)];
-  const tilts = space.blocks === 1 ? balanced : [];
-  const tilted = tilts.filter(({ part, by }) => tiltable(formulatedForms, unknownFunctions, part, by));
-  const relaxed = [...oracle.relaxations, ...unknownFunctions.flatMap(({ chosen: { of } }) => of.relaxed ?? [])];
-  if (ofSum.conditions.length > 0) relaxed.push(SUM_RELAXATION);
+  const mapConditions = functions.maps.flatMap((map) => [...map.conditions()]);
+  const imposed = [...initial, ...goal.extra, ...oracle.imposed, ...mapConditions];
+  dropUnusedPoints(unknownFunctions, [...goalForms, ...formsOf(imposed)]);
+
+  // There is an interpolation condition for each pair of points, so the size is checked before they are built.
+  const finiteSum = sumConditions(functions, space, problem.hasSolution);
+  const pairCount = unknownFunctions.reduce((total, { points }) => total + points.length ** 2, finiteSum.pairs);
+  const { horizon, most: sizeLimit = Number.POSITIVE_INFINITY } = query;
+  expectFew(underTest.id, horizon, pairCount, sizeLimit);
+  const interpolation = interpolationConditions(problem, unknownFunctions, finiteSum.conditions);
+  const conditions = [...imposed, ...withinMemory(underTest.id, horizon, pairCount, interpolation)];
+  const namedFunctions = unknownFunctions.filter((func) => func.symbol in functions.namedSums);
+  conditions.push(...pinnedValues(namedFunctions, [...goalForms, ...formsOf(conditions)]));
+
+  // If the right side depends on the run too, the objective is the difference of the sides, or their ratio.
+  const unnormalized = { objective, conditions };
+  const difference = measuredRight === 'difference' ? compared(unnormalized, units) : undefined;
+  const program: AffineProgram = unit ? divided(unnormalized, unit, space, units) : (difference ?? unnormalized);
+
+  // A gradient at x* can be set to zero if moving a linear term between two functions changes no form.
+  const programForms = [program.objective, ...formsOf(program.conditions)];
+  const candidates = space.blocks === 1 ? problem.balanced : [];
+  const tilted = candidates.filter(({ part, by }) => tiltable(programForms, unknownFunctions, part, by));
+
+  const classRelaxations = unknownFunctions.flatMap(({ chosen }) => chosen.of.relaxed ?? []);
+  const relaxations = [...oracle.relaxations, ...classRelaxations];
+  if (finiteSum.conditions.length > 0) relaxations.push(SUM_RELAXATION);
   const { sdp, position, heights } = gramProgram(program, space, tilted, units);
   return {
     sdp,
@@ -150,8 +127,8 @@ export function pose(
     claim: question.claim,
     symbols,
     sides: question.sides,
-    classes: classesOf(unknownFunctions, Object.keys(functions.namedSums).length > 0),
-    relaxed: relaxed.length > 0 ? relaxed.join('; ') : undefined,
+    classes: classTitles(unknownFunctions, Object.keys(functions.namedSums).length > 0),
+    relaxed: relaxations.length > 0 ? relaxations.join('; ') : undefined,
     functions,
     start,
     blocks: space.blocks,
@@ -159,8 +136,65 @@ export function pose(
   };
 }
 
+const formsOf = (conditions: readonly Condition[]) => conditions.map(({ form }) => form);
+
+/** The unknown functions of a PEP, with their oracle and the initial point. */
+interface SymbolicProblem extends Pick<FormulatedPep, 'functions' | 'start'> {
+  readonly space: GramSpace;
+  readonly oracle: GramOracle;
+  /** Whether x* exists: a minimizer, a zero of an operator, or a fixed point. */
+  readonly hasSolution: boolean;
+  /** The functions whose gradient at x* is canceled by that of another function. */
+  readonly balanced: readonly Balanced[];
+}
+
+/** Declares x_0, the functions of the assumed classes, and the optimality condition at x*. */
+function declareProblem({ premises, units, polyak }: ReadQuestion, query: WorstCaseQuery): SymbolicProblem {
+  const space = gramSpace(premises.blocks, units);
+  const start = space.freshPoint();
+  const functions = functionsOf(premises, space, polyak, query.silent);
+  const hasOperatorSolution = premises.implies('zero') || premises.implies('fixed-point');
+  if (hasOperatorSolution) settle(functions, space);
+  const hasMinimizer = !hasOperatorSolution && (premises.implies('minimizer') || premises.implies('composite'));
+  const balanced = hasMinimizer ? minimize(functions, space, premises.implies('interpolation')) : [];
+  const oracle = gramOracle(space, functions, hasMinimizer);
+  // Evaluating the indicator function h at a point constrains that point to be feasible.
+  if (functions.constrained) for (const x of [start, COMPARATOR]) functions.h?.valueAt(x);
+  return { space, start, functions, oracle, balanced, hasSolution: hasOperatorSolution || hasMinimizer };
+}
+
+/** Runs the method on symbolic vectors, and returns both sides of the claim. */
+function runSymbolically(symbolic: SymbolicProblem, question: ReadQuestion, listen: Listener) {
+  const { space, start, functions, oracle, hasSolution } = symbolic;
+  const problem: Problem = { dim: 1, start, minimizer: hasSolution ? [1] : undefined, minimum: 0, facts: {} };
+  const interpretation = {
+    space,
+    oracle: listen(space, oracle, start, functions),
+    A: gramField,
+    vectorFrom: asVector,
+    reveal: <T>(a: T): T => a,
+  };
+  const initialValues = question.isStartMeasured ? startOf(functions, start) : {};
+  const run: Run = (plan, scope, streams) => trajectory(plan, problem, scope, interpretation, streams);
+  return question.sides(gramField, run, initialValues);
+}
+
+/** Returns conditions such as |x_0 - x*| <= D. Throws an UnsupportedError if nothing limits the scale of the problem. */
+function initialConditions({ functions, start }: SymbolicProblem, question: ReadQuestion, goal: Goal): Condition[] {
+  const { symbols, usedSymbols, premises, isStartMeasured } = question;
+  const conditions = isStartMeasured ? [] : startConditions(usedSymbols, symbols, functions, start);
+  const variance = premises.constant('variance-at-minimizer');
+  if (variance !== undefined) conditions.push(varianceAtMinimizer(functions, variance));
+  const isBounded = ['lipschitz', 'bounded-set', 'feasible-radius'].some((fact) => premises.implies(fact));
+  if (conditions.length === 0 && goal.measuredRight === 'none' && goal.bound !== 0 && !isBounded)
+    throw new UnsupportedError(
+      'the bound has no initial condition, such as D, Delta or a value at the previous iteration',
+    );
+  return conditions;
+}
+
 /** Returns the distinct titles of the classes, with the names of their functions if the theorem names any. */
-function classesOf(unknownFunctions: readonly UnknownFunction[], hasNames: boolean): readonly string[] {
+function classTitles(unknownFunctions: readonly UnknownFunction[], hasNames: boolean): readonly string[] {
   const titles = [...new Set(unknownFunctions.map(({ chosen: { of } }) => of.title))];
   if (!hasNames) return titles;
   const symbolsOf = (title: string): readonly string[] =>
@@ -172,12 +206,16 @@ function classesOf(unknownFunctions: readonly UnknownFunction[], hasNames: boole
  * Yields the interpolation conditions and the other constraints. A lower bound on a function is added if it is not
  * implied.
  */
-function* conditionsOn(
+function* interpolationConditions(
+  { functions, hasSolution }: SymbolicProblem,
   unknownFunctions: readonly UnknownFunction[],
   others: Iterable<Condition>,
-  floored: (func: UnknownFunction) => boolean,
 ): Generator<Condition> {
-  for (const func of unknownFunctions) yield* func.conditions(floored(func));
+  for (const func of unknownFunctions) {
+    const isWholeObjective = func === functions.f && !functions.h;
+    const needsLowerBound = isWholeObjective && (!hasSolution || func.chosen.conditions.nonConvex === true);
+    yield* func.conditions(needsLowerBound);
+  }
   yield* others;
 }
 

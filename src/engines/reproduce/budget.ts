@@ -2,7 +2,7 @@
 
 import { InstanceError } from '../../common/errors.js';
 import { formatNumber } from '../../common/layout.js';
-import { prepare } from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
 import { seededStreams } from '../../numerics/random.js';
 import { CostMeter, type CostUnit, type Prices } from './cost.js';
 import type { RunPlan } from './planRun.js';

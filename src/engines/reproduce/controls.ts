@@ -12,14 +12,8 @@ import type { Method } from '../../model/definitions/method.js';
 import type { Step, Views } from '../../model/definitions/methodContext.js';
 import type { Ablation, Theorem } from '../../model/definitions/theorem.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
-import {
-  buildSetup,
-  factsOf,
-  floatField,
-  type Prepared,
-  prepare,
-  type TestCase,
-} from '../../model/simulation/prepareTestCase.js';
+import { type Prepared, prepare } from '../../model/simulation/prepareRuns.js';
+import { buildSetup, factsOf, floatField, type TestCase } from '../../model/simulation/prepareTestCase.js';
 import { methodParameters } from '../../model/simulation/trajectory.js';
 import { fitSlope, toleranceOf } from './decay.js';
 import {

@@ -3,7 +3,8 @@
 import type { Method } from '../../model/definitions/method.js';
 import type { Oracle } from '../../model/problems/oracle.js';
 import { withHypothesesAsRanges } from '../../model/simulation/hypotheses.js';
-import { floatField, prepare, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import { floatField, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { ruledOut } from '../../model/simulation/userTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 import type { Vector } from '../../numerics/spaces/space.js';

@@ -3,7 +3,8 @@
 import { freeSymbols } from '../../language/ir/formula.js';
 import { isMeasured, type Measure } from '../../model/definitions/measure.js';
 import { comparer, rowScope } from '../../model/simulation/compare.js';
-import { floatField, measuredSymbols, type Observed, prepare } from '../../model/simulation/prepareTestCase.js';
+import { type Observed, prepare } from '../../model/simulation/prepareRuns.js';
+import { floatField, measuredSymbols } from '../../model/simulation/prepareTestCase.js';
 import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
 import { seededStreams, watchedStreams } from '../../numerics/random.js';
 import { floatsOf } from '../../numerics/spaces/float64.js';

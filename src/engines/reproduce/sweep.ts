@@ -10,12 +10,11 @@ import { suggestKnown } from '../../common/suggestions.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { type Comparer, comparer, rowScope } from '../../model/simulation/compare.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';
+import { type Prepared, prepare } from '../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   floatField,
   measuredSymbols,
-  type Prepared,
-  prepare,
   scopeOf,
   type TestCase,
 } from '../../model/simulation/prepareTestCase.js';

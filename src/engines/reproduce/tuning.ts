@@ -3,13 +3,13 @@
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import { evaluateGiven, solveDefinitions } from '../../model/simulation/givenValues.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   type ComposedInstance,
   constantsOf,
   floatField,
   measuredSymbols,
-  prepare,
   type TestCase,
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';

@@ -1,10 +1,7 @@
 /** Limits the work of a sweep by a count of gradients. A limit in seconds would make the result depend on the machine. */
-import {
-  buildSetup,
-  type Prepared,
-  type TestCase,
-  type TheoremUnderTest,
-} from '../../model/simulation/prepareTestCase.js';
+
+import type { Prepared } from '../../model/simulation/prepareRuns.js';
+import { buildSetup, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { NoExperiment } from './definition.js';
 import { gradientsPerIteration } from './probes.js';
 

@@ -16,7 +16,8 @@ import {
 import { formulaText } from '../../language/print/formula.js';
 import type { Method } from '../../model/definitions/method.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { floatField, prepare, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import { floatField, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type DenseValue, flatEntries } from '../../numerics/denseValues.js';
 import type { Streams } from '../../numerics/random.js';
 

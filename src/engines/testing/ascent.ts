@@ -5,7 +5,8 @@
  */
 import { AXES } from '../../model/problems/assumption.js';
 import type { GeneratorForm } from '../../model/problems/generators.js';
-import { admissible, chooseParameters } from '../../model/simulation/generateTestCase.js';
+import { admissible } from '../../model/simulation/admissibility.js';
+import { chooseParameters } from '../../model/simulation/generateTestCase.js';
 import type { ComposedInstance, TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type NumericRange, positionOf, valueAt } from '../../model/simulation/rangePositions.js';
 import { attempt } from './perturbTestCase.js';

@@ -4,6 +4,9 @@
  * Suspicious comparisons are repeated in several arithmetics with more digits. A snapping arithmetic treats a value
  * within rounding of a jump, as in floor or in a comparison, as being exactly at the jump. A closed formula of numbers
  * must also fail in interval arithmetic, which is rigorous.
+ *
+ * The excess is the amount by which a claim fails. A record is one comparison of its two sides, with the test case, the
+ * run and the iteration. The mode says whether the sides are values of one run, exact expectations or probabilities.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -84,23 +87,25 @@ export function decide(
   const finished = abortingAfter(confirmationLimit(runner.effort, isClear), () =>
     mode === 'probability' ? decideProbability(runner, claim, records) : decideExcess(runner, claim, records, mode),
   );
-  const decision = finished?.value ?? decideTooLarge(runner, claim, records, mode);
-  return (decision.outcome !== 'holds' && testHypotheses(runner, records[0])) || decision;
+  const decision = finished?.value ?? decideOverBudget(runner, claim, records, mode);
+  if (decision.outcome === 'holds') return decision;
+  return testHypotheses(runner, records[0]) || decision;
 }
 
-const TOO_LARGE = 'repeating the run in high precision needs more work than the budget has; a higher --level has more';
+const OVER_BUDGET =
+  'repeating the run in high precision needs more work than the budget has; a higher --level has more';
 
 /** Float64 can still show that an excess is rounding. It does not refute a claim that more work could decide. */
-function decideTooLarge(
+function decideOverBudget(
   runner: TestRunner,
   claim: Claim,
   records: readonly ComparisonRecord[],
   mode: ComparisonMode,
 ): Decision {
   noteCutShort();
-  if (mode === 'probability') return { outcome: 'unknown', reason: TOO_LARGE };
-  const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(TOO_LARGE));
-  return decision.outcome === 'violated' ? { outcome: 'unknown', reason: TOO_LARGE } : decision;
+  if (mode === 'probability') return { outcome: 'unknown', reason: OVER_BUDGET };
+  const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(OVER_BUDGET));
+  return decision.outcome === 'violated' ? { outcome: 'unknown', reason: OVER_BUDGET } : decision;
 }
 
 /**
@@ -116,7 +121,7 @@ function decideExcess(
 ): Decision {
   const [{ entry, run }] = records;
   // Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such conditions.
-  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
+  const unconditional = withConditions(claim, (condition) => dependsOnRun(runner, condition));
   const isClosedForm = runner.underTest.theorem.checked?.isClosedForm;
   const decideConfirmed = (confirmed: readonly Suspect[]): Decision =>
     isClosedForm
@@ -130,10 +135,11 @@ function decideExcess(
     const repeated = catchUnsupported(() => comparisonRecords(runner, tested, entry, options));
     if (repeated instanceof UnsupportedError) return decideInFloat64(runner, claim, options.only, mode, repeated);
     const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
-    if (arithmetic.snaps && suspects.some(({ record }) => !comparisons.has(comparisonKey(record)))) {
+    const stillApplies = ({ record }: Suspect): boolean => comparisons.has(comparisonKey(record));
+    if (arithmetic.snaps && !suspects.every(stillApplies)) {
       if (dependsOnRounding(runner, tested, entry, options, comparisons))
         reason ??= 'the condition of the claim is true in float64 and false with more digits';
-      suspects = suspects.filter(({ record }) => comparisons.has(comparisonKey(record)));
+      suspects = suspects.filter(stillApplies);
     }
     for (const { record, history } of suspects)
       extendHistory(history, arithmetic, comparisons.get(comparisonKey(record)));
@@ -141,7 +147,7 @@ function decideExcess(
     const decision = confirmed.length > 0 ? decideConfirmed(confirmed) : undefined;
     if (decision?.outcome === 'violated') return decision;
     if (decision?.outcome === 'unknown') reason ??= decision.reason;
-    suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRounding(suspect));
+    suspects = suspects.filter((suspect) => !isConfirmed(suspect) && !isRoundingError(suspect));
     if (suspects.length === 0) return reason ? { outcome: 'unknown', reason } : { outcome: 'holds' };
   }
   return decideUnconfirmed(runner, claim, suspects[0], mode);
@@ -150,7 +156,9 @@ function decideExcess(
 /** A probability within rounding of its bound holds, because the weights of the paths may be float64 values. */
 function decideProbability(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): Decision {
   let result: Decision = { outcome: 'holds' };
-  for (const record of records.filter(({ comparison }) => ['violated', 'undefined'].includes(comparison.outcome))) {
+  for (const record of records) {
+    const { outcome } = record.comparison;
+    if (outcome !== 'violated' && outcome !== 'undefined') continue;
     const decision = catchUnsupported(() => decideEvent(runner, claim, record));
     if (decision instanceof UnsupportedError) return { outcome: 'unknown', reason: decision.message };
     if (decision.outcome === 'violated') return decision;
@@ -159,6 +167,7 @@ function decideProbability(runner: TestRunner, claim: Claim, records: readonly C
   return result;
 }
 
+/** Recomputes the exact probability that a claim fails. It must exceed its bound in every direction of rounding. */
 function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord): Decision {
   const mode = 'probability';
   const eventIn = (precision: Precision, tested: Claim) =>
@@ -166,7 +175,7 @@ function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord)
   const [{ precision, digits }, ...directed] = ARITHMETICS.slice(0, REQUIRED_AGREEMENTS);
   const undecided: Decision = {
     outcome: 'unknown',
-    reason: `rounding decides whether the probability ${locationOf(record, claim)} exceeds its bound`,
+    reason: `rounding decides whether the probability ${describeLocation(record, claim)} exceeds its bound`,
   };
   const snapped = eventIn(precision, claim);
   if (!snapped) return undecided;
@@ -174,12 +183,16 @@ function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord)
   if (comparison.outcome === 'undefined') return { outcome: 'unknown', reason: undefinedReason(record, claim) };
   if (comparison.outcome !== 'violated') return { outcome: 'holds' };
   // Conditions on the indices remain, because they select the rows of an event about all of them.
-  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition) || usesRowIndex(condition));
-  const float = eventIn('float64', claim);
-  const others = directed.flatMap((arithmetic) => eventIn(arithmetic.precision, unconditional) ?? []);
-  if (!float || others.length < directed.length || !survivesRounding(float, [snapped, ...others])) return undecided;
-  if (!survivesLooserConstants(runner, unconditional, [record], { mode, precision })(record, comparison))
-    return undecided;
+  const unconditional = withConditions(
+    claim,
+    (condition) => dependsOnRun(runner, condition) || usesRowIndex(condition),
+  );
+  const floatEvent = eventIn('float64', claim);
+  const directedEvents = directed.flatMap((arithmetic) => eventIn(arithmetic.precision, unconditional) ?? []);
+  if (!floatEvent || directedEvents.length < directed.length) return undecided;
+  if (!survivesRounding(floatEvent, [snapped, ...directedEvents])) return undecided;
+  const survives = survivesLooserConstants(runner, unconditional, [record], { mode, precision });
+  if (!survives(record, comparison)) return undecided;
   const sides = { measured: probabilityText(comparison), bound: comparison.rightText };
   return { outcome: 'violated', violation: { mode, record, ...sides, digits, arithmetic: 'stochastic' } };
 }
@@ -213,7 +226,7 @@ function unconfirmedReason({ record, history }: Suspect, claim: Claim): string {
   const comparison = history.findLast(({ arithmetic }) => arithmetic.snaps)!.comparison!;
   return comparison.outcome === 'undefined'
     ? undefinedReason({ ...record, comparison }, claim)
-    : `the excess ${locationOf(record, claim)} changes with the precision, so it is not a counterexample`;
+    : `the excess ${describeLocation(record, claim)} changes with the precision, so it is not a counterexample`;
 }
 
 /**
@@ -227,15 +240,11 @@ function dependsOnRounding(
   options: Parameters<typeof comparisonRecords>[3],
   applicable: ReadonlyMap<string, unknown>,
 ): boolean {
-  const sensitive = withConditions(claim, (condition) => isStrict(condition) || isMeasured(runner, condition));
+  const sensitive = withConditions(claim, (condition) => isStrict(condition) || dependsOnRun(runner, condition));
   return comparisonRecords(runner, sensitive, entry, options).some((record) => !applicable.has(comparisonKey(record)));
 }
 
-function extendHistory(
-  history: Suspect['history'],
-  arithmetic: (typeof ARITHMETICS)[number],
-  comparison?: ComparisonRecord['comparison'],
-): void {
+function extendHistory(history: Suspect['history'], arithmetic: Arithmetic, comparison?: Comparison): void {
   // Directed rounding may leave the domain of a function, as in sqrt(1 - eta*L): the next arithmetic is used instead.
   if (arithmetic.snaps || comparison?.outcome !== 'undefined') history.push({ arithmetic, comparison });
 }
@@ -255,7 +264,7 @@ export function repeatRandomRun(
   const finished = abortingAfter(confirmationLimit(runner.effort, false), () =>
     catchUnsupported(() => failsPrecisely(runner, claim, records)),
   );
-  const result = finished?.value ?? new UnsupportedError(TOO_LARGE);
+  const result = finished?.value ?? new UnsupportedError(OVER_BUDGET);
   if (typeof result === 'boolean') return { fails: result, isPrecise: true };
   return {
     fails: decideInFloat64(runner, claim, records, 'every-run', result).outcome === 'violated',
@@ -265,7 +274,7 @@ export function repeatRandomRun(
 
 function failsPrecisely(runner: TestRunner, claim: Claim, records: readonly ComparisonRecord[]): boolean {
   const [{ entry, run }] = records;
-  const unconditional = withConditions(claim, (condition) => isMeasured(runner, condition));
+  const unconditional = withConditions(claim, (condition) => dependsOnRun(runner, condition));
   let failing = records;
   for (const { precision, snaps } of ARITHMETICS.slice(0, REQUIRED_AGREEMENTS)) {
     const options = { run, mode: 'every-run', precision, only: failing } as const;
@@ -281,7 +290,8 @@ function isConfirmed({ history }: Suspect): boolean {
   return last.length === REQUIRED_AGREEMENTS && haveSameExcess(last);
 }
 
-function isRounding({ history }: Suspect): boolean {
+/** An excess is a rounding error if it disappears in a snapping arithmetic, or shrinks as digits are added. */
+function isRoundingError({ history }: Suspect): boolean {
   const first = history[0].comparison!;
   const { arithmetic, comparison } = history.at(-1)!;
   if (!comparison || comparison.outcome === 'undefined') return false;
@@ -301,14 +311,10 @@ function decideWithInexactData(
   mode: ComparisonMode,
 ): Decision {
   const records = confirmed.map(({ record }) => record);
-  if (!hasExactSolution(runner.underTest, records[0].entry.testCase))
-    return decideInFloat64(
-      runner,
-      claim,
-      records,
-      mode,
-      new UnsupportedError('the minimizer is known to float64 accuracy only'),
-    );
+  if (!hasExactSolution(runner.underTest, records[0].entry.testCase)) {
+    const cause = new UnsupportedError('the minimizer is known to float64 accuracy only');
+    return decideInFloat64(runner, claim, records, mode, cause);
+  }
   const { precision } = confirmed[0].history.at(-REQUIRED_AGREEMENTS)!.arithmetic;
   const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, records, {
     mode,
@@ -322,13 +328,13 @@ function decideWithInexactData(
   return { outcome: 'holds' };
 }
 
-const locationOf = ({ entry, at }: ComparisonRecord, { notation }: Claim): string =>
+const describeLocation = ({ entry, at }: ComparisonRecord, { notation }: Claim): string =>
   `on ${entry.scenario}${at.k === undefined ? '' : ` at ${iterationText(at.k, notation)}`}`;
 
 /** The reason for `inconclusive` if a side of the claim is NaN or infinite. */
 function undefinedReason(record: ComparisonRecord, claim: Claim): string {
   const sides = [record.comparison.left, record.comparison.right].map((side) => Number(side.toPrecision(6)));
-  return `the sides of the claim are ${sides.join(' and ')} ${locationOf(record, claim)}, which is not a counterexample; exclude such cases with \`when\``;
+  return `the sides of the claim are ${sides.join(' and ')} ${describeLocation(record, claim)}, which is not a counterexample; exclude such cases with \`when\``;
 }
 
 const conditionsOf = (claim: Claim): readonly Expr[] => (claim.when ? conjuncts(claim.when) : []);
@@ -341,7 +347,7 @@ function withConditions(claim: Claim, keep: (condition: Expr) => boolean): Claim
 
 const isStrict = (condition: Expr): boolean => isApply(condition, '<', '>');
 
-const isMeasured = ({ underTest }: TestRunner, condition: Expr): boolean =>
+const dependsOnRun = ({ underTest }: TestRunner, condition: Expr): boolean =>
   freeSymbols(condition).some((symbol) => measuredSymbols(underTest).has(symbol));
 
 /**
@@ -354,8 +360,8 @@ function barelyApplicable(
   { entry, run }: ComparisonRecord,
   mode: ComparisonMode,
 ): Set<string> {
-  const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && isMeasured(runner, condition));
-  const names = strict.flatMap((inequality) => {
+  const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && dependsOnRun(runner, condition));
+  const keys = strict.flatMap((inequality) => {
     const [left, right] = isApply(inequality, '>') ? inequality.args : inequality.args.toReversed();
     const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
     const records = comparisonRecords(runner, condition, entry, { run, mode });
@@ -365,7 +371,7 @@ function barelyApplicable(
       .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
       .map(comparisonKey);
   });
-  return new Set(names);
+  return new Set(keys);
 }
 
 /**
@@ -379,33 +385,44 @@ function decideInFloat64(
   mode: ComparisonMode,
   cause: UnsupportedError,
 ): Decision {
-  const { entry, run } = suspects[0];
-  const sizes = comparisonRecords(runner, claim, entry, { run, mode }).map(({ comparison: { left } }) =>
-    Math.abs(left),
-  );
-  const size = Math.max(0, ...sizes.filter(Number.isFinite));
-  const magnitude = Math.max(size, instanceScale(runner.underTest, claim, entry.testCase));
-  const computationError = COMPUTATION_ERROR * Math.max(0, ...numbersIn(entry.testCase.instance.own).map(Math.abs));
-  const externalError = EXTERNAL_ULPS * (runner.underTest.theorem.method?.outside?.spacing() ?? 0);
+  const isNegligible = negligibleExcessTest(runner, claim, suspects[0], mode);
   const isClear = ({ ratio }: Comparison): boolean => ratio > 1 + FLOAT_MARGIN || claim.is === '=';
-  // A large ratio is rounding if the excess is negligible on the scale of the problem.
-  const isNegligible = ({ left, right, ratio }: Comparison): boolean =>
-    Math.abs(left - right) < externalError * magnitude ||
-    (claim.is !== '=' &&
-      Math.abs(left - right) <=
-        Math.max((ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR) * magnitude, computationError));
   const exceeding = suspects.filter(({ comparison }) => comparison.outcome !== 'holds' && !isNegligible(comparison));
   const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
   const applicable = exceeding.filter((record) => !borderline!.has(comparisonKey(record)));
   const remaining = survivesUncertainty(runner, claim, applicable, mode);
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
-  const excess = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
-  if (excess && !survivesJitter(runner, claim, excess, mode)) return { outcome: 'holds' };
+  const violating = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
+  // A real excess persists when the initial point moves by a few rounding errors.
+  if (violating && !survivesJitter(runner, claim, violating, mode)) return { outcome: 'holds' };
   if (decisive) return violated(decisive, decisive.comparison, mode, { digits: FLOAT_DIGITS });
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };
   if (remaining.length === 0) return { outcome: 'holds' };
   return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };
+}
+
+/** Returns a test of whether an excess is within the float64 error on the scale of a run, however large its ratio is. */
+function negligibleExcessTest(
+  runner: TestRunner,
+  claim: Claim,
+  { entry, run }: ComparisonRecord,
+  mode: ComparisonMode,
+): (comparison: Comparison) => boolean {
+  const records = comparisonRecords(runner, claim, entry, { run, mode });
+  const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
+  const magnitude = Math.max(0, ...sizes, instanceScale(runner.underTest, claim, entry.testCase));
+  const dataSizes = numbersIn(entry.testCase.instance.own).map(Math.abs);
+  const computationError = COMPUTATION_ERROR * Math.max(0, ...dataSizes);
+  // An external optimizer may compute with fewer digits, as in float32.
+  const externalError = EXTERNAL_ULPS * (runner.underTest.theorem.method?.outside?.spacing() ?? 0);
+  return ({ left, right, ratio }) => {
+    const excess = Math.abs(left - right);
+    if (excess < externalError * magnitude) return true;
+    if (claim.is === '=') return false;
+    const relativeError = ratio > 1 + FLOAT_MARGIN ? FLOAT_MARGIN : ACCUMULATED_ERROR;
+    return excess <= Math.max(relativeError * magnitude, computationError);
+  };
 }
 
 function numbersIn(data: unknown): number[] {

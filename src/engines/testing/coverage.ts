@@ -1,8 +1,8 @@
 /** Finds assumptions that are tested only on functions with stronger properties. */
 import { closureOfNames } from '../../model/problems/facts.js';
-import { scenarioCombinations } from '../../model/simulation/generateTestCase.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { type Library, requirementsOf, rules, sharedProperty } from '../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../model/simulation/scenarioCombinations.js';
 
 /** The scenarios that test an assumption without having a stronger property. */
 export interface Coverage {

@@ -5,12 +5,12 @@
 
 import { isOutOfWork } from '../../common/work.js';
 import type { Claim } from '../../model/definitions/claim.js';
+import { admissible } from '../../model/simulation/admissibility.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
 } from '../../model/simulation/comparisonRecords.js';
-import { admissible } from '../../model/simulation/generateTestCase.js';
 import type { TestCase } from '../../model/simulation/prepareTestCase.js';
 import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { stream } from '../../numerics/random.js';

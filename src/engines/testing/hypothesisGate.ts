@@ -18,12 +18,12 @@ import {
   doubtfulAssumption,
   startOfRange,
 } from '../../model/simulation/hypotheses.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   type ComposedInstance,
   factsOf,
   type Precision,
-  prepare,
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { catchUnsupported, type TestRunner } from '../../model/simulation/testRunner.js';

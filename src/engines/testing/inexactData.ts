@@ -18,10 +18,10 @@ import {
   comparisonRecords,
 } from '../../model/simulation/comparisonRecords.js';
 import { variableFor } from '../../model/simulation/describe.js';
+import type { Observed } from '../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   measuredSymbols,
-  type Observed,
   type Precision,
   preciseField,
   roughField,

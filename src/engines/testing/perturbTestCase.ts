@@ -17,7 +17,8 @@ import { compile } from '../../language/ir/formula.js';
 import type { ParameterRule } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { edgeCaseNear } from '../../model/problems/edgeCases.js';
-import { admissible, NeverFits } from '../../model/simulation/generateTestCase.js';
+import { admissible } from '../../model/simulation/admissibility.js';
+import { NeverFits } from '../../model/simulation/generateTestCase.js';
 import {
   buildSetup,
   type ComposedInstance,

@@ -8,12 +8,8 @@ import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import type { Similarity } from '../../model/problems/rescaling.js';
 import { transformedNoise, transformedProblem } from '../../model/problems/transformedProblem.js';
 import { comparer, rowScope } from '../../model/simulation/compare.js';
-import {
-  measuredSymbols,
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-} from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import { measuredSymbols, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { catchUnsupported } from '../../model/simulation/testRunner.js';
 import { FLOAT_SLACK, UNDERFLOW } from '../../model/simulation/tolerances.js';
 import { seededStreams } from '../../numerics/random.js';

@@ -12,17 +12,13 @@ import { type Claim, isQualitativeLimit } from '../../model/definitions/claim.js
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { withLargestSizes } from '../../model/problems/edgeCases.js';
+import { admissible } from '../../model/simulation/admissibility.js';
 import { chooseCombinations } from '../../model/simulation/chooseScenarios.js';
-import {
-  admissible,
-  drawTestCase,
-  type ScenarioCombination,
-  scenarioCombinations,
-  supplementaryCombinations,
-} from '../../model/simulation/generateTestCase.js';
+import { drawTestCase, type ScenarioCombination } from '../../model/simulation/generateTestCase.js';
 import { claimedHorizons } from '../../model/simulation/hypotheses.js';
 import { buildSetup, type TestCase } from '../../model/simulation/prepareTestCase.js';
 import { scenarioNamed } from '../../model/simulation/registry.js';
+import { scenarioCombinations, supplementaryCombinations } from '../../model/simulation/scenarioCombinations.js';
 import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { hash, type Stream, stream } from '../../numerics/random.js';
 import { type AscentObjective, ascend } from './ascent.js';
@@ -56,7 +52,7 @@ export interface SearchOptions {
 /** With at least this budget, the search explores all combinations of scenarios. */
 export const MIN_WIDE_WORK = 400;
 /** The fraction of the budget for that exploration. */
-const EXPLORATION = 0.35;
+const EXPLORATION_FRACTION = 0.35;
 /**
  * The kinds of test cases in the exploration, which are used in turn: their horizon, and whether they are degenerate.
  */
@@ -69,7 +65,7 @@ const EXPLORATIONS = [
   { steps: 'any', degenerate: true },
 ] as const;
 /** The maximum number of combinations of scenarios. */
-const MAX_FAMILIES = 120;
+const MAX_COMBINATIONS = 120;
 /** If there are fewer combinations than this, each gets several niches. */
 const MIN_NICHES = 12;
 /**
@@ -81,21 +77,23 @@ const ONE_TEST_CASE = { fraction: 0.01, least: 2, abortFactor: 8 };
  * If the claim is for all horizons, the longest one is multiplied by this factor: `averaged` if the claim needs many
  * runs.
  */
-const LONGER = { alone: 10, averaged: 3 } as const;
+const HORIZON_FACTOR = { alone: 10, averaged: 3 } as const;
 /** The work of testing sampled candidates, relative to that of the local search. */
-const TESTING = 0.3;
+const SAMPLING_FRACTION = 0.3;
 /** The minimum work of a local search before it is compared with others. */
-const CLIMB = 10;
+const MIN_CLIMB_WORK = 10;
 /**
  * The probabilities of the moves other than a perturbation: a new test case, a degenerate one, and twice the horizon.
  */
 const RESTART = 0.15;
 const DEGENERATE = 0.2;
 const DOUBLE_HORIZON = 0.1;
+/** The size of a perturbation, and its factors after a success and a failure. Below `min` it starts again. */
+const RADIUS = { initial: 0.3, min: 2e-3, max: 0.5, growth: 1.5, decay: 0.93 };
 /** Ratios that differ by less than this fraction are equal. */
-const TIE = 1e-9;
+const TIE_TOLERANCE = 1e-9;
 /** The work that is counted for a move, and for a draw, that gives no admissible test case. */
-const REJECTED = { move: 0.2 * WORK_PER_TEST_CASE, draw: WORK_PER_TEST_CASE };
+const REJECTION_WORK = { move: 0.2 * WORK_PER_TEST_CASE, draw: WORK_PER_TEST_CASE };
 /** Starting a run takes about as much work as this many iterations. */
 const START_ITERATIONS = 20;
 /** Scenarios that the theorem's conditions have excluded this often, and always, are given up. Each draw builds up to 200 problems. */
@@ -107,22 +105,22 @@ const PROGRESS_INTERVAL = 100;
  * The work of the final gradient ascent relative to that of the random search, and the number of climbers that it
  * refines.
  */
-const REFINING = 0.2;
-const REFINED = 3;
+const ASCENT_FRACTION = 0.2;
+const ASCENT_STARTS = 3;
 /** The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once. */
-const FIRST_REFINING = 0.04;
+const FIRST_ASCENT_FRACTION = 0.04;
 /**
  * A run is lengthened to at most `LENGTHENING` times the longest horizon, as long as four times the steps raise the
- * ratio by the factor `RISE`.
+ * ratio by the factor `MIN_GAIN`.
  */
 const LENGTHENING = 16;
-const RISE = 1.001;
+const MIN_GAIN = 1.001;
 
 /**
  * The number of test cases from each supplementary scenario, and their largest fraction of the work. Their runs start
  * short, because their iterations are expensive and their effects show early.
  */
-const EXTREMES = { draws: 40, fraction: 0.2, horizon: 10 };
+const SUPPLEMENTARY = { draws: 40, fraction: 0.2, horizon: 10 };
 
 const isSupplementary = ({ parts }: ScenarioCombination): boolean => parts.some(([, , { supplements }]) => supplements);
 
@@ -182,28 +180,29 @@ class Search {
   /** The work to which one test case is shortened. */
   private readonly maxWork: number;
   /** The names of the combinations that are left to the other half. */
-  private readonly omitted: ReadonlySet<string> = new Set();
+  private readonly omitted = new Set<string>();
   private generatedCount = 0;
   private testCaseCount = 0;
   private readonly sizes = { maxIterations: 0, maxDimension: 0, maxIntegers: {} as Record<string, number> };
 
   constructor(
-    private readonly given: TestRunner,
+    private readonly callerRunner: TestRunner,
     private readonly claims: readonly Target[],
     private readonly options: SearchOptions,
   ) {
-    const { underTest, seed, effort } = given;
+    const { underTest, seed, effort } = callerRunner;
     const { work, round = 0, half } = options;
     const isWide = work >= MIN_WIDE_WORK;
-    const theorem = isWide ? prolonged(underTest.theorem) : underTest.theorem;
+    const theorem = isWide ? withLongerHorizons(underTest.theorem) : underTest.theorem;
     this.runner = new TestRunner({ ...underTest, theorem }, seed, effort);
     this.seed = hash(seed, 'search', half === undefined ? round : `${round}, half ${half}`);
     this.random = stream(this.seed, underTest.id);
     const [low, high] = theorem.horizon;
+    // Iterations beyond the geometric middle of the horizons count as late.
     const middle = theorem.method && high > low + 2 ? Math.sqrt(Math.max(1, low) * high) : Number.POSITIVE_INFINITY;
     this.maxWork = Math.max(ONE_TEST_CASE.least, ONE_TEST_CASE.fraction * work * (half === undefined ? 1 : 2));
     // The shortest run, and a run that is lengthened on purpose, cannot be shortened.
-    const limit = Math.max(ONE_TEST_CASE.abortFactor * this.maxWork, REFINING * work);
+    const limit = Math.max(ONE_TEST_CASE.abortFactor * this.maxWork, ASCENT_FRACTION * work);
     this.objective = new SearchObjective(this.runner, claims, {
       work,
       limit,
@@ -211,47 +210,70 @@ class Search {
       samples: isWide,
       random: this.random,
     });
-    if (!isWide) return;
-    const ordinary = chooseCombinations(underTest, scenarioCombinations(underTest), MAX_FAMILIES, seed);
-    const extreme = supplementaryCombinations(underTest, seed).filter(
+    if (isWide) this.createNiches();
+  }
+
+  /** Chooses the combinations of scenarios to explore, and repeats them until there are enough niches. */
+  private createNiches(): void {
+    const { underTest, seed } = this.callerRunner;
+    const { half } = this.options;
+    const ordinary = chooseCombinations(underTest, scenarioCombinations(underTest), MAX_COMBINATIONS, seed);
+    const supplementary = supplementaryCombinations(underTest, seed).filter(
       ({ name }) => !ordinary.some((combination) => combination.name === name),
     );
-    const all = [...ordinary, ...extreme];
+    const all = [...ordinary, ...supplementary];
     // If there are few combinations, both halves search all of them.
     const chosen = half === undefined || all.length < MIN_NICHES ? all : all.filter((_, i) => i % 2 === half);
-    this.omitted = new Set(all.filter((combination) => !chosen.includes(combination)).map(({ name }) => name));
-    for (let part = 0; part * chosen.length < (half === undefined ? MIN_NICHES : MIN_NICHES / 2); part++)
+    for (const combination of all) if (!chosen.includes(combination)) this.omitted.add(combination.name);
+    const minNiches = half === undefined ? MIN_NICHES : MIN_NICHES / 2;
+    for (let copies = 0; copies * chosen.length < minNiches; copies++)
       this.niches.push(...chosen.map((combination) => ({ name: combination.name, combination })));
   }
 
   run(): Searched {
-    const { work, seen = [] } = this.options;
+    const { work } = this.options;
+    const isWide = work >= MIN_WIDE_WORK;
+    this.evaluateStartingPoints();
+    this.exploreSupplementary();
+    const explorationEnd = this.objective.spent + EXPLORATION_FRACTION * work;
+    if (isWide) this.refineByAscent(FIRST_ASCENT_FRACTION * work);
+    this.exploreUntil(explorationEnd);
+    this.climbWithSuccessiveHalving(work - this.objective.spent);
+    if (isWide) this.refineByAscent(ASCENT_FRACTION * work);
+    return this.results();
+  }
+
+  /** Starts climbers at the test cases of earlier stages. The budget grows by the work of evaluating them. */
+  private evaluateStartingPoints(): void {
+    const { seen = [] } = this.options;
     const examples = seen.filter(({ scenario }) => !this.omitted.has(scenario));
     for (const { scenario, testCase } of examples)
-      if (!isOutOfWork()) this.evaluate(this.nicheNamed(scenario), testCase, this.given);
+      if (!isOutOfWork()) this.evaluate(this.nicheNamed(scenario), testCase, this.callerRunner);
     this.objective.extend(this.objective.spent);
     // At the shortest horizon, the sample paths may be few enough for an exact expectation.
-    if (this.climbers.length === 0)
-      for (const { scenario, testCase } of examples.slice(0, MIN_NICHES))
-        if (testCase.parameters.T > this.fewest)
-          this.evaluate(this.nicheNamed(scenario), withHorizon(testCase, this.fewest));
-    this.tryExtremes();
-    const explorationEnd = this.objective.spent + EXPLORATION * work;
-    if (work >= MIN_WIDE_WORK) this.refine(FIRST_REFINING * work);
-    this.exploreUntil(explorationEnd);
-    const from = this.objective.spent;
-    const rounds = halvings(Math.min(this.climbers.length, Math.ceil((work - from) / CLIMB / 2)));
-    const each = (work - from) / rounds.length;
+    if (this.climbers.length > 0) return;
+    for (const { scenario, testCase } of examples.slice(0, MIN_NICHES))
+      if (testCase.parameters.T > this.minHorizon)
+        this.evaluate(this.nicheNamed(scenario), withHorizon(testCase, this.minHorizon));
+  }
+
+  /** Runs the local searches in rounds of equal work. Each round keeps the better half of the climbers. */
+  private climbWithSuccessiveHalving(work: number): void {
+    const affordableClimbers = Math.ceil(work / MIN_CLIMB_WORK / 2);
+    const rounds = halvingSchedule(Math.min(this.climbers.length, affordableClimbers));
+    const workPerRound = work / rounds.length;
     for (const count of rounds) {
       const climbing = this.bestClimbers(count);
       // Each gets equal work, not equally many moves: short or deterministic runs are cheap.
       for (const climber of climbing) {
-        const until = this.objective.spent + each / climbing.length;
+        const until = this.objective.spent + workPerRound / climbing.length;
         while (!this.objective.refuted.has(climber.claim) && !this.isOver(until)) this.climb(climber);
       }
-      this.objective.testCandidates(TESTING * each);
+      this.objective.testCandidates(SAMPLING_FRACTION * workPerRound);
     }
-    if (work >= MIN_WIDE_WORK) this.refine(REFINING * work);
+  }
+
+  private results(): Searched {
     const { highest, refuted, open } = this.objective;
     const families = new Set(this.niches.map(({ name }) => name));
     const late = this.climbers.filter((climber) => climber.late).sort((a, b) => a.ratio - b.ratio);
@@ -261,35 +283,35 @@ class Search {
 
   private exploreUntil(explorationEnd: number): void {
     // With few combinations this loops many times, which finds claims that fail at one end of a range only.
-    const wide = this.niches.filter(({ combination }) => combination);
-    while (wide.length > 0 && !this.isOver(explorationEnd))
+    const explorable = this.niches.filter(({ combination }) => combination);
+    while (explorable.length > 0 && !this.isOver(explorationEnd))
       for (const explore of EXPLORATIONS)
-        for (const niche of wide) if (!this.isOver(explorationEnd)) this.explore(niche, explore);
+        for (const niche of explorable) if (!this.isOver(explorationEnd)) this.explore(niche, explore);
   }
 
   /** Draws many test cases from the supplementary scenarios. This does not reduce the work for the ordinary ones. */
-  private tryExtremes(): void {
+  private exploreSupplementary(): void {
     const { spent } = this.objective;
-    const extremes = this.niches.filter(({ combination }) => combination && isSupplementary(combination));
-    const end = spent + EXTREMES.fraction * this.options.work;
-    for (let round = 0; round < EXTREMES.draws; round++)
-      for (const niche of extremes) if (!this.isOver(end)) this.explore(niche, { steps: 'most', degenerate: false });
-    if (extremes.length > 0) this.objective.testCandidates(TESTING * (this.objective.spent - spent));
+    const niches = this.niches.filter(({ combination }) => combination && isSupplementary(combination));
+    const end = spent + SUPPLEMENTARY.fraction * this.options.work;
+    for (let round = 0; round < SUPPLEMENTARY.draws; round++)
+      for (const niche of niches) if (!this.isOver(end)) this.explore(niche, { steps: 'most', degenerate: false });
+    if (niches.length > 0) this.objective.testCandidates(SAMPLING_FRACTION * (this.objective.spent - spent));
     this.objective.extend(this.objective.spent - spent);
   }
 
   /** Improves the best test cases by gradient ascent, and lengthens their runs while that raises the ratio. */
-  private refine(work: number): void {
+  private refineByAscent(work: number): void {
     const end = this.objective.spent + work;
     const best = this.bestClimbers(this.climbers.length)
       .filter(({ isSampled }) => !isSampled)
-      .slice(0, REFINED);
+      .slice(0, ASCENT_STARTS);
     const starts = best.flatMap((climber) => [climber, ...this.withLongestLists(climber)]);
     for (const [i, { claim, late, testCase }] of starts.entries()) {
       const until = this.objective.spent + (end - this.objective.spent) / Math.min(2, starts.length - i);
       const ascentObjective: AscentObjective = {
         ratioOf: (testCase) => {
-          this.count(testCase);
+          this.recordTestCase(testCase);
           return this.objective
             .measure(testCase)
             .find((score) => score.claim === claim && score.late === late && !score.isSampled)?.ratio;
@@ -301,7 +323,7 @@ class Search {
       // versa.
       for (let next: TestCase | undefined = testCase; next; ) {
         const improved = ascend(this.runner.underTest, next, ascentObjective);
-        const longer: TestCase = late ? this.lengthened(improved, ascentObjective) : improved;
+        const longer: TestCase = late ? this.lengthenRun(improved, ascentObjective) : improved;
         next = longer === improved ? undefined : longer;
       }
     }
@@ -322,38 +344,42 @@ class Search {
     return attempt(() => admissible(underTest, testCase)) ? [{ ...climber, testCase }] : [];
   }
 
-  private lengthened(start: TestCase, { ratioOf, canAfford }: AscentObjective): TestCase {
+  /** Quadruples the horizon as long as that raises the ratio. Returns `start` itself if it never does. */
+  private lengthenRun(start: TestCase, { ratioOf, canAfford }: AscentObjective): TestCase {
     const { underTest } = this.runner;
     const longest = extendedHorizon(underTest.theorem, LENGTHENING);
     let best = start;
     let ratio = ratioOf(start) ?? 0;
     while (best.parameters.T < longest) {
       const next = withHorizon(best, Math.min(longest, 4 * best.parameters.T));
-      const reached = attempt(() =>
+      const nextRatio = attempt(() =>
         admissible(underTest, next) && canAfford(next.parameters.T / best.parameters.T) ? ratioOf(next) : undefined,
       );
-      if (!(reached !== undefined && reached > RISE * ratio)) break;
-      [best, ratio] = [next, reached];
+      if (!(nextRatio !== undefined && nextRatio > MIN_GAIN * ratio)) break;
+      best = next;
+      ratio = nextRatio;
     }
     return best;
   }
 
-  private count({ instance, parameters }: TestCase): void {
+  /** Counts a test case, and records the largest sizes that were tested. */
+  private recordTestCase({ instance, parameters }: TestCase): void {
     const { underTest } = this.runner;
     const { sizes } = this;
-    if (++this.testCaseCount % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.testCaseCount);
+    this.testCaseCount++;
+    if (this.testCaseCount % PROGRESS_INTERVAL === 0) this.options.onProgress?.(this.testCaseCount);
     sizes.maxIterations = Math.max(sizes.maxIterations, parameters.T ?? 0);
     const setup = attempt(() => buildSetup(underTest, instance));
     const { counts } = underTest.theorem;
     for (const [name, value] of Object.entries(counts?.(instance.own) ?? {}))
       sizes.maxIntegers[name] = Math.max(value, sizes.maxIntegers[name] ?? value);
-    const lists = Object.values(counts ? {} : Object(instance.own)).map((field) =>
+    const arrayLengths = Object.values(counts ? {} : Object(instance.own)).map((field) =>
       Array.isArray(field) ? field.length : 0,
     );
-    sizes.maxDimension = Math.max(sizes.maxDimension, setup?.objective?.dim ?? 0, ...lists);
+    sizes.maxDimension = Math.max(sizes.maxDimension, setup?.objective?.dim ?? 0, ...arrayLengths);
   }
 
-  private get fewest(): number {
+  private get minHorizon(): number {
     return Math.max(1, this.runner.underTest.theorem.horizon[0]);
   }
 
@@ -372,14 +398,14 @@ class Search {
    * noisy and noise-free runs are not comparable.
    */
   private bestClimbers(count: number): Climber[] {
-    const contests = new Map<string, Climber[]>();
+    const groups = new Map<string, Climber[]>();
     for (const climber of this.climbers.toSorted((a, b) => b.ratio - a.ratio)) {
-      const contest = [climber.claim, climber.late, isIdle(this.runner, climber.testCase)].join();
-      contests.set(contest, [...(contests.get(contest) ?? []), climber]);
+      const group = [climber.claim, climber.late, hasTrivialComponent(this.runner, climber.testCase)].join();
+      groups.set(group, [...(groups.get(group) ?? []), climber]);
     }
-    const all = [...contests.values()];
+    const all = [...groups.values()];
     const longest = Math.max(0, ...all.map(({ length }) => length));
-    return Array.from({ length: longest }, (_, i) => all.flatMap((contest) => contest[i] ?? []))
+    return Array.from({ length: longest }, (_, i) => all.flatMap((group) => group[i] ?? []))
       .flat()
       .slice(0, count);
   }
@@ -390,13 +416,15 @@ class Search {
     const generated = this.draw(niche, horizons[steps]);
     const testCase = generated && degenerate ? (this.degenerate(generated) ?? generated) : generated;
     if (testCase) this.evaluate(niche, testCase);
-    else countWork(REJECTED.draw);
+    else countWork(REJECTION_WORK.draw);
   }
 
   private draw({ combination }: Niche, horizon?: readonly [number, number]): TestCase | undefined {
     if (!combination) return undefined;
     const { underTest } = this.runner;
-    const longest = isSupplementary(combination) ? Math.max(this.fewest, EXTREMES.horizon) : Number.POSITIVE_INFINITY;
+    const longest = isSupplementary(combination)
+      ? Math.max(this.minHorizon, SUPPLEMENTARY.horizon)
+      : Number.POSITIVE_INFINITY;
     const [low, high] = (horizon ?? underTest.theorem.horizon).map((steps) => Math.min(steps, longest));
     const key = `${combination.name} ${low} ${high}`;
     const index = this.generatedCount++;
@@ -415,50 +443,52 @@ class Search {
   private climb(climber: Climber): void {
     const { niche, testCase, ratio, radius } = climber;
     const move = this.random.uniform();
-    const isNear = move >= RESTART + DEGENERATE + DOUBLE_HORIZON;
-    const next = isNear
-      ? perturbTestCase(this.runner.underTest, testCase, this.random, radius)
-      : move < RESTART
-        ? this.draw(niche)
-        : move < RESTART + DEGENERATE
-          ? this.degenerate(testCase)
-          : this.prolonged(testCase);
+    const isPerturbation = move >= RESTART + DEGENERATE + DOUBLE_HORIZON;
+    let next: TestCase | undefined;
+    if (isPerturbation) next = perturbTestCase(this.runner.underTest, testCase, this.random, radius);
+    else if (move < RESTART) next = this.draw(niche);
+    else if (move < RESTART + DEGENERATE) next = this.degenerate(testCase);
+    else next = this.doubleHorizon(testCase);
     if (next) this.evaluate(niche, next);
-    else countWork(REJECTED.move);
-    if (!isNear) return;
-    climber.radius = climber.ratio > ratio ? Math.min(0.5, 1.5 * radius) : radius < 2e-3 ? 0.3 : 0.93 * radius;
+    else countWork(REJECTION_WORK.move);
+    if (isPerturbation) climber.radius = adaptRadius(radius, climber.ratio > ratio);
   }
 
   /** Doubles the horizon: a method that has stalled falls further behind its bound. */
-  private prolonged(testCase: TestCase): TestCase | undefined {
-    const [, most] = this.runner.underTest.theorem.horizon;
+  private doubleHorizon(testCase: TestCase): TestCase | undefined {
+    const [, maxHorizon] = this.runner.underTest.theorem.horizon;
     const { T } = testCase.parameters;
-    if (T === undefined || T >= most) return undefined;
-    const longer = withHorizon(testCase, Math.min(most, 2 * T));
+    if (T === undefined || T >= maxHorizon) return undefined;
+    const longer = withHorizon(testCase, Math.min(maxHorizon, 2 * T));
     return attempt(() => (admissible(this.runner.underTest, longer) ? longer : undefined));
   }
 
   /** Evaluates a test case, and updates the best one of its niche for each claim. */
   private evaluate(niche: Niche, generated: TestCase, cachedRunner?: TestRunner): void {
-    const testCase = cachedRunner ? generated : this.affordable(niche, generated);
-    if (!cachedRunner) this.count(testCase);
-    const reached = this.objective.measure(testCase, cachedRunner);
+    const testCase = cachedRunner ? generated : this.shortenToBudget(niche, generated);
+    if (!cachedRunner) this.recordTestCase(testCase);
+    const scores = this.objective.measure(testCase, cachedRunner);
     if (!cachedRunner) niche.workPerIteration = this.objective.latestWork / (testCase.parameters.T + START_ITERATIONS);
-    for (const { claim, late, ratio, isSampled } of reached) {
+    for (const { claim, late, ratio, isSampled } of scores) {
       const climber = this.climbers.find(
         (climber) => climber.niche === niche && climber.claim === claim && climber.late === late,
       );
-      if (!climber) this.climbers.push({ niche, claim, late, ratio, testCase, isSampled, radius: 0.3 });
+      if (!climber) this.climbers.push({ niche, claim, late, ratio, testCase, isSampled, radius: RADIUS.initial });
       // Accept ties, so that the search can cross plateaus, such as those of linear functions.
-      else if (ratio >= climber.ratio * (1 - TIE)) Object.assign(climber, { ratio, testCase, isSampled });
+      else if (ratio >= climber.ratio * (1 - TIE_TOLERANCE)) Object.assign(climber, { ratio, testCase, isSampled });
     }
   }
 
   /** Shortens the run of a test case that would take too much of the budget. */
-  private affordable({ workPerIteration = 0 }: Niche, testCase: TestCase): TestCase {
-    const longest = Math.max(this.fewest, Math.floor(this.maxWork / workPerIteration));
+  private shortenToBudget({ workPerIteration = 0 }: Niche, testCase: TestCase): TestCase {
+    const longest = Math.max(this.minHorizon, Math.floor(this.maxWork / workPerIteration));
     return testCase.parameters.T > longest ? withHorizon(testCase, longest) : testCase;
   }
+}
+
+function adaptRadius(radius: number, hasImproved: boolean): number {
+  if (hasImproved) return Math.min(RADIUS.max, RADIUS.growth * radius);
+  return radius < RADIUS.min ? RADIUS.initial : RADIUS.decay * radius;
 }
 
 /** Changes the horizon of a test case. */
@@ -467,7 +497,7 @@ function withHorizon({ instance, parameters }: TestCase, T: number): TestCase {
 }
 
 /** Returns the number of climbers in each round. It is halved until about a fifth is left. */
-function halvings(first: number): number[] {
+function halvingSchedule(first: number): number[] {
   const counts = [first];
   while (counts.at(-1)! > 2 && counts.at(-1)! > first / 5) counts.push(Math.ceil(counts.at(-1)! / 2));
   return counts;
@@ -482,17 +512,17 @@ function extendedHorizon(theorem: Theorem, factor: number): number {
   return theorem.method ? Math.min(factor * longest, claimedHorizons(theorem)[1]) : longest;
 }
 
-function prolonged(theorem: Theorem): Theorem {
+function withLongerHorizons(theorem: Theorem): Theorem {
   const isAveraged = theorem.claims.some(({ quantifier }) => quantifier.kind !== 'every-run');
-  const longest = extendedHorizon(theorem, isAveraged ? LONGER.averaged : LONGER.alone);
+  const longest = extendedHorizon(theorem, isAveraged ? HORIZON_FACTOR.averaged : HORIZON_FACTOR.alone);
   return { ...theorem, horizon: [theorem.horizon[0], longest] };
 }
 
 /** Tests whether the noise, network or compressor of a test case is the trivial one. */
-function isIdle({ underTest: { library, id } }: TestRunner, { instance }: TestCase): boolean {
+function hasTrivialComponent({ underTest: { library, id } }: TestRunner, { instance }: TestCase): boolean {
   return AXES.some((axis) => {
-    const located = instance[axis];
-    return located !== undefined && scenarioNamed(library, located.scenario, id).idle === true;
+    const component = instance[axis];
+    return component !== undefined && scenarioNamed(library, component.scenario, id).idle === true;
   });
 }
 

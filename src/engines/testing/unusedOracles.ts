@@ -3,7 +3,8 @@
 import { DefinitionError, UnsupportedError } from '../../common/errors.js';
 import type { Axis } from '../../model/problems/assumption.js';
 import { effortOf } from '../../model/simulation/effort.js';
-import { prepare, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { requirementsOf } from '../../model/simulation/registry.js';
 import { catchUnsupported, type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { seededStreams } from '../../numerics/random.js';

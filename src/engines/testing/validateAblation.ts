@@ -7,7 +7,7 @@ import { isSame } from '../../language/ir/traverse.js';
 import { applyChange } from '../../model/definitions/applyChange.js';
 import { splitList } from '../../model/definitions/parameterRules.js';
 import type { Ablation } from '../../model/definitions/theorem.js';
-import type { BrokenHypothesis } from '../../model/simulation/generateTestCase.js';
+import type { BrokenHypothesis } from '../../model/simulation/admissibility.js';
 import {
   resolveDeclaredCase,
   type TheoremUnderTest,

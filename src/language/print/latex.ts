@@ -352,8 +352,8 @@ export class LatexPrinter {
       return `${arbitrary?.isOpen?.[0] ? '(' : '['}${listed}${arbitrary?.isOpen?.[1] ? ')' : ']'}`;
     const isSet = distribution === 'integers' || distribution === 'values';
     const members = distribution === 'integers' ? parameters.join(', \\dots, ') : listed;
-    const one = isSet ? `\\{${members}\\}` : name + (listed ? `(${listed})` : '');
+    const baseSet = isSet ? `\\{${members}\\}` : name + (listed ? `(${listed})` : '');
     const hasPower = sizes.length > 0 && distribution !== 'subset' && distribution !== 'feasible';
-    return hasPower ? `${one}^{${sizes.join(' \\times ')}}` : one;
+    return hasPower ? `${baseSet}^{${sizes.join(' \\times ')}}` : baseSet;
   }
 }

@@ -1,4 +1,9 @@
-/** Parses the sets of `eta ∈ (0, 1/L]`, `t ∈ [T]`, `i ∈ {1, ..., n}` and `x ∈ ℝ^d`. */
+/**
+ * Parses the sets of `eta ∈ (0, 1/L]`, `t ∈ [T]`, `i ∈ {1, ..., n}` and `x ∈ ℝ^d`.
+ *
+ * `tokens.is(text, n)` looks n tokens ahead, and `tokens.take(text)` consumes the next token if it matches. A script is a
+ * subscript or a superscript.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import { bareName, type Node, type NodeOf, nameNode, type SetNode } from './ast.js';
@@ -17,21 +22,22 @@ const SETS_OF_LISTS = ['subset', 'permutation'];
 /** Returns undefined if what follows is an expression, as in `g ∈ ∂f(x)` and `x ∈ argmin_u f(u)`. */
 export function parseSet(parser: ExpressionParser): SetNode | undefined {
   const { tokens } = parser;
-  if (tokens.is('(') || tokens.is('[') || tokens.is(']')) return interval(parser);
+  if (tokens.is('(') || tokens.is('[') || tokens.is(']')) return parseInterval(parser);
   if (tokens.take('{')) return tokens.enclosed('}', () => parseIntegers(parser));
   if (tokens.peek()?.is === 'number') return parseIntegers(parser);
   if (tokens.take('dom')) {
     parser.sum();
     return { kind: 'named', name: 'dom', sizes: [] };
   }
-  const ofLists = tokens.is('(', 1) && SETS_OF_LISTS.find((name) => tokens.take(name, '('));
-  if (ofLists) return { kind: 'named', name: ofLists, sizes: [], args: parseArguments(parser, ')') };
+  const listSet = tokens.is('(', 1) && SETS_OF_LISTS.find((name) => tokens.take(name, '('));
+  if (listSet) return { kind: 'named', name: listSet, sizes: [], args: parseArguments(parser, ')') };
   const isName = tokens.peek()?.is === 'word' && tokens.peek()!.upright !== 'function' && !tokens.is('(', 1);
   if (!isName || ['argmin', 'argmax'].includes(tokens.peek()!.text)) return undefined;
   const token = tokens.next();
   const name = token.text + (tokens.take("'") ? 'prime' : '');
-  if (['Reals', 'Naturals', 'Integers'].includes(name)) return numberSet(parser, name, tokens.spanOf(token));
-  if (tokens.is('_') || (tokens.is('^') && tokens.is('{', 1) && tokens.is(',', 3))) return functionClass(parser, name);
+  if (['Reals', 'Naturals', 'Integers'].includes(name)) return parseNumberSet(parser, name, tokens.spanOf(token));
+  if (tokens.is('_') || (tokens.is('^') && tokens.is('{', 1) && tokens.is(',', 3)))
+    return parseFunctionClass(parser, name);
   return { kind: 'named', name, sizes: parseSizes(parser) };
 }
 
@@ -64,11 +70,11 @@ function peekScript(tokens: TokenStream): { readonly text: string; readonly leng
 }
 
 /** Parses what follows the letter of `ℝ^d`, `ℝ_+`, `ℝ_{>0}`, `ℕ_0` or `ℤ_+`. */
-function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode {
+function parseNumberSet(parser: ExpressionParser, name: string, span: Span): SetNode {
   const { tokens } = parser;
-  const before = takeSignScript(tokens);
+  const leadingSign = takeSignScript(tokens);
   const sizes = parseSizes(parser);
-  const sign = before ?? takeSignScript(tokens);
+  const sign = leadingSign ?? takeSignScript(tokens);
   const zero: Node = { kind: 'number', digits: '0', subscripts: [], span };
   if (name !== 'Reals') {
     if (sizes.length > 0) fail(span, 'a vector of integers is not supported', 'Write ℝ^d or an interval.');
@@ -88,21 +94,31 @@ function numberSet(parser: ExpressionParser, name: string, span: Span): SetNode 
 }
 
 /** Parses the scripts and the domain of `F_{mu,L}^{1,1}(ℝ^n)`, or of another set such as the mini-batch `B_t`. */
-function functionClass(parser: ExpressionParser, name: string): SetNode {
+function parseFunctionClass(parser: ExpressionParser, name: string): SetNode {
   const { tokens } = parser;
-  const scripts = { _: [] as Node[], '^': [] as Node[] };
-  for (let sign: '_' | '^' | undefined; (sign = (['_', '^'] as const).find((mark) => tokens.take(mark))); )
-    if (!tokens.take('{')) scripts[sign].push(parser.single('a symbol'));
-    else
-      tokens.enclosed('}', () => {
-        do scripts[sign!].push(parser.sum());
-        while (tokens.take(','));
-      });
+  const subscripts: Node[] = [];
+  const superscripts: Node[] = [];
+  while (true) {
+    if (tokens.take('_')) subscripts.push(...parseScript(parser));
+    else if (tokens.take('^')) superscripts.push(...parseScript(parser));
+    else break;
+  }
   if (tokens.is('Reals', 1) && tokens.take('(')) tokens.enclosed(')', () => parseSet(parser));
-  return { kind: 'named', name, sizes: scripts['^'], subscripts: scripts._ };
+  return { kind: 'named', name, sizes: superscripts, subscripts };
 }
 
-function interval(parser: ExpressionParser): SetNode {
+/** Parses what follows `_` or `^`: one symbol, or a list in braces. */
+function parseScript(parser: ExpressionParser): Node[] {
+  const { tokens } = parser;
+  if (!tokens.take('{')) return [parser.single('a symbol')];
+  return tokens.enclosed('}', () => {
+    const entries = [parser.sum()];
+    while (tokens.take(',')) entries.push(parser.sum());
+    return entries;
+  });
+}
+
+function parseInterval(parser: ExpressionParser): SetNode {
   const { tokens } = parser;
   const opening = tokens.next();
   const first = parser.sum();
@@ -129,9 +145,10 @@ function parseIntegers(parser: ExpressionParser): Extract<SetNode, { kind: 'inte
 /** Parses what follows the first member of a range. Returns undefined if no range follows, and no `last` if it is endless. */
 export function rangeEnd(parser: ExpressionParser, first: Node): { last?: Node } | undefined {
   const { tokens } = parser;
-  let length = 0;
-  while (tokens.is(',', length) && tokens.peek(length + 1)?.is === 'number') length += 2;
-  if (!tokens.is('..', length + Number(tokens.is(',', length)))) return undefined;
+  let lookahead = 0;
+  while (tokens.is(',', lookahead) && tokens.peek(lookahead + 1)?.is === 'number') lookahead += 2;
+  if (tokens.is(',', lookahead)) lookahead++;
+  if (!tokens.is('..', lookahead)) return undefined;
   for (let count = 1; !tokens.take('..') && !tokens.take(',', '..'); count++) {
     tokens.take(',');
     const next = tokens.next();
@@ -146,12 +163,12 @@ export function rangeEnd(parser: ExpressionParser, first: Node): { last?: Node }
 export function parseArguments(parser: ExpressionParser, close: string): Node[] {
   const { tokens } = parser;
   return tokens.enclosed(close, () => {
-    const all: Node[] = [];
+    const args: Node[] = [];
     do {
       tokens.take('+');
-      all.push(parser.sum());
+      args.push(parser.sum());
     } while (tokens.take(','));
-    return all;
+    return args;
   });
 }
 
@@ -159,26 +176,28 @@ export function parseArguments(parser: ExpressionParser, close: string): Node[] 
 export function parseSizes(parser: ExpressionParser): Node[] {
   const { tokens } = parser;
   if (!tokens.take('^')) return [];
-  const close = tokens.take('(') ? ')' : tokens.take('{') ? '}' : undefined;
-  if (!close) return [parser.single('a size')];
+  let close: string;
+  if (tokens.take('(')) close = ')';
+  else if (tokens.take('{')) close = '}';
+  else return [parser.single('a size')];
   return tokens.enclosed(close, () => {
-    const all: Node[] = [];
+    const sizes: Node[] = [];
     do {
       const operand = parser.single('a size');
-      all.push(tokens.take("'") ? { kind: 'prime', operand, span: tokens.spanFrom(operand.span.from) } : operand);
+      sizes.push(tokens.take("'") ? { kind: 'prime', operand, span: tokens.spanFrom(operand.span.from) } : operand);
     } while (tokens.take('x') || tokens.take('*'));
-    return all;
+    return sizes;
   });
 }
 
 /** Rejects a condition such as `x_0 ∈ X*` or `u ∈ ℝ_+^d`. Only the space and the feasible set go without saying. */
 export function expectWholeSet({ element, set, span }: Omit<NodeOf<'member'>, 'kind'>): void {
   if (set.kind !== 'named' || (element.kind === 'name' && element.mark === '*')) return;
-  const isPart =
+  const isProperSubset =
     set.subscripts ||
     (['NonNegativeReals', 'PositiveReals'].includes(set.name) && set.sizes.length > 0) ||
     set.sizes.some((size) => bareName(size) === '*');
-  if (isPart)
+  if (isProperSubset)
     fail(
       span,
       'a point can only be assumed to lie in the space or in the feasible set',

@@ -36,8 +36,8 @@ function degenerate(form: GeneratorForm, value: unknown, stream: Stream): unknow
       const items = value as readonly unknown[];
       if (items.length === 0) return value;
       const { form: item } = form.item;
-      const one = oneOf(items, stream);
-      const all = stream.index(3) === 0 ? degenerate(item, one, stream) : one;
+      const chosenEntry = oneOf(items, stream);
+      const all = stream.index(3) === 0 ? degenerate(item, chosenEntry, stream) : chosenEntry;
       const exception = stream.index(4) === 0 ? stream.index(items.length) : -1;
       return items.map((old, i) => (i === exception ? old : all));
     }

@@ -3,7 +3,7 @@
  *
  * A checked claim may contain vectors, as in |x - x*|^2 <= D^2. In the engines' form, each side is a scalar formula in
  * constants and measured quantities, and a quantifier says whether the claim holds in every run, in expectation or with
- * some probability. The `subject` (subject.ts) converts the formulas.
+ * some probability. The `subject` is the method or computation that the theorem is about, and converts the formulas.
  */
 
 import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../../language/check/claim.js';
@@ -81,11 +81,15 @@ export class ClaimReader {
     );
     const { parts } = this.convert(checked);
     if (isComplete) return { ...parts, when: parts.when ?? (claim.parts.when && literal(1)) };
-    const changes = (['left', 'right', 'when'] as const).flatMap((field) => {
-      const [before, after] = [claim.parts[field], parts[field]].map((formula) => formula ?? literal(1));
-      return isSame(before, after) ? [] : [[field, after]];
-    });
-    return { ...Object.fromEntries(changes), ...(parts.is !== claim.parts.is && { is: parts.is }) };
+    const changes: { left?: Expr; right?: Expr; when?: Expr; is?: Relation } = {};
+    for (const field of ['left', 'right', 'when'] as const) {
+      // A missing condition is the formula 1, which is always true.
+      const before = claim.parts[field] ?? literal(1);
+      const after = parts[field] ?? literal(1);
+      if (!isSame(before, after)) changes[field] = after;
+    }
+    if (parts.is !== claim.parts.is) changes.is = parts.is;
+    return changes;
   }
 
   /**
@@ -100,9 +104,12 @@ export class ClaimReader {
     return norms?.length ? formulas.formula(norms.reduce((a, b) => apply('add', [a, b]))) : undefined;
   }
 
+  /** Converts a type-checked claim. In an inequality for every run, the measured side is put on the left. */
   convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {
-    const [left, right] = [checked.left, checked.right].map(formulas.formula);
-    this.sides.set(left, formulas.moved(checked.left)).set(right, formulas.moved(checked.right));
+    const left = formulas.formula(checked.left);
+    const right = formulas.formula(checked.right);
+    this.sides.set(left, formulas.moved(checked.left));
+    this.sides.set(right, formulas.moved(checked.right));
     const baseParts = {
       left,
       is: checked.relation,
@@ -112,31 +119,27 @@ export class ClaimReader {
     };
     const parts = { ...baseParts, when: conjunction([baseParts.when, this.extraCondition(baseParts)]) };
     const isMeasured = (formula: Expr): boolean => leavesOf(formula).some(this.isMeasured);
-    const isSwapped =
-      checked.sense.kind === 'always' &&
-      (parts.is === '<=' || parts.is === '>=') &&
-      !isMeasured(left) &&
-      isMeasured(right);
-    return {
-      checked,
-      formulas,
-      isSwapped,
-      parts: isSwapped ? { ...parts, left: right, is: parts.is === '<=' ? '>=' : '<=', right: left } : parts,
-    };
+    const isInequality = parts.is === '<=' || parts.is === '>=';
+    const isSwapped = checked.sense.kind === 'always' && isInequality && !isMeasured(left) && isMeasured(right);
+    if (!isSwapped) return { checked, formulas, isSwapped, parts };
+    const reversed = parts.is === '<=' ? '>=' : '<=';
+    return { checked, formulas, isSwapped, parts: { ...parts, left: right, is: reversed, right: left } };
   }
 
   /** Reads min_j E[term_j]: returns the term, the first j, and how far the last j lags behind k. */
-  private leastMean(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
-    const least = minimumIn(side)!;
-    const first = constantIndex(least.args[0]);
-    const offset = offsetFrom(least.args[1], COUNTER);
-    const term = rewrite(side, (part) => (part === least ? substitute(least.args[2], least.index, NOW) : undefined));
-    const isOfOneStep =
+  private minimumOfExpectations(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
+    const minimum = minimumIn(side)!;
+    const first = constantIndex(minimum.args[0]);
+    const offset = offsetFrom(minimum.args[1], COUNTER);
+    const term = rewrite(side, (part) =>
+      part === minimum ? substitute(minimum.args[2], minimum.index, NOW) : undefined,
+    );
+    const usesOneIterate =
       availableAfter(term).offset <= 0 &&
-      !references(least.args[2]).some((use) => isOfRun(use) && mentions(use, COUNTER));
-    if (first === undefined || offset === undefined || !isOfOneStep)
+      !references(minimum.args[2]).some((use) => isOfRun(use) && mentions(use, COUNTER));
+    if (first === undefined || offset === undefined || !usesOneIterate)
       return fail(
-        least.span,
+        minimum.span,
         'this minimum of expectations is not supported',
         'Its terms must be about the iterate x_j, from a fixed first iteration.',
       );
@@ -151,7 +154,7 @@ export class ClaimReader {
       case 'limit':
         return { kind: 'limit' };
       case 'expectation': {
-        if (sense.isLeast) return { kind: 'in-expectation', least: this.leastMean(formulas.moved(left)) };
+        if (sense.isLeast) return { kind: 'in-expectation', least: this.minimumOfExpectations(formulas.moved(left)) };
         // E[V+] <= c*V bounds the mean of the next value of V given the past.
         const hasPrevious = previousKeys(right).length > 0;
         const isConditional = sense.given !== undefined || (hasPrevious && !sense.isOfBothSides);

@@ -1,4 +1,10 @@
-/** Defines a theorem, by a list of passes from its text to what the engines run. theoremSpec.ts describes the fields. */
+/**
+ * Reads the definition of a theorem (its spec), and returns the `Theorem` that the engines test and prove.
+ *
+ * `theorem` validates the fields, and `runPasses` lists the passes from text to type-checked formulas. A method is read
+ * as an update rule, which calls oracles such as ∇f, or else as a system: general recurrences that can only be simulated.
+ * Throughout, `at(field)` gives the location of a field for error messages.
+ */
 
 import { addLazyHelp, BoundlabError, DefinitionError, FormulaError, formatValue } from '../../common/errors.js';
 import { checkFields } from '../../common/validateFields.js';
@@ -52,18 +58,18 @@ import { withTrainingSet } from './training.js';
 export function theorem<const P extends Rules = Record<never, never>, V = Record<never, never>>(
   spec: HandbookSpec<P, V>,
 ): Theorem {
-  const at = fieldNames(spec);
+  const at = fieldLocator(spec);
   checkFields(spec, THEOREM_FIELDS, at(''), 'the fields of a theorem');
   const input = withoutEmptyFields(spec as unknown as TheoremSpec<Rules>);
-  expectFields(input, at);
+  validateSpec(input, at);
   try {
-    const defined = read(input);
+    const defined = readSpec(input);
     writtenSpecs.set(defined, input);
     return defined;
   } catch (error) {
     if (error instanceof BoundlabError)
       addLazyHelp(error, () => {
-        const suggestions = verifiedSuggestions(input, error, (edited) => read(withoutEmptyFields(edited)));
+        const suggestions = verifiedSuggestions(input, error, (edited) => readSpec(withoutEmptyFields(edited)));
         // A suggestion gets past the error, but the example may have what the user meant.
         return { suggestions, example: nearestExample(input) };
       });
@@ -71,18 +77,19 @@ export function theorem<const P extends Rules = Record<never, never>, V = Record
   }
 }
 
-function read(input: TheoremSpec<Rules>): Theorem {
-  const at = fieldNames(input);
+/** Declares the standard symbols that the spec leaves implicit, and reads it. Falls back to reading a system. */
+function readSpec(input: TheoremSpec<Rules>): Theorem {
+  const at = fieldLocator(input);
   try {
     const { declared, defaults } = withStandardSymbols(input);
-    return define(declared, { defaults });
+    return runPasses(declared, { defaults });
   } catch (error) {
     // An update rule has worst cases and proofs, but only a system can compute every claim about one step.
     const isUpdateRule = error instanceof FormulaError && !systemFeatureOf(input, at);
     const systemFeature = isUpdateRule ? claimFeatureOf(input, at) : undefined;
     if (!systemFeature) throw error;
     const { standardSymbols: _, ...declared } = input;
-    return define(declared, { systemFeature });
+    return runPasses(declared, { systemFeature });
   }
 }
 
@@ -95,7 +102,7 @@ export function withoutEmptyFields(spec: TheoremSpec<Rules>): TheoremSpec<Rules>
 }
 
 /** How to read a text that could be read in several ways. */
-interface Choices {
+interface ReadingOptions {
   /** The defaults that are already part of the input. */
   readonly defaults?: readonly Default[];
   /** Whether to read `η = 1/√t` as the sequence η_t. */
@@ -104,23 +111,30 @@ interface Choices {
   readonly systemFeature?: string;
 }
 
-function define(input: TheoremSpec<Rules>, { defaults: earlier = [], isVarying, systemFeature }: Choices): Theorem {
-  const at = fieldNames(input);
+function runPasses(
+  input: TheoremSpec<Rules>,
+  { defaults: inputDefaults = [], isVarying, systemFeature }: ReadingOptions,
+): Theorem {
+  const at = fieldLocator(input);
   const spec = normalizedNames(complete(input, at, isVarying, systemFeature), at);
   const names = declareNames(spec, at);
   const setting = checkHypotheses(names);
   const checked = checkClaims(setting);
-  const defaults = [...earlier, ...appliedDefaults(checked)];
+  const defaults = [...inputDefaults, ...appliedDefaults(checked)];
   expectStartsStated(spec.formulas, defaults);
   if (spec.strict) rejectDefaults(defaults, at(''));
-  const result = withTrainingSet(assemble(checked, engineClaims(checked), readEvidence(checked), defaults), at);
+  const claims = engineClaims(checked);
+  const evidence = readEvidence(checked);
+  const assembled = assemble(checked, claims, evidence, defaults);
+  const result = withTrainingSet(assembled, at);
 
-  const otherReadings = otherReadingsOf(input, spec, result);
+  const otherReadings = findOtherReadings(input, spec, result);
+  // The passes rename symbols that clash. Messages must show the author's names.
   const asWritten = nameRestorer(input);
   const completed = {
     ...result,
     ...(otherReadings.length > 0 && { otherReadings }),
-    ...(result.training && { coupledRuns: runCoupler(result, (fields) => read(withoutEmptyFields(fields))) }),
+    ...(result.training && { coupledRuns: runCoupler(result, (fields) => readSpec(withoutEmptyFields(fields))) }),
     asWritten,
     reading: () => result.reading().map(asWritten),
     inferred: result.inferred.map(asWritten),
@@ -129,12 +143,13 @@ function define(input: TheoremSpec<Rules>, { defaults: earlier = [], isVarying, 
   return completed;
 }
 
-function fieldNames(input: { readonly title?: unknown } | undefined): FieldName {
+function fieldLocator(input: { readonly title?: unknown } | undefined): FieldName {
   const name = typeof input?.title === 'string' ? `theorem "${input.title}"` : 'theorem';
   return (field) => (field ? `${name}, ${field}` : name);
 }
 
-function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
+/** @throws DefinitionError if a nested field is invalid, a claim is missing, or two fields exclude each other. */
+function validateSpec(input: TheoremSpec<Rules>, at: FieldName): void {
   if (input.notation) checkFields(input.notation, NOTATION_FIELDS, at('notation'));
   for (const [name, fields] of Object.entries(input.claims ?? {})) {
     const where = at(`claims.${name}`);
@@ -163,28 +178,31 @@ function expectFields(input: TheoremSpec<Rules>, at: FieldName): void {
  * Returns the other interpretations of an ambiguous text: another index of the initial point, or a step size that
  * changes with the iteration.
  */
-function otherReadingsOf(
+function findOtherReadings(
   input: TheoremSpec<Rules>,
   { isFirstGuessed, system, tunedToHorizon = [] }: CompleteSpec,
   { notation = DEFAULT_NOTATION }: Theorem,
 ): OtherReading[] {
   const { iterate, counter, horizon } = notation;
   const first = system?.start ?? notation.first;
-  const ofStart = {
-    theorem: () =>
-      define(
-        { ...input, notation: { ...input.notation, first: first === 1 ? 0 : 1 } },
-        { systemFeature: system?.feature },
-      ),
-    difference: `if the initial point is ${iterate}_${first}, but not if it is ${iterate}_${1 - first}`,
-    advice: `add the line ${counter} >= 0 or ${counter} >= 1 to the method`,
-  };
-  const ofSteps = tunedToHorizon.slice(0, 1).map((name) => ({
-    theorem: () => define(input, { isVarying: true }),
-    difference: `if ${name} is the same in all iterations, but not if it changes with ${counter}`,
-    advice: `write ${name}_${counter} for a sequence, or use the horizon ${horizon} in the formula of a constant`,
-  }));
-  return [...(isFirstGuessed ? [ofStart] : []), ...ofSteps];
+  const readings: OtherReading[] = [];
+  if (isFirstGuessed) {
+    const otherNotation = { ...input.notation, first: first === 1 ? 0 : 1 } as const;
+    readings.push({
+      theorem: () => runPasses({ ...input, notation: otherNotation }, { systemFeature: system?.feature }),
+      difference: `if the initial point is ${iterate}_${first}, but not if it is ${iterate}_${1 - first}`,
+      advice: `add the line ${counter} >= 0 or ${counter} >= 1 to the method`,
+    });
+  }
+  if (tunedToHorizon.length > 0) {
+    const [name] = tunedToHorizon;
+    readings.push({
+      theorem: () => runPasses(input, { isVarying: true }),
+      difference: `if ${name} is the same in all iterations, but not if it changes with ${counter}`,
+      advice: `write ${name}_${counter} for a sequence, or use the horizon ${horizon} in the formula of a constant`,
+    });
+  }
+  return readings;
 }
 
 const specs = new WeakMap<Theorem, TheoremSpec<Rules>>();

@@ -2,7 +2,9 @@
  * Compares the two sides of a claim in one row of a run, taking rounding errors into account. Every verdict rests on
  * this.
  *
- * `A` is the arithmetic: float64, or one with more digits.
+ * A row has the measurements of one iteration, and a scope maps each symbol to its value there. `A` is the arithmetic:
+ * float64, or one with more digits. `lhs` and `rhs` are the sides in that arithmetic, and `floor` is a cheap estimate of
+ * the absolute rounding error of their difference.
  */
 
 import { DefinitionError } from '../../common/errors.js';
@@ -43,22 +45,23 @@ class LazyComparison implements Comparison {
     readonly outcome: Comparison['outcome'],
     readonly left: number,
     readonly right: number,
-    private readonly l: Scalar,
-    private readonly r: Scalar,
+    private readonly lhs: Scalar,
+    private readonly rhs: Scalar,
     readonly excess: Scalar,
   ) {}
 
   get leftText(): string {
-    return String(this.l);
+    return String(this.lhs);
   }
 
   get rightText(): string {
-    return String(this.r);
+    return String(this.rhs);
   }
 }
 
 /** A claim compiled for one arithmetic. */
 export interface Comparer {
+  /** Whether the row has all values that the claim needs, and satisfies its condition. */
   applies(scope: Record<string, Scalar>): boolean;
   left(scope: Record<string, Scalar>): Scalar;
   right(scope: Record<string, Scalar>): Scalar;
@@ -98,54 +101,56 @@ export function comparer(claim: Claim, A: Field, where: string, options: Compare
   const scale = claim.scale ? compile(claim.scale, A) : undefined;
   const left = compile(claim.left, A);
   const right = compile(claim.right, A);
-  const compared = [...freeSymbols(claim.left), ...freeSymbols(claim.right)];
-  const needed = neededBy(claim);
-  const float = A === floatField;
+  const comparedSymbols = [...freeSymbols(claim.left), ...freeSymbols(claim.right)];
+  const requiredKeys = keysRequiredBy(claim);
+  const isFloat64 = A === floatField;
   const zero = A.of(0);
   const context: Context = { claim, A, where, scale, outside, measured };
   return {
     applies(scope) {
       countWork(ROW_WORK);
-      for (const name of needed) if (!(name in scope)) return false;
+      for (const name of requiredKeys) if (!(name in scope)) return false;
       return !when || A.toNumber(when(scope)) !== 0;
     },
     left,
     right,
     floor(roundingErrors) {
       let sum = 0;
-      for (let i = 0; i < compared.length; i++) sum += roundingErrors[compared[i]] ?? 0;
+      for (let i = 0; i < comparedSymbols.length; i++) sum += roundingErrors[comparedSymbols[i]] ?? 0;
       return sum;
     },
     rounding(scope, roundingErrors) {
-      const l = A.toNumber(left(scope));
-      const r = A.toNumber(right(scope));
-      let total = Number.EPSILON * (Math.abs(l) + Math.abs(r));
-      const moved = { ...scope };
-      for (const symbol of new Set(compared)) {
+      const leftFloat = A.toNumber(left(scope));
+      const rightFloat = A.toNumber(right(scope));
+      let total = Number.EPSILON * (Math.abs(leftFloat) + Math.abs(rightFloat));
+      const perturbed = { ...scope };
+      for (const symbol of new Set(comparedSymbols)) {
         const value = A.toNumber(scope[symbol]);
         if (Number.isInteger(value) && !roundingErrors[symbol]) continue;
-        moved[symbol] = A.of(value + Math.max(roundingErrors[symbol] ?? 0, MEASURE_ROUNDING * Math.abs(value)));
-        total += Math.abs(A.toNumber(left(moved)) - l - (A.toNumber(right(moved)) - r));
-        moved[symbol] = scope[symbol];
+        perturbed[symbol] = A.of(value + Math.max(roundingErrors[symbol] ?? 0, MEASURE_ROUNDING * Math.abs(value)));
+        const leftChange = A.toNumber(left(perturbed)) - leftFloat;
+        const rightChange = A.toNumber(right(perturbed)) - rightFloat;
+        total += Math.abs(leftChange - rightChange);
+        perturbed[symbol] = scope[symbol];
       }
       return total;
     },
-    compare(l, r, scope, floor, rounding = () => floor) {
-      const ln = A.toNumber(l);
-      const rn = A.toNumber(r);
+    compare(lhs, rhs, scope, floor, rounding = () => floor) {
+      const leftFloat = A.toNumber(lhs);
+      const rightFloat = A.toNumber(rhs);
       // The fast path: the left side is clearly below a bound that is clearly above the rounding error.
       if (
-        float &&
+        isFloat64 &&
         claim.is === '<=' &&
-        ln >= 0 &&
-        ln < rn * (1 - 2 * FLOAT_SLACK) &&
-        rn < Infinity &&
-        rn >= ROUNDING_MULTIPLE * floor
+        leftFloat >= 0 &&
+        leftFloat < rightFloat * (1 - 2 * FLOAT_SLACK) &&
+        rightFloat < Infinity &&
+        rightFloat >= ROUNDING_MULTIPLE * floor
       )
-        return new LazyComparison(ln / rn, 'holds', ln, rn, l, r, zero);
-      const sides = { l, r, scope, floor, rounding };
+        return new LazyComparison(leftFloat / rightFloat, 'holds', leftFloat, rightFloat, lhs, rhs, zero);
+      const sides = { lhs, rhs, scope, floor, rounding };
       const { ratio, outcome, excess = zero } = compareSides(context, sides);
-      return new LazyComparison(ratio, outcome, ln, rn, l, r, excess);
+      return new LazyComparison(ratio, outcome, leftFloat, rightFloat, lhs, rhs, excess);
     },
   };
 }
@@ -160,8 +165,8 @@ interface Context extends Required<ComparerOptions> {
 
 /** Both sides of a claim in one row, with the arguments of `Comparer.compare`. */
 interface Sides {
-  readonly l: Scalar;
-  readonly r: Scalar;
+  readonly lhs: Scalar;
+  readonly rhs: Scalar;
   readonly scope: Record<string, Scalar>;
   readonly floor: number;
   readonly rounding: () => number;
@@ -175,14 +180,14 @@ const UNDEFINED: Result = { ratio: 0, outcome: 'undefined' };
 
 function compareSides(context: Context, sides: Sides): Result {
   const { claim, A } = context;
-  const { l, r } = sides;
+  const { lhs, rhs } = sides;
   if (isQualitativeLimit(claim)) return SKIPPED;
   if (claim.is === '<=>') {
-    if ([l, r].some((side) => Number.isNaN(A.toNumber(side)))) return UNDEFINED;
-    const agree = (A.toNumber(l) !== 0) === (A.toNumber(r) !== 0);
+    if ([lhs, rhs].some((side) => Number.isNaN(A.toNumber(side)))) return UNDEFINED;
+    const agree = (A.toNumber(lhs) !== 0) === (A.toNumber(rhs) !== 0);
     return agree ? HOLDS : { ratio: Number.POSITIVE_INFINITY, outcome: 'violated', excess: A.of(1) };
   }
-  if (!isFiniteIn(A, l) || !isFiniteIn(A, r)) return compareNonFinite(context, sides);
+  if (!isFiniteIn(A, lhs) || !isFiniteIn(A, rhs)) return compareNonFinite(context, sides);
   return claim.is === '=' ? compareEquality(context, sides) : compareInequality(context, sides);
 }
 
@@ -190,33 +195,36 @@ function compareSides(context: Context, sides: Sides): Result {
 const isFiniteIn = (A: Field, a: Scalar): boolean => A.toNumber(A.sub(a, a)) === 0;
 
 /** At least one side is NaN or infinite. This is never a violation. */
-function compareNonFinite(context: Context, { l, r, scope }: Sides): Result {
+function compareNonFinite(context: Context, { lhs, rhs, scope }: Sides): Result {
   const { claim, A, measured, outside } = context;
-  const ln = A.toNumber(l);
-  const rn = A.toNumber(r);
-  const [small, big] = claim.is === '>=' ? [rn, ln] : [ln, rn];
+  const leftFloat = A.toNumber(lhs);
+  const rightFloat = A.toNumber(rhs);
+  const isOrdered = claim.is === '>=' ? rightFloat < leftFloat : leftFloat < rightFloat;
   // A nonnegative measure is minus infinity only as a maximum over NaN values.
-  const isSpurious = claim.nonNegative && ln === Number.NEGATIVE_INFINITY;
-  if (claim.is !== '=' && small < big && !isSpurious) return HOLDS;
-  const isUnbounded = claim.is !== '=' && rn === (claim.is === '<=' ? Infinity : -Infinity);
+  const isSpurious = claim.nonNegative && leftFloat === Number.NEGATIVE_INFINITY;
+  if (claim.is !== '=' && isOrdered && !isSpurious) return HOLDS;
+  const isUnbounded = claim.is !== '=' && rightFloat === (claim.is === '<=' ? Infinity : -Infinity);
   // At k = 0, a mean over no iterations is 0/0, and a bound that divides by k is infinite.
   const isAtStart = 'k' in scope && A.toNumber(scope.k) === 0;
-  if (isAtStart && isUnbounded && Number.isNaN(ln)) return SKIPPED;
+  if (isAtStart && isUnbounded && Number.isNaN(leftFloat)) return SKIPPED;
   // If an identity has k on its left side, both sides may be infinite or 0/0 at k = 0 in the same way.
-  if (isAtStart && claim.is === '=' && Object.is(ln, rn) && freeSymbols(claim.left).includes('k')) return SKIPPED;
-  const bounding = freeSymbols(claim.right).filter((symbol) => symbol in scope);
+  if (isAtStart && claim.is === '=' && Object.is(leftFloat, rightFloat) && freeSymbols(claim.left).includes('k'))
+    return SKIPPED;
+  const boundSymbols = freeSymbols(claim.right).filter((symbol) => symbol in scope);
   // The bound has overflowed with the run: 1/A_k is 0 then, and a measured bound is NaN.
   const overflows =
-    bounding.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) || (isInfinite(ln) && Number.isNaN(rn));
+    boundSymbols.some((symbol) => isInfinite(A.toNumber(scope[symbol]))) ||
+    (isInfinite(leftFloat) && Number.isNaN(rightFloat));
   if (overflows && !outside && A === floatField) return SKIPPED;
-  const zeros = bounding.filter((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
+  const zeroConstants = boundSymbols.filter((symbol) => !measured.has(symbol) && A.toNumber(scope[symbol]) === 0);
   // A step size 1/L does not exist if L = 0, and the bound L*D^2 is 0 then: nothing is claimed in that limit.
-  if (Number.isNaN(ln) && rn === 0 && zeros.some((symbol) => symbol !== 'k') && !outside) return SKIPPED;
-  const isBadBound = Number.isNaN(rn) || (isInfinite(rn) && Number.isFinite(ln));
+  if (Number.isNaN(leftFloat) && rightFloat === 0 && zeroConstants.some((symbol) => symbol !== 'k') && !outside)
+    return SKIPPED;
+  const isBadBound = Number.isNaN(rightFloat) || (isInfinite(rightFloat) && Number.isFinite(leftFloat));
   if (!isBadBound || outside || A !== floatField) return UNDEFINED;
   // D^2/k at k = 0, or D^2/eta with eta = D/G, is 0/0 if the run starts at the minimizer: nothing is claimed in that limit.
-  if (Number.isNaN(rn) && zeros.length > 0) return SKIPPED;
-  if (isInputBound(context, scope)) expectFiniteBound(context, scope, rn);
+  if (Number.isNaN(rightFloat) && zeroConstants.length > 0) return SKIPPED;
+  if (isInputBound(context, scope)) expectFiniteBound(context, scope, rightFloat);
   return UNDEFINED;
 }
 
@@ -247,40 +255,45 @@ function expectFiniteBound({ claim, where }: Context, scope: Record<string, Scal
 const isBelowRounding = (A: Field, value: Scalar, error: number): boolean =>
   error > 0 && A.compare(A.abs(value), A.of(ROUNDING_MULTIPLE * error)) < 0;
 
-const slackOf = (A: Field): number => (A === floatField ? FLOAT_SLACK : PRECISE_SLACK);
+const relativeTolerance = (A: Field): number => (A === floatField ? FLOAT_SLACK : PRECISE_SLACK);
 
 function compareEquality({ claim, A, scale }: Context, sides: Sides): Result {
-  const { l, r, scope, floor } = sides;
-  const unit = scale ? A.abs(scale(scope)) : larger(A, l, r);
-  const error = A.abs(A.sub(l, r));
-  if (isBelowRounding(A, unit, floor) && isBelowRounding(A, error, floor)) return SKIPPED;
-  const excess = A.sub(error, A.mul(A.of(Math.max(claim.tolerance ?? 0, slackOf(A))), unit));
+  const { lhs, rhs, scope, floor } = sides;
+  const magnitude = scale ? A.abs(scale(scope)) : maxAbs(A, lhs, rhs);
+  const error = A.abs(A.sub(lhs, rhs));
+  if (isBelowRounding(A, magnitude, floor) && isBelowRounding(A, error, floor)) return SKIPPED;
+  const tolerance = Math.max(claim.tolerance ?? 0, relativeTolerance(A));
+  const excess = A.sub(error, A.mul(A.of(tolerance), magnitude));
   if (Number.isNaN(A.toNumber(excess))) return UNDEFINED;
-  const ratio = 1 + quotient(A, error, unit);
+  const ratio = 1 + quotient(A, error, magnitude);
   return A.compare(excess, A.of(0)) <= 0 ? { ratio, outcome: 'holds' } : classifyExcess(A, sides, excess, ratio);
 }
 
 function compareInequality({ claim, A }: Context, sides: Sides): Result {
-  const { l, r, floor } = sides;
-  const [small, big] = claim.is === '>=' ? [r, l] : [l, r];
-  if (isBelowRounding(A, big, floor) && isBelowRounding(A, small, floor)) return SKIPPED;
+  const { lhs, rhs, floor } = sides;
+  // The claim is lower <= upper.
+  const lower = claim.is === '>=' ? rhs : lhs;
+  const upper = claim.is === '>=' ? lhs : rhs;
+  if (isBelowRounding(A, upper, floor) && isBelowRounding(A, lower, floor)) return SKIPPED;
   const zero = A.of(0);
-  const size = larger(A, l, r);
-  const excess = A.sub(small, big);
-  const nonNegative = A.compare(small, zero) >= 0 && A.compare(big, zero) > 0;
-  // 0 <= 0 says nothing of how tight a bound is.
-  const trivial = A.compare(size, zero) === 0;
-  const ratio = nonNegative ? quotient(A, small, big) : trivial ? 0 : Math.max(0, 1 + quotient(A, excess, size));
-  if (A.compare(excess, A.mul(A.of(slackOf(A)), size)) > 0) return classifyExcess(A, sides, excess, ratio);
-  const close = A === floatField && A.compare(excess, A.mul(A.of(-FLOAT_SLACK), size)) > 0;
+  const size = maxAbs(A, lhs, rhs);
+  const excess = A.sub(lower, upper);
+  const nonNegative = A.compare(lower, zero) >= 0 && A.compare(upper, zero) > 0;
+  // The ratio of 0 <= 0 stays 0, since it says nothing of how tight a bound is.
+  let ratio = 0;
+  if (nonNegative) ratio = quotient(A, lower, upper);
+  else if (A.compare(size, zero) !== 0) ratio = Math.max(0, 1 + quotient(A, excess, size));
+  const tolerance = A.mul(A.of(relativeTolerance(A)), size);
+  if (A.compare(excess, tolerance) > 0) return classifyExcess(A, sides, excess, ratio);
+  const isClose = A === floatField && A.compare(excess, A.mul(A.of(-FLOAT_SLACK), size)) > 0;
   // An excess within the rounding error counts as attaining the bound.
-  return { ratio: Math.min(1, ratio), outcome: close ? 'close' : 'holds' };
+  return { ratio: Math.min(1, ratio), outcome: isClose ? 'close' : 'holds' };
 }
 
 /** Distinguishes an excess from the rounding error of float64. */
-function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, ratio: number): Result {
+function classifyExcess(A: Field, { lhs, rhs, rounding }: Sides, excess: Scalar, ratio: number): Result {
   const error = A === floatField ? rounding() : 0;
-  if (isBelowRounding(A, larger(A, l, r), error)) return { ...SKIPPED, excess };
+  if (isBelowRounding(A, maxAbs(A, lhs, rhs), error)) return { ...SKIPPED, excess };
   if (isBelowRounding(A, excess, error)) return { ratio: Math.min(1, ratio), outcome: 'close', excess };
   return { ratio, outcome: 'violated', excess };
 }
@@ -289,13 +302,13 @@ function classifyExcess(A: Field, { l, r, rounding }: Sides, excess: Scalar, rat
  * Returns the keys that a row needs for the claim to apply: its extra assumptions, and values of the previous
  * iteration.
  */
-function neededBy({ left, right, when, assumes }: Claim): string[] {
+function keysRequiredBy({ left, right, when, assumes }: Claim): string[] {
   return assumes.map(assumedName).concat(previousKeys(left), previousKeys(right), when ? previousKeys(when) : []);
 }
 
 const isInfinite = (x: number): boolean => Math.abs(x) === Number.POSITIVE_INFINITY;
 
-function larger(A: Field, a: Scalar, b: Scalar): Scalar {
+function maxAbs(A: Field, a: Scalar, b: Scalar): Scalar {
   const x = A.abs(a);
   const y = A.abs(b);
   return A.compare(x, y) > 0 ? x : y;
@@ -323,21 +336,22 @@ export function rowScopes(
   scope: Readonly<Record<string, Scalar>>,
   A: Field,
 ): (measurements: Measurements) => Record<string, Scalar> {
-  let all: Record<string, Scalar> | undefined;
-  let last: Measurements = {};
+  let reusedScope: Record<string, Scalar> | undefined;
+  let previousRow: Measurements = {};
   return (measurements) => {
     countWork(ROW_WORK);
-    for (const symbol in last) if (!(symbol in measurements)) all = undefined;
-    last = measurements;
-    all = overwrite(all ?? extensibleCopy(scope), measurements, A);
-    return all;
+    // If this row lacks a symbol of the previous one, reusing the scope would leave a stale value.
+    for (const symbol in previousRow) if (!(symbol in measurements)) reusedScope = undefined;
+    previousRow = measurements;
+    reusedScope = overwrite(reusedScope ?? extensibleCopy(scope), measurements, A);
+    return reusedScope;
   };
 }
 
-function overwrite(all: Record<string, Scalar>, measurements: Measurements, A: Field): Record<string, Scalar> {
+function overwrite(target: Record<string, Scalar>, measurements: Measurements, A: Field): Record<string, Scalar> {
   for (const symbol in measurements) {
     const value = measurements[symbol];
-    all[symbol] = typeof value === 'number' ? A.of(value) : value;
+    target[symbol] = typeof value === 'number' ? A.of(value) : value;
   }
-  return all;
+  return target;
 }

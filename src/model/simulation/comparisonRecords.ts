@@ -16,7 +16,8 @@ import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from '.
 import { claimText } from './describe.js';
 import { pathWeight } from './enumerate.js';
 import { failureEvents } from './exactProbability.js';
-import { floatField, measuredSymbols, type Observed, type Precision, type TestCase } from './prepareTestCase.js';
+import type { Observed } from './prepareRuns.js';
+import { floatField, measuredSymbols, type Precision, type TestCase } from './prepareTestCase.js';
 import type { Entry, RunPath, TestRunner } from './testRunner.js';
 
 /** One comparison of a claim's two sides, usually at one iteration of one run, with all that is needed to repeat it. */

@@ -2,9 +2,10 @@
 
 import { hash } from '../../numerics/random.js';
 import { sample } from '../problems/generators.js';
-import { chooseParameters, scenarioCombinations } from './generateTestCase.js';
+import { chooseParameters } from './generateTestCase.js';
 import type { ComposedInstance, TheoremUnderTest } from './prepareTestCase.js';
 import { requirementsOf, satisfiesAll } from './registry.js';
+import { scenarioCombinations } from './scenarioCombinations.js';
 import type { Entry } from './testRunner.js';
 import { ruledOut } from './userTestCase.js';
 

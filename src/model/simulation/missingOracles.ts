@@ -11,7 +11,8 @@ import { type Streams, seededStreams } from '../../numerics/random.js';
 import type { Facts } from '../problems/facts.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import { enumeratePaths, TooManyPaths } from './enumerate.js';
-import { factsOf, prepare, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
+import { prepare } from './prepareRuns.js';
+import { factsOf, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
 import { requirementsOf } from './registry.js';
 
 /** Within this many iterations, a method calls every oracle that it needs. */

@@ -9,7 +9,8 @@ import { rowScope } from './compare.js';
 import { type ComparisonRecord, comparisonRecords } from './comparisonRecords.js';
 import { type EffortOptions, effortOf } from './effort.js';
 import { expectMemory } from './memory.js';
-import { floatField, type Observed, scenarioLabel, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
+import type { Observed } from './prepareRuns.js';
+import { floatField, scenarioLabel, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
 import { type Entry, TestRunner } from './testRunner.js';
 import { outsideTheorem } from './userTestCase.js';
 

@@ -15,16 +15,10 @@ import { readUpperCurvature } from '../problems/conditions/upperCurvature.js';
 import { chooseCombinations } from './chooseScenarios.js';
 import type { Effort } from './effort.js';
 import { extremalPopulations } from './extremalPopulations.js';
-import {
-  attemptBudget,
-  combinationsSatisfying,
-  NeverFits,
-  type ScenarioCombination,
-  scenarioCombinations,
-  TestCaseArbitrary,
-} from './generateTestCase.js';
+import { attemptBudget, NeverFits, type ScenarioCombination, TestCaseArbitrary } from './generateTestCase.js';
 import { buildSetup, factsOf, resolveDeclaredCase, scenarioLabel, type TheoremUnderTest } from './prepareTestCase.js';
 import { factNames } from './registry.js';
+import { combinationsSatisfying, scenarioCombinations } from './scenarioCombinations.js';
 import type { Entry } from './testRunner.js';
 import { estimatedHypothesis } from './writtenHypotheses.js';
 

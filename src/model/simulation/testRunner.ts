@@ -14,15 +14,8 @@ import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Effort } from './effort.js';
 import { checkpoints, Ensemble } from './ensemble.js';
 import { CERTAIN, enumeratePaths, type PathProbability, type PathStreams } from './enumerate.js';
-import {
-  buildSetup,
-  type Observed,
-  type Precision,
-  type Prepared,
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-} from './prepareTestCase.js';
+import { type Observed, type Prepared, prepare } from './prepareRuns.js';
+import { buildSetup, type Precision, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
 
 /** A test case with the names of its scenarios and its origin. */
 export interface Entry {

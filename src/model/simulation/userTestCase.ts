@@ -13,16 +13,10 @@ import type { Claim } from '../definitions/claim.js';
 import { type DeclaredCase, firstAsymptoticIndex } from '../definitions/theorem.js';
 import { AXES, type Requirement } from '../problems/assumption.js';
 import { checkHypotheses } from '../problems/generators.js';
+import { type BrokenHypothesis, brokenConditions } from './admissibility.js';
 import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';
 import { inEngineSymbols, symbolText } from './describe.js';
-import {
-  type BrokenHypothesis,
-  brokenConditions,
-  drawTestCase,
-  NeverFits,
-  type ScenarioCombination,
-  scenarioCombinations,
-} from './generateTestCase.js';
+import { drawTestCase, NeverFits, type ScenarioCombination } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf, isOfFamily } from './hypotheses.js';
 import {
   buildSetup,
@@ -36,6 +30,7 @@ import {
   type TheoremUnderTest,
 } from './prepareTestCase.js';
 import { candidates, requirementsOf, scenarioNamed } from './registry.js';
+import { scenarioCombinations } from './scenarioCombinations.js';
 import { auditTestCase } from './validateScenario.js';
 
 /** A test case from the user: the JSON data of a counterexample, or some parts that are to be completed. */

@@ -1,4 +1,9 @@
-/** Answers the requests of the Ask page with the use cases of the command line. */
+/**
+ * Answers the requests of the Ask page with the use cases of the command line.
+ *
+ * The page sends its form once for each stage: `read` typesets it, `check` tests a complete claim, `answer` infers a
+ * formula for each `?` from computed worst cases (observations), and `proof` tries to prove that formula.
+ */
 
 import { answerUnknowns, hasUnknowns } from '../../api/ask.js';
 import { check } from '../../api/check.js';
@@ -25,7 +30,7 @@ const FIGURE_STEPS = 6;
 
 export class QuerySession {
   /** The last answered query, which the proof stage reuses. */
-  private last: (AnsweredQuestion & { readonly file: string }) | undefined;
+  private lastAnswer: (AnsweredQuestion & { readonly file: string }) | undefined;
 
   answer({ form, stage, number }: AskRequest, control?: Control): AskAnswer {
     const base = { kind: 'ask', number } as const;
@@ -40,12 +45,12 @@ export class QuerySession {
         case 'answer': {
           // The proof is a separate request, so that the page can show the formula first.
           const answered = answerUnknowns(loaded, { proof: false }, control);
-          this.last = { ...answered.at(-1)!, file };
+          this.lastAnswer = { ...answered.at(-1)!, file };
           return { ...base, found: presentAnswers(answered) };
         }
         case 'proof': {
-          if (this.last?.file !== file) return base;
-          const { region, unproved } = proved(this.last.question, this.last.answer, reporter(control));
+          if (this.lastAnswer?.file !== file) return base;
+          const { region, unproved } = proved(this.lastAnswer.question, this.lastAnswer.answer, reporter(control));
           return { ...base, region, unproved };
         }
       }
@@ -68,23 +73,23 @@ function presentAnswers(answered: readonly AnsweredQuestion[]): AskFound {
   const { question, answer } = answered.at(-1)!;
   const { underTest, published } = question;
   const { bound, claim, symbols = {} } = answer;
-  const tight =
+  const withInferredBound =
     bound === undefined ? undefined : withRight(underTest, claim, underTest.theorem.parse(bound, Object.keys(symbols)));
   return {
-    ...foundOf(question, answer),
+    ...summarizeAnswer(question, answer),
     relaxation: answer.relaxationReason,
     symbols,
-    attaining: tight && attainingCurve(tight, FIGURE_STEPS),
+    attaining: withInferredBound && attainingCurve(withInferredBound, FIGURE_STEPS),
     formulas: answered.flatMap(({ answer: { result } }) =>
       result ? typesetLine(claimAsTyped(result, underTest.theorem.notation)) : [],
     ),
-    ...queryStatement(tight && published === undefined ? tight : underTest),
+    ...queryStatement(withInferredBound && published === undefined ? withInferredBound : underTest),
   };
 }
 
 /** Replaces the names of measures by the formulas that a user would type. */
-const claimAsTyped = (found: string, { objective: f, iterate: x } = DEFAULT_NOTATION): string =>
-  found
+const claimAsTyped = (claim: string, { objective: f, iterate: x } = DEFAULT_NOTATION): string =>
+  claim
     .replace(/\bgap\b/, `${f}(${x}) - ${f}*`)
     .replace(/\bdistSquared\b/, `|${x} - ${x}*|^2`)
     .replace(/\bdist\b/, `|${x} - ${x}*|`)
@@ -95,22 +100,23 @@ const claimAsTyped = (found: string, { objective: f, iterate: x } = DEFAULT_NOTA
  * Selects worst cases with the same parameters, to be plotted against k. It prefers parameters that violate the bound,
  * and then those with the most points.
  */
-function curveOf(question: Question, values: readonly Observation[]): Observation[] {
+function worstCaseCurve(question: Question, values: readonly Observation[]): Observation[] {
   // If a parameter is inferred, the values are those of the parameter, and not worst cases.
   if (values.length === 0 || question.parameter !== undefined) return [];
   const groups = values.map(({ at }) => values.filter((value) => parametersText(value.at) === parametersText(at)));
   const rank = (group: readonly Observation[]): number =>
     group.length + (group.some((value) => value.exceedsBound) ? values.length : 0);
-  const group = new Map(groups.reduce((a, b) => (rank(b) > rank(a) ? b : a)).map((value) => [value.k, value]));
-  const [{ at }] = group.values();
+  const bestGroup = groups.reduce((a, b) => (rank(b) > rank(a) ? b : a));
+  const byIteration = new Map(bestGroup.map((value) => [value.k, value]));
+  const [{ at }] = byIteration.values();
   for (let k = 1; k <= FIGURE_STEPS; k++) {
-    const more = group.get(k) ?? worstIfAny(question, at, k);
-    if (more) group.set(k, more);
+    const observation = byIteration.get(k) ?? tryWorstCase(question, at, k);
+    if (observation) byIteration.set(k, observation);
   }
-  return [...group.values()].sort((a, b) => a.k - b.k);
+  return [...byIteration.values()].sort((a, b) => a.k - b.k);
 }
 
-function worstIfAny(...args: Parameters<typeof worstValue>): Observation | undefined {
+function tryWorstCase(...args: Parameters<typeof worstValue>): Observation | undefined {
   try {
     const value = worstValue(...args);
     return typeof value === 'string' ? undefined : value;
@@ -126,10 +132,14 @@ const parametersText = (at: Observation['at']): string =>
     .sort()
     .join(', ');
 
-function foundOf(question: Question, answer: Answer): Omit<AskFound, 'formulas' | 'symbols' | 'latex' | 'glossary'> {
+/** Summarizes an answer for the page. `published` compares it with a stated bound, and `slack` is bound/worst case. */
+function summarizeAnswer(
+  question: Question,
+  answer: Answer,
+): Omit<AskFound, 'formulas' | 'symbols' | 'latex' | 'glossary'> {
   const claim = answer.result && claimAsTyped(answer.result, question.underTest.theorem.notation);
   const { points = 0, tests = 0, why, where, published, status } = answer;
-  const curve = curveOf(question, answer.values);
+  const curve = worstCaseCurve(question, answer.values);
   const worst = curve.map(({ k, value, slack }) => ({
     k,
     value,

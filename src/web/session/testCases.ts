@@ -9,12 +9,7 @@ import type { Ablation } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { closureOfNames } from '../../model/problems/facts.js';
 import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMutant.js';
-import {
-  drawTestCase,
-  NeverFits,
-  type ScenarioCombination,
-  scenarioCombinations,
-} from '../../model/simulation/generateTestCase.js';
+import { drawTestCase, NeverFits, type ScenarioCombination } from '../../model/simulation/generateTestCase.js';
 import {
   resolveDeclaredCase,
   scenarioLabel,
@@ -22,6 +17,7 @@ import {
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { candidates, type Library, requirementsOf, rules } from '../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../model/simulation/scenarioCombinations.js';
 import { outsideTheorem } from '../../model/simulation/userTestCase.js';
 import type { TestCaseGroup } from './testCaseGroup.js';
 

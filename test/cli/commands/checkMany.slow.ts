@@ -25,9 +25,11 @@ describe('boundlab check', () => {
       'sgd/high-probability-azuma',
       'generalization/massart-finite-class',
     ];
-    const [one, two] = await Promise.all(['1', '2'].map((n) => boundlab(['check', ...ids, '--json', '--workers', n])));
-    expect(withoutTimings(one.stdout)).toBe(withoutTimings(two.stdout));
-    const verdicts = jsonLines<Verdict>(one);
+    const [serial, parallel] = await Promise.all(
+      ['1', '2'].map((n) => boundlab(['check', ...ids, '--json', '--workers', n])),
+    );
+    expect(withoutTimings(serial.stdout)).toBe(withoutTimings(parallel.stdout));
+    const verdicts = jsonLines<Verdict>(serial);
     expect(verdicts.length).toBeGreaterThan(byRun({ regular: 2, nightly: 6 }));
     for (const verdict of verdicts) {
       expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });

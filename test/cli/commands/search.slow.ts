@@ -7,14 +7,14 @@ import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundl
 
 describe('boundlab check --budget and --evaluations', () => {
   it('finds the same largest ratio with any number of workers', async () => {
-    const [one, two] = await Promise.all(
+    const [serial, parallel] = await Promise.all(
       ['1', '2'].map((n) =>
         boundlab(['check', 'gd/pl-linear', '--evaluations', '900', '--workers', n, '--json', '--quiet']),
       ),
     );
-    expect(one).toEqual(two);
-    expect(one.status).toBe(0);
-    const [{ best, verdict }] = jsonLines<Exploration>(one);
+    expect(serial).toEqual(parallel);
+    expect(serial.status).toBe(0);
+    const [{ best, verdict }] = jsonLines<Exploration>(serial);
     expect(verdict).toBe('holds');
     expect(best?.ratio).toBeGreaterThan(0.5);
     expect(best?.ratio).toBeLessThanOrEqual(1 + 1e-9);

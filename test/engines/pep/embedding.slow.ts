@@ -26,7 +26,7 @@ function infeasibleRuns(
   for (const { scenario: place, infeasibility: fault } of attempts(underTest, claim, horizon, SEED)) {
     if (fault)
       infeasibilities.push(
-        `${underTest.id}, claim ${claim}, ${horizon} steps on ${place}: ${fault.what} (${fault.by})`,
+        `${underTest.id}, claim ${claim}, ${horizon} steps on ${place}: ${fault.constraint} (${fault.violation})`,
       );
     if (++seen >= count) break;
   }

@@ -43,13 +43,13 @@ const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
 
 describe('an independent formulation of the PEP', () => {
   it.each(programs)('is the same: $name', ({ underTest, found }) => {
-    const [one, two] = [1, 2].map((seed) => {
+    const [firstSample, secondSample] = [1, 2].map((seed) => {
       const { conditions, objective } = comparedWith(underTest, found, numbers(seed));
       return [...conditions, ...(objective ? [objective] : [])];
     });
     // Each SDP is scaled, so a form may differ by a positive factor that does not depend on the unknowns.
-    one.forEach(({ name, value, found: form }, i) => {
-      const { value: other, found: otherForm } = two[i];
+    firstSample.forEach(({ name, value, found: form }, i) => {
+      const { value: other, found: otherForm } = secondSample[i];
       const a = value * otherForm!.value;
       const b = other * form!.value;
       const size = Math.max(Math.abs(value), form!.size) * Math.max(Math.abs(other), otherForm!.size);

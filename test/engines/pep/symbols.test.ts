@@ -138,8 +138,8 @@ describe('a bound with two initial quantities', () => {
     const at = { L: 1, mu: 0.1 };
     const { value, worstFunction } = worst(text, 2, at);
     const ofStarts = [0.5, 1, 2, 5, 10, 20].map((Delta) => {
-      const one = worst(text, 2, { ...at, D: Math.sqrt(20), Delta });
-      return one.value / one.bound;
+      const solution = worst(text, 2, { ...at, D: Math.sqrt(20), Delta });
+      return solution.value / solution.bound;
     });
     expect(Math.max(...ofStarts)).toBeLessThanOrEqual(value + 1e-6);
     expect(close(worstFunction!.simulated, value)).toBe(true);

@@ -7,7 +7,8 @@ import { measureRow } from '../../../src/api/survey/theorems.js';
 import { keepsUp, measureDecay } from '../../../src/engines/reproduce/decay.js';
 import { type Demo, showsLinearRate } from '../../../src/engines/reproduce/definition.js';
 import type { Method } from '../../../src/model/definitions/method.js';
-import { buildSetup, factsOf, prepare, type TestCase } from '../../../src/model/simulation/prepareTestCase.js';
+import { prepare } from '../../../src/model/simulation/prepareRuns.js';
+import { buildSetup, factsOf, type TestCase } from '../../../src/model/simulation/prepareTestCase.js';
 import { library } from '../../support/library.js';
 import { auditProblems } from './auditProblems.js';
 

@@ -7,18 +7,10 @@ import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { textsOf } from '../../../src/model/problems/assumption.js';
 import { parseReading } from '../../../src/model/reader/parseReading.js';
 import { specOf } from '../../../src/model/reader/theorem.js';
-import {
-  drawTestCase,
-  NeverFits,
-  type ScenarioCombination,
-  scenarioCombinations,
-} from '../../../src/model/simulation/generateTestCase.js';
-import {
-  floatField,
-  prepare,
-  type TestCase,
-  type TheoremUnderTest,
-} from '../../../src/model/simulation/prepareTestCase.js';
+import { drawTestCase, NeverFits, type ScenarioCombination } from '../../../src/model/simulation/generateTestCase.js';
+import { prepare } from '../../../src/model/simulation/prepareRuns.js';
+import { floatField, type TestCase, type TheoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import type { Stream, Streams } from '../../../src/numerics/random.js';
 import { library } from '../../support/library.js';
 import { stated } from '../../support/stated.js';

@@ -3,8 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { compile } from '../../../src/language/ir/formula.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { drawTestCase, scenarioCombinations } from '../../../src/model/simulation/generateTestCase.js';
-import { floatField, prepare } from '../../../src/model/simulation/prepareTestCase.js';
+import { drawTestCase } from '../../../src/model/simulation/generateTestCase.js';
+import { prepare } from '../../../src/model/simulation/prepareRuns.js';
+import { floatField } from '../../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
 import { stated, type TestText } from '../../support/stated.js';

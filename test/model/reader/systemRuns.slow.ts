@@ -8,13 +8,10 @@ import { method as defineMethod, on, Problem, run } from '../../../src/index.js'
 import { soleSymbol } from '../../../src/language/ir/formula.js';
 import type { Method } from '../../../src/model/definitions/method.js';
 import { Members } from '../../../src/model/simulation/dense/members.js';
-import { drawTestCase, scenarioCombinations } from '../../../src/model/simulation/generateTestCase.js';
-import {
-  buildSetup,
-  floatField,
-  prepare,
-  type TheoremUnderTest,
-} from '../../../src/model/simulation/prepareTestCase.js';
+import { drawTestCase } from '../../../src/model/simulation/generateTestCase.js';
+import { prepare } from '../../../src/model/simulation/prepareRuns.js';
+import { buildSetup, floatField, type TheoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { seededStreams } from '../../../src/numerics/random.js';
 import { evidenceRows } from '../../../src/output/format/evidence.js';
 import { roundTripChanges } from '../../support/roundTrip.js';

@@ -5,9 +5,9 @@ import { theorem } from '../../../src/model/reader/theorem.js';
 import type { AssumptionText } from '../../../src/model/reader/theoremSpec.js';
 import { chooseCombinations } from '../../../src/model/simulation/chooseScenarios.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
-import { scenarioCombinations } from '../../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { factNames } from '../../../src/model/simulation/registry.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { drawPool } from '../../../src/model/simulation/testCasePool.js';
 import { library } from '../../support/library.js';
 

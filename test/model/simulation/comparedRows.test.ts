@@ -4,8 +4,9 @@ import { library } from '../../../src/api/handbook.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { applicableSteps, comparisonRecords } from '../../../src/model/simulation/comparisonRecords.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
-import { drawTestCase, scenarioCombinations } from '../../../src/model/simulation/generateTestCase.js';
+import { drawTestCase } from '../../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 
 it.each([

@@ -2,8 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { theorem } from '../../../src/model/reader/theorem.js';
-import { admissible, scenarioCombinations, TestCaseArbitrary } from '../../../src/model/simulation/generateTestCase.js';
+import { admissible } from '../../../src/model/simulation/admissibility.js';
+import { TestCaseArbitrary } from '../../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
+import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
 

@@ -43,20 +43,20 @@ export function comparison(underTest: TheoremUnderTest, pep: FormulatedPep, uppe
   const bound = exact ?? exactly(pep.bound);
   const precision = exact || pep.measuredRight !== 'none' ? 'exact' : 'float64';
   const slack = times(exactly(WITHIN), absolute(bound));
-  const one = { within: WITHIN, bound: precision } as const;
+  const tolerances = { within: WITHIN, bound: precision } as const;
   const relative = (difference: Rational): number =>
     isZero(bound) ? toNumber(difference) : toNumber(over(difference, absolute(bound)));
   if (pep.least) {
     const short = minus(bound, negated(upper));
-    return { ...one, proved: compared(short, slack) <= 0, excess: relative(short) };
+    return { ...tolerances, proved: compared(short, slack) <= 0, excess: relative(short) };
   }
   if (!pep.squared) {
     const excess = minus(upper, bound);
-    return { ...one, proved: compared(excess, slack) <= 0, excess: relative(excess) };
+    return { ...tolerances, proved: compared(excess, slack) <= 0, excess: relative(excess) };
   }
   const most = plus(bound, slack);
   const proved = bound.numerator >= 0n && compared(upper, times(most, most)) <= 0;
-  return { ...one, proved, excess: Math.sqrt(Math.max(0, toNumber(upper))) / toNumber(bound) - 1 };
+  return { ...tolerances, proved, excess: Math.sqrt(Math.max(0, toNumber(upper))) / toNumber(bound) - 1 };
 }
 
 /** Evaluates the right side and the computed parameters exactly. Returns undefined if a value is not rational. */

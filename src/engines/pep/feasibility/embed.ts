@@ -112,17 +112,13 @@ function compared(underTest: TheoremUnderTest, testCase: TestCase, claim: number
   };
   // For a maximum, only the SDP of the largest term has the measured value.
   const first = embedded(0);
-  const {
-    pep,
-    infeasibility: violation,
-    objective,
-    measured,
-  } = Array.from({ length: first.pep.terms - 1 }, (_, i) => embedded(i + 1)).reduce(
-    (best, embedding) => (embedding.infeasibility.by < best.infeasibility.by ? embedding : best),
+  const others = Array.from({ length: first.pep.terms - 1 }, (_, i) => embedded(i + 1));
+  const { pep, infeasibility, objective, measured } = others.reduce(
+    (best, embedding) => (embedding.infeasibility.violation < best.infeasibility.violation ? embedding : best),
     first,
   );
   const limit = A === floatField ? ROUNDING.float64 : ROUNDING.precise;
-  return { infeasibility: violation.by <= limit ? undefined : violation, pep, objective, measured };
+  return { infeasibility: infeasibility.violation <= limit ? undefined : infeasibility, pep, objective, measured };
 }
 
 /** Returns the constants of an instance, and the value of the claim on it. */
@@ -157,7 +153,7 @@ function constantsOf(underTest: TheoremUnderTest, testCase: TestCase, claim: num
   };
 }
 
-const worse = (a: Infeasibility, b: Infeasibility): Infeasibility => (a.by >= b.by ? a : b);
+const worse = (a: Infeasibility, b: Infeasibility): Infeasibility => (a.violation >= b.violation ? a : b);
 
 /** Returns the largest violation of a run, even if it is only a rounding error. */
 function evaluated(
@@ -167,10 +163,10 @@ function evaluated(
   nearby: readonly Measured[],
 ): Required<Omit<Embedding, 'pep'>> {
   unknowns.complete(pep);
-  let violation = unknowns.worst();
+  let infeasibility = unknowns.worst();
   untilt(pep, unknowns);
   const evaluation = new Evaluation(pep, unknowns);
-  const open = evaluation.settle();
+  const open = evaluation.solveAuxiliaries();
   if (open) return { infeasibility: open, objective: Number.NaN, measured: Number.NaN };
   // If the SDP is normalized by a constraint, the run is scaled to satisfy it with equality.
   let scale = 1;
@@ -179,10 +175,10 @@ function evaluated(
     const { value, size } = evaluation.read({ ...sized.form, constant: 0 });
     // A run on which both sides vanish tests nothing.
     if (Math.abs(value) <= ROUNDING.float64 * size)
-      return { infeasibility: violation, objective: Number.NaN, measured: Number.NaN };
+      return { infeasibility, objective: Number.NaN, measured: Number.NaN };
     if (value < 0)
       return {
-        infeasibility: { what: `the right side is ${value}, and no scale makes it 1`, by: 1 },
+        infeasibility: { constraint: `the right side is ${value}, and no scale makes it 1`, violation: 1 },
         objective: Number.NaN,
         measured: Number.NaN,
       };
@@ -191,7 +187,7 @@ function evaluated(
   const objectiveOf = ({ none, ratio, difference }: Measured): number =>
     ({ none, ratio, difference: difference * scale + pep.bound })[pep.measuredRight];
   const seen = objectiveOf(measured);
-  violation = worse(violation, evaluation.worstViolation(scale));
+  infeasibility = worse(infeasibility, evaluation.worstViolation(scale));
   const { value, size } = evaluation.read(pep.sdp.objective, scale);
   const objective = pep.left(value);
   const [a, b] = pep.squared ? [value, seen ** 2] : [objective, seen];
@@ -202,9 +198,13 @@ function evaluated(
   const ofLeft = [PERTURBATION * measured.none, ...nearby.map(({ none }) => none - measured.none)];
   if (pep.measuredRight === 'difference') changes.push(...ofLeft.map((change) => Math.abs(change) * scale));
   const rounding = changes.filter(Number.isFinite).reduce((sum, change) => sum + change, 0);
-  const by = (off - rounding) / Math.max(size, Math.abs(b), NEGLIGIBLE);
-  const what = `the SDP gives ${objective} for a run whose value is ${seen}`;
-  return { infeasibility: worse(violation, { what, by: Number.isNaN(by) ? 1 : by }), objective, measured: seen };
+  const mismatch = (off - rounding) / Math.max(size, Math.abs(b), NEGLIGIBLE);
+  const constraint = `the SDP gives ${objective} for a run whose value is ${seen}`;
+  return {
+    infeasibility: worse(infeasibility, { constraint, violation: Number.isNaN(mismatch) ? 1 : mismatch }),
+    objective,
+    measured: seen,
+  };
 }
 
 /** Measures the claim on the instance, and the first Polyak step size if there is one. */

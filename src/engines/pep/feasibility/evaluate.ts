@@ -13,10 +13,12 @@ import type { Infeasibility, RecoveredUnknowns } from './unknowns.js';
 /** The Gram matrix and the function values of a run, in the coordinates of an SDP. */
 export class Evaluation {
   private readonly gram: number[][];
-  private readonly reach: number[];
+  /** The magnitude of each basis vector, to which the rounding errors of its inner products are relative. */
+  private readonly vectorScales: number[];
+  /** The scalar variables by their index: the function values, each divided by its unit `pep.heights[index]`. */
   private readonly values: Map<number, number>;
   /** The columns of auxiliary vectors, which express a matrix inequality and correspond to no vector of the run. */
-  private readonly roots: readonly number[];
+  private readonly auxiliaryColumns: readonly number[];
 
   constructor(
     private readonly pep: FormulatedPep,
@@ -24,9 +26,9 @@ export class Evaluation {
   ) {
     const { basis, sizes, values, concrete } = unknowns;
     const columns = [...pep.position.keys()];
-    this.values = new Map([...values].map(([m, value]) => [m, value / pep.heights[m]]));
-    this.reach = columns.map((i) => (sizes.get(i) ?? 0) / Math.sqrt(concrete.paths.length));
-    this.roots = columns.flatMap((i, column) => (basis.has(i) ? [] : [column]));
+    this.values = new Map([...values].map(([index, value]) => [index, value / pep.heights[index]]));
+    this.vectorScales = columns.map((i) => (sizes.get(i) ?? 0) / Math.sqrt(concrete.paths.length));
+    this.auxiliaryColumns = columns.flatMap((i, column) => (basis.has(i) ? [] : [column]));
     this.gram = columns.map((i) =>
       columns.map((j) => {
         const u = basis.get(i);
@@ -40,13 +42,19 @@ export class Evaluation {
   read({ constant, gram, free }: LinearForm, scale = 1): { value: number; size: number } {
     let value = constant;
     let size = Math.abs(constant);
-    const add = (term: number, rounding: number): void => {
+    const add = (term: number, magnitude: number): void => {
       value += term * scale;
-      size += Math.max(Math.abs(term), rounding) * scale;
+      size += Math.max(Math.abs(term), magnitude) * scale;
     };
-    for (const [i, j, a] of gram) add(a * this.gram[i][j], Math.abs(a) * this.reach[i] * this.reach[j]);
-    for (const [m, a] of free)
-      add(a * (this.values.get(m) ?? 0), (Math.abs(a) * (this.unknowns.heights.get(m) ?? 0)) / this.pep.heights[m]);
+    for (const [i, j, coefficient] of gram) {
+      const magnitude = Math.abs(coefficient) * this.vectorScales[i] * this.vectorScales[j];
+      add(coefficient * this.gram[i][j], magnitude);
+    }
+    for (const [index, coefficient] of free) {
+      const valueScale = this.unknowns.heights.get(index) ?? 0;
+      const magnitude = (Math.abs(coefficient) * valueScale) / this.pep.heights[index];
+      add(coefficient * (this.values.get(index) ?? 0), magnitude);
+    }
     return { value, size };
   }
 
@@ -54,46 +62,62 @@ export class Evaluation {
    * Solves for the auxiliary variables, which the run does not give: the Gram matrix of the auxiliary vectors, and a
    * scalar that stands for a minimum. Returns a violation if that matrix is not positive semidefinite.
    */
-  settle(): Infeasibility | undefined {
+  solveAuxiliaries(): Infeasibility | undefined {
     const { sdp, scale, heights } = this.pep;
     if (scale !== undefined) this.values.set(scale, 1 / heights[scale]);
-    const isRoot = ([i, j]: LinearForm['gram'][number]): boolean => this.roots.includes(i) && this.roots.includes(j);
+    const size = this.solveAuxiliaryGram();
+    const forms = [sdp.objective, ...sdp.constraints.map(({ form }) => form)];
+    const scalars = new Set(forms.flatMap(({ free }) => free.map(([index]) => index)));
+    const unknown = [...scalars].filter((index) => !this.values.has(index));
+    if (unknown.length > 1)
+      return { constraint: `${unknown.length} function values of the run are unknown`, violation: 1 };
+    if (unknown.length === 1) this.solveMinimum(unknown[0]);
+    return this.checkSemidefinite(size);
+  }
+
+  /** Solves each constraint that has a single auxiliary Gram entry for that entry. Returns the scale of the entries. */
+  private solveAuxiliaryGram(): number {
+    const isAuxiliary = (column: number): boolean => this.auxiliaryColumns.includes(column);
     let size = 0;
-    for (const { form } of sdp.constraints) {
-      const own = form.gram.filter(isRoot);
-      if (own.length !== 1) continue;
-      const [[i, j, by]] = own;
-      const rest = this.read(form);
-      this.gram[i][j] = this.gram[j][i] = this.gram[i][j] - rest.value / by;
-      size = Math.max(size, rest.size / Math.abs(by));
+    for (const { form } of this.pep.sdp.constraints) {
+      const terms = form.gram.filter(([i, j]) => isAuxiliary(i) && isAuxiliary(j));
+      if (terms.length !== 1) continue;
+      const [[i, j, coefficient]] = terms;
+      const residual = this.read(form);
+      this.gram[i][j] -= residual.value / coefficient;
+      this.gram[j][i] = this.gram[i][j];
+      size = Math.max(size, residual.size / Math.abs(coefficient));
     }
-    const [open, ...more] = new Set(
-      [sdp.objective, ...sdp.constraints.map(({ form }) => form)].flatMap(({ free }) =>
-        free.flatMap(([m]) => (this.values.has(m) ? [] : [m])),
-      ),
-    );
-    if (more.length > 0) return { what: `${more.length + 1} function values of the run are unknown`, by: 1 };
-    if (open !== undefined) {
-      this.values.set(open, 0);
-      const limits = sdp.constraints.flatMap(({ form }) =>
-        form.free.filter(([m]) => m === open).map(([, coefficient]) => -this.read(form).value / coefficient),
-      );
-      this.values.set(open, Math.min(...limits));
-    }
-    if (this.roots.length === 0) return undefined;
-    const matrix = new Matrix(this.roots.map((i) => this.roots.map((j) => this.gram[i][j])));
+    return size;
+  }
+
+  /** Sets the scalar that stands for a minimum to the largest value that its constraints allow. */
+  private solveMinimum(scalar: number): void {
+    this.values.set(scalar, 0);
+    let minimum = Infinity;
+    for (const { form } of this.pep.sdp.constraints)
+      for (const [index, coefficient] of form.free)
+        if (index === scalar) minimum = Math.min(minimum, -this.read(form).value / coefficient);
+    this.values.set(scalar, minimum);
+  }
+
+  private checkSemidefinite(size: number): Infeasibility | undefined {
+    if (this.auxiliaryColumns.length === 0) return undefined;
+    const matrix = new Matrix(this.auxiliaryColumns.map((i) => this.auxiliaryColumns.map((j) => this.gram[i][j])));
     const { realEigenvalues } = new EigenvalueDecomposition(matrix, { assumeSymmetric: true });
-    const least = Math.min(...realEigenvalues);
-    return least < 0 ? { what: 'no symmetric matrix has these curvatures', by: -least / (size || 1) } : undefined;
+    const minEigenvalue = Math.min(...realEigenvalues);
+    return minEigenvalue < 0
+      ? { constraint: 'no symmetric matrix has these curvatures', violation: -minEigenvalue / (size || 1) }
+      : undefined;
   }
 
   /** Returns the most violated constraint. */
   worstViolation(scale: number): Infeasibility {
-    let worst: Infeasibility = { what: '', by: 0 };
+    let worst: Infeasibility = { constraint: '', violation: 0 };
     for (const { form, is, name } of this.pep.sdp.constraints as readonly Constraint[]) {
       const { value, size } = this.read(form, scale);
-      const by = (is === '=' ? Math.abs(value) : value) / (size || 1);
-      if (by > worst.by) worst = { what: `"${name}" does not hold`, by };
+      const violation = (is === '=' ? Math.abs(value) : value) / (size || 1);
+      if (violation > worst.violation) worst = { constraint: `"${name}" does not hold`, violation };
     }
     return worst;
   }

@@ -15,9 +15,9 @@ import { lengthOf, plus, type Real } from './reals.js';
 /** A reason why a run is not feasible for an SDP. */
 export interface Infeasibility {
   /** The violated constraint, or the vector that differs from its Gram vector. */
-  readonly what: string;
+  readonly constraint: string;
   /** The size of the violation, relative to the terms that are added. */
-  readonly by: number;
+  readonly violation: number;
 }
 
 interface Equation {
@@ -153,13 +153,14 @@ export class RecoveredUnknowns {
   /** Returns the Gram vector that differs most from its concrete vector. */
   worst(): Infeasibility {
     const { A, reference } = this.concrete;
-    let worst: Infeasibility = { what: '', by: 0 };
+    let worst: Infeasibility = { constraint: '', violation: 0 };
     for (const { coefficients, is, what } of this.equations) {
       const rest = coefficients.slice(1);
       if (!this.isKnown(rest)) continue;
       const size = this.extent(rest) + lengthOf(A, is) + Math.abs(coefficients[0] ?? 0) * lengthOf(A, reference);
-      const by = lengthOf(A, plus(A, this.relative(coefficients, is), A.of(-1), this.along(rest))) / (size || 1);
-      if (by > worst.by) worst = { what: `${what} differs from its row of the Gram factor`, by };
+      const violation = lengthOf(A, plus(A, this.relative(coefficients, is), A.of(-1), this.along(rest))) / (size || 1);
+      if (violation > worst.violation)
+        worst = { constraint: `${what} differs from its row of the Gram factor`, violation };
     }
     return worst;
   }

@@ -4,6 +4,10 @@
  *
  * Each of these obligations is checked in the same way. A positive multiple of the goal, minus known inequalities with
  * nonnegative multipliers, must be a sum of squares with nonnegative weights plus a nonnegative number.
+ *
+ * The region is the set of parameter values that satisfy the hypotheses, and a proof may split it into cases. A form is an
+ * affine function of inner products and function values, whose coefficients are rational functions of the parameters.
+ * `region.sign` returns a sign only if it can show that a coefficient is nonnegative, and `reject` throws.
  */
 
 import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
@@ -61,10 +65,11 @@ export function checkProof(statement: ProofStatement, proof: Proof, hints: Hints
     const { cases, uncovered } = casesOf(statement, proof);
     let isVacuous = true;
     for (const { setting, part } of cases) {
-      explained('the state', () => checkState(setting, hints));
+      checkWithLabel('the state', () => checkState(setting, hints));
       for (const goal of goalsOf(statement, part))
-        explained(goal.label, () => {
-          discharge(new Obligation(setting, goal.stage, hints.parametrize), goal, hints);
+        checkWithLabel(goal.label, () => {
+          const obligation = new Obligation(setting, goal.stage, hints.parametrize);
+          discharge(obligation, goal, hints);
           if (goal.expr === statement.claim) isVacuous = false;
         });
     }
@@ -75,6 +80,7 @@ export function checkProof(statement: ProofStatement, proof: Proof, hints: Hints
   }
 }
 
+/** Returns the message of an error that rejects a proof. Any other error is a defect, and is thrown again. */
 export function reasonOf(error: unknown): string {
   if (error instanceof UnsupportedError) return error.reason;
   if (error instanceof BoundlabError) return `${error.problem}${error.source ? ` in "${error.source}"` : ''}`;
@@ -82,7 +88,8 @@ export function reasonOf(error: unknown): string {
   throw error;
 }
 
-function explained(label: string, check: () => unknown): void {
+/** Runs a check, and adds a label to its rejection. On an empty region there is nothing to show. */
+function checkWithLabel(label: string, check: () => unknown): void {
   try {
     check();
   } catch (error) {
@@ -96,7 +103,12 @@ const OPPOSITES = { '<': '>=', '<=': '>', '>': '<=', '>=': '<' } as const;
 export const negated = ({ primitive, args }: ExprOf<'apply'>): Expr =>
   apply(OPPOSITES[primitive as keyof typeof OPPOSITES], args);
 
-/** Lists the cases of a proof, each with all its conditions. */
+/**
+ * Lists the cases of a proof, each with all its conditions. Cases are tried in order, like `if` and `else if`.
+ *
+ * @param outer - The conditions of the enclosing cases.
+ * @param excluded - The conditions with which those exclude degenerate constants, such as mu < L.
+ */
 export function casesOf(
   statement: ProofStatement,
   proof: Proof,
@@ -105,36 +117,38 @@ export function casesOf(
 ) {
   const cases: { setting: Setting; part: ProofCase }[] = [];
   const uncovered: (readonly Expr[])[] = [];
-  let rest: readonly Expr[] | undefined = outer;
+  // The part of the region that no case has covered yet. It is undefined after a case without a condition.
+  let remaining: readonly Expr[] | undefined = outer;
   for (const part of proof) {
-    const before: readonly Expr[] = rest ?? reject('only the last case can have no `when`');
-    const [when, otherwise] = part.when === undefined ? [] : alternatives(statement, part.when);
+    const before: readonly Expr[] = remaining ?? reject('only the last case can have no `when`');
+    const [when, otherwise] = part.when === undefined ? [] : parseCaseSplit(statement, part.when);
     const conditions = when ? [...before, when] : before;
-    rest = otherwise && [...before, otherwise];
-    const assuming = [...excluded, ...(part.assuming ?? []).map((text) => nondegenerate(statement, text))];
-    const inner = part.cases && casesOf(statement, part.cases, conditions, assuming);
-    uncovered.push(...(inner?.uncovered ?? []));
-    cases.push(
-      ...(inner?.cases ??
-        valuesOf(statement, part.each ?? []).map((values) => ({
-          setting: settingOf(statement, part, assuming, [...conditions, ...values]),
-          part,
-        }))),
-    );
+    remaining = otherwise && [...before, otherwise];
+    const exclusions = (part.assuming ?? []).map((text) => parseExclusion(statement, text));
+    const assuming = [...excluded, ...exclusions];
+    if (part.cases) {
+      const nested = casesOf(statement, part.cases, conditions, assuming);
+      uncovered.push(...nested.uncovered);
+      cases.push(...nested.cases);
+      continue;
+    }
+    for (const values of enumerateSubcases(statement, part.each ?? [])) {
+      const setting = parseSetting(statement, part, assuming, [...conditions, ...values]);
+      cases.push({ setting, part });
+    }
   }
-  return { cases, uncovered: rest ? [...uncovered, rest] : uncovered };
+  return { cases, uncovered: remaining ? [...uncovered, remaining] : uncovered };
 }
 
-function nondegenerate(statement: ProofStatement, text: string): Expr {
+/** Parses a condition under `assuming`. Only those that the assumptions list as excluding a degenerate case are allowed. */
+function parseExclusion(statement: ProofStatement, text: string): Expr {
   const key = canonicalKey(parseIn(statement, text));
-  return (
-    statement.assumptions.exclusions.find(({ condition }) => canonicalKey(condition) === key)?.condition ??
-    reject(`"${text}" excludes more than a degenerate case`)
-  );
+  const exclusion = statement.assumptions.exclusions.find(({ condition }) => canonicalKey(condition) === key);
+  return exclusion?.condition ?? reject(`"${text}" excludes more than a degenerate case`);
 }
 
 /** Returns an inequality between parameters, and its negation. */
-function alternatives(statement: ProofStatement, text: string): Expr[] {
+function parseCaseSplit(statement: ProofStatement, text: string): Expr[] {
   const expr = parseIn(statement, text);
   if (!IR.isApply(expr, '<', '<=', '>', '>=') || IR.mentions(expr, COUNTER) || IR.references(expr).some(isOfRun))
     return reject(`"${text}" is neither an inequality between parameters nor a parameter with finitely many values`);
@@ -142,25 +156,29 @@ function alternatives(statement: ProofStatement, text: string): Expr[] {
 }
 
 /** Returns the conditions for every combination of the values of some parameters and inequalities. */
-const valuesOf = (statement: ProofStatement, texts: readonly string[]): Expr[][] =>
-  texts.reduce<Expr[][]>(
-    (all, text) => {
-      const values = statement.choices
-        .get(symbolFor(text))
-        ?.map((value) => apply('=', [symbolNamed(symbolFor(text)), literal(value)]));
-      return all.flatMap((others) => (values ?? outcomesOf(statement, text)).map((outcome) => [...others, outcome]));
-    },
-    [[]],
-  );
+function enumerateSubcases(statement: ProofStatement, texts: readonly string[]): Expr[][] {
+  let combinations: Expr[][] = [[]];
+  for (const text of texts) {
+    const symbol = symbolFor(text);
+    const equations = statement.choices.get(symbol)?.map((value) => apply('=', [symbolNamed(symbol), literal(value)]));
+    combinations = combinations.flatMap((conditions) => {
+      const outcomes = equations ?? outcomesOf(statement, text);
+      return outcomes.map((outcome) => [...conditions, outcome]);
+    });
+  }
+  return combinations;
+}
 
 /** The cases of `each` share their invariants, so they may depend on k: mod(k, H) is H - 1, or at most H - 2. */
 function outcomesOf(statement: ProofStatement, text: string): Expr[] {
   const expr = parseIn(statement, text);
-  if (!IR.isApply(expr, 'mod')) return alternatives(statement, text);
-  return [apply('=', [expr, IR.plus(expr.args[1], -1)]), apply('<=', [expr, IR.plus(expr.args[1], -2)])];
+  if (!IR.isApply(expr, 'mod')) return parseCaseSplit(statement, text);
+  const [, period] = expr.args;
+  return [apply('=', [expr, IR.plus(period, -1)]), apply('<=', [expr, IR.plus(period, -2)])];
 }
 
-function settingOf(
+/** Parses what all goals of a case share. The induction starts at k = `from`, and a step sees `history` earlier iterations. */
+function parseSetting(
   statement: ProofStatement,
   part: ProofCase,
   assuming: readonly Expr[],
@@ -182,8 +200,9 @@ function settingOf(
       reject('a vector in `state` equals a table');
   const feasible = (part.feasible ?? []).map((text) => stateVariable(parseIn(statement, text)));
   const secondMoments = part.secondMoments?.map((text) => stateVariable(parseIn(statement, text)));
-  const read = part.norms || secondMoments ? { ...statement, norms: part.norms, secondMoments } : statement;
-  return { statement: read, assuming, conditions, from, history, horizon, state, feasible };
+  const extendedStatement =
+    part.norms || secondMoments ? { ...statement, norms: part.norms, secondMoments } : statement;
+  return { statement: extendedStatement, assuming, conditions, from, history, horizon, state, feasible };
 }
 
 /** Shows the invariants that need no multipliers, by induction. */
@@ -196,7 +215,7 @@ export function checkState(setting: Setting, { parametrize }: Hints): void {
     { kind: 'step', first: from - history, history: 0 },
   ];
   for (const stage of stages)
-    explained(stage.kind === 'start' ? 'at the start' : 'after a step', () => {
+    checkWithLabel(stage.kind === 'start' ? 'at the start' : 'after a step', () => {
       const obligation = new Obligation(setting, stage, parametrize);
       const { region, space, problem } = obligation;
       const env = obligation.environment(region.add(obligation.k, stage.kind === 'step' ? ONE : ZERO));
@@ -226,28 +245,34 @@ export function goalsOf(statement: ProofStatement, part: ProofCase): Goal[] {
   );
   if ((inductions.length > 0 || from > 1) && statement.isConditional)
     reject('a claim about one step in expectation cannot use invariants or earlier steps');
-  // A step may use all invariants at k, and the earlier ones at k + 1.
-  const now: [string, Invariant][] = [];
-  const next: [string, Invariant][] = [];
+  const invariantsAtK = inductions.map(([name, induction]): [string, Invariant] => {
+    const text = induction.invariant ?? reject(`the lemma ${name} has no invariant`);
+    return [name, { expr: parseIn(statement, text), isNext: false }];
+  });
+  const invariantsAfterStep: [string, Invariant][] = [];
   const goals: Goal[] = [];
-  const add = (label: string, stage: Stage, expr: Expr, usable: typeof now, multipliers: Multipliers = {}): unknown =>
-    goals.push({ label, stage, expr, invariants: new Map(usable), multipliers });
-  for (const [name, { invariant: text }] of inductions)
-    now.push([name, { expr: parseIn(statement, text ?? reject(`the lemma ${name} has no invariant`)), isNext: false }]);
+  const addGoal = (
+    label: string,
+    stage: Stage,
+    expr: Expr,
+    usable: typeof invariantsAtK,
+    multipliers: Multipliers = {},
+  ): unknown => goals.push({ label, stage, expr, invariants: new Map(usable), multipliers });
   for (const [i, [name, { start, step }]] of inductions.entries()) {
-    const { expr } = now[i][1];
+    const [, { expr }] = invariantsAtK[i];
     const title = name === 'invariant' ? 'the invariant' : `the lemma ${name}`;
-    add(`the start of ${title}`, { kind: 'start', k: from }, expr, now.slice(0, i), start);
-    add(`the step of ${title}`, { kind: 'step', first: from, history }, expr, [...now, ...next], {
-      [name]: '1',
-      ...step,
-    });
-    next.push([`${name}+`, { expr, isNext: true }]);
+    // The base case may use the invariants that are listed earlier.
+    addGoal(`the start of ${title}`, { kind: 'start', k: from }, expr, invariantsAtK.slice(0, i), start);
+    // The step may use all invariants at k, and the earlier ones at k + 1. Its own has the multiplier 1 by default.
+    const usable = [...invariantsAtK, ...invariantsAfterStep];
+    const stepMultipliers = { [name]: '1', ...step };
+    addGoal(`the step of ${title}`, { kind: 'step', first: from, history }, expr, usable, stepMultipliers);
+    invariantsAfterStep.push([`${name}+`, { expr, isNext: true }]);
   }
   const multipliers = invariant === undefined ? conclusion : { invariant: '1', ...conclusion };
-  add('the conclusion', { kind: 'conclusion', first: from, history }, statement.claim, now, multipliers);
+  addGoal('the conclusion', { kind: 'conclusion', first: from, history }, statement.claim, invariantsAtK, multipliers);
   for (let k = 0; k < from; k++)
-    add(`the claim after ${k} iterations`, { kind: 'early', k }, statement.claim, [], early[k]);
+    addGoal(`the claim after ${k} iterations`, { kind: 'early', k }, statement.claim, [], early[k]);
   return goals;
 }
 
@@ -256,6 +281,7 @@ export function identityOf(obligation: Obligation, { stage, expr, invariants, mu
   const { space } = obligation;
   const { scale: factor = '1', squares: _, ...weights } = multipliers;
   const available = new Facts(obligation, invariants);
+  // If the method branches on a random draw, this is evaluated again with a run for each outcome.
   return obligation.withCoins(() => {
     const goal = available.comparison(expr, stage.kind === 'step');
     const scale = obligation.multiplier(factor);
@@ -268,10 +294,8 @@ export function identityOf(obligation: Obligation, { stage, expr, invariants, mu
       if (!relation.isEquation && !weight.sign) reject(`the multiplier of ${key} is not seen to be nonnegative`);
       return [{ key, weight: weight.value, relation }];
     });
-    const remainder = facts.reduce(
-      (sum, { weight, relation }) => space.add(sum, relation.form, negate(weight)),
-      space.scale(goal.form, scale.value),
-    );
+    let remainder = space.scale(goal.form, scale.value);
+    for (const { weight, relation } of facts) remainder = space.add(remainder, relation.form, negate(weight));
     return { goal, scale: scale.value, facts, remainder };
   });
 }
@@ -281,17 +305,18 @@ export function discharge<S extends Square>(obligation: Obligation, goal: Goal, 
   const { region, space } = obligation;
   const identity = identityOf(obligation, goal);
   const { isEquation } = identity.goal;
-  let rest = identity.remainder;
-  const squares = isEquation ? [] : hints.completeSquares(rest, obligation, goal.multipliers.squares ?? []);
+  let residual = identity.remainder;
+  const squares = isEquation ? [] : hints.completeSquares(residual, obligation, goal.multipliers.squares ?? []);
   for (const { weight, vector } of squares) {
     if (!region.sign(weight)) reject('the weight of a square is not seen to be nonnegative');
-    rest = space.add(rest, space.inner(vector, vector), negate(weight));
+    residual = space.add(residual, space.inner(vector, vector), negate(weight));
   }
-  const constant = rest.get(CONSTANT) ?? ZERO;
-  const left = [...rest.keys()].filter((atom) => atom !== CONSTANT);
-  if (left.some(({ pair }) => !pair)) reject('the function values, sums and minima do not cancel');
-  if (left.length > 0) reject(isEquation ? 'the two sides differ' : 'the remainder is not seen to be a sum of squares');
-  if (isEquation ? rest.size > 0 : !region.sign(constant))
+  const constant = residual.get(CONSTANT) ?? ZERO;
+  const uncanceledTerms = [...residual.keys()].filter((atom) => atom !== CONSTANT);
+  if (uncanceledTerms.some(({ pair }) => !pair)) reject('the function values, sums and minima do not cancel');
+  if (uncanceledTerms.length > 0)
+    reject(isEquation ? 'the two sides differ' : 'the remainder is not seen to be a sum of squares');
+  if (isEquation ? residual.size > 0 : !region.sign(constant))
     reject('a number remains that is not seen to be nonnegative');
   return { ...identity, squares, constant };
 }

@@ -1,4 +1,11 @@
-/** Executes the update rule on symbolic vectors, from the initial point or from an arbitrary state. */
+/**
+ * Executes the update rule on symbolic vectors, from the initial point or from an arbitrary state.
+ *
+ * The origin is the iteration at which the run begins, and an offset counts iterations from there. A concrete run begins
+ * at the initial point. A table has one vector for each component or worker, as in SAGA, and is stored as one vector with
+ * the placeholder index `STORED`. A coin is a random integer c that the method tests with `c = 1`. Numbers are rational
+ * functions of the parameters, and `region` computes with them under the hypotheses. `NOTHING` is the zero vector.
+ */
 
 import { integerOperands } from '../../../language/check/integers.js';
 import { COUNT, DIMENSION, reference } from '../../../language/ir/build.js';
@@ -18,6 +25,9 @@ export class CoinNeeded extends Error {
   }
 }
 
+/** Inner loops are unrolled up to this length. */
+const MAX_ROUNDS = 32;
+
 /** The mean and the variance of the standard distributions. */
 const MOMENTS: Partial<Record<string, Fraction[]>> = {
   normal: [ZERO, ONE],
@@ -25,16 +35,16 @@ const MOMENTS: Partial<Record<string, Fraction[]>> = {
 };
 
 /** A vector or a table. After `t_i+ = ...` for a drawn i, the table differs from `vector` in that one entry. */
-interface Stored {
+interface VectorOrTable {
   readonly vector: Vector;
   readonly count?: Fraction;
   readonly update?: { readonly index: Index; readonly value: Vector };
 }
 
 /** A random integer, or the step size of a line search along a direction. */
-type Special = { readonly draw: Index } | { readonly line: readonly [start: Vector, direction: Vector] };
+type DrawOrLineSearch = { readonly draw: Index } | { readonly line: readonly [start: Vector, direction: Vector] };
 
-type Value = Stored | { readonly scalar: Scalar } | Special;
+type Value = VectorOrTable | { readonly scalar: Scalar } | DrawOrLineSearch;
 
 /** What an iteration has done, for the inequalities of a proof to refer to. */
 export interface Iteration {
@@ -79,10 +89,12 @@ export abstract class Run extends History {
     super(context, origin);
   }
 
+  /** A key for the outcomes of the coins in this run. */
   protected get branch(): string {
     return [...this.coins].map(([{ level }, isOne]) => `${level}:${isOne}`).join();
   }
 
+  /** The number n of components. */
   protected get count(): Fraction {
     return this.number(reference(COUNT), {});
   }
@@ -110,6 +122,7 @@ export abstract class Run extends History {
     return `${id} ${offset === 0 && this.isConcrete ? 'start' : offset}`;
   }
 
+  /** Returns the value of a variable, and executes iterations as needed. A variable that is not assigned keeps its value. */
   private valueAt(variable: Variable, offset: number | 'start'): Value {
     const key = this.key(variable, offset);
     if (variable.role === 'local') {
@@ -120,19 +133,24 @@ export abstract class Run extends History {
     }
     if (this.values.has(key)) return this.values.get(key)!;
     if (offset === 'start' || (offset === 0 && this.isConcrete)) return this.initialValue(variable);
-    if (offset <= 0) return this.values.set(key, this.arbitraryValue(variable, offset)).get(key)!;
+    if (offset <= 0) {
+      const value = this.arbitraryValue(variable, offset);
+      this.values.set(key, value);
+      return value;
+    }
     this.iteration(offset - 1);
     return this.values.get(key) ?? this.valueAt(variable, offset - 1);
   }
 
-  private sizeOf({ axes, name }: Variable): Fraction | undefined {
+  /** Returns the number of entries of a table, or undefined if the iteration is the only index of the variable. */
+  private tableSize({ axes, name }: Variable): Fraction | undefined {
     if (axes.length === 1) return undefined;
     return axes.length === 2 && axes[0].size
       ? this.rangeOf(this.statement.expand(axes[0].size), {})
       : reject(`${name} has too many indices`);
   }
 
-  private fixedNumber(expr: Expr, env: Environment): Fraction {
+  private deterministicCount(expr: Expr, env: Environment): Fraction {
     return isDeterministic(this.statement, expr)
       ? this.number(expr, env)
       : reject(`the count ${this.text(expr)} is random`);
@@ -150,8 +168,9 @@ export abstract class Run extends History {
     return definitions.has(symbol) ? this.isInteger(definitions.get(symbol)!) : integers.has(symbol);
   }
 
+  /** Evaluates the end n of a range 1..n, which must be a deterministic positive integer. */
   protected rangeOf(last: Expr, env: Environment): Fraction {
-    const count = this.fixedNumber(last, env);
+    const count = this.deterministicCount(last, env);
     if (integerOf(count) === undefined && !this.isInteger(last))
       reject(`the count ${this.text(last)} is not known to be an integer`);
     return this.region.sign(this.region.subtract(count, ONE)) ? count : reject(`${this.text(last)} may be less than 1`);
@@ -168,11 +187,13 @@ export abstract class Run extends History {
     for (let i = 0; i < steps; i++) {
       phase = region.add(phase, ONE);
       const isReset = region.decide(region.subtract(period, phase), 'zero');
-      if (isReset ?? reject(`${this.text(expr)} may or may not be 0; list mod(k, ...) under \`each\``)) phase = ZERO;
+      if (isReset === undefined) reject(`${this.text(expr)} may or may not be 0; list mod(k, ...) under \`each\``);
+      if (isReset) phase = ZERO;
     }
     return phase;
   }
 
+  /** Executes the initial assignments once. Without one, a point starts at x_0, and any other variable at zero. */
   private initialValue(variable: Variable): Value {
     const { statement, problem } = this;
     if (!this.isInitialized && variable !== statement.rule.iterate) {
@@ -184,9 +205,9 @@ export abstract class Run extends History {
     }
     const start = this.space.add(problem.center, this.initialOffset);
     const vector = variable.isPosition || variable === statement.rule.iterate ? start : NOTHING;
-    const inferred =
-      variable.type.kind === 'scalar' ? { scalar: { number: ZERO } } : { vector, count: this.sizeOf(variable) };
-    return this.values.get(this.key(variable, 'start')) ?? inferred;
+    const defaultValue =
+      variable.type.kind === 'scalar' ? { scalar: { number: ZERO } } : { vector, count: this.tableSize(variable) };
+    return this.values.get(this.key(variable, 'start')) ?? defaultValue;
   }
 
   /** A point is written as the iterate plus an unknown vector, and the iterate as x* plus an unknown vector. */
@@ -201,24 +222,17 @@ export abstract class Run extends History {
     if (offset === 0 && statement.secondMoments?.includes(variable))
       return { vector: this.space.vector(name, [], { isSecondMoment: true }) };
     const isAnchor = isFeasible || (variable === statement.rule.iterate && offset === 0);
-    const base = isAnchor
-      ? problem.center
-      : variable.isPosition
-        ? (this.valueAt(statement.rule.iterate, 0) as Stored).vector
-        : NOTHING;
-    const count = this.sizeOf(variable);
-    return {
-      vector: this.space.add(
-        base,
-        problem.unknown(name, [], count !== undefined, { isFeasible: isFeasible && !count }),
-      ),
-      count,
-    };
+    let base: Vector = NOTHING;
+    if (isAnchor) base = problem.center;
+    else if (variable.isPosition) base = (this.valueAt(statement.rule.iterate, 0) as VectorOrTable).vector;
+    const count = this.tableSize(variable);
+    const displacement = problem.unknown(name, [], count !== undefined, { isFeasible: isFeasible && !count });
+    return { vector: this.space.add(base, displacement), count };
   }
 
   /** Replaces the arbitrary value of a variable at the origin by a value that it is known to have. */
   identify({ variable }: Reference, vector: Vector): void {
-    this.values.set(this.key(variable, 0), { vector, count: this.sizeOf(variable) });
+    this.values.set(this.key(variable, 0), { vector, count: this.tableSize(variable) });
   }
 
   private read(expr: Reference, env: Environment): Value {
@@ -227,18 +241,19 @@ export abstract class Run extends History {
     return this.valueAt(expr.variable, this.offsetOf(IR.timeOf(expr)!, env));
   }
 
-  protected special(expr: Expr, env: Environment): Special | undefined {
-    const value =
-      expr.op === 'variable' && expr.variable.role === 'local' && IR.isScalar(expr) ? this.read(expr, env) : undefined;
-    return value && ('draw' in value || 'line' in value) ? value : undefined;
+  /** Returns the random integer or the line search that a local variable stands for, if any. */
+  protected special(expr: Expr, env: Environment): DrawOrLineSearch | undefined {
+    if (expr.op !== 'variable' || expr.variable.role !== 'local' || !IR.isScalar(expr)) return undefined;
+    const value = this.read(expr, env);
+    return 'draw' in value || 'line' in value ? value : undefined;
   }
 
   /** Returns the index that a subscript denotes. It must run up to `count`, if that is given. */
   protected indexOf(expr: Expr, env: Environment, count?: Fraction): Index {
     const sample = this.special(expr, env);
-    const index =
-      (expr.op === 'variable' && env.indices?.get(expr.variable)) ||
-      (sample && 'draw' in sample ? sample.draw : this.unsupported(expr));
+    const boundIndex = expr.op === 'variable' ? env.indices?.get(expr.variable) : undefined;
+    const drawnIndex = sample && 'draw' in sample ? sample.draw : undefined;
+    const index = boundIndex ?? drawnIndex ?? this.unsupported(expr);
     if (this.coins.has(index)) reject(`${this.text(expr)} is both tested and used as a subscript`);
     const size = index === STORED ? this.count : index.count;
     return !count || this.region.equals(size, count)
@@ -254,6 +269,7 @@ export abstract class Run extends History {
     return `component ${sample.draw.level} ${this.branch}`;
   }
 
+  /** Returns the outcome of a test `c = 1` in this run, or undefined for any other expression. */
   protected coin(expr: Expr, env: Environment): boolean | undefined {
     const sample = IR.isApply(expr, '=') && IR.isLiteral(expr.args[1], 1) ? this.special(expr.args[0], env) : undefined;
     if (!sample || !('draw' in sample)) return undefined;
@@ -298,35 +314,36 @@ export abstract class Run extends History {
     const { space, region } = this;
     if ((expr.by !== 'sum' && expr.by !== 'mean') || !IR.isLiteral(expr.args[0], 1)) this.unsupported(expr);
     const index: Index = { count: this.rangeOf(expr.args[1], env) };
-    const at = (value: Index) => term({ ...env, indices: bind(env.indices, expr.index, value) }, index);
+    const termAt = (value: Index) => term({ ...env, indices: bind(env.indices, expr.index, value) }, index);
     this.updates.set(index, index);
-    let mean = at(index);
-    const changed = this.updates.get(index)!;
-    if (changed !== index) {
-      if (this.beforeUpdate.has(changed) || [...IR.freeVariables(expr)].some(({ role }) => role === 'index'))
+    let mean = termAt(index);
+    const updatedIndex = this.updates.get(index)!;
+    if (updatedIndex !== index) {
+      if (this.beforeUpdate.has(updatedIndex) || [...IR.freeVariables(expr)].some(({ role }) => role === 'index'))
         reject(`${this.text(expr)} is nested in another sum, and one of its terms has changed`);
-      const after = at(changed);
-      this.beforeUpdate.set(changed, expr.index);
-      mean = space.add(mean, space.subtract(after, at(changed)), region.inverse(index.count)!);
-      this.beforeUpdate.delete(changed);
+      const after = termAt(updatedIndex);
+      this.beforeUpdate.set(updatedIndex, expr.index);
+      const change = space.subtract(after, termAt(updatedIndex));
+      mean = space.add(mean, change, region.inverse(index.count)!);
+      this.beforeUpdate.delete(updatedIndex);
     }
     return expr.by === 'sum' ? space.scale(mean, index.count) : mean;
   }
 
   private execute(lines: readonly Line[], env: Environment): void {
     // The vectors that were chosen since the last computation, and that no condition has fixed.
-    let free: readonly Reference[] = [];
+    let unconstrained: readonly Reference[] = [];
     for (const line of lines) {
-      if (line.kind === 'assign' || line.kind === 'repeat') free = [];
-      if (line.kind === 'assign') this.store(line.target, this.assigned(line, env));
-      else if (line.kind === 'repeat') this.repeat(line, env);
+      if (line.kind === 'assign' || line.kind === 'repeat') unconstrained = [];
+      if (line.kind === 'assign') this.store(line.target, this.evaluateAssignment(line, env));
+      else if (line.kind === 'repeat') this.unrollLoop(line, env);
       else if (line.kind !== 'range') {
-        for (const target of IR.targetsOf(line)) this.store(target, this.chosen(target));
-        free = [...free, ...IR.targetsOf(line)];
+        for (const target of IR.targetsOf(line)) this.store(target, this.adversarialChoice(target));
+        unconstrained = [...unconstrained, ...IR.targetsOf(line)];
         // A condition that is not modeled is rejected, and one on initial values is forgotten.
         for (const condition of line.condition && this.current ? IR.conjuncts(line.condition) : []) {
           this.current!.facts.push({ name: 'condition', relation: this.relation(condition, env) });
-          if (this.hasChoices) free = expectSatisfiable(condition, free, this, env);
+          if (this.hasChoices) unconstrained = expectSatisfiable(condition, unconstrained, this, env);
         }
       }
     }
@@ -337,11 +354,11 @@ export abstract class Run extends History {
     return IR.allStatements(this.statement.rule.statements).some(({ kind }) => kind === 'choose');
   }
 
-  private repeat({ count, body }: Extract<Line, { kind: 'repeat' }>, env: Environment): void {
+  private unrollLoop({ count, body }: Extract<Line, { kind: 'repeat' }>, env: Environment): void {
     const rounds =
-      integerOf(this.fixedNumber(count, env)) ??
+      integerOf(this.deterministicCount(count, env)) ??
       reject(`the number of rounds ${this.text(count)} must be fixed; use \`each\``);
-    const current = this.current && rounds <= 32 ? this.current : reject('a loop has too many rounds');
+    const current = this.current && rounds <= MAX_ROUNDS ? this.current : reject('a loop has too many rounds');
     const outer = current.round;
     const loop = IR.allStatements(this.statement.rule.statements).findIndex(
       (line) => line.kind === 'repeat' && line.body === body,
@@ -355,13 +372,9 @@ export abstract class Run extends History {
 
   private store({ variable }: Reference, value: Value): void {
     const offset = this.current?.offset;
-    const key =
-      offset === undefined
-        ? this.key(variable, 'start')
-        : variable.role === 'local'
-          ? `local ${variable.id} ${offset}`
-          : this.key(variable, offset + 1);
-    this.values.set(key, value);
+    if (offset === undefined) this.values.set(this.key(variable, 'start'), value);
+    else if (variable.role === 'local') this.values.set(`local ${variable.id} ${offset}`, value);
+    else this.values.set(this.key(variable, offset + 1), value);
   }
 
   /** Returns a name for one execution of a node of the rule. */
@@ -371,56 +384,60 @@ export abstract class Run extends History {
   }
 
   /** An adversary's choice may depend on everything that has been drawn so far. */
-  private chosen(target: Reference): Value {
+  private adversarialChoice(target: Reference): Value {
     const { statement, problem } = this;
     const { variable } = target;
     if (variable.type.kind !== 'vector') this.unsupported(target);
     const name = `choice ${this.occasion(target)}`;
     const level = this.current && statement.inExpectation ? this.space.draw(`${name} ${this.branch}`).level : 0;
-    const count = this.sizeOf(variable);
+    const count = this.tableSize(variable);
     const unknown = problem.unknown(this.current ? `${name} ${this.branch}` : name, [], count !== undefined, { level });
     return { vector: variable.isPosition ? this.space.add(problem.center, unknown) : unknown, count };
   }
 
-  private assigned({ target, value, each }: Extract<Line, { kind: 'assign' }>, env: Environment): Value {
-    const count = this.sizeOf(target.variable);
+  private evaluateAssignment({ target, value, each }: Extract<Line, { kind: 'assign' }>, env: Environment): Value {
+    const count = this.tableSize(target.variable);
     if (IR.isScalar(target)) {
       if (count) this.unsupported(target);
-      if (value.op === 'draw') return { draw: this.drawIndex(value, env) };
-      if (value.op === 'minimize') return { line: this.searchLine(value, env) };
-      const scalar = this.scalar(value, env);
-      // Comparing squares says nothing about the expectations of the norms.
-      if (scalar.square && !scalar.form && target.variable.role === 'state' && this.statement.inExpectation)
-        reject('the expectation of a norm that is not squared is not modeled');
-      return { scalar };
+      return this.evaluateScalarAssignment(target, value, env);
     }
     // What holds for every vector holds in every run with a random one.
-    if (!count && value.op === 'draw' && !this.statement.inExpectation) return this.chosen(target);
+    if (!count && value.op === 'draw' && !this.statement.inExpectation) return this.adversarialChoice(target);
     if (value.op === 'draw' && (each || !count)) return this.drawVector(value, count);
     if (!count) return { vector: this.vector(value, env) };
     if (each) {
       const index = { count };
-      return {
-        vector: this.space.reindex(
-          this.vector(value, { ...env, indices: bind(undefined, each, index) }),
-          index,
-          STORED,
-        ),
-        count,
-      };
+      const entry = this.vector(value, { ...env, indices: bind(undefined, each, index) });
+      return { vector: this.space.reindex(entry, index, STORED), count };
     }
+    return this.updateTableEntry(target, value, count, env);
+  }
+
+  private evaluateScalarAssignment(target: Reference, value: Expr, env: Environment): Value {
+    if (value.op === 'draw') return { draw: this.drawIndex(value, env) };
+    if (value.op === 'minimize') return { line: this.searchLine(value, env) };
+    const scalar = this.scalar(value, env);
+    // Comparing squares says nothing about the expectations of the norms.
+    if (scalar.square && !scalar.form && target.variable.role === 'state' && this.statement.inExpectation)
+      reject('the expectation of a norm that is not squared is not modeled');
+    return { scalar };
+  }
+
+  /** Returns a table after `t_i+ = value` for a drawn index i. */
+  private updateTableEntry(target: Reference, value: Expr, count: Fraction, env: Environment): VectorOrTable {
     const { variable } = target;
     const offset = variable.role === 'state' && this.current ? this.current.offset : this.unsupported(target);
-    const old = (this.values.get(this.key(variable, offset + 1)) ?? this.valueAt(variable, offset)) as Stored;
+    const old = (this.values.get(this.key(variable, offset + 1)) ?? this.valueAt(variable, offset)) as VectorOrTable;
     if (old.update) reject(`more than one entry of ${variable.name} changes`);
+    const index = this.indexOf(IR.indicesOf(target)[0], env, count);
     return {
       ...old,
-      update: { index: this.indexOf(IR.indicesOf(target)[0], env, count), value: this.vector(value, env) },
+      update: { index, value: this.vector(value, env) },
     };
   }
 
   /** A vector with independent standard entries is its mean plus noise of known variance. Each worker has its own. */
-  private drawVector(expr: ExprOf<'draw'>, count?: Fraction): Stored {
+  private drawVector(expr: ExprOf<'draw'>, count?: Fraction): VectorOrTable {
     const { space, region } = this;
     const isOfPoint = expr.type.kind === 'vector' && IR.isVariable(expr.type.size, DIMENSION);
     const isModeled =
@@ -442,7 +459,9 @@ export abstract class Run extends History {
       return reject(
         `the draw ${this.text(expr)} is only modeled from 1, in an iteration, for a claim about expectations`,
       );
-    return (this.current.index = this.space.draw(`integer ${this.occasion(expr)}`, this.rangeOf(expr.args[1], env)));
+    const index = this.space.draw(`integer ${this.occasion(expr)}`, this.rangeOf(expr.args[1], env));
+    this.current.index = index;
+    return index;
   }
 
   protected abstract searchLine(expr: ExprOf<'minimize'>, env: Environment): readonly [Vector, Vector];

@@ -109,7 +109,11 @@ export class Facts {
     const inequality = jensen(statement, numbers.obligation!.runs[0], expr);
     const { terms: points } = printer.summand(expr, scope);
     return [
-      this.comparison(inequality, scope, () => `Convex.jensen ${run.evidence.of('convex')} (${points}) _ (by omega)`),
+      this.comparison(
+        inequality,
+        scope,
+        () => `Convex.jensen ${run.assumptionProofs.proveAssumption('convex')} (${points}) _ (by omega)`,
+      ),
     ];
   }
 
@@ -300,7 +304,7 @@ export class Facts {
       if (mean.op !== 'statistic')
         return this.comparison(holds, inner, () =>
           applied(
-            run.evidence.of(key),
+            run.assumptionProofs.proveAssumption(key),
             ...index,
             printer.problem.outcomeOf(expr, scope).outcome,
             point.text,
@@ -311,7 +315,7 @@ export class Facts {
       const sign = IR.isApply(holds, '=') ? 'zero' : 'weak';
       const text = `(${printer.text(bound, inner)}) - (${printer.text(mean.args[0], inner)})`;
       const form = space.subtract(run.form(bound, inner), run.form(mean.args[0], inner));
-      const proof = `Chance.${sign === 'zero' ? 'value' : 'bound'} _ (${applied(run.evidence.of(key), ...index, point.text)})`;
+      const proof = `Chance.${sign === 'zero' ? 'value' : 'bound'} _ (${applied(run.assumptionProofs.proveAssumption(key), ...index, point.text)})`;
       return { sign, text, form, over: own, proof };
     });
   }
@@ -326,7 +330,7 @@ export class Facts {
   /** @param randomIndex - The component that the condition is applied to, if it is drawn at random. */
   private ofPoints(key: string, condition: Condition, nodes: readonly Node[], randomIndex?: string): PointFact {
     const { run } = this;
-    const { printer, numbers, terms, evidence } = run;
+    const { printer, numbers, terms, assumptionProofs } = run;
     const { problem } = printer;
     const { holds, when, target } = condition;
     const property = key.split('@')[0];
@@ -363,7 +367,7 @@ export class Facts {
       const gradient = IR.subexpressions(holds).find((part) => IR.isQuery(part, 'gradient'))!;
       const { point, value, proof } = run.subgradient(name, points[0], component);
       const inner = bind(bind(scope, (gradient.args[0] as Reference).variable, point), gradient, value);
-      const strong = property === 'convex' ? '' : `.strong ${evidence.of(key, component)}`;
+      const strong = property === 'convex' ? '' : `.strong ${assumptionProofs.proveAssumption(key, component)}`;
       return this.comparison(
         holds,
         inner,
@@ -386,7 +390,7 @@ export class Facts {
       );
     };
     return this.comparison(holds, scope, () =>
-      evidence.condition(key, name, component, [...args, ...premises], positive),
+      assumptionProofs.condition(key, name, component, [...args, ...premises], positive),
     );
   }
 

@@ -12,8 +12,8 @@ import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
 import * as IR from '../../../language/ir/traverse.js';
 import { type Fraction, fraction, MINUS_ONE, negate, ONE } from '../checker/field.js';
 import { NOTHING, single } from '../checker/space.js';
+import { AssumptionProofs, feasibleText } from './assumptionProofs.js';
 import { type Bindings, Evaluator, type Value } from './evaluator.js';
-import { Evidence, feasibleText } from './evidence.js';
 import { gossipStep } from './printer.js';
 import { OPERATORS } from './problem.js';
 import { cast } from './scope.js';
@@ -42,7 +42,7 @@ export interface PointFact {
 
 /** One symbolic run of a method: the evaluator of formulas, completed by the oracles of the problem. */
 export class Oracles extends Evaluator {
-  readonly evidence = new Evidence(this.numbers);
+  readonly assumptionProofs = new AssumptionProofs(this.numbers);
   private readonly provided: Provided[] = [];
   /** The vectors that the checker identifies only by the kind of step that produced them and by its argument. */
   readonly answers: { readonly kind: string; readonly operand: Vector; readonly value: Vector }[] = [];
@@ -64,19 +64,21 @@ export class Oracles extends Evaluator {
   }
 
   get start(): Vector {
-    const { evidence, problem } = this;
+    const { assumptionProofs, problem } = this;
     const feasible = (): string =>
-      evidence.isLeastSquares ? `${evidence.leastSquares}.1` : this.printer.model.hypothesis('start_feasible');
+      assumptionProofs.isLeastSquares
+        ? `${assumptionProofs.leastSquares}.1`
+        : this.printer.model.hypothesis('start_feasible');
     return this.terms.vector(problem.start, { feasible });
   }
 
   /** Proves that a point is a convex combination of feasible points, or in least squares that it is in the range. */
   feasible({ text, vector }: Value): string {
-    const { terms, evidence, printer } = this;
+    const { terms, assumptionProofs, printer } = this;
     const { coordinates } = terms;
     const inside = (basis: Basis): string => basis.feasible?.() ?? decline('a point is not seen to be feasible');
     const [center] = this.center.keys();
-    if (evidence.isLeastSquares) {
+    if (assumptionProofs.isLeastSquares) {
       const directions = [...vector].filter(([basis]) => basis !== center);
       const sum = directions.reduce(
         (total, [basis, weight]) => `(Across.add ${total} ${coordinates.text(weight)} ${inside(basis)})`,
@@ -117,7 +119,7 @@ export class Oracles extends Evaluator {
 
   /** Evaluates the gradient of a function, or an operator, and returns its term. */
   gradient(name: string, point: Vector, subscript?: string): Value {
-    const { terms, space, problem, script, evidence } = this;
+    const { terms, space, problem, script, assumptionProofs } = this;
     const { model } = this.printer;
     const { over, size, stored } = this.asTable(point, name === 'each' ? subscript : undefined);
     const head = applied(problem.gradient(name), ...(subscript ? [name === 'each' ? HOLE : subscript] : []));
@@ -141,11 +143,14 @@ export class Oracles extends Evaluator {
         provided.value.vector,
         `(congrArg ${atom(filled(head, over))} (by algebra)).trans (${provided.proof()})`,
       );
-    const atCenter = model.isDeclared('center') && space.equals(point, this.center) && evidence.atSolution(name, over);
+    const atCenter =
+      model.isDeclared('center') && space.equals(point, this.center) && assumptionProofs.atSolution(name, over);
     if (atCenter) return equalTo(this.valueAtSolution(name, point), atCenter);
     if (name !== 'each' || terms.free(stored)) {
       const details =
-        name === 'f' && evidence.isLeastSquares ? { feasible: () => `(${evidence.leastSquares}.2.1 ${argument})` } : {};
+        name === 'f' && assumptionProofs.isLeastSquares
+          ? { feasible: () => `(${assumptionProofs.leastSquares}.2.1 ${argument})` }
+          : {};
       return { text, vector: terms.reindex(terms.unknown(entry, size, details), HOLE, over) };
     }
     const mean = this.gradient('f', point);
@@ -167,7 +172,7 @@ export class Oracles extends Evaluator {
 
   /** Returns some subgradient of a convex function, or a normal vector of the feasible set, with its proof. */
   subgradient(name: string, point: Value, subscript?: string): Omit<Provided, 'name'> {
-    const { problem, evidence, space } = this;
+    const { problem, assumptionProofs, space } = this;
     const isAtCenter = this.printer.model.isDeclared('center') && space.equals(point.vector, this.center);
     const provided = !problem.isDifferentiable(name) && this.providedAt(name, point.vector);
     if (provided) return provided;
@@ -177,7 +182,7 @@ export class Oracles extends Evaluator {
       (name === 'h' || (name === 'f' && !problem.has('composite')))
     ) {
       const center = { text: problem.center, vector: point.vector };
-      const proof = (): string => evidence.optimality(name);
+      const proof = (): string => assumptionProofs.optimality(name);
       if (name === 'f') return { point: center, value: { text: '(0 : E)', vector: NOTHING }, proof };
       const { text, vector } = this.gradient('f', point.vector);
       return { point: center, value: { text: `(-1 : R) * ${text}`, vector: space.scale(vector, MINUS_ONE) }, proof };
@@ -186,7 +191,7 @@ export class Oracles extends Evaluator {
     const head = applied(problem.gradient(name), ...(subscript ? [subscript] : []));
     const text = applied(head, point.text);
     this.link(text, value.text, head);
-    return { point, value: { ...value, text }, proof: () => evidence.subgradient(name, point.text, subscript) };
+    return { point, value: { ...value, text }, proof: () => assumptionProofs.subgradient(name, point.text, subscript) };
   }
 
   private subscriptOf(expr: Call, scope: Bindings): [name: string, subscript?: string] {
@@ -269,7 +274,7 @@ export class Oracles extends Evaluator {
 
   /** Evaluates a proximal step or a resolvent. The result `end` is `from - step*slope` for a new vector `slope`. */
   prox(name: string, from: Vector, step: Fraction, subscript?: string): { end: Value; slope: Vector } {
-    const { terms, space, problem, evidence } = this;
+    const { terms, space, problem, assumptionProofs } = this;
     const { coordinates } = terms;
     const { region } = coordinates;
     const { model } = this.printer;
@@ -297,8 +302,9 @@ export class Oracles extends Evaluator {
     const end = { text, vector: space.add(from, slope, negate(step)) };
     const proof = (): string => {
       if (OPERATORS.includes(name)) return `resolvent_value ${definition} ${positive}`;
-      if (problem.isDifferentiable(name)) return `${definition}.value ${evidence.between(name, subscript)} ${positive}`;
-      return `${definition}.step ${evidence.of(problem.about('convex', name), subscript)} ${positive}`;
+      if (problem.isDifferentiable(name))
+        return `${definition}.value ${assumptionProofs.proveQuadraticBounds(name, subscript)} ${positive}`;
+      return `${definition}.step ${assumptionProofs.proveAssumption(problem.about('convex', name), subscript)} ${positive}`;
     };
     this.provided.push({ name, point: end, value: { text: filled(quotient, over), vector: slope }, proof });
     return { end, slope };
@@ -335,7 +341,7 @@ export class Oracles extends Evaluator {
     const index = this.index(expr.args[1], scope);
     const size = problem.size;
     const entry = applied(problem.coordinate, HOLE, gradient.text);
-    const reciprocal = this.numbers.divisor(this.evidence.size, {});
+    const reciprocal = this.numbers.divisor(this.assumptionProofs.size, {});
     const head = `fun x' => ${applied(problem.coordinate, index)} (${problem.gradient('f')} x')`;
     this.link(printer.text(expr, scope), filled(entry, index), head);
     const complete = (deviation: Basis, i: string): void => {
@@ -368,7 +374,7 @@ export class Oracles extends Evaluator {
 
   /** Evaluates a stochastic or inexact gradient, or a compressor, as the exact answer plus an error. */
   private random(expr: Call, point: Vector, scope: Bindings): Value {
-    const { terms, space, problem, evidence } = this;
+    const { terms, space, problem, assumptionProofs } = this;
     const { family, worker, size } = this.drawsOf(expr, scope);
     const isUniform = expr.query === 'sample' && problem.isUniformSampling;
     if (isUniform && !worker) {
@@ -396,7 +402,7 @@ export class Oracles extends Evaluator {
       this.link(mean, exact.text, problem.gradient('f'));
     }
     const entry = `(${answer} - ${mean})`;
-    const unbiased = family && evidence.unbiased(expr, argument, HOLE);
+    const unbiased = family && assumptionProofs.unbiased(expr, argument, HOLE);
     const variance = (own: Draw, i: string, error: Vector): MeanFact | undefined => {
       const fact =
         expr.query === 'sample' && this.variance(point, filled(isOfComponent ? `${HOLE} ${argument}` : argument, i));
@@ -576,7 +582,7 @@ export class Oracles extends Evaluator {
     const least = applied(printer.equationName(equation!), ...instance.args);
     const proof = this.script.have(
       `Has .zero ⟪${head} (${end}), ${along.text}⟫`,
-      `${this.evidence.between('f')}.search rfl (${least})`,
+      `${this.assumptionProofs.proveQuadraticBounds('f')}.search rfl (${least})`,
     );
     this.answers.push({ kind: 'line search', operand: start.vector, value: step });
     this.recorded.set(`orthogonal-direction ${text}`, {
@@ -594,7 +600,7 @@ export class Oracles extends Evaluator {
 
   /** Introduces Polyak's step size as a new unknown number. It may be 0, at a minimizer with a nonzero subgradient. */
   private polyak(expr: Expr, factor: Expr, direction: Expr, scope: Bindings): Vector {
-    const { terms, space, printer, numbers, evidence } = this;
+    const { terms, space, printer, numbers, assumptionProofs } = this;
     const { coordinates } = terms;
     const [run] = numbers.obligation!.runs;
     const size = run.iteration(printer.now(scope).offset).stepSize ?? printer.unsupported(expr);
@@ -607,7 +613,7 @@ export class Oracles extends Evaluator {
     if (!fact) {
       const given = `(w := ${printer.text(factor.args[0], scope)}) (s := ${coordinates.text(c)})`;
       const premises = `${printer.model.hypothesis('minimizer')} (by algebra) ${coordinates.prove(c, 'weak')}`;
-      const subgradient = `(${evidence.subgradient('f', point.text)})`;
+      const subgradient = `(${assumptionProofs.subgradient('f', point.text)})`;
       const [L, mu] = ['smooth', 'strongly-convex'].map(
         (fact) => printer.model.statement.assumptions.constantsOf(fact)?.[0],
       );
@@ -621,7 +627,7 @@ export class Oracles extends Evaluator {
         const signs = `${numbers.prove(mu, {}, 'strict')} ${numbers.prove(L, {}, 'strict')} ${wide}`;
         names = numbers.script.obtain(
           'uhhuhhh',
-          `${evidence.between('f')}.polyak ${given} ${subgradient} ${premises} ${signs}`,
+          `${assumptionProofs.proveQuadraticBounds('f')}.polyak ${given} ${subgradient} ${premises} ${signs}`,
         );
       } else names = numbers.script.obtain('uhhh', `${subgradient}.polyak_ray ${given} ${premises}`);
       coordinates.adopt(size, { name: names[0], low: names[1] }, true);

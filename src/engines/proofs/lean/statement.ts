@@ -48,7 +48,9 @@ export function claimText(printer: Printer, scope: Scope): string {
       ? `${expectationOf(printer)}.mean (fun ω => ${text})`
       : text;
   });
-  return sides.join(` ${{ '<=': '≤', '>=': '≥' }[(claim as ExprOf<'apply'>).primitive as string] ?? '='} `);
+  const { primitive } = claim as ExprOf<'apply'>;
+  const relation = { '<=': '≤', '>=': '≥' }[primitive as string] ?? '=';
+  return sides.join(` ${relation} `);
 }
 
 /** Tests whether a reference is printed as a function of the draws. */
@@ -67,22 +69,26 @@ function subjectOf({ problem }: Printer, { target }: Condition, call: Expr | und
 function conditionText(printer: Printer, condition: Condition): string {
   const { model, problem } = printer;
   const { holds, when, isOnSet } = condition;
-  const bound = (name: string): string => model.name(`bound ${name}`, name);
+  const boundName = (name: string): string => model.name(`bound ${name}`, name);
   const call = IR.subexpressions(holds).find(isDraw);
   const isMean = IR.contains(holds, ({ op }) => op === 'statistic');
   if (isMean && !model.statement.inExpectation) decline('the claim is not about expectations');
   const { target, hasIndex } = subjectOf(printer, condition, call);
-  const names = [...(hasIndex ? [bound('i')] : []), ...(call && !isMean ? ['ξ'] : [])];
+  const names: string[] = [];
+  if (hasIndex) names.push(boundName('i'));
+  if (call && !isMean) names.push('ξ');
   const premises: string[] = [];
-  let scope: Scope = { target, component: bound('i'), worker: bound('i'), outcome: call && 'ξ' };
+  let scope: Scope = { target, component: boundName('i'), worker: boundName('i'), outcome: call && 'ξ' };
   for (const { kind, variable } of quantifiedIn(condition)) {
-    const name = kind === 'round' ? counterOf(printer) : bound(variable.name);
+    const name = kind === 'round' ? counterOf(printer) : boundName(variable.name);
     scope = kind === 'round' ? { ...scope, ...at(count(name)) } : withTerm(scope, variable, name);
-    names.push(kind === 'number' ? `(${name} : R)` : kind === 'point' || kind === 'direction' ? `(${name} : E)` : name);
+    if (kind === 'number') names.push(`(${name} : R)`);
+    else if (kind === 'point' || kind === 'direction') names.push(`(${name} : E)`);
+    else names.push(name);
     if (kind === 'number') premises.push(`0 ≤ ${name}`);
     else if (isOnSet && kind === 'point') premises.push(`${problem.set} ${name}`);
   }
-  premises.push(...(when ? IR.conjuncts(when) : []).map((conjunct) => printer.text(conjunct, scope)));
+  if (when) for (const conjunct of IR.conjuncts(when)) premises.push(printer.text(conjunct, scope));
   return forAll(names, [...premises, printer.text(holds, scope)].join(' → '));
 }
 
@@ -94,51 +100,51 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
   const [x, z, i] = ['y', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
   const name = functionOf(target);
   const index = target === 'each' ? [i] : [];
+  // These are functions because printing a symbol declares it in the statement.
   const f = (): string => atom(applied(problem.value(name), ...index));
-  const g = (): string => atom(applied(problem.gradient(name), ...index));
-  const c = (): string => printer.text(assumptions.constantsOf(fact)![0]);
-  const single = (text: string) => [[fact, forAll(index, text)] as const];
+  const gradient = (): string => atom(applied(problem.gradient(name), ...index));
+  const constant = (): string => printer.text(assumptions.constantsOf(fact)![0]);
+  const hypothesis = (text: string) => [[fact, forAll(index, text)] as const];
   const unbiased = (query: 'sample' | 'compress', mean: () => string): string | undefined => {
     const call = model.sites.find(({ expr }) => IR.isQuery(expr, query))?.expr as ExprOf<'oracle'> | undefined;
     const oracle = call && `(fun ξ => ${problem.randomOracle(call, 'ξ', i)} ${x})`;
     const names = problem.isOfWorker(query) ? [i, x] : [x];
     return call && forAll(names, `Unbiased ${problem.chanceOf(call)} ${oracle} ${mean()}`);
   };
+  const quadratic = (curvature: string, offset: string, constantTerm: string): [string, string][] => [
+    ['quadratic_value', `∀ ${x}, ${f()} ${x} = ${constantTerm}${curvature} / 2 * sq ${offset}`],
+    ['quadratic_gradient', `∀ ${x}, ${gradient()} ${x} = (${curvature}) * ${offset}`],
+  ];
   switch (target === 'set' ? '' : property) {
     case 'convex':
-      return name === 'h' ? [] : single(`Convex ${f()}`);
+      return name === 'h' ? [] : hypothesis(`Convex ${f()}`);
     case 'strongly-convex':
-      return single(`StronglyConvex ${c()} ${f()}`);
+      return hypothesis(`StronglyConvex ${constant()} ${f()}`);
     case 'smooth':
-      return single(`Lipschitz ${c()} ${g()}`);
+      return hypothesis(`Lipschitz ${constant()} ${gradient()}`);
     case 'sublevel-smooth':
-      return single(`LipschitzBelow ${c()} (${applied(f(), problem.start)}) ${f()} ${g()}`);
+      return hypothesis(`LipschitzBelow ${constant()} (${applied(f(), problem.start)}) ${f()} ${gradient()}`);
     case 'quadratic-growth': {
-      const near = `${f()} ${z} = ${problem.minimum} ∧ ${c()} / 2 * sq (${x} - ${z}) ≤ ${f()} ${x} - ${problem.minimum}`;
-      return single(`∀ ${x}, ${f()} ${x} ≤ ${applied(f(), problem.start)} → ∃ ${z}, ${near}`);
+      const growth = `${f()} ${z} = ${problem.minimum} ∧ ${constant()} / 2 * sq (${x} - ${z}) ≤ ${f()} ${x} - ${problem.minimum}`;
+      return hypothesis(`∀ ${x}, ${f()} ${x} ≤ ${applied(f(), problem.start)} → ∃ ${z}, ${growth}`);
     }
     case 'nearest-minimizer': {
       const distance = (to: string): string => `sq (${problem.start} - ${to})`;
       const nearest = `∀ ${z}, ${f()} ${z} = ${problem.minimum} → ${distance(problem.center)} ≤ ${distance(z)}`;
-      return [...single(nearest), ['complete', 'Complete E']];
+      return [...hypothesis(nearest), ['complete', 'Complete E']];
     }
     case 'interpolation':
-      return single(`∀ ${i}, ${problem.gradient('each')} ${i} ${problem.center} = 0`);
+      return hypothesis(`∀ ${i}, ${problem.gradient('each')} ${i} ${problem.center} = 0`);
     case 'falling':
-    case 'isotropic': {
-      if (target || (property === 'isotropic') !== problem.has('minimizer')) return [];
-      const [curvature, offset, base] =
-        property === 'falling' ? [`-${c()}`, x, ''] : [c(), `(${x} - ${problem.center})`, `${problem.minimum} + `];
-      return [
-        ['quadratic_value', `∀ ${x}, ${f()} ${x} = ${base}${curvature} / 2 * sq ${offset}`],
-        ['quadratic_gradient', `∀ ${x}, ${g()} ${x} = (${curvature}) * ${offset}`],
-      ];
-    }
+      return target || problem.has('minimizer') ? [] : quadratic(`-${constant()}`, x, '');
+    case 'isotropic':
+      if (target || !problem.has('minimizer')) return [];
+      return quadratic(constant(), `(${x} - ${problem.center})`, `${problem.minimum} + `);
     case 'unbiased':
     case 'unbiased-compressor': {
       const isSample = property === 'unbiased';
       if (!inExpectation || (isSample && problem.isUniformSampling)) return [];
-      const exact = (): string => (problem.isOfWorker('sample') ? applied(problem.gradient('each'), i) : g());
+      const exact = (): string => (problem.isOfWorker('sample') ? applied(problem.gradient('each'), i) : gradient());
       const text = isSample ? unbiased('sample', () => `(${exact()} ${x})`) : unbiased('compress', () => x);
       return text ? [[isSample ? fact : 'compressor_mean', text]] : [];
     }
@@ -159,8 +165,8 @@ export function equationText(printer: Printer, equation: Equation): string | und
       return forAll(args, printer.text(line.condition, scope));
     if (line?.kind !== 'assign' || line.value.op !== 'minimize') return undefined;
     const { variable: size, args: objective } = line.value;
-    const along = (step: string): string => printer.text(objective[0], withTerm(scope, size, step));
-    return forAll([...args, `(${s} : R)`], `${along(target)} ≤ ${along(s)}`);
+    const objectiveAt = (step: string): string => printer.text(objective[0], withTerm(scope, size, step));
+    return forAll([...args, `(${s} : R)`], `${objectiveAt(target)} ≤ ${objectiveAt(s)}`);
   }
   if (kind !== 'start') decline(`${variable.name} is chosen in a random run`);
   const size = model.sizeOf(variable);
@@ -192,38 +198,42 @@ export function writeStatement(printer: Printer, assuming: readonly Expr[]): str
   const { assumptions, hypotheses, choices, usesHorizon, isConditional, rule } = model.statement;
   if (isConditional) decline('the claim is about a conditional expectation');
   const k = counterOf(printer);
-  const add = (fact: string, text: string): unknown => assume(printer, fact, text);
   const stated = new Set<string>();
-  const suppose = (condition: Expr): void => {
+  const assumeOnce = (condition: Expr): void => {
     const text = printer.text(condition, at(count(k)));
-    if (!stated.has(text)) add(`range${stated.add(text).size}`, text);
+    if (stated.has(text)) return;
+    stated.add(text);
+    assume(printer, `range${stated.size}`, text);
   };
-  const isPlain = (condition: Expr): boolean =>
+  const isAboutParameters = (condition: Expr): boolean =>
     IR.references(condition).every(
       ({ variable: { symbol } }) => model.statement.symbols.has(symbol) || symbol === HORIZON.symbol,
     );
   const conditions = [...assumptions.domain, ...assuming, ...hypotheses];
-  for (const condition of conditions.filter(isPlain)) optional(() => suppose(condition));
+  for (const condition of conditions.filter(isAboutParameters)) skipIfUnsupported(() => assumeOnce(condition));
   for (const [symbol, values] of choices) {
     const isInterval = model.naturals.has(symbol) && Math.max(...values) - Math.min(...values) < values.length;
     const cases = values.map((value) => printer.text(apply('=', [symbolNamed(symbol), literal(value)])));
-    if (!isInterval) add(`${symbol}_values`, cases.join(' ∨ '));
+    if (!isInterval) assume(printer, `${symbol}_values`, cases.join(' ∨ '));
   }
   // The variables of the update rule are named first, so that a clash of names does not rename them.
   for (const variable of rule.variables) model.variableName(variable);
   stateAssumptions(printer);
   const claim = claimText(printer, at(count(k)));
-  for (const condition of conditions) if (!isPlain(condition)) optional(() => printer.text(condition, at(count(k))));
+  // Printing the other conditions declares their symbols before the equations of the method.
+  for (const condition of conditions)
+    if (!isAboutParameters(condition)) skipIfUnsupported(() => printer.text(condition, at(count(k))));
   for (const equation of model.equations) {
     const text = equationText(printer, equation);
     if (text) model.binders.push(`(${printer.equationName(equation)} : ${text})`);
     if (isChoice(equation) && printer.isRandom(equation.variable))
       model.binders.push(`(${causalityName(printer, equation)} : ${causalityText(printer, equation)})`);
   }
-  for (const condition of conditions) if (!IR.mentions(condition, COUNTER)) optional(() => suppose(condition));
+  for (const condition of conditions)
+    if (!IR.mentions(condition, COUNTER)) skipIfUnsupported(() => assumeOnce(condition));
   model.binders.push(`(${k} : Nat)`);
-  for (const condition of [...conditions, ...(usesHorizon ? [apply('<=', [NOW, reference(HORIZON)])] : [])])
-    optional(() => suppose(condition));
+  if (usesHorizon) conditions.push(apply('<=', [NOW, reference(HORIZON)]));
+  for (const condition of conditions) skipIfUnsupported(() => assumeOnce(condition));
   model.isClosed = true;
   return [...model.binders, `: ${claim}`];
 }
@@ -232,7 +242,7 @@ const assume = ({ model, problem }: Printer, fact: string, text: string): unknow
   model.declare(`assumed ${fact}`, `${fact}_is_assumed`, () => problem.assume(fact, text));
 
 /** Skips a hypothesis that cannot be translated. Without it, the theorem is only stronger. */
-const optional = (action: () => unknown): void => {
+const skipIfUnsupported = (action: () => unknown): void => {
   try {
     action();
   } catch (error) {
@@ -254,14 +264,15 @@ function stateAssumptions(printer: Printer): void {
   for (const [key, condition] of assumptions.conditions) {
     const [need] = condition.needs;
     const [name, target] = key.split('@');
-    const isOwn = name.replace(/\d+$/, '') === need.split('@')[0] || name.startsWith('assumption');
+    const isDefining = name.replace(/\d+$/, '') === need.split('@')[0] || name.startsWith('assumption');
     const hasTextbookForm = ['convex', 'strongly-convex', 'smooth'].includes(name) && target !== 'set';
-    const isStated = isOwn
+    const isStated = isDefining
       ? facts.has(need) && !hasTextbookForm && !DECLARED_ELSEWHERE.includes(name)
       : DEFINITIONS.includes(name);
     if (isStated && !(isAboutAllPoints && mentionsStart(condition)))
-      optional(() => assume(printer, key, conditionText(printer, condition)));
+      skipIfUnsupported(() => assume(printer, key, conditionText(printer, condition)));
   }
+  // Accessing a part of the problem declares it, together with its defining hypothesis.
   if (problem.has('convex') && model.isDeclared('value f')) problem.gradient('f');
   if (problem.has('convex@each')) problem.gradient('each');
   if (assumptions.hasSolution) problem.center;

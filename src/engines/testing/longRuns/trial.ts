@@ -4,11 +4,10 @@ import { compile } from '../../../language/ir/formula.js';
 import type { Claim } from '../../../model/definitions/claim.js';
 import type { Method } from '../../../model/definitions/method.js';
 import { type Comparer, comparer, rowScopes } from '../../../model/simulation/compare.js';
+import { type Observed, prepare } from '../../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   floatField,
-  type Observed,
-  prepare,
   type TestCase,
   type TheoremUnderTest,
 } from '../../../model/simulation/prepareTestCase.js';

@@ -10,10 +10,10 @@ import type { Expr, Reference } from '../../../language/ir/nodes.js';
 import type { Claim } from '../../../model/definitions/claim.js';
 import { claimText } from '../../../model/simulation/describe.js';
 import { interpretField } from '../../../model/simulation/interpret.js';
+import { prepare } from '../../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   type Precision,
-  prepare,
   type TestCase,
   type TheoremUnderTest,
 } from '../../../model/simulation/prepareTestCase.js';

@@ -7,10 +7,10 @@
 
 import type { Claim } from '../../../model/definitions/claim.js';
 import { type Comparer, comparer, rowScope } from '../../../model/simulation/compare.js';
+import { prepare } from '../../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
   floatField,
-  prepare,
   type TestCase,
   type TheoremUnderTest,
 } from '../../../model/simulation/prepareTestCase.js';

@@ -11,11 +11,7 @@
 import type { Axis } from '../../../model/problems/assumption.js';
 import { sample } from '../../../model/problems/generators.js';
 import type { Scale, Scenario } from '../../../model/problems/scenario.js';
-import {
-  chooseParameters,
-  type ScenarioCombination,
-  scenarioCombinations,
-} from '../../../model/simulation/generateTestCase.js';
+import { chooseParameters, type ScenarioCombination } from '../../../model/simulation/generateTestCase.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -25,6 +21,7 @@ import {
   type TheoremUnderTest,
 } from '../../../model/simulation/prepareTestCase.js';
 import { candidates, requirementsOf } from '../../../model/simulation/registry.js';
+import { scenarioCombinations } from '../../../model/simulation/scenarioCombinations.js';
 import { ruledOut } from '../../../model/simulation/userTestCase.js';
 import { hash, type Stream } from '../../../numerics/random.js';
 import { attempt } from '../perturbTestCase.js';

@@ -3,7 +3,8 @@
 import type { Measure } from '../../../model/definitions/measure.js';
 import { linear } from '../../../model/problems/functions/linear.js';
 import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import { prepare, type TestCase, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../../model/simulation/prepareRuns.js';
+import type { TestCase, TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../../numerics/random.js';
 import { floatField } from '../../../numerics/spaces/float64.js';
 

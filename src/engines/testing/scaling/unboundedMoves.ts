@@ -6,7 +6,8 @@
  */
 
 import type { GeneratorForm, InstanceGenerator } from '../../../model/problems/generators.js';
-import { admissible, chooseParameters } from '../../../model/simulation/generateTestCase.js';
+import { admissible } from '../../../model/simulation/admissibility.js';
+import { chooseParameters } from '../../../model/simulation/generateTestCase.js';
 import { withHypothesesAsRanges } from '../../../model/simulation/hypotheses.js';
 import type { TestCase, TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import type { NumericRange } from '../../../model/simulation/rangePositions.js';

@@ -33,7 +33,7 @@ export interface Assessment {
   /** Why the sample does not yet justify `holds`. It is missing if it does. */
   readonly reason?: string;
   /** Whether the measure stayed far below its upper bound in many runs. Rare large values cannot be excluded. */
-  readonly still?: boolean;
+  readonly isNegligible?: boolean;
   /** The estimated sample size that would decide the claim, or infinity. */
   readonly runsNeeded: number;
 }
@@ -63,47 +63,48 @@ export function assessMean(
 ): Assessment {
   const summary = moments(sample);
   const { n: runs, mean, sd } = summary;
-  const signed = 'variance' in samplingBound;
-  const empty = !signed && mean === 0;
-  const heavy = !signed && !empty && tailIndex(sample) < MIN_TAIL_INDEX;
-  const effective = signed ? runs : summary.effectiveRuns;
+  const hasKnownVariance = 'variance' in samplingBound;
+  const isAllZero = !hasKnownVariance && mean === 0;
+  const isHeavyTailed = !hasKnownVariance && !isAllZero && tailIndex(sample) < MIN_TAIL_INDEX;
+  const effectiveRuns = hasKnownVariance ? runs : summary.effectiveRuns;
 
-  const normal = (Z_LIMIT * Math.max(sd, 1)) / Math.sqrt(runs);
-  const widening = heavy ? 3 : 1;
-  const above = signed ? normal : widening * (hallUpper(summary, Z_LIMIT) - mean);
-  const below = signed ? normal : widening * (mean - hallLower(summary, Z_LIMIT));
+  const normalWidth = (Z_LIMIT * Math.max(sd, 1)) / Math.sqrt(runs);
+  const widening = isHeavyTailed ? 3 : 1;
+  const upperWidth = hasKnownVariance ? normalWidth : widening * (hallUpper(summary, Z_LIMIT) - mean);
+  const lowerWidth = hasKnownVariance ? normalWidth : widening * (mean - hallLower(summary, Z_LIMIT));
 
-  const tests = [
-    { claimed: is !== '>=', excess: mean - 1, width: above, testable: true },
-    { claimed: is !== '<=', excess: 1 - mean, width: below, testable: !scale.cannotRefute },
+  const sides = [
+    { claimed: is !== '>=', excess: mean - 1, width: upperWidth, testable: true },
+    { claimed: is !== '<=', excess: 1 - mean, width: lowerWidth, testable: !scale.cannotRefute },
   ].filter(({ claimed }) => claimed);
-  const resolution = Math.max(...tests.map(({ excess, width }) => excess + width));
+  const resolution = Math.max(...sides.map(({ excess, width }) => excess + width));
   const allowed = scale.tolerance + rho;
-  const settled = tests.map((side) => runsToSettle(side, { runs, sd, allowed, tolerance: scale.tolerance }));
-  const enough = resolution <= -WIDE_MARGIN ? EFFECTIVE_RUNS_WITH_MARGIN : MIN_EFFECTIVE_RUNS;
-  const carried = (runs * enough) / effective;
-  const limits = { lower: mean - below, upper: mean + above };
+  const runsPerSide = sides.map((side) => runsToSettle(side, { runs, sd, allowed, tolerance: scale.tolerance }));
+  const minEffectiveRuns = resolution <= -WIDE_MARGIN ? EFFECTIVE_RUNS_WITH_MARGIN : MIN_EFFECTIVE_RUNS;
+  const runsForEffectiveSize = (runs * minEffectiveRuns) / effectiveRuns;
+  const limits = { lower: mean - lowerWidth, upper: mean + upperWidth };
+  const isFarBelow = NEGLIGIBLE_MEANS.some((threshold) => runs >= threshold.runs && limits.upper <= threshold.fraction);
+  const flags: string[] = [];
+  if (isHeavyTailed) flags.push('heavy tail');
+  if (scale.cannotRefute) flags.push('lower side can hold but not fail');
 
   return {
     runs,
     mean,
     ...limits,
     resolution,
-    flags: [...(heavy ? ['heavy tail'] : []), ...(scale.cannotRefute ? ['lower side can hold but not fail'] : [])],
-    reason: obstacle(),
-    still:
-      !signed &&
-      is === '<=' &&
-      NEGLIGIBLE_MEANS.some((enough) => runs >= enough.runs && limits.upper <= enough.fraction),
-    runsNeeded: Math.ceil(Math.max(MIN_RUNS, carried, ...settled)),
+    flags,
+    reason: whyUndecided(),
+    isNegligible: !hasKnownVariance && is === '<=' && isFarBelow,
+    runsNeeded: Math.ceil(Math.max(MIN_RUNS, runsForEffectiveSize, ...runsPerSide)),
   };
 
-  function obstacle(): string | undefined {
+  function whyUndecided(): string | undefined {
     if (runs < MIN_RUNS) return tooFew(runs);
-    if (empty)
+    if (isAllZero)
       return `the measure is ${scale.least} in all ${runs} runs of one instance, which does not rule out rare larger values`;
-    if (effective < enough) {
-      return `the mean rests on ${rounded(effective)} effective runs of ${runs}, fewer than ${enough}`;
+    if (effectiveRuns < minEffectiveRuns) {
+      return `the mean rests on ${rounded(effectiveRuns)} effective runs of ${runs}, fewer than ${minEffectiveRuns}`;
     }
     return resolution <= allowed ? undefined : tooWide(resolution, allowed);
   }

@@ -55,7 +55,7 @@ export class Tally implements SampledClaim {
     const side = { excess: mean - 1, width: upper - mean, testable: true };
     const sd = Math.sqrt(mean * (1 / delta - mean));
     const isNegative = this.claimed < -FLOAT_SLACK;
-    const still = !isNegative && delta < RARE_EVENT.probability && hits === 0 && runs >= RARE_EVENT.runs;
+    const isNegligible = !isNegative && delta < RARE_EVENT.probability && hits === 0 && runs >= RARE_EVENT.runs;
     return {
       runs,
       mean,
@@ -64,14 +64,15 @@ export class Tally implements SampledClaim {
       resolution,
       flags: [],
       reason: obstacle(),
-      still,
+      isNegligible,
       runsNeeded: Math.ceil(Math.max(MIN_RUNS, runsToSettle(side, { runs, sd, allowed: rho, tolerance: 0 }))),
     };
 
     function obstacle(): string | undefined {
       if (runs < MIN_RUNS) return tooFew(runs);
       if (isNegative) return 'the bound on the probability is negative';
-      if (still) return `the event did not occur in ${runs} runs, but its bound is too small to confirm by sampling`;
+      if (isNegligible)
+        return `the event did not occur in ${runs} runs, but its bound is too small to confirm by sampling`;
       return resolution <= rho ? undefined : tooWide(resolution, rho);
     }
   }

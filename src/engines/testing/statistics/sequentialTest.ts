@@ -71,8 +71,9 @@ function testCells(cells: readonly SampledClaim[], rho: number, alpha: number): 
     return { verdict: 'violated', logE, cell: suspect, ...assessment, reason: cells[suspect]!.alternative };
   }
   const assessments = cells.map((cell) => cell.assess(rho));
-  const moving = assessments.some(({ reason }) => reason === undefined);
-  const isOpen = ({ reason, still }: Assessment): boolean => reason !== undefined && !(still && moving);
+  const isAnyDecided = assessments.some(({ reason }) => reason === undefined);
+  const isOpen = ({ reason, isNegligible }: Assessment): boolean =>
+    reason !== undefined && !(isNegligible && isAnyDecided);
   if (!assessments.some(isOpen)) {
     const cell = indexOfLargest(assessments.map(({ resolution }) => resolution));
     const { runsNeeded: _, ...assessment } = assessments[cell]!;

@@ -7,7 +7,9 @@ import { implication } from '../../problems/facts.js';
 import { difference, dot, sampledPoints } from './pairs.js';
 
 /** The number of points at which a segment is tested for lying in the sublevel set. */
-const CUTS = 8;
+const SEGMENT_POINTS = 8;
+
+const norm = (v: Parameters<typeof dot>[0]): number => Math.sqrt(dot(v, v));
 
 export const sublevelSmooth = assumption({
   axis: 'objective',
@@ -17,27 +19,31 @@ export const sublevelSmooth = assumption({
   latex: '\\|\\nabla f(x) - \\nabla f(y)\\| \\le L\\,\\|x - y\\| \\text{ for } [x, y] \\subseteq \\{f \\le f(x_0)\\}',
   constants: [{ symbol: 'L', dimension: 'F/X^2', is: 'upper' }],
   implies: [implication(['smooth'], 'sublevel-smooth', ([L]) => [L])],
+  // Validates the constant of a scenario on random short segments, and describes the first violation.
   audit(setup, [L], stream) {
     const problem = setup.objective;
     if (!problem?.objective) return 'the problem has no objective';
     const { value, gradient } = problem.objective.float64(plainKernels);
-    const level = value(plainKernels.copyIn(problem.start));
-    const inside = sampledPoints(problem, problem.objective, stream, 60).filter(({ f }) => f <= level);
-    for (const { x, g } of inside) {
+    const initialValue = value(plainKernels.copyIn(problem.start));
+    const sublevelPoints = sampledPoints(problem, problem.objective, stream, 60).filter(({ f }) => f <= initialValue);
+    for (const { x, g } of sublevelPoints) {
       const direction = x.map(() => stream.normal());
-      const size = Math.sqrt(dot(x, x)) + 1;
-      const stepLength = (size * pow(10, -6 * stream.uniform())) / Math.sqrt(dot(direction, direction));
+      const size = norm(x) + 1;
+      // The length of the segment is log-uniform over six orders of magnitude.
+      const stepLength = (size * pow(10, -6 * stream.uniform())) / norm(direction);
       const y = Float64Array.from(x, (xi, i) => xi + stepLength * direction[i]);
-      const on = (t: number): Float64Array => Float64Array.from(x, (xi, i) => xi + t * (y[i] - xi));
-      if (Array.from({ length: CUTS }, (_, c) => value(on((c + 1) / CUTS))).some((f) => f > level)) continue;
-      const end = new Float64Array(x.length);
-      gradient(y, end);
-      const step = difference(y, x);
-      const gradientChange = difference(end, g);
-      const length = Math.sqrt(dot(step, step));
-      const change = Math.sqrt(dot(gradientChange, gradientChange));
-      const noise = 1e-12 * (Math.sqrt(dot(g, g)) + L * size);
-      if (change > L * length * (1 + 1e-9) + noise) return `gradients differ by ${change / length} per unit length`;
+      const pointOnSegment = (t: number): Float64Array => Float64Array.from(x, (xi, i) => xi + t * (y[i] - xi));
+      const segmentValues = Array.from({ length: SEGMENT_POINTS }, (_, i) =>
+        value(pointOnSegment((i + 1) / SEGMENT_POINTS)),
+      );
+      if (segmentValues.some((f) => f > initialValue)) continue;
+      const gradientAtY = new Float64Array(x.length);
+      gradient(y, gradientAtY);
+      const length = norm(difference(y, x));
+      const gradientChange = norm(difference(gradientAtY, g));
+      const roundingError = 1e-12 * (norm(g) + L * size);
+      if (gradientChange > L * length * (1 + 1e-9) + roundingError)
+        return `gradients differ by ${gradientChange / length} per unit length`;
     }
     return undefined;
   },

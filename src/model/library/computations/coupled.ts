@@ -21,13 +21,13 @@ export function coupledRuns(of: Method | ConfiguredMethod) {
     run({ other }, { setup, machine, path, A }) {
       const { space } = machine();
       const { start } = setup.objective!;
-      const one = path(method, parameters, { start });
-      const two = path(method, parameters, { start: start.map((_, i) => other[i % other.length]) });
-      const apart = one.map((x, k) => {
-        space.subtractScaled(x, A.of(1), two[k]);
+      const firstPath = path(method, parameters, { start });
+      const secondPath = path(method, parameters, { start: start.map((_, i) => other[i % other.length]) });
+      const distances = firstPath.map((x, k) => {
+        space.subtractScaled(x, A.of(1), secondPath[k]);
         return A.sqrt(space.dot(x, x));
       });
-      return apart.map((distance, k) => ({ k, apart: distance, apart0: apart[0] }));
+      return distances.map((distance, k) => ({ k, apart: distance, apart0: distances[0] }));
     },
   });
   Object.assign(runs.observe, { twoRunsOf: tuned(of) });

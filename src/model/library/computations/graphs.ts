@@ -14,8 +14,12 @@ const complete = (n: number): Edges => tabulate(n, (i) => tabulate(i, (j): [numb
  */
 const byDigits = (a: number, dimension: number, isJoined: (difference: number) => boolean): Edges =>
   complete(pow(a, dimension)).filter((ends) => {
-    const [one, other] = ends.map((node) => tabulate(dimension, (position) => Math.floor(node / pow(a, position)) % a));
-    const differences = one.map((digit, position) => Math.abs(digit - other[position])).filter((by) => by > 0);
+    const [fromDigits, toDigits] = ends.map((node) =>
+      tabulate(dimension, (position) => Math.floor(node / pow(a, position)) % a),
+    );
+    const differences = fromDigits
+      .map((digit, position) => Math.abs(digit - toDigits[position]))
+      .filter((by) => by > 0);
     return differences.length === 1 && isJoined(differences[0]);
   });
 

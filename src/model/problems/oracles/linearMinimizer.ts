@@ -1,16 +1,13 @@
-/**
- * The linear minimization oracle of the Frank-Wolfe method.
- *
- * `kinds` gives the units of the arguments, for rescaling. `worstCase` is the symbolic implementation for performance
- * estimation. See ../oracleDefinition.ts.
- */
+/** The linear minimization oracle of the Frank-Wolfe method. A problem with a bounded feasible set may provide it. */
 
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import { defineProvidedOracle } from '../oracleDefinition.js';
 
-/** out = a point s of the feasible set with the least <g, s>. */
+/** Writes a minimizer of <g, s> over the feasible points s into `out`, computed in the arithmetic `A`. */
 export const linearMinimizer = defineProvidedOracle<(A: Field, g: readonly Scalar[], out: Scalar[]) => void>({
   title: 'linear minimization over its set',
+  // The units of g and of the result, for tests that rescale the problem.
   kinds: ['gradient', 'point'],
-  worstCase: ({ constrained, opposing }) => (constrained ? opposing : undefined),
+  // In performance estimation, the result is a new feasible point at which -g is normal to the set.
+  worstCase: ({ constrained, opposing: pointWithNormal }) => (constrained ? pointWithNormal : undefined),
 });

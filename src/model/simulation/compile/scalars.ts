@@ -3,6 +3,7 @@
  *
  * `Code` is a closure that operates on the memory of one run (`frame.ts`). A `level` is the nesting depth of the block
  * to which code is added (`builder.ts`). A proof runs the same code, with symbols in place of numbers.
+ * `builder.stored` computes a value once and keeps it in that memory. Dense code works on explicit coordinates.
  */
 
 import { apply, COUNTER, oracle, oracleIndices, SCALAR } from '../../../language/ir/build.js';
@@ -41,37 +42,38 @@ import {
 
 export const one: Code<Scalar> = (run) => run.one;
 
-export function compileScalar(c: Compiler, expr: Expr): Code<Scalar> {
-  const supplied = c.environment.scalar(expr);
+export function compileScalar(compiler: Compiler, expr: Expr): Code<Scalar> {
+  const supplied = compiler.environment.scalar(expr);
   if (supplied) return supplied;
   switch (expr.op) {
     case 'literal':
-      return isLiteral(expr, 1) ? one : literal(c, expr);
+      return isLiteral(expr, 1) ? one : compileLiteral(compiler, expr);
     case 'constant':
-      return expr.name === 'identity' ? unsupported(expr) : literal(c, expr);
+      return expr.name === 'identity' ? unsupported(expr) : compileLiteral(compiler, expr);
     case 'variable':
-      return parameter(c, expr);
+      return compileParameter(compiler, expr);
     case 'apply':
-      return applied(c, expr);
+      return compileApplication(compiler, expr);
     case 'norm':
-      return norm(c, expr);
+      return compileNorm(compiler, expr);
     case 'if':
-      return c.builder.stored(expr, () => {
-        const holds = compileCondition(c, expr.args[0]);
+      return compiler.builder.stored(expr, () => {
+        const holds = compileCondition(compiler, expr.args[0]);
+        // The identity of this object marks both branches as belonging to one conditional.
         const caseOf = {};
-        const [yes, no] = expr.args.slice(1).map((value) => inCase(c, value, caseOf));
-        return (run) => (holds(run) ? yes(run) : no(run));
+        const [ifTrue, ifFalse] = expr.args.slice(1).map((value) => inCase(compiler, value, caseOf));
+        return (run) => (holds(run) ? ifTrue(run) : ifFalse(run));
       });
     case 'reduce':
-      return isOverCoordinates(expr) ? dense(c, expr) : reduction(c, expr);
+      return isOverCoordinates(expr) ? compileOnCoordinates(compiler, expr) : compileReduction(compiler, expr);
     case 'oracle':
-      return query(c, expr);
+      return compileOracleCall(compiler, expr);
     case 'minimize':
-      return minimum(c, expr);
+      return compileMinimum(compiler, expr);
     case 'entry':
     case 'call':
     case 'derivative':
-      return dense(c, expr);
+      return compileOnCoordinates(compiler, expr);
     case 'statistic':
       return fail(
         expr.span,
@@ -87,27 +89,27 @@ export function compileScalar(c: Compiler, expr: Expr): Code<Scalar> {
   }
 }
 
-const dense = (c: Compiler, expr: Expr): Code<Scalar> =>
-  c.builder.stored(expr, () => compileDense(c, expr) as Code<Scalar>);
+const compileOnCoordinates = (compiler: Compiler, expr: Expr): Code<Scalar> =>
+  compiler.builder.stored(expr, () => compileDense(compiler, expr) as Code<Scalar>);
 
 /** Returns the position of an item in a list, to which it is added if it is new. */
-function positionIn<T>(list: T[], item: T, isEqual: (a: T, b: T) => boolean = Object.is): number {
+function findOrAppend<T>(list: T[], item: T, isEqual: (a: T, b: T) => boolean = Object.is): number {
   const existing = list.findIndex((other) => isEqual(other, item));
   return existing < 0 ? list.push(item) - 1 : existing;
 }
 
 /** A numeral is converted in the space's own arithmetic, so that 0.1 is exactly one tenth in high precision. */
-function literal(c: Compiler, numeral: Expr): Code<Scalar> {
-  const slot = positionIn(c.builder.layout.literals, numeral, isSame);
+function compileLiteral(compiler: Compiler, numeral: Expr): Code<Scalar> {
+  const slot = findOrAppend(compiler.builder.layout.literals, numeral, isSame);
   return (run) => run.literals[slot];
 }
 
 /** Compiles a number that is computed only when its case is selected. */
-export function inCase(c: Compiler, expr: Expr, caseOf: object = {}): Code<Scalar> {
+export function inCase(compiler: Compiler, expr: Expr, caseOf: object = {}): Code<Scalar> {
   let value = one;
-  const prepare = c.builder.block(
+  const prepare = compiler.builder.block(
     () => {
-      value = c.scalar(expr);
+      value = compiler.scalar(expr);
     },
     { caseOf },
   );
@@ -133,38 +135,32 @@ export function isParametric(expr: Expr, withCounter = false): boolean {
 }
 
 /** Compiles the factor of a vector, and marks it for the fused loops if it depends only on parameters. */
-export function compileFactor(c: Compiler, expr: Expr): Code<Scalar> {
-  if (!isParametric(expr)) return c.scalar(expr);
+export function compileFactor(compiler: Compiler, expr: Expr): Code<Scalar> {
+  if (!isParametric(expr)) return compiler.scalar(expr);
   const compile = (): Code<Scalar> => {
-    const value = c.scalar(expr);
-    c.builder.loops.settings.add(value);
+    const value = compiler.scalar(expr);
+    compiler.builder.loops.settings.add(value);
     return value;
   };
-  return c.builder.once(expr, 'factor', compile, 0);
+  return compiler.builder.once(expr, 'factor', compile, 0);
 }
 
-function parameter(c: Compiler, expr: Reference): Code<Scalar> {
+function compileParameter(compiler: Compiler, expr: Reference): Code<Scalar> {
   const { variable } = expr;
-  if (isStoredAsInteger(c, expr)) {
-    const value = compileInteger(c, expr);
+  if (isStoredAsInteger(compiler, expr)) {
+    const value = compileInteger(compiler, expr);
     return (run) => run.scalar.of(value(run));
   }
   if (variable.role === 'dimension') return (run) => run.scalar.of(run.space.coordinates.read(run.start).length);
-  if (
-    variable.role !== 'schedule' &&
-    variable.role !== 'parameter' &&
-    variable !== COUNTER &&
-    variable.role !== 'argument'
-  )
-    return unsupported(expr);
+  if (variable !== COUNTER && !['schedule', 'parameter', 'argument'].includes(variable.role)) return unsupported(expr);
   // Proofs know the counter as a symbol, so its value comes from the parameters as well.
-  const slot = positionIn(
-    c.builder.layout.parameters,
+  const slot = findOrAppend(
+    compiler.builder.layout.parameters,
     variable.role === 'parameter' ? variable.symbol : parameterKey(variable),
   );
   const time = timeOf(expr);
   if (!time || isVariable(time, COUNTER)) return (run) => run.parameters[slot](run.k);
-  const iteration = compileTime(c, time);
+  const iteration = compileTime(compiler, time);
   return (run) => run.parameters[slot](iteration(run));
 }
 
@@ -172,22 +168,22 @@ function parameter(c: Compiler, expr: Reference): Code<Scalar> {
 const hasOwnSize = ({ type }: Expr): boolean =>
   type.kind === 'vector' && type.size.op === 'literal' && !isLiteral(type.size, 1);
 
-function applied(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
+function compileApplication(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   const { primitive, args } = expr;
   const squared = squaredNormOf(expr);
-  if ((squared ? [squared] : args).some(hasOwnSize)) return dense(c, expr);
-  if (squared?.type.kind === 'vector') return innerProduct(c, squared, squared);
-  if (primitive === 'inner' && args[0].type.kind === 'vector') return innerProduct(c, args[0], args[1]);
-  if (!args.every(isScalar)) return dense(c, expr);
-  if (primitive === 'divide' || primitive === 'divideOrZero') return quotient(c, expr);
+  if ((squared ? [squared] : args).some(hasOwnSize)) return compileOnCoordinates(compiler, expr);
+  if (squared?.type.kind === 'vector') return compileInnerProduct(compiler, squared, squared);
+  if (primitive === 'inner' && args[0].type.kind === 'vector') return compileInnerProduct(compiler, args[0], args[1]);
+  if (!args.every(isScalar)) return compileOnCoordinates(compiler, expr);
+  if (primitive === 'divide' || primitive === 'divideOrZero') return compileQuotient(compiler, expr);
   if (isRelation(expr) || isApply(expr, 'and', 'or', 'not', 'iff')) {
-    const holds = compileCondition(c, expr);
+    const holds = compileCondition(compiler, expr);
     return (run) => run.scalar.of(Number(holds(run)));
   }
-  if (primitive === 'power' && !isLiteral(args[1], 2)) return formula(c, primitive, args);
+  if (primitive === 'power' && !isLiteral(args[1], 2)) return compileOperation(compiler, primitive, args);
   if (isScalarFunction(primitive) && primitive !== 'sqrt' && !(primitive === 'min' && args.length === 2))
-    return formula(c, primitive, args);
-  const [a, b] = (primitive === 'power' ? args.slice(0, 1) : args).map(c.scalar);
+    return compileOperation(compiler, primitive, args);
+  const [a, b] = (primitive === 'power' ? args.slice(0, 1) : args).map(compiler.scalar);
   switch (primitive) {
     case 'negate':
       return (run) => run.scalar.neg(a(run));
@@ -212,10 +208,10 @@ function applied(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
 }
 
 /** Compiles a function that is not an operation of every space. Values that depend only on parameters are shared between runs. */
-function formula(c: Compiler, primitive: Primitive, args: readonly Expr[]): Code<Scalar> {
-  const { layout } = c.builder;
-  const slot = positionIn(layout.formulas, primitive);
-  const values = args.map(c.scalar);
+function compileOperation(compiler: Compiler, primitive: Primitive, args: readonly Expr[]): Code<Scalar> {
+  const { layout } = compiler.builder;
+  const slot = findOrAppend(layout.formulas, primitive);
+  const values = args.map(compiler.scalar);
   const [a, b] = values;
   const value: Code<Scalar> =
     values.length === 1
@@ -230,22 +226,26 @@ function formula(c: Compiler, primitive: Primitive, args: readonly Expr[]): Code
 
 const isZero = ({ scalar }: RunFrame, value: Scalar): boolean => scalar.compare(value, scalar.of(0)) === 0;
 
-function quotient(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
+function compileQuotient(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   const [numerator, divisor] = expr.args;
-  const guard = c.guardedQuotients.get(expr);
+  const guard = compiler.guardedQuotients.get(expr);
   if (guard)
-    return c.builder.stored(expr, () => guardedQuotient(c, numerator, divisor, guard), `guarded by ${keyOf(guard)}`);
+    return compiler.builder.stored(
+      expr,
+      () => compileGuardedQuotient(compiler, numerator, divisor, guard),
+      `guarded by ${keyOf(guard)}`,
+    );
   const polyak = expr.primitive === 'divideOrZero' && polyakStepOf(numerator, divisor);
   // Performance estimation knows Polyak's step size as a whole.
   if (polyak)
-    return c.builder.stored(expr, () => {
-      const x = c.vector(polyak.x);
-      const g = c.vector(polyak.g);
-      const factor = c.scalar(polyak.factor);
+    return compiler.builder.stored(expr, () => {
+      const x = compiler.vector(polyak.x);
+      const g = compiler.vector(polyak.g);
+      const factor = compiler.scalar(polyak.factor);
       return (run) => run.oracle.polyakStep(x(run), g(run), factor(run));
     });
-  const a = c.scalar(numerator);
-  const b = c.scalar(divisor);
+  const a = compiler.scalar(numerator);
+  const b = compiler.scalar(divisor);
   if (expr.primitive === 'divide') return (run) => run.scalar.div(a(run), b(run));
   return (run) => {
     const top = a(run);
@@ -255,10 +255,10 @@ function quotient(c: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   };
 }
 
-function guardedQuotient(c: Compiler, numerator: Expr, divisor: Expr, vector: Expr): Code<Scalar> {
-  const a = c.scalar(numerator);
-  const b = c.scalar(divisor);
-  const u = c.vector(vector);
+function compileGuardedQuotient(compiler: Compiler, numerator: Expr, divisor: Expr, vector: Expr): Code<Scalar> {
+  const a = compiler.scalar(numerator);
+  const b = compiler.scalar(divisor);
+  const u = compiler.vector(vector);
   return (run) => {
     const top = a(run);
     const bottom = b(run);
@@ -266,30 +266,30 @@ function guardedQuotient(c: Compiler, numerator: Expr, divisor: Expr, vector: Ex
   };
 }
 
-function innerProduct(c: Compiler, u: Expr, v: Expr): Code<Scalar> {
-  return c.builder.stored(apply('inner', [u, v], SCALAR), () => {
-    const left = c.vector(u);
-    const right = c.vector(v);
+function compileInnerProduct(compiler: Compiler, u: Expr, v: Expr): Code<Scalar> {
+  return compiler.builder.stored(apply('inner', [u, v], SCALAR), () => {
+    const left = compiler.vector(u);
+    const right = compiler.vector(v);
     return (run) => run.space.dot(left(run), right(run));
   });
 }
 
-function norm(c: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
+function compileNorm(compiler: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
   const [of] = expr.args;
   // The dual norm is that of the geometry in which the problem measures steps.
   if (expr.norm === 'dual')
-    return c.scalar(
+    return compiler.scalar(
       apply('negate', [apply('inner', [of, oracle('steepest', [of], { type: of.type, span: expr.span })], SCALAR)]),
     );
-  if (hasOwnSize(of)) return dense(c, expr);
+  if (hasOwnSize(of)) return compileOnCoordinates(compiler, expr);
   if (expr.norm === 'euclidean')
-    return c.builder.stored(expr, () => {
-      const squared = innerProduct(c, of, of);
+    return compiler.builder.stored(expr, () => {
+      const squared = compileInnerProduct(compiler, of, of);
       return (run) => run.scalar.sqrt(squared(run));
     });
-  if (expr.norm !== 'one' && expr.norm !== 'max') return dense(c, expr);
-  return c.builder.stored(expr, () => {
-    const vector = c.vector(of);
+  if (expr.norm !== 'one' && expr.norm !== 'max') return compileOnCoordinates(compiler, expr);
+  return compiler.builder.stored(expr, () => {
+    const vector = compiler.vector(of);
     const combine = COMBINE[expr.norm === 'one' ? 'sum' : 'max']!;
     return (run) => {
       const { read, field } = run.space.coordinates;
@@ -298,11 +298,11 @@ function norm(c: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
   });
 }
 
-function query(c: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
+function compileOracleCall(compiler: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
   const { of } = expr;
   const [index, second] = oracleIndices(expr);
   if (expr.query === 'mixingWeight') {
-    const [i, j] = [index, second].map((node) => compilePosition(c, node));
+    const [i, j] = [index, second].map((node) => compilePosition(compiler, node));
     const outOfRange = (): never =>
       fail(
         expr.span,
@@ -313,20 +313,25 @@ function query(c: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
   }
   if (expr.query === 'minimum') {
     if (of!.role !== 'objective') return unsupported(expr);
-    const i = index && checkedPosition(c, index);
+    const i = index && checkedPosition(compiler, index);
     return i ? (run) => run.oracle.componentMinimum(i(run)) : (run) => run.oracle.minimum;
   }
   // A method may use f_i(x*), but never x* itself.
-  if (index && of!.role === 'objective' && isQuery(expr.args[0], 'minimizer') && !c.environment.vector(expr.args[0])) {
-    const i = checkedPosition(c, index);
+  if (
+    index &&
+    of!.role === 'objective' &&
+    isQuery(expr.args[0], 'minimizer') &&
+    !compiler.environment.vector(expr.args[0])
+  ) {
+    const i = checkedPosition(compiler, index);
     return (run) => run.oracle.componentAtMinimizer(i(run));
   }
-  return c.builder.stored(expr, () => {
-    const x = c.vector(expr.args[0]);
+  return compiler.builder.stored(expr, () => {
+    const x = compiler.vector(expr.args[0]);
     if (of!.role === 'regularizer') return (run) => run.oracle.proximalValue(x(run));
     if (of!.role === 'other') return (run) => run.oracle.functionNamed(of!.symbol).value(x(run));
     if (!index) return (run) => run.oracle.value(x(run));
-    const i = of!.role === 'loss' ? compileTime(c, index) : checkedPosition(c, index);
+    const i = of!.role === 'loss' ? compileTime(compiler, index) : checkedPosition(compiler, index);
     return of!.role === 'loss'
       ? (run) => run.oracle.lossValue(i(run), x(run))
       : (run) => run.oracle.componentValue(i(run), x(run));
@@ -334,16 +339,16 @@ function query(c: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
 }
 
 /** Compiles an exact line search, or the loss of the best fixed decision. */
-function minimum(c: Compiler, expr: ExprOf<'minimize'>): Code<Scalar> {
+function compileMinimum(compiler: Compiler, expr: ExprOf<'minimize'>): Code<Scalar> {
   const search = lineSearchOf(expr);
   if (search)
-    return c.builder.stored(expr, () => {
-      const [x, direction] = search.map(c.vector);
+    return compiler.builder.stored(expr, () => {
+      const [x, direction] = search.map(compiler.vector);
       return (run) => run.oracle.exactLineSearch(x(run), direction(run));
     });
   const losses =
     bestLossOf(expr) ?? unsupported(expr, 'Supported minima are argmin_s f(x - s*d) and min_u sum_{j<k} l_j(u).');
-  const last = compileInteger(c, losses.args[1]);
+  const last = compileInteger(compiler, losses.args[1]);
   if (losses.by === 'sum') return (run) => run.oracle.bestLoss(last(run) + 1);
   return (run) => {
     const rounds = last(run) + 1 || 1;
@@ -367,17 +372,17 @@ export const COMBINE: Readonly<Partial<Record<ExprOf<'reduce'>['by'], Combine>>>
 /** The value of a sum or a product without terms. Other reductions have none. */
 export const NEUTRAL: Readonly<Partial<Record<ExprOf<'reduce'>['by'], number>>> = { sum: 0, prod: 1, all: 1 };
 
-function reduction(c: Compiler, expr: ExprOf<'reduce'>): Code<Scalar> {
+function compileReduction(compiler: Compiler, expr: ExprOf<'reduce'>): Code<Scalar> {
   const { by, index } = expr;
   const combine =
     COMBINE[by] ?? unsupported(expr, 'An argmin can be over a point, a step size or the entries of a vector.');
-  return c.builder.stored(expr, () => {
-    const slot = c.builder.layout.numbers++;
-    const [first, last] = expr.args.slice(0, 2).map((limit) => compileInteger(c, limit));
-    const loop = forEachIndex(c, index, first, last, () => {
-      const term = c.scalar(expr.args[2]);
-      const position = c.indices.get(index)!;
-      c.builder.emit((run) => {
+  return compiler.builder.stored(expr, () => {
+    const slot = compiler.builder.layout.numbers++;
+    const [first, last] = expr.args.slice(0, 2).map((limit) => compileInteger(compiler, limit));
+    const loop = forEachIndex(compiler, index, first, last, () => {
+      const term = compiler.scalar(expr.args[2]);
+      const position = compiler.indices.get(index)!;
+      compiler.builder.emit((run) => {
         run.numbers[slot] = position(run) + 1 === first(run) ? term(run) : combine(run, run.numbers[slot], term(run));
       });
     });

@@ -57,61 +57,65 @@ export function Figure({
   top,
   small = [150, 180],
 }: Props) {
-  const [host, width] = useWidth();
+  const [container, width] = useWidth();
   const id = useId();
   const em = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-  const isSingle = sides.at.length <= 1;
+  const isSinglePair = sides.at.length <= 1;
   const isWide = width >= SIDE_BY_SIDE_WIDTH;
   // A single pair of numbers is plotted against the slider's parameter, if there is a slider.
-  const sweep = isSingle ? parameterSweep : undefined;
-  const hasRight = !isSingle || sweep !== undefined;
+  const sweep = isSinglePair ? parameterSweep : undefined;
+  const hasRight = !isSinglePair || sweep !== undefined;
   // A single number needs no panel of its own, but several runs do, to show their spread.
-  const isSpread = isSingle && sides.runs.length > 1;
+  const isSpread = isSinglePair && sides.runs.length > 1;
   const hasLeft = picture !== undefined || isSpread || !hasRight;
   const isLeftOnly = !hasRight && !picture;
   const { left, right, height } = layout(width, { isWide, hasLeft, isLeftOnly, em, small });
   const plotted = sweep?.sides ?? sides;
-  const isShared = isGap && picture?.kind === 'curve' && !isSingle;
-  const vertical = verticalOf(sweep ? joined(sides, sweep.sides) : sides, isShared);
-  const range = isShared && top !== undefined ? { isLog: false, from: 0, to: top } : vertical;
-  const y = scaleOf(range, [right.y + right.h, right.y], isWide ? 4 : 3);
-  const isSharedLinear = isShared && !range.isLog;
+  const sharesAxis = isGap && picture?.kind === 'curve' && !isSinglePair;
+  const dataRange = verticalOf(sweep ? joined(sides, sweep.sides) : sides, sharesAxis);
+  const range = sharesAxis && top !== undefined ? { isLog: false, from: 0, to: top } : dataRange;
+  const yScale = scaleOf(range, [right.y + right.h, right.y], isWide ? 4 : 3);
+  const sharesLinearAxis = sharesAxis && !range.isLog;
   // Stacked panels each need their own copy of the axis.
-  const leftScale = isWide ? y : scaleOf(range, [left.y + left.h, left.y], 3);
+  const leftScale = isWide ? yScale : scaleOf(range, [left.y + left.h, left.y], 3);
   const { at } = plotted;
-  const x = horizontalScale(plotted, right, isWide ? 10 : 5);
+  const xScale = horizontalScale(plotted, right, isWide ? 10 : 5);
   const position = sweep ? nearest(at, sweep.at) : Math.min(markerIndex, at.length - 1);
   const row = Math.floor(position);
-  const step = isSingle ? 0 : at[row] + (position - row) * ((at[row + 1] ?? at[row]) - at[row]);
+  // During an animation the marker lies between two rows, so its iteration is interpolated.
+  const rowSpacing = (at[row + 1] ?? at[row]) - at[row];
+  const step = isSinglePair ? 0 : at[row] + (position - row) * rowSpacing;
   const isViolated = plotted.violated[Math.round(position)] ?? false;
-  const ceiling = plotted.bound[row];
-  const common = { step, isViolated, em, clip: `${id}a` };
-  const markerPosition =
-    isSharedLinear && picture
-      ? rolling(picture, step, linear({ from: picture.from, to: picture.to, low: left.x, high: left.x + left.w }, 2), y)
-      : undefined;
-  const choose = (event: PointerEvent): void => {
-    if (!pick || isSingle) return;
-    const bounds = host.current!.getBoundingClientRect();
-    const px = event.clientX - bounds.left;
-    if (px < right.x - 12 || event.clientY - bounds.top < right.y - 10) return;
-    pick(nearest(at.map(x), px));
+  const currentBound = plotted.bound[row];
+  const pictureProps = { step, isViolated, em, clip: `${id}a` };
+  // With a shared axis, a line joins the iterate on the graph of f to its gap in the right panel.
+  let markerPosition: ReturnType<typeof rolling> | undefined;
+  if (sharesLinearAxis && picture) {
+    const pictureScale = linear({ from: picture.from, to: picture.to, low: left.x, high: left.x + left.w }, 2);
+    markerPosition = rolling(picture, step, pictureScale, yScale);
+  }
+  const moveMarker = (event: PointerEvent): void => {
+    if (!pick || isSinglePair) return;
+    const bounds = container.current!.getBoundingClientRect();
+    const pointerX = event.clientX - bounds.left;
+    if (pointerX < right.x - 12 || event.clientY - bounds.top < right.y - 10) return;
+    pick(nearest(at.map(xScale), pointerX));
   };
   const leftPanel = () => {
     if (!picture) return hasLeft && <Gauge box={left} sides={sides} y={leftScale} em={em} />;
-    if (picture.kind !== 'curve') return <OtherPicture {...common} box={left} picture={picture} />;
+    if (picture.kind !== 'curve') return <OtherPicture {...pictureProps} box={left} picture={picture} />;
     return (
       <CurvePicture
-        {...common}
+        {...pictureProps}
         box={left}
         picture={picture}
-        shared={isSharedLinear ? leftScale : undefined}
-        ceiling={isSharedLinear && finite(ceiling) && ceiling < range.to ? ceiling : undefined}
+        shared={sharesLinearAxis ? leftScale : undefined}
+        ceiling={sharesLinearAxis && finite(currentBound) && currentBound < range.to ? currentBound : undefined}
       />
     );
   };
   return (
-    <div ref={host} class="figure" onPointerMove={choose}>
+    <div ref={container} class="figure" onPointerMove={moveMarker}>
       {width > MIN_WIDTH && (
         <svg viewBox={`0 0 ${width} ${height}`} width={width} height={height} role="img" aria-label={summary}>
           <defs>
@@ -123,10 +127,10 @@ export function Figure({
             <Course
               box={right}
               sides={plotted}
-              x={x}
-              y={y}
+              x={xScale}
+              y={yScale}
               markerIndex={position}
-              dimsLaterPoints={!isSingle}
+              dimsLaterPoints={!isSinglePair}
               isOutsideOnly={sweep?.isOutsideOnly}
               em={em}
               clip={`${id}b`}
@@ -135,7 +139,7 @@ export function Figure({
           {isWide && markerPosition && (
             <path
               class={isViolated ? 'leader bad' : 'leader'}
-              d={`M${markerPosition[0]} ${markerPosition[1]}H${x(step)}`}
+              d={`M${markerPosition[0]} ${markerPosition[1]}H${xScale(step)}`}
             />
           )}
         </svg>

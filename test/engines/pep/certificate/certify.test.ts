@@ -204,17 +204,19 @@ describe('difference', () => {
   it('distinguishes the SDPs of different horizons, step sizes and constants', () => {
     const program = (question: WorstCaseQuery) => exactProgram(answer(GD, question).pep.sdp);
     const tolerance = ratio(1n, 1n << 44n);
-    const one = program({ horizon: 2 });
-    expect(difference(one, program({ horizon: 2 }), tolerance)).toBeUndefined();
-    expect(difference(one, program({ horizon: 3 }), tolerance)).toMatch(/G has order/);
+    const twoStepProgram = program({ horizon: 2 });
+    expect(difference(twoStepProgram, program({ horizon: 2 }), tolerance)).toBeUndefined();
+    expect(difference(twoStepProgram, program({ horizon: 3 }), tolerance)).toMatch(/G has order/);
     // An entry where the certificate's form has none is not covered, however small.
-    const [start, ...rest] = one.constraints;
+    const [start, ...rest] = twoStepProgram.constraints;
     const gram = [...start.form.gram, [1, 1, ratio(1n, 1n << 60n)] as const];
-    const beside = { ...one, constraints: [{ ...start, form: { ...start.form, gram } }, ...rest] };
-    expect(difference(one, beside, tolerance)).toBe(`the constraint "${start.name}" differs`);
-    expect(difference(one, program({ horizon: 2, symbols: { h: 0.999 } }), tolerance)).toMatch(
+    const beside = { ...twoStepProgram, constraints: [{ ...start, form: { ...start.form, gram } }, ...rest] };
+    expect(difference(twoStepProgram, beside, tolerance)).toBe(`the constraint "${start.name}" differs`);
+    expect(difference(twoStepProgram, program({ horizon: 2, symbols: { h: 0.999 } }), tolerance)).toMatch(
       /the constraint ".*" differs/,
     );
-    expect(difference(one, program({ horizon: 2, symbols: { D: 2 } }), tolerance)).toMatch(/the objective differs/);
+    expect(difference(twoStepProgram, program({ horizon: 2, symbols: { D: 2 } }), tolerance)).toMatch(
+      /the objective differs/,
+    );
   });
 });

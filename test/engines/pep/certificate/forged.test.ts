@@ -1,3 +1,5 @@
+/** Tampers with a valid certificate file. The checker must reject the result, or verify the same statement as before. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MalformedCertificate } from '../../../../src/engines/pep/certificate/certificate.js';
@@ -9,13 +11,13 @@ import { library } from '../../../support/library.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 const underTest = theoremUnderTest(GD, library.theorems[GD], library);
-const proved = certify(underTest, answer(underTest, { horizon: 1 }));
-if (proved.status !== 'verified') throw new Error(proved.why);
-const { certificate } = proved;
+const certification = certify(underTest, answer(underTest, { horizon: 1 }));
+if (certification.status !== 'verified') throw new Error(certification.why);
+const { certificate } = certification;
 const original = JSON.stringify(certificate);
 
 /** Returns the statement that a file proves, or undefined if it is rejected. */
-function provedBy(text: string): string | undefined {
+function verifiedStatement(text: string): string | undefined {
   try {
     const { status, statement } = recheck(text, library);
     return status === 'verified' ? statement : undefined;
@@ -26,18 +28,19 @@ function provedBy(text: string): string | undefined {
 }
 
 type Path = readonly (string | number)[];
-const pathsOf = (value: unknown, path: Path = []): Path[] =>
-  typeof value === 'object' && value !== null
-    ? [
-        path,
-        ...Object.entries(value).flatMap(([key, inner]) =>
-          pathsOf(inner, [...path, Array.isArray(value) ? Number(key) : key]),
-        ),
-      ]
-    : [path];
+
+/** Lists the paths to all nodes of a JSON value, starting with the root. */
+function pathsOf(value: unknown, path: Path = []): Path[] {
+  if (typeof value !== 'object' || value === null) return [path];
+  const descendants = Object.entries(value).flatMap(([key, child]) => {
+    const step = Array.isArray(value) ? Number(key) : key;
+    return pathsOf(child, [...path, step]);
+  });
+  return [path, ...descendants];
+}
 const PATHS = pathsOf(certificate).slice(1);
 
-const strange = fc.oneof(
+const unexpectedValue = fc.oneof(
   fc.constantFrom(
     '0',
     '1/2',
@@ -56,29 +59,44 @@ const strange = fc.oneof(
   fc.constantFrom<unknown>(null, 0, 1, -1, 0.5, 1e308, 2 ** 31, true, [], {}),
 );
 
+type Edit = 'replace' | 'drop' | 'repeat' | 'add' | 'swap';
+
+function editArray(array: unknown[], index: number, edit: Edit, value: unknown): void {
+  if (edit === 'replace') array[index] = value;
+  else if (edit === 'drop') array.splice(index, 1);
+  else if (edit === 'swap') array.reverse();
+  else if (edit === 'add') array.splice(index, 0, value);
+  else array.splice(index, 0, array[index]);
+}
+
+function editObject(object: Record<string, unknown>, key: string, edit: Edit, value: unknown, newKey: string): void {
+  if (edit === 'replace') object[key] = value;
+  else if (edit === 'drop') delete object[key];
+  else if (edit === 'swap') {
+    // Inserting a field again moves it to the end.
+    const field = object[key];
+    delete object[key];
+    object[key] = field;
+  } else {
+    // An assignment to __proto__ would not create a field.
+    Object.defineProperty(object, newKey, { value, enumerable: true, configurable: true, writable: true });
+  }
+}
+
 /** The file with one field replaced, repeated or removed, or with an unknown field. */
 const forged = fc
   .record({
     path: fc.constantFrom(...PATHS),
     how: fc.constantFrom('replace', 'drop', 'repeat', 'add', 'swap'),
-    value: strange,
+    value: unexpectedValue,
     name: fc.constantFrom('constructor', '__proto__', 'note', 'upper', '0'),
   })
   .map(({ path, how, value, name }) => {
     const file = structuredClone(certificate) as never;
     const parent = path.slice(0, -1).reduce((at, key) => at[key], file as Record<string | number, never>);
     const key = path.at(-1)!;
-    if (how === 'replace') parent[key] = value as never;
-    else if (Array.isArray(parent)) {
-      if (how === 'drop') parent.splice(Number(key), 1);
-      else if (how === 'swap') parent.reverse();
-      else parent.splice(Number(key), 0, (how === 'add' ? value : parent[Number(key)]) as never);
-    } else if (how === 'drop') delete parent[key];
-    else if (how === 'swap') {
-      const inner = parent[key];
-      delete parent[key];
-      parent[key] = inner;
-    } else Object.defineProperty(parent, name, { value, enumerable: true, configurable: true, writable: true });
+    if (Array.isArray(parent)) editArray(parent, Number(key), how, value);
+    else editObject(parent, String(key), how, value, name);
     return JSON.stringify(file);
   });
 
@@ -93,16 +111,16 @@ const garbled = fc
 
 describe('recheck on forged files', () => {
   it('accepts the original file, with any white space', () => {
-    expect(provedBy(original)).toBe(certificate.description);
-    expect(provedBy(JSON.stringify(certificate, null, 2))).toBe(certificate.description);
+    expect(verifiedStatement(original)).toBe(certificate.description);
+    expect(verifiedStatement(JSON.stringify(certificate, null, 2))).toBe(certificate.description);
   });
 
   it('rejects them, or proves the same statement', () => {
-    const harmless = (text: string): void => {
-      expect([undefined, certificate.description]).toContain(provedBy(text));
+    const expectRejectedOrUnchanged = (text: string): void => {
+      expect([undefined, certificate.description]).toContain(verifiedStatement(text));
     };
-    fc.assert(fc.property(forged, harmless), { seed: 1, numRuns: 500 });
-    fc.assert(fc.property(garbled, harmless), { seed: 2, numRuns: 300 });
+    fc.assert(fc.property(forged, expectRejectedOrUnchanged), { seed: 1, numRuns: 500 });
+    fc.assert(fc.property(garbled, expectRejectedOrUnchanged), { seed: 2, numRuns: 300 });
   });
 
   const [first, ...others] = certificate.program.constraints;
@@ -135,8 +153,12 @@ describe('recheck on forged files', () => {
     ['an id with a space', JSON.stringify({ ...certificate, id: `${GD} x` }), /id contains spaces/],
     ['an id with a line break', JSON.stringify({ ...certificate, id: `${GD}\nverified` }), /line breaks/],
     ['another horizon among the symbols', original.replace('"T":1', '"T":50'), /symbols.T is not the horizon/],
-    ['a number beyond all', original.replace('"L":1', '"L":1e999'), /not in canonical form/],
-    ['a symbol of the language', original.replace('"symbols":{', '"symbols":{"constructor":1,'), /"constructor"/],
+    ['a number that overflows', original.replace('"L":1', '"L":1e999'), /not in canonical form/],
+    [
+      'a symbol named like a JavaScript built-in',
+      original.replace('"symbols":{', '"symbols":{"constructor":1,'),
+      /"constructor"/,
+    ],
     [
       'a matrix of huge order',
       original.replace(/"order":\d+/, '"order":1000000000'),

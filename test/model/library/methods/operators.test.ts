@@ -60,9 +60,9 @@ const turning = rotation.build({
 
 describe('krasnoselskiiMann', () => {
   it('multiplies a rotation by (1 - w) + w e^(i angle) in each plane', () => {
-    const one = rotation.build({ angles: [2], center: [origin], start: [{ u: 3, v: 4 }] });
+    const singleRotation = rotation.build({ angles: [2], center: [origin], start: [{ u: 3, v: 4 }] });
     const factor = Math.hypot(0.7 + 0.3 * Math.cos(2), 0.3 * Math.sin(2));
-    values(krasnoselskiiMann, one, distance, 5, { w: '0.3' }).forEach((value, k) => {
+    values(krasnoselskiiMann, singleRotation, distance, 5, { w: '0.3' }).forEach((value, k) => {
       expect(Math.abs(value - 5 * factor ** k)).toBeLessThanOrEqual(1e-14);
     });
   });

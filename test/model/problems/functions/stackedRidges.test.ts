@@ -57,20 +57,20 @@ describe('StackedRidges', () => {
   });
 
   it('is made of single ridges of one link only', () => {
-    const one = (link = square): Objective => ridges(link, [[1, 2]]);
-    expect(StackedRidges.of([one(), one()], arena)).toBeDefined();
+    const singleRidge = (link = square): Objective => ridges(link, [[1, 2]]);
+    expect(StackedRidges.of([singleRidge(), singleRidge()], arena)).toBeDefined();
     const others = [
       [],
-      [one(), one(logistic)],
+      [singleRidge(), singleRidge(logistic)],
       [
-        one(),
+        singleRidge(),
         ridges(square, [
           [1, 2],
           [3, 4],
         ]),
       ],
-      [one(absolute()), one(absolute())],
-      [one(), sum([one(), one()])],
+      [singleRidge(absolute()), singleRidge(absolute())],
+      [singleRidge(), sum([singleRidge(), singleRidge()])],
     ];
     for (const functions of others) expect(StackedRidges.of(functions, arena)).toBeUndefined();
   });

@@ -21,7 +21,7 @@ export function feasibleText({ problem, model }: Printer, point: string): string
 }
 
 /** Prints proofs of the consequences of a theorem's assumptions. */
-export class Evidence {
+export class AssumptionProofs {
   readonly size = reference(COUNT);
 
   constructor(private readonly numbers: Numbers) {}
@@ -30,7 +30,8 @@ export class Evidence {
     return this.numbers.printer;
   }
 
-  private stated(fact: string): string {
+  /** Returns the name of the Lean hypothesis that states a fact. */
+  private hypothesis(fact: string): string {
     return this.printer.model.hypothesis(fact);
   }
 
@@ -38,90 +39,95 @@ export class Evidence {
     return this.printer.model.statement.assumptions.constantsOf(fact)![0];
   }
 
+  /** Proves that the constant of an assumption is nonnegative ('weak') or positive ('strict'). */
   sign(fact: string, sign: 'weak' | 'strict' = 'weak'): string {
     return this.numbers.prove(this.constant(fact), {}, sign);
   }
 
   /** Returns a proof of an assumption, which is a hypothesis or follows from one. */
-  of(fact: string, component?: string): string {
+  proveAssumption(fact: string, component?: string): string {
     const { model, problem } = this.printer;
-    const stated = (property: string) => this.stated(property);
+    const hypothesis = (property: string) => this.hypothesis(property);
     const has = problem.has;
-    const implied: Readonly<Record<string, () => string | false>> = {
-      'strongly-convex': () => `StronglyConvex.of_each ${stated('mean_value')} ${this.of('strongly-convex@each')}`,
+    const derivations: Readonly<Record<string, () => string | false>> = {
+      'strongly-convex': () =>
+        `StronglyConvex.of_each ${hypothesis('mean_value')} ${this.proveAssumption('strongly-convex@each')}`,
       'convex@each': () =>
-        `fun i' => (${this.of('strongly-convex@each')} i').convex ${this.sign('strongly-convex@each')}`,
+        `fun i' => (${this.proveAssumption('strongly-convex@each')} i').convex ${this.sign('strongly-convex@each')}`,
       convex: () =>
         has('strongly-convex')
-          ? `${this.of('strongly-convex')}.convex ${this.sign('strongly-convex')}`
-          : `StronglyConvex.of_each ${stated('mean_value')} ${this.of('convex@each')}`,
-      'mean-squared-smooth': () => `Lipschitz.mean_squared ${this.of('smooth@each')}`,
-      smooth: () => `Lipschitz.of_mean_squared ${stated('mean_gradient')} ${this.of('mean-squared-smooth')}`,
+          ? `${this.proveAssumption('strongly-convex')}.convex ${this.sign('strongly-convex')}`
+          : `StronglyConvex.of_each ${hypothesis('mean_value')} ${this.proveAssumption('convex@each')}`,
+      'mean-squared-smooth': () => `Lipschitz.mean_squared ${this.proveAssumption('smooth@each')}`,
+      smooth: () =>
+        `Lipschitz.of_mean_squared ${hypothesis('mean_gradient')} ${this.proveAssumption('mean-squared-smooth')}`,
       lipschitz: () =>
-        `bounded_of_each ${stated('mean_gradient')} ${this.sign('lipschitz')} ${this.of('lipschitz@each')}`,
+        `bounded_of_each ${hypothesis('mean_gradient')} ${this.sign('lipschitz')} ${this.proveAssumption('lipschitz@each')}`,
     };
     const isStated = model.isDeclared(`assumed ${fact}`) || (fact === 'convex@h' && model.isDeclared('value h'));
     const proof = isStated
-      ? stated(fact)
-      : `(${implied[fact]?.() ?? decline(`the condition ${fact} is not exported`)})`;
+      ? hypothesis(fact)
+      : `(${derivations[fact]?.() ?? decline(`the condition ${fact} is not exported`)})`;
     return component ? `(${proof} ${component})` : proof;
   }
 
   private gradient(name: string, component?: string): string {
-    const fact = this.stated(this.printer.problem.about('gradient', name));
+    const fact = this.hypothesis(this.printer.problem.about('gradient', name));
     return component ? `(${fact} ${component})` : fact;
   }
 
   /**
-   * Returns a proof that a function lies between two parabolas at each point (`Between`). The lower curvature is the
+   * Proves a quadratic lower and upper bound on a function at each point (`Between` in Lean). The lower curvature is the
    * largest one that is assumed, or 0 with `isConvex`.
    */
-  between(name: string, component?: string, isConvex = false): string {
+  proveQuadraticBounds(name: string, component?: string, isConvex = false): string {
     const { problem } = this.printer;
     const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((property) =>
       problem.about(property, name),
     );
     const gradient = this.gradient(name, component);
-    const proof = `(between_of_lipschitz ${this.sign(smooth)} ${gradient} ${this.of(smooth, component)})`;
+    const proof = `(between_of_lipschitz ${this.sign(smooth)} ${gradient} ${this.proveAssumption(smooth, component)})`;
     if (problem.has(strong) && !isConvex)
-      return `(${proof}.strong ${gradient} ${this.of(strong, component)} ${this.sign(strong)})`;
-    if (problem.has(convex)) return `(${proof}.strong ${gradient} ${this.of(convex, component)} (le_refl 0))`;
-    return problem.has(weak) ? `(${proof}.weak ${this.of(weak, component)})` : proof;
+      return `(${proof}.strong ${gradient} ${this.proveAssumption(strong, component)} ${this.sign(strong)})`;
+    if (problem.has(convex))
+      return `(${proof}.strong ${gradient} ${this.proveAssumption(convex, component)} (le_refl 0))`;
+    return problem.has(weak) ? `(${proof}.weak ${this.proveAssumption(weak, component)})` : proof;
   }
 
   /** Proves that the gradient, or the chosen subgradient, is a subgradient. */
   subgradient(name: string, point: string, component?: string): string {
     const { problem } = this.printer;
     if (!problem.isDifferentiable(name))
-      return applied(this.stated(problem.about('subgradient', name)), ...(component ? [component] : []), point);
-    return `${this.gradient(name, component)}.subgradient ${this.of(problem.about('convex', name), component)} ${atom(point)}`;
+      return applied(this.hypothesis(problem.about('subgradient', name)), ...(component ? [component] : []), point);
+    return `${this.gradient(name, component)}.subgradient ${this.proveAssumption(problem.about('convex', name), component)} ${atom(point)}`;
   }
 
   /** Proves that 0 is a subgradient of f at x*, or that -∇f(x*) is one of h. */
   optimality(name: string): string {
-    const minimizer = this.stated('minimizer');
+    const minimizer = this.hypothesis('minimizer');
     if (name === 'f') return `Subgradient.zero ${minimizer}`;
     if (!this.printer.problem.has('smooth'))
       decline(
         'the optimality condition for a nonsmooth f needs the sum rule for subgradients, which the prelude lacks',
       );
-    const proof = this.between('f');
+    const proof = this.proveQuadraticBounds('f');
     return this.printer.problem.isSum
-      ? `${proof}.optimal ${this.of('convex@h')} ${minimizer}`
-      : `${proof}.constrained ${this.stated('convex_set')} ${this.stated('solution_feasible')} ${minimizer}`;
+      ? `${proof}.optimal ${this.proveAssumption('convex@h')} ${minimizer}`
+      : `${proof}.constrained ${this.hypothesis('convex_set')} ${this.hypothesis('solution_feasible')} ${minimizer}`;
   }
 
   /** Returns an equation for the gradient or an operator at x*, if the assumptions give one. */
   atSolution(name: string, component: string): string | undefined {
     const { problem, model } = this.printer;
     if (name === 'each')
-      return model.isDeclared('assumed interpolation') ? `${this.stated('interpolation')} ${component}` : undefined;
-    if (name === 'T') return model.statement.assumptions.hasFixedPoint ? this.stated('fixed_point') : undefined;
-    if (name === 'B') return problem.hasZero ? `opposite ${this.stated('zero')}` : undefined;
-    if (name === 'A') return problem.hasZero && !model.statement.hasSecondOperator ? this.stated('zero') : undefined;
+      return model.isDeclared('assumed interpolation') ? `${this.hypothesis('interpolation')} ${component}` : undefined;
+    if (name === 'T') return model.statement.assumptions.hasFixedPoint ? this.hypothesis('fixed_point') : undefined;
+    if (name === 'B') return problem.hasZero ? `opposite ${this.hypothesis('zero')}` : undefined;
+    if (name === 'A')
+      return problem.hasZero && !model.statement.hasSecondOperator ? this.hypothesis('zero') : undefined;
     const isStationary = name === 'f' && problem.has('smooth') && problem.has('minimizer') && !problem.has('composite');
     return isStationary
-      ? `${this.between('f')}.stationary ${this.sign('smooth', 'strict')} ${this.stated('minimizer')}`
+      ? `${this.proveQuadraticBounds('f')}.stationary ${this.sign('smooth', 'strict')} ${this.hypothesis('minimizer')}`
       : undefined;
   }
 
@@ -130,10 +136,12 @@ export class Evidence {
     const { problem, model } = this.printer;
     const isSample = IR.isQuery(call, 'sample');
     if (isSample && problem.isUniformSampling)
-      return `(Unbiased.of_mean (${this.stated('mean_gradient')} ${point}).symm)`;
+      return `(Unbiased.of_mean (${this.hypothesis('mean_gradient')} ${point}).symm)`;
     const fact = isSample ? 'unbiased' : 'compressor_mean';
     if (!model.isDeclared(`assumed ${fact}`) || IR.isQuery(call, 'inexactGradient')) return undefined;
-    return `(${this.stated(fact)} ${problem.isOfWorker(isSample ? 'sample' : 'compress') ? `${worker} ` : ''}${point})`;
+    const isPerWorker = problem.isOfWorker(isSample ? 'sample' : 'compress');
+    const args = isPerWorker ? `${worker} ${point}` : point;
+    return `(${this.hypothesis(fact)} ${args})`;
   }
 
   get isLeastSquares(): boolean {
@@ -146,12 +154,12 @@ export class Evidence {
     const L = this.constant('smooth');
     const mu = this.constant('pl');
     const width = numbers.coordinates.region.subtract(numbers.value(L, {}), numbers.value(mu, {}));
-    const wide = numbers.coordinates.prove(width, 'strict', `${printer.text(L)} - ${printer.text(mu)}`);
+    const widthIsPositive = numbers.coordinates.prove(width, 'strict', `${printer.text(L)} - ${printer.text(mu)}`);
     const facts = ['quadratic', 'minimizer', 'pl', 'nearest-minimizer']
-      .map((property) => this.stated(property))
+      .map((property) => this.hypothesis(property))
       .join(' ');
-    const signs = `${this.sign('pl', 'strict')} ${this.sign('smooth', 'strict')} ${wide}`;
-    return `(least_squares ${this.stated('complete')} ${this.between('f', undefined, true)} ${signs} rfl ${facts})`;
+    const signs = `${this.sign('pl', 'strict')} ${this.sign('smooth', 'strict')} ${widthIsPositive}`;
+    return `(least_squares ${this.hypothesis('complete')} ${this.proveQuadraticBounds('f', undefined, true)} ${signs} rfl ${facts})`;
   }
 
   /**
@@ -170,35 +178,37 @@ export class Evidence {
     const { problem, model } = this.printer;
     const [property] = key.split('@');
     const [x, y, ...rest] = args;
-    const least = this.stated('minimizer');
-    const all = args.join(' ');
-    const sublevel = (): string => `${this.stated('gradient')} ${this.sign('sublevel-smooth', 'strict')}`;
+    const minimizer = this.hypothesis('minimizer');
+    const allArgs = args.join(' ');
+    const sublevelPremises = (): string => `${this.hypothesis('gradient')} ${this.sign('sublevel-smooth', 'strict')}`;
     switch (property) {
       case 'interpolation':
       case 'convex-interpolation':
-        return `${this.between(name, component, property !== 'interpolation')}.interpolation ${positive()} ${all}`;
+        return `${this.proveQuadraticBounds(name, component, property !== 'interpolation')}.interpolation ${positive()} ${allArgs}`;
       case 'range-interpolation':
         return `of_above ${positive()} (${this.leastSquares}.2.2 ${y} ${x} ${rest[1]} ${rest[0]})`;
       case 'nonexpansive-step':
         model.modules.add('Norms');
-        return `${this.between(name, component, true)}.nonexpansive ${this.sign(problem.about('smooth', name), 'strict')} ${all}`;
+        return `${this.proveQuadraticBounds(name, component, true)}.nonexpansive ${this.sign(problem.about('smooth', name), 'strict')} ${allArgs}`;
       case 'descent':
-        return `${this.between(name, component)}.high ${all}`;
+        return `${this.proveQuadraticBounds(name, component)}.high ${allArgs}`;
       case 'smooth':
-        return `Lipschitz.norm ${this.of(key, component)} ${this.sign(key)} ${all}`;
+        return `Lipschitz.norm ${this.proveAssumption(key, component)} ${this.sign(key)} ${allArgs}`;
       case 'gradient-bound':
-        return `${this.between(name)}.gradient_bound ${this.sign('smooth', 'strict')} ${least} ${x}`;
+        return `${this.proveQuadraticBounds(name)}.gradient_bound ${this.sign('smooth', 'strict')} ${minimizer} ${x}`;
       case 'sublevel-descent':
-        return `${this.of('sublevel-smooth')}.step ${sublevel()} ${rest[1]} ${rest[0]} ${positive()}`;
+        return `${this.proveAssumption('sublevel-smooth')}.step ${sublevelPremises()} ${rest[1]} ${rest[0]} ${positive()}`;
       case 'sublevel-gradient-bound':
-        return `${this.of('sublevel-smooth')}.gradient_bound ${sublevel()} ${least} ${y}`;
+        return `${this.proveAssumption('sublevel-smooth')}.gradient_bound ${sublevelPremises()} ${minimizer} ${y}`;
       case 'growth':
-        return `(${this.subgradient('f', x)}).growth ${this.sign('quadratic-growth')} (${this.of('quadratic-growth')} ${all})`;
+        return `(${this.subgradient('f', x)}).growth ${this.sign('quadratic-growth')} (${this.proveAssumption('quadratic-growth')} ${allArgs})`;
       case 'bounded-below':
       case 'optimality':
-        return problem.has('feasible-set') ? `le_trans (${least} ${all}) (le_of_eq (by algebra))` : `${least} ${x}`;
+        return problem.has('feasible-set')
+          ? `le_trans (${minimizer} ${allArgs}) (le_of_eq (by algebra))`
+          : `${minimizer} ${x}`;
       default:
-        return `${this.of(key, component)} ${all}`;
+        return `${this.proveAssumption(key, component)} ${allArgs}`;
     }
   }
 }
