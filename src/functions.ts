@@ -42,8 +42,8 @@ export {
   gram,
   largestCurvature,
   lengthOf,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   smallestCurvature,
   transposed,
 } from './numerics/gram.js';

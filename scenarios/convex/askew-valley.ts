@@ -1,5 +1,16 @@
 import { scenario } from 'boundlab';
-import { huberLink, list, positive, real, record, ridges, roundedUp, separable, square, sum } from 'boundlab/functions';
+import {
+  huberLink,
+  list,
+  positive,
+  real,
+  record,
+  ridges,
+  safelyAbove,
+  separable,
+  square,
+  sum,
+} from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**
@@ -38,7 +49,7 @@ export const askewValley = scenario({
           normal.map(() => l),
         ),
       ]),
-      facts: { convex: [], smooth: [roundedUp(L + l)], minimizer: [] },
+      facts: { convex: [], smooth: [safelyAbove(L + l)], minimizer: [] },
     };
   },
 });

@@ -10,7 +10,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   sum,
   sumOfSquares,
@@ -59,11 +59,11 @@ export const boxLeastSquares = scenario({
       linearMinimizer: boxCorner(lows, ones),
       facts: {
         convex: [],
-        smooth: [roundedUp(largestCurvature(rows))],
+        smooth: [safelyAbove(largestCurvature(rows))],
         constrained: [],
         'linearly-minimizable': [],
         box: [2],
-        'bounded-set': [roundedUp(2 * Math.sqrt(face.length))],
+        'bounded-set': [safelyAbove(2 * Math.sqrt(face.length))],
       },
     };
   },

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { count, huberLink, positive, record, roundedUp, separable } from 'boundlab/functions';
+import { count, huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**
@@ -22,7 +22,7 @@ export const extremalHuber = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(huberLink(kink), [L]),
-      facts: { convex: [], smooth: [L], lipschitz: [roundedUp(L * kink)], minimizer: [] },
+      facts: { convex: [], smooth: [L], lipschitz: [safelyAbove(L * kink)], minimizer: [] },
     };
   },
 });

@@ -7,8 +7,8 @@ import {
   powerFlow,
   real,
   record,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   separable,
   separableFlow,
 } from 'boundlab/functions';
@@ -44,10 +44,10 @@ export const flatBottom = scenario({
       flow: separableFlow(start.map(() => powerFlow(weight, power))),
       facts: {
         convex: [],
-        'sublevel-smooth': [roundedUp(power * (power - 1) * weight * pow(level, 1 - 2 / power))],
+        'sublevel-smooth': [safelyAbove(power * (power - 1) * weight * pow(level, 1 - 2 / power))],
         minimizer: [],
         flowing: [],
-        kl: [1 - 1 / power, roundedDown(slope)],
+        kl: [1 - 1 / power, safelyBelow(slope)],
       },
     };
   },

@@ -5,7 +5,7 @@ import {
   positive,
   real,
   record,
-  roundedDown,
+  safelyBelow,
   separable,
   separableFlow,
 } from 'boundlab/functions';
@@ -27,7 +27,7 @@ export const huber = scenario({
   build({ L, kink, start }) {
     // f(x)/x^2 decreases with |x|, so its minimum over the initial sublevel set is at the initial point.
     const ratio = Math.min(1, kink / Math.abs(start));
-    const growth = start === 0 ? L : roundedDown(L * ratio * (2 - ratio));
+    const growth = start === 0 ? L : safelyBelow(L * ratio * (2 - ratio));
     return {
       dim: 1,
       start: [start],

@@ -8,7 +8,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   table,
 } from 'boundlab/functions';
@@ -51,7 +51,7 @@ export const logSumExp = scenario({
       objective: shifted(piece(all, temperature), center),
       facts: {
         convex: [],
-        smooth: [roundedUp(squaredDiameter / (4 * temperature))],
+        smooth: [safelyAbove(squaredDiameter / (4 * temperature))],
         lipschitz: [Math.max(...all.map(lengthOf))],
         minimizer: [],
       },

@@ -7,7 +7,7 @@ import {
   logisticDivergence,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   table,
 } from 'boundlab/functions';
@@ -38,7 +38,7 @@ export const plantedLogistic = scenario({
 
   build({ rows, margins, center, start }) {
     const weights = rows.map(() => 0.25 / rows.length);
-    const L = roundedUp(largestCurvature(rows, weights));
+    const L = safelyAbove(largestCurvature(rows, weights));
     return {
       dim: center.length,
       start,
@@ -48,7 +48,7 @@ export const plantedLogistic = scenario({
       facts: {
         convex: [],
         smooth: [L],
-        lipschitz: [roundedUp(rows.reduce((sum, row) => sum + lengthOf(row), 0) / rows.length)],
+        lipschitz: [safelyAbove(rows.reduce((sum, row) => sum + lengthOf(row), 0) / rows.length)],
         minimizer: [],
       },
     };

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { quartic as link, positive, real, record, roundedUp, separable } from 'boundlab/functions';
+import { quartic as link, positive, real, record, safelyAbove, separable } from 'boundlab/functions';
 
 /** `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets. */
 export const quartic = scenario({
@@ -15,7 +15,7 @@ export const quartic = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(link, [weight]),
-      facts: { convex: [], minimizer: [], 'sublevel-smooth': [roundedUp(3 * weight * Math.max(start ** 2, 1e-6))] },
+      facts: { convex: [], minimizer: [], 'sublevel-smooth': [safelyAbove(3 * weight * Math.max(start ** 2, 1e-6))] },
     };
   },
 });

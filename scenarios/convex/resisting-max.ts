@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { boxSet, count, resistingMax as piece, positive, record, roundedUp } from 'boundlab/functions';
+import { boxSet, count, resistingMax as piece, positive, record, safelyAbove } from 'boundlab/functions';
 
 /**
  * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all coordinates
@@ -28,7 +28,7 @@ export const resistingMax = scenario({
       ),
       facts: {
         convex: [],
-        lipschitz: [n === 1 ? G : roundedUp(G)],
+        lipschitz: [n === 1 ? G : safelyAbove(G)],
         minimizer: [],
         constrained: [],
         'nemirovski-worst': [G],

@@ -9,7 +9,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   separable,
   square,
   sum,
@@ -52,8 +52,8 @@ export const tiltedCopies = scenario({
       facts: {
         'finite-sum': [slopes.length],
         minimizer: [],
-        'smooth@each': [roundedUp(curvature)],
-        dissimilarity: [roundedUp(spread)],
+        'smooth@each': [safelyAbove(curvature)],
+        dissimilarity: [safelyAbove(spread)],
       },
     };
   },

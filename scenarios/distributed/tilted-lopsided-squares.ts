@@ -1,7 +1,7 @@
 /** Two workers whose separate minimizers do not average to the common one. */
 
 import { scenario } from 'boundlab';
-import { linear, positive, real, record, roundedUp, sum } from 'boundlab/functions';
+import { linear, positive, real, record, safelyAbove, sum } from 'boundlab/functions';
 import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
 
 /** Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low` otherwise. */
@@ -21,7 +21,7 @@ export const tiltedLopsidedSquares = scenario({
         'finite-sum': [2],
         'strongly-convex@each': [Math.min(1, low)],
         'smooth@each': [1],
-        dissimilarity: [roundedUp(tilt * tilt)],
+        dissimilarity: [safelyAbove(tilt * tilt)],
         minimizer: [],
       },
     };

@@ -8,8 +8,8 @@ import {
   positive,
   real,
   record,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   separable,
   sum,
   wavySquare,
@@ -40,10 +40,10 @@ export const tiltedWavySquares = scenario({
       components: slopes.map((slope) => sum([common, linear(slope)])),
       facts: {
         'finite-sum': [slopes.length],
-        pl: [roundedDown(WAVY_MU * weight)],
+        pl: [safelyBelow(WAVY_MU * weight)],
         minimizer: [],
         'smooth@each': [8 * weight],
-        dissimilarity: [roundedUp(slopes.reduce((total, [t]) => total + t * t, 0) / slopes.length)],
+        dissimilarity: [safelyAbove(slopes.reduce((total, [t]) => total + t * t, 0) / slopes.length)],
       },
     };
   },

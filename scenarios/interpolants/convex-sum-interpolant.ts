@@ -7,7 +7,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, list, meanSquare, planted, record, roundedUp } from 'boundlab/functions';
+import { filter, list, meanSquare, planted, record, safelyAbove } from 'boundlab/functions';
 import { BALANCED_TILTS, envelope } from '../formulas.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
@@ -44,7 +44,7 @@ export const convexSumInterpolant = scenario({
           'finite-sum': [components.length],
           'convex@each': [],
           convex: [],
-          'variance-at-minimizer': [roundedUp(meanSquare(all))],
+          'variance-at-minimizer': [safelyAbove(meanSquare(all))],
           'smooth@each': [L],
           minimizer: [],
         },

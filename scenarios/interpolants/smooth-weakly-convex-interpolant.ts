@@ -7,7 +7,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, parabolicHull, record, roundedUp } from 'boundlab/functions';
+import { filter, parabolicHull, record, safelyAbove } from 'boundlab/functions';
 import { envelope } from '../formulas.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -33,7 +33,7 @@ export const smoothWeaklyConvexInterpolant = scenario({
   build({ rho, L, anchors, heights, start }) {
     const lifted = heights.map((height, i) => {
       const square = anchors[i].reduce((sum, y) => sum + y * y, 0);
-      return roundedUp(height + ((rho * (L + rho)) / (2 * L)) * square);
+      return safelyAbove(height + ((rho * (L + rho)) / (2 * L)) * square);
     });
     return {
       dim: start.length,

@@ -7,7 +7,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, list, meanSquare, planted, record, roundedUp } from 'boundlab/functions';
+import { filter, list, meanSquare, planted, record, safelyAbove } from 'boundlab/functions';
 import { BALANCED_TILTS, envelope } from '../formulas.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';
@@ -45,7 +45,7 @@ export const stronglyConvexSumInterpolant = scenario({
           'finite-sum': [components.length],
           'strongly-convex@each': [mu],
           'smooth@each': [L],
-          'variance-at-minimizer': [roundedUp(meanSquare(all))],
+          'variance-at-minimizer': [safelyAbove(meanSquare(all))],
           minimizer: [],
         },
       ),

@@ -7,7 +7,7 @@
  */
 
 import { network, scenario } from 'boundlab';
-import { type Data, type Facts, type Problem, record, roundedDown, roundedUp } from 'boundlab/functions';
+import { type Data, type Facts, type Problem, record, safelyAbove, safelyBelow } from 'boundlab/functions';
 import { ABSOLUTE, DENTED, DENTED_SLOPE, type Shape, SQUARE, spectralObjective } from './shapes.js';
 import { dimension, magnitude, nodes, scalesOf, spread } from './sizes.js';
 import { DENTED_FORMULA, normOfScales, SCALES, spectralProblem, withEqualValues } from './spectral.js';
@@ -55,7 +55,7 @@ function splitProblem(shape: Shape, given: Instance, facts: Facts): Problem {
   return { ...spectralProblem(shape, given, { ...facts, 'finite-sum': [n] }), components };
 }
 
-const heterogeneity = ({ pull, d }: Instance): number[] => [roundedUp(pull * pull * d)];
+const heterogeneity = ({ pull, d }: Instance): number[] => [safelyAbove(pull * pull * d)];
 const PULLS = 'f_i(x) = f(x) +- pull*sum_j (x_j - 1)';
 
 /**
@@ -71,7 +71,7 @@ export const splitQuadratic = scenario({
   scaling: { ...scaling, spread: 'condition number' },
   build: (given) =>
     splitProblem(SQUARE, given, {
-      'strongly-convex@each': [roundedDown(1 / given.spread)],
+      'strongly-convex@each': [safelyBelow(1 / given.spread)],
       'smooth@each': [1],
       dissimilarity: heterogeneity(given),
       'variance-at-minimizer': heterogeneity(given),
@@ -102,7 +102,7 @@ export const splitAbsolute = scenario({
   build: (given) =>
     splitProblem(ABSOLUTE, given, {
       'convex@each': [],
-      'lipschitz@each': [roundedUp(normOfScales(given) + given.pull * Math.sqrt(given.d))],
+      'lipschitz@each': [safelyAbove(normOfScales(given) + given.pull * Math.sqrt(given.d))],
     }),
 });
 
@@ -121,7 +121,7 @@ export const splitDented = scenario({
     withEqualValues(
       splitProblem(DENTED, given, {
         'smooth@each': [3],
-        'lipschitz@each': [roundedUp(DENTED_SLOPE * normOfScales(given) + given.pull * Math.sqrt(given.d))],
+        'lipschitz@each': [safelyAbove(DENTED_SLOPE * normOfScales(given) + given.pull * Math.sqrt(given.d))],
         dissimilarity: heterogeneity(given),
       }),
       given,

@@ -13,7 +13,7 @@ import {
   integer,
   piecewiseQuadratic,
   record,
-  roundedDown,
+  safelyBelow,
   separable,
   WHOLE_SPACE,
 } from 'boundlab/functions';
@@ -30,7 +30,7 @@ const COMMON = { scale: factor, D: magnitude, d: count, startRatio: factor };
 const COMMON_SCALING = { scale: 'magnitude', D: 'distance', d: 'dimension', startRatio: [-2, 2] } as const;
 
 const curvatureFacts = ({ scale, kappa }: { scale: number; kappa: number }, suffix = ''): Facts => ({
-  [`strongly-convex${suffix}`]: [roundedDown(scale / kappa)],
+  [`strongly-convex${suffix}`]: [safelyBelow(scale / kappa)],
   [`smooth${suffix}`]: [scale],
 });
 

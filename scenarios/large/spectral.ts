@@ -4,7 +4,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { boxSet, type Data, type Facts, type Problem, record, roundedDown, roundedUp } from 'boundlab/functions';
+import { boxSet, type Data, type Facts, type Problem, record, safelyAbove, safelyBelow } from 'boundlab/functions';
 import { DENTED, DENTED_SLOPE, type Shape, SOFT_ABSOLUTE, SQUARE, spectralObjective } from './shapes.js';
 import { dimension, magnitude, scalesOf, spread } from './sizes.js';
 
@@ -37,7 +37,7 @@ export const spectralQuadratic = scenario({
   demoOnly: true,
   instance,
   build: (given) =>
-    spectralProblem(SQUARE, given, { quadratic: [], 'strongly-convex': [roundedDown(1 / given.spread)], smooth: [1] }),
+    spectralProblem(SQUARE, given, { quadratic: [], 'strongly-convex': [safelyBelow(1 / given.spread)], smooth: [1] }),
 });
 
 /**
@@ -54,11 +54,11 @@ export const spectralQuadraticOnBox = scenario({
   build(given) {
     const { d, spread, start } = given;
     const problem = spectralProblem(SQUARE, given, {
-      'strongly-convex': [roundedDown(1 / spread)],
+      'strongly-convex': [safelyBelow(1 / spread)],
       smooth: [1],
       constrained: [],
-      'bounded-set': [roundedUp(2 * (start + Number.EPSILON) * Math.sqrt(d))],
-      'lipschitz@set': [roundedUp((start + Number.EPSILON) * normOfScales({ d, spread: spread ** 2 }))],
+      'bounded-set': [safelyAbove(2 * (start + Number.EPSILON) * Math.sqrt(d))],
+      'lipschitz@set': [safelyAbove((start + Number.EPSILON) * normOfScales({ d, spread: spread ** 2 }))],
     });
     return { ...problem, proximal: boxSet(new Array<number>(d).fill(1 - start), problem.start) };
   },

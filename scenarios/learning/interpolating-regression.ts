@@ -5,8 +5,8 @@ import {
   largestCurvature,
   list,
   record,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   shifted,
   smallestCurvature,
   sumOfSquares,
@@ -20,7 +20,7 @@ const quarters = (values: readonly number[]): number[] => values.map((value) => 
 
 /** Returns a lower bound on the smallest squared singular value, with rounding errors included. */
 const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
-  roundedDown(smallestCurvature(transposed(rows)));
+  safelyBelow(smallestCurvature(transposed(rows)));
 
 /**
  * Underdetermined least squares `f(w) = |X*(w - center)|^2/2`, started at `center + X^T*offset`, so that the center is the
@@ -56,7 +56,7 @@ export const interpolatingRegression = scenario({
       hessian: sumOfSquaresHessian(X, 1),
       facts: {
         convex: [],
-        smooth: [roundedUp(largestCurvature(X))],
+        smooth: [safelyAbove(largestCurvature(X))],
         pl: [smallestSquaredSingularValue(X)],
         minimizer: [],
         'nearest-minimizer': [],

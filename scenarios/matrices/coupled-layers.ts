@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { list, positive, quadraticForm, real, record, roundedUp, steepestIn, table } from 'boundlab/functions';
+import { list, positive, quadraticForm, real, record, safelyAbove, steepestIn, table } from 'boundlab/functions';
 
 /**
  * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The norm of a
@@ -43,12 +43,12 @@ export const coupledLayers = scenario({
         }
       },
       facts: {
-        smooth: [roundedUp(Math.max(...curvatures) + t.reduce((sum, ti) => sum + ti * ti, 0))],
+        smooth: [safelyAbove(Math.max(...curvatures) + t.reduce((sum, ti) => sum + ti * ti, 0))],
         'strongly-convex': [Math.min(...curvatures) * (1 - 1e-14)],
         quadratic: [],
         minimizer: [],
-        curvature: [roundedUp(total + together)],
-        'dual-ratio': [roundedUp(Math.sqrt(curvatures.length))],
+        curvature: [safelyAbove(total + together)],
+        'dual-ratio': [safelyAbove(Math.sqrt(curvatures.length))],
       },
     };
   },

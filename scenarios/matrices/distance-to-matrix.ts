@@ -7,7 +7,7 @@ import {
   NORMS,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   steepestIn,
   table,
 } from 'boundlab/functions';
@@ -44,7 +44,7 @@ export const distanceToMatrix = scenario({
         minimizer: [],
         curvature: [largestSquare(norm, m, n)],
         'dual-ratio': [largestDual(norm, m, n)],
-        'sublevel-radius': [roundedUp(Math.hypot(...center))],
+        'sublevel-radius': [safelyAbove(Math.hypot(...center))],
       },
     };
   },

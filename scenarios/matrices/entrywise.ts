@@ -13,7 +13,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   separable,
   shifted,
   steepestIn,
@@ -83,6 +83,6 @@ export const huberDistance = scenario({
       .flat()
       .reduce((sum, a) => sum + Math.min(Math.abs(a), kink) * (Math.abs(a) - Math.min(Math.abs(a), kink) / 2), 0);
     const radius = level <= kink ** 2 / 2 ? Math.sqrt(2 * level) : level / kink + kink / 2;
-    return { ...problem, facts: { ...problem.facts, convex: [], 'sublevel-radius': [roundedUp(radius)] } };
+    return { ...problem, facts: { ...problem.facts, convex: [], 'sublevel-radius': [safelyAbove(radius)] } };
   },
 });

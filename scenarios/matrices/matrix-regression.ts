@@ -9,7 +9,7 @@ import {
   type Norm,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   steepestIn,
   table,
@@ -71,13 +71,13 @@ function steepestCurvature(norm: Norm, inputs: readonly (readonly number[])[], m
     const falling = realEigenvalues(S).sort((a, b) => b - a);
     // Each eigenvalue gets the same margin for rounding as the certified largest one.
     const slack = Math.min(m, d) * (largest - falling[0]);
-    return roundedUp(falling.slice(0, m).reduce((sum, value) => sum + Math.max(0, value), 0) + slack);
+    return safelyAbove(falling.slice(0, m).reduce((sum, value) => sum + Math.max(0, value), 0) + slack);
   }
   const along = (signs: number): number => {
     const s = Array.from({ length: d }, (_, j) => ((signs >> j) & 1 ? 1 : -1));
     return S.reduce((sum, row, i) => sum + s[i] * row.reduce((part, entry, j) => part + entry * s[j], 0), 0);
   };
   return (
-    roundedUp(m * Math.max(...Array.from({ length: pow(2, d) }, (_, signs) => along(signs)))) + m * largest * 1e-14
+    safelyAbove(m * Math.max(...Array.from({ length: pow(2, d) }, (_, signs) => along(signs)))) + m * largest * 1e-14
   );
 }

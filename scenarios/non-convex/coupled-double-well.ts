@@ -6,7 +6,7 @@ import {
   real,
   record,
   ridges,
-  roundedUp,
+  safelyAbove,
   separable,
   square,
   sum,
@@ -39,7 +39,7 @@ export const coupledDoubleWell = scenario({
       objective: dim > 1 ? sum([wells, ridges(square, steps, zeros, couplings)]) : wells,
       facts: {
         minimizer: [],
-        'sublevel-smooth': [roundedUp(2 + 6 * Math.sqrt(level) + (dim > 1 ? 4 * coupling : 0))],
+        'sublevel-smooth': [safelyAbove(2 + 6 * Math.sqrt(level) + (dim > 1 ? 4 * coupling : 0))],
       },
     };
   },

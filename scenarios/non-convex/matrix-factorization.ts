@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { factorization, plainKernels, real, record, roundedUp, table } from 'boundlab/functions';
+import { factorization, plainKernels, real, record, safelyAbove, table } from 'boundlab/functions';
 
 /**
  * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On the
@@ -25,7 +25,7 @@ export const matrixFactorization = scenario({
       minimum: 0,
       objective,
       matrices: [[factor.length, factor[0].length]],
-      facts: { minimizer: [], 'sublevel-smooth': [roundedUp(2 * size + 6 * Math.sqrt(level)) + 1e-9] },
+      facts: { minimizer: [], 'sublevel-smooth': [safelyAbove(2 * size + 6 * Math.sqrt(level)) + 1e-9] },
     };
   },
 });

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { positive, real, record, roundedDown, saturating, separable } from 'boundlab/functions';
+import { positive, real, record, safelyBelow, saturating, separable } from 'boundlab/functions';
 
 /**
  * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat far away,
@@ -21,7 +21,7 @@ export const saturatingSquare = scenario({
       facts: {
         smooth: [2 * weight],
         minimizer: [],
-        'quasar-convex': [roundedDown(Math.min(1, 2 / (1 + start ** 2)))],
+        'quasar-convex': [safelyBelow(Math.min(1, 2 / (1 + start ** 2)))],
       },
     };
   },

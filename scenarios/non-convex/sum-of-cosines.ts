@@ -9,7 +9,7 @@ import {
   real,
   record,
   ridges,
-  roundedUp,
+  safelyAbove,
   shifted,
   table,
 } from 'boundlab/functions';
@@ -37,7 +37,7 @@ export const sumOfCosines = scenario({
   ),
 
   build({ rows, weights, center, start }) {
-    const L = roundedUp(largestCurvature(rows, weights));
+    const L = safelyAbove(largestCurvature(rows, weights));
     const cosines = ridges(
       cosine,
       rows,
@@ -52,7 +52,7 @@ export const sumOfCosines = scenario({
       objective: shifted(cosines, center),
       facts: {
         smooth: [L],
-        lipschitz: [roundedUp(rows.reduce((sum, row, i) => sum + weights[i] * lengthOf(row), 0))],
+        lipschitz: [safelyAbove(rows.reduce((sum, row, i) => sum + weights[i] * lengthOf(row), 0))],
         minimizer: [],
         coordinates: [center.length],
         'coordinate-smooth': [L, center.length],

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { list, plateauLink, positive, real, record, roundedDown, separable } from 'boundlab/functions';
+import { list, plateauLink, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
 
 /**
  * `f(x) = weight*sum_i phi(x_i)`, where phi is as flat as the PL constant mu allows outside its quadratic center. Rates that
@@ -25,7 +25,7 @@ export const plateau = scenario({
         plateauLink(mu, width),
         start.map(() => weight),
       ),
-      facts: { smooth: [weight], pl: [roundedDown(mu * weight)], minimizer: [], 'nearest-minimizer': [] },
+      facts: { smooth: [weight], pl: [safelyBelow(mu * weight)], minimizer: [], 'nearest-minimizer': [] },
     };
   },
 });

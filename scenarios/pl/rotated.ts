@@ -16,8 +16,8 @@ import {
   real,
   record,
   rotated,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   separable,
   square,
   sum,
@@ -64,11 +64,11 @@ function reflected(
     objective: rotated(f, normal),
     facts: {
       ...facts,
-      smooth: [roundedUp(L)],
+      smooth: [safelyAbove(L)],
       minimizer: [],
       coordinates: [dim],
-      'coordinate-smooth': [roundedUp(high * Math.max(...curvatures(weights, normal))), dim],
-      'sublevel-radius': [roundedUp(Math.sqrt(L / growth) * Math.hypot(...start))],
+      'coordinate-smooth': [safelyAbove(high * Math.max(...curvatures(weights, normal))), dim],
+      'sublevel-radius': [safelyAbove(Math.sqrt(L / growth) * Math.hypot(...start))],
     },
   };
 }
@@ -85,7 +85,7 @@ export const rotatedHuber = scenario({
   instance: filter(record({ ...FIELDS, mu: positive(0.01, 10), kink: positive(0.01, 10) }, SIZES), ...NONZERO),
   build: ({ mu, kink, ...instance }) =>
     reflected(twoCurvatures(instance.weights, mu, kink), instance, mu, 1 + mu, {
-      'strongly-convex': [roundedDown(mu * Math.min(...instance.weights))],
+      'strongly-convex': [safelyBelow(mu * Math.min(...instance.weights))],
     }),
 });
 
@@ -98,7 +98,7 @@ export const rotatedWaves = scenario({
   instance: filter(record(FIELDS, SIZES), ...NONZERO),
   build: (instance) =>
     reflected(separable(wavySquare, instance.weights), instance, 2, 8, {
-      pl: [roundedDown(WAVY_MU * Math.min(...instance.weights))],
+      pl: [safelyBelow(WAVY_MU * Math.min(...instance.weights))],
       'quasar-convex': [WAVY_GAMMA],
     }),
 });

@@ -5,8 +5,8 @@ import {
   list,
   real,
   record,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   shifted,
   smallestCurvature,
   sumOfSquares,
@@ -17,7 +17,7 @@ import {
 
 /** Certified smallest eigenvalue of A A^T / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number =>
-  roundedDown(smallestCurvature(transposed(rows)) / rows.length);
+  safelyBelow(smallestCurvature(transposed(rows)) / rows.length);
 
 /**
  * Underdetermined least squares `f(x) = |A*(x - center)|^2/(2*n)` with n `rows`. It is convex but not strongly convex, and PL
@@ -47,7 +47,7 @@ export const singularLeastSquares = scenario({
       hessian: sumOfSquaresHessian(rows, share),
       facts: {
         convex: [],
-        smooth: [roundedUp(largestCurvature(rows) / rows.length)],
+        smooth: [safelyAbove(largestCurvature(rows) / rows.length)],
         pl: [smallestEigenvalueOf(rows)],
         minimizer: [],
         quadratic: [],

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { plainKernels, positive, real, record, roundedDown, roundedUp, SPIRAL, spiral } from 'boundlab/functions';
+import { plainKernels, positive, real, record, SPIRAL, safelyAbove, safelyBelow, spiral } from 'boundlab/functions';
 
 /**
  * The smoothness and Polyak-Lojasiewicz (PL) constants of `spiral(1)`. The true values are 35.709... and 0.015889...,
@@ -23,7 +23,7 @@ export const spiralValley = scenario({
     const start = [radius * Math.cos(angle), radius * Math.sin(angle)];
     const objective = spiral(weight);
     const level = objective.float64(plainKernels).value(plainKernels.copyIn(start));
-    const mu = roundedDown(SPIRAL_MU * weight);
+    const mu = safelyBelow(SPIRAL_MU * weight);
     return {
       dim: 2,
       start,
@@ -31,10 +31,10 @@ export const spiralValley = scenario({
       minimum: 0,
       objective,
       facts: {
-        smooth: [roundedUp(SPIRAL_L * weight)],
+        smooth: [safelyAbove(SPIRAL_L * weight)],
         pl: [mu],
         // The KL inequality with the exponent 1/2 implies it for every larger exponent.
-        kl: [3 / 4, roundedDown(Math.sqrt(2 * mu * level))],
+        kl: [3 / 4, safelyBelow(Math.sqrt(2 * mu * level))],
         minimizer: [],
         'nearest-minimizer': [],
       },

@@ -1,7 +1,7 @@
 /** A finite sum of non-convex PL functions, whose mean has a smaller PL constant than each of them. */
 
 import { scenario } from 'boundlab';
-import { list, planted, positive, real, record, roundedDown, roundedUp, separable, waves } from 'boundlab/functions';
+import { list, planted, positive, real, record, safelyAbove, safelyBelow, separable, waves } from 'boundlab/functions';
 
 /** An upper bound on -sin(t)/t, whose maximum is 0.21723... */
 const SINC_DEPTH = 0.2173;
@@ -24,8 +24,8 @@ export const wavyComponents = scenario({
     const facts = {
       'finite-sum': [start.length],
       interpolation: [],
-      'smooth@each': [roundedUp(2 * weight * (1 + height))],
-      'pl@each': [roundedDown((2 * weight * slope * slope) / (1 + height))],
+      'smooth@each': [safelyAbove(2 * weight * (1 + height))],
+      'pl@each': [safelyBelow((2 * weight * slope * slope) / (1 + height))],
       minimizer: [],
       'component-minima': [0],
     };

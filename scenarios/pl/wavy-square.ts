@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { wavySquare as link, positive, real, record, roundedDown, separable } from 'boundlab/functions';
+import { wavySquare as link, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
 
 /**
  * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.slow.ts, by a
@@ -28,7 +28,7 @@ export const wavySquare = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(link, [weight]),
-      facts: { smooth: [8 * weight], pl: [roundedDown(WAVY_MU * weight)], minimizer: [], 'nearest-minimizer': [] },
+      facts: { smooth: [8 * weight], pl: [safelyBelow(WAVY_MU * weight)], minimizer: [], 'nearest-minimizer': [] },
     };
   },
 });

@@ -7,7 +7,7 @@ import {
   real,
   record,
   rotated,
-  roundedDown,
+  safelyBelow,
   separable,
 } from 'boundlab/functions';
 import { REFLECTION } from '../formulas.js';
@@ -39,7 +39,7 @@ export const wavyValley = scenario({
       objective: rotated(separable(link, weights), normal),
       facts: {
         smooth: [8 * Math.max(...weights)],
-        pl: [roundedDown(WAVY_MU * Math.min(...weights))],
+        pl: [safelyBelow(WAVY_MU * Math.min(...weights))],
         minimizer: [],
         'nearest-minimizer': [],
       },

@@ -1,5 +1,5 @@
 /** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
-import { type Facts, type HalfLine, piecewiseQuadratic, roundedDown, roundedUp } from 'boundlab/functions';
+import { type Facts, type HalfLine, piecewiseQuadratic, safelyAbove, safelyBelow } from 'boundlab/functions';
 import type { Coefficients } from './coefficients.js';
 import { average, countComponents, type Group } from './families.js';
 import { normBound } from './terms.js';
@@ -35,11 +35,11 @@ function classFacts(coefficients: Coefficients, summands: readonly Summand[], ta
   const curvature = leastCurvature(sides);
   const facts: Record<string, number[]> = {};
   if (leastFactor > 0) {
-    if (curvature > 0) facts[`strongly-convex${target}`] = [roundedDown(leastFactor * curvature)];
+    if (curvature > 0) facts[`strongly-convex${target}`] = [safelyBelow(leastFactor * curvature)];
     if (curvature >= 0) facts[`convex${target}`] = [];
-    else facts[`weakly-convex${target}`] = [roundedUp(-largestFactor * curvature)];
+    else facts[`weakly-convex${target}`] = [safelyAbove(-largestFactor * curvature)];
   }
-  if (isSmooth(sides)) facts[`smooth${target}`] = [roundedUp(largestFactor * largestCurvature(sides))];
+  if (isSmooth(sides)) facts[`smooth${target}`] = [safelyAbove(largestFactor * largestCurvature(sides))];
   if (isLipschitz(sides))
     facts[`lipschitz${target}`] = [Math.max(...summands.map((summand) => gradientBound(coefficients, summand)))];
   return facts;
@@ -52,7 +52,7 @@ const gradientBound = (coefficients: Coefficients, summand: Summand, radii?: rea
 /** Bounds the partial derivatives of f, if the piece is Lipschitz. */
 export function largestPartial(coefficients: Coefficients): number {
   const mean = { weight: average(coefficients.groups, ({ weight }) => weight), tilt: 0 };
-  return roundedUp(partialBounds(coefficients, mean).reduce((a, b) => Math.max(a, b)));
+  return safelyAbove(partialBounds(coefficients, mean).reduce((a, b) => Math.max(a, b)));
 }
 
 function partialBounds({ sides, spectrum, term }: Coefficients, summand: Summand, radii?: readonly number[]): number[] {
@@ -71,7 +71,7 @@ function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
   const { sides, spectrum, groups, term } = coefficients;
   const facts = { ...classFacts(coefficients, groups, '@each') };
   facts['finite-sum'] = [countComponents(groups)];
-  facts['variance-at-minimizer'] = [roundedUp(average(groups, ({ tilt }) => (tilt + term.slope) ** 2))];
+  facts['variance-at-minimizer'] = [safelyAbove(average(groups, ({ tilt }) => (tilt + term.slope) ** 2))];
   if (term.radii)
     facts['lipschitz-components-on-set'] = [
       Math.max(...groups.map((group) => gradientBound(coefficients, group, term.radii))),
@@ -79,10 +79,10 @@ function sumFacts(coefficients: Coefficients, meanWeight: number): Facts {
   if (!isSmooth(sides)) return facts;
   const L = spectrum[0] * largestCurvature(sides);
   const meanSquare = average(groups, ({ weight }) => weight ** 2);
-  facts['mean-smooth'] = [roundedUp(L * average(groups, ({ weight }) => Math.abs(weight)))];
-  facts['mean-squared-smooth'] = [roundedUp(L * Math.sqrt(meanSquare))];
+  facts['mean-smooth'] = [safelyAbove(L * average(groups, ({ weight }) => Math.abs(weight)))];
+  facts['mean-squared-smooth'] = [safelyAbove(L * Math.sqrt(meanSquare))];
   // A nonnegative L-smooth function q satisfies |∇q|^2 <= 2*L*q, even if it is not convex.
-  if (term.facts.minimizer) facts['expected-smoothness'] = [roundedUp((L * meanSquare) / meanWeight)];
+  if (term.facts.minimizer) facts['expected-smoothness'] = [safelyAbove((L * meanSquare) / meanWeight)];
   return facts;
 }
 
@@ -98,7 +98,7 @@ function growthFacts({ sides, spectrum }: Coefficients, meanWeight: number): Fac
   const mu = Math.min(...bounds.map(({ secant, curvature }) => secant ** 2 / curvature));
   const gamma = Math.min(...bounds.map(({ secant, curvature }) => (2 * secant) / curvature));
   return {
-    pl: [roundedDown(meanWeight * spectrum[spectrum.length - 1] * mu)],
-    'quasar-convex': [Math.min(1, roundedDown(gamma))],
+    pl: [safelyBelow(meanWeight * spectrum[spectrum.length - 1] * mu)],
+    'quasar-convex': [Math.min(1, safelyBelow(gamma))],
   };
 }

@@ -1,5 +1,5 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
-import { count, type Facts, generatedAs, type InstanceGenerator, positive, roundedUp } from 'boundlab/functions';
+import { count, type Facts, generatedAs, type InstanceGenerator, positive, safelyAbove } from 'boundlab/functions';
 import { factor, spread } from '../large/sizes.js';
 import { type FieldName, type Instance, type Row, splitRatio } from './fields.js';
 
@@ -87,7 +87,7 @@ export const FAMILIES: Readonly<Record<string, Family>> = {
     varies: ['tilt'],
     onlyFor: ABOUT_COMPONENTS,
     groups: (instance) => tiltedGroups(instance, [1, 1]),
-    facts: (groups) => ({ dissimilarity: [roundedUp(average(groups, ({ tilt }) => tilt ** 2))] }),
+    facts: (groups) => ({ dissimilarity: [safelyAbove(average(groups, ({ tilt }) => tilt ** 2))] }),
   },
   weighted: {
     title: 'weighted and tilted components',

@@ -1,5 +1,5 @@
 /** The pieces of products: piecewise quadratic functions phi of one variable, with the global minimum phi(0) = 0. */
-import { type Facts, type HalfLine, roundedUp } from 'boundlab/functions';
+import { type Facts, type HalfLine, safelyAbove } from 'boundlab/functions';
 import type { FieldName, Row } from './fields.js';
 
 export interface Piece extends Row {
@@ -69,6 +69,6 @@ export const PIECES: Readonly<Record<string, Piece>> = {
     title: 'Kink with concave sides',
     fields: ['asymmetry', 'knot', 'tail'],
     // Rounding must not make the last slope negative.
-    side: (c, { knot, tail }) => ({ slope: roundedUp(c), knots: [knot / (1 + tail)], curvatures: [-c / knot, 0] }),
+    side: (c, { knot, tail }) => ({ slope: safelyAbove(c), knots: [knot / (1 + tail)], curvatures: [-c / knot, 0] }),
   },
 };

@@ -1,5 +1,5 @@
 /** The nonsmooth terms h of products, each with a slope s for which h(x) + s*x_1 has the minimum 0 at x*. */
-import { boxSet, type Facts, l1Norm, type Proximal, roundedUp, WHOLE_SPACE } from 'boundlab/functions';
+import { boxSet, type Facts, l1Norm, type Proximal, safelyAbove, WHOLE_SPACE } from 'boundlab/functions';
 import { initialPoint } from '../large/sizes.js';
 import { type Instance, type Row, unitLength } from './fields.js';
 
@@ -27,7 +27,7 @@ export interface Term extends Row {
 /** Bounds the Euclidean norm from above, allowing for one rounding error in each term of the sum. */
 export function normBound(vector: readonly number[]): number {
   const squares = vector.reduce((total, entry) => total + entry * entry, 0);
-  return roundedUp(Math.sqrt(squares * (1 + vector.length * Number.EPSILON)));
+  return safelyAbove(Math.sqrt(squares * (1 + vector.length * Number.EPSILON)));
 }
 
 const distanceFromKink = (instance: Instance): number => Math.max(0, instance.offset - 1) * unitLength(instance);
@@ -55,7 +55,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
         radii,
         facts: {
           constrained: [],
-          box: [roundedUp(widths.reduce((a, b) => Math.max(a, b)))],
+          box: [safelyAbove(widths.reduce((a, b) => Math.max(a, b)))],
           'bounded-set': [normBound(widths)],
           'feasible-radius': [normBound(radii)],
         },

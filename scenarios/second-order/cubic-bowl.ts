@@ -7,7 +7,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   smallest,
 } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
@@ -63,5 +63,5 @@ function radius(curvatures: readonly number[], M: number, start: readonly number
     if (least(middle) < level) low = middle;
     else high = middle;
   }
-  return roundedUp(high);
+  return safelyAbove(high);
 }

@@ -11,7 +11,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   sum,
   table,
 } from 'boundlab/functions';
@@ -69,7 +69,7 @@ export const cubicComponents = scenario({
         'hessian-lipschitz': [Math.max(...M)],
         'twice-differentiable': [],
         minimizer: [],
-        'variance-at-minimizer': [roundedUp(meanSquare(tilts))],
+        'variance-at-minimizer': [safelyAbove(meanSquare(tilts))],
       },
     };
   },

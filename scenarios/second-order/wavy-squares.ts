@@ -8,9 +8,9 @@ import {
   real,
   record,
   regularizedStep,
-  roundedDown,
-  roundedUp,
   type Scalar,
+  safelyAbove,
+  safelyBelow,
   separable,
   smallest,
   wavySquare,
@@ -43,9 +43,9 @@ export const wavySquares = scenario({
       leastCurvature: (A, x) => smallest(A, curvatures(A, x)),
       cubicStep: (A, x, g, M, out) => regularizedStep(A, curvatures(A, x), g, M, out),
       facts: {
-        pl: [roundedDown(WAVY_MU * Math.min(...weights))],
+        pl: [safelyBelow(WAVY_MU * Math.min(...weights))],
         minimizer: [],
-        'hessian-lipschitz': [roundedUp(12 * Math.max(...weights))],
+        'hessian-lipschitz': [safelyAbove(12 * Math.max(...weights))],
         regularizable: [],
       },
     };

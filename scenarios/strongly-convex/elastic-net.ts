@@ -9,7 +9,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   sum,
   sumOfSquares,
@@ -51,7 +51,7 @@ export const elasticNet = scenario({
       proximal: l1Norm(weight),
       facts: {
         'strongly-convex': [ridge],
-        smooth: [roundedUp(ridge + largestCurvature(rows))],
+        smooth: [safelyAbove(ridge + largestCurvature(rows))],
         composite: [],
       },
     };

@@ -6,8 +6,8 @@ import {
   list,
   real,
   record,
-  roundedDown,
-  roundedUp,
+  safelyAbove,
+  safelyBelow,
   shifted,
   smallestCurvature,
   sum,
@@ -17,7 +17,7 @@ import {
 } from 'boundlab/functions';
 
 /** Certified smallest eigenvalue of A^T A / n. */
-const smallestEigenvalueOf = (rows: readonly number[][]): number => roundedDown(smallestCurvature(rows) / rows.length);
+const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(smallestCurvature(rows) / rows.length);
 
 /**
  * `f(x) = |A*(x - center)|^2/(2*n) + residual` with at least as many `rows` n as unknowns. L and mu are the extreme eigenvalues
@@ -52,7 +52,7 @@ export const overdeterminedLeastSquares = scenario({
       hessian: sumOfSquaresHessian(rows, share),
       facts: {
         'strongly-convex': [smallestEigenvalueOf(rows)],
-        smooth: [roundedUp(largestCurvature(rows) / rows.length)],
+        smooth: [safelyAbove(largestCurvature(rows) / rows.length)],
         minimizer: [],
         quadratic: [],
       },

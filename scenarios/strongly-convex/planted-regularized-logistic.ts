@@ -7,7 +7,7 @@ import {
   positive,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   shifted,
   sum,
   table,
@@ -46,7 +46,7 @@ export const plantedRegularizedLogistic = scenario({
       objective: shifted(sum([loss, penalty]), center),
       facts: {
         'strongly-convex': [ridge],
-        smooth: [roundedUp(ridge + largestCurvature(rows, share))],
+        smooth: [safelyAbove(ridge + largestCurvature(rows, share))],
         minimizer: [],
         coordinates: [center.length],
       },

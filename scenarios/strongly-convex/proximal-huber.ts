@@ -4,7 +4,18 @@
  */
 
 import { scenario } from 'boundlab';
-import { boxCorner, boxSet, huberLink, linear, list, positive, real, record, roundedUp, sum } from 'boundlab/functions';
+import {
+  boxCorner,
+  boxSet,
+  huberLink,
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  safelyAbove,
+  sum,
+} from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 import { twoCurvatures } from '../pl/rotated.js';
 
@@ -25,7 +36,7 @@ export const huberOnBox = scenario({
   ),
   build({ mu, kink, side, slope, start }) {
     const constant = (value: number): number[] => start.map(() => value);
-    const diameter = roundedUp(side * Math.sqrt(start.length));
+    const diameter = safelyAbove(side * Math.sqrt(start.length));
     return {
       dim: start.length,
       start: start.map((position) => side * position),
@@ -36,7 +47,7 @@ export const huberOnBox = scenario({
       linearMinimizer: boxCorner(constant(0), constant(side)),
       facts: {
         'strongly-convex': [mu],
-        smooth: [roundedUp(1 + mu)],
+        smooth: [safelyAbove(1 + mu)],
         constrained: [],
         box: [side],
         'bounded-set': [diameter],
@@ -72,6 +83,6 @@ export const proximableHuber = scenario({
       for (const [i, entry] of Array.from(x).entries())
         out[i] = A.div(A.sub(entry, A.mul(step, slope(A.div(entry, A.add(ridge, step))))), ridge);
     },
-    facts: { 'strongly-convex': [mu], smooth: [roundedUp(1 + mu)], minimizer: [], proximable: [] },
+    facts: { 'strongly-convex': [mu], smooth: [safelyAbove(1 + mu)], minimizer: [], proximable: [] },
   }),
 });

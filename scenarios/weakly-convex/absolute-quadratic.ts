@@ -8,8 +8,8 @@ import {
   positive,
   real,
   record,
-  roundedUp,
   type Scalar,
+  safelyAbove,
   separable,
 } from 'boundlab/functions';
 
@@ -50,7 +50,7 @@ export const absoluteQuadratic = scenario({
         }),
       facts: {
         'weakly-convex': [2 * Math.max(...weights)],
-        'lipschitz@set': [roundedUp(2 * side * lengthOf(weights))],
+        'lipschitz@set': [safelyAbove(2 * side * lengthOf(weights))],
         constrained: [],
         proximable: [],
       },

@@ -9,8 +9,8 @@ import {
   positive,
   real,
   record,
-  roundedUp,
   type Scalar,
+  safelyAbove,
   separable,
   separableFlow,
 } from 'boundlab/functions';
@@ -46,7 +46,7 @@ export const minimaxConcavePenalty = scenario({
         weights.forEach((weight, i) => (out[i] = firmThreshold(A, x[i], A.mul(A.of(weight), step), A.of(width)))),
       flow: separableFlow(weights.map((weight) => penaltyFlow(weight, width))),
       facts: {
-        'weakly-convex': [roundedUp(Math.max(...weights) / width)],
+        'weakly-convex': [safelyAbove(Math.max(...weights) / width)],
         lipschitz: [lengthOf(weights)],
         minimizer: [],
         constrained: [],

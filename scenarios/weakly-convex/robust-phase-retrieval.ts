@@ -8,7 +8,7 @@ import {
   phaseRetrieval,
   real,
   record,
-  roundedUp,
+  safelyAbove,
   table,
 } from 'boundlab/functions';
 
@@ -58,8 +58,8 @@ export const robustPhaseRetrieval = scenario({
         ends,
       ),
       facts: {
-        'weakly-convex': [roundedUp(rho)],
-        'lipschitz@set': [roundedUp(2 * Math.sqrt(signal.length) * SIDE * squares)],
+        'weakly-convex': [safelyAbove(rho)],
+        'lipschitz@set': [safelyAbove(2 * Math.sqrt(signal.length) * SIDE * squares)],
         constrained: [],
       },
     };

@@ -42,17 +42,17 @@ export function smallestCurvature(rows: Rows, weights?: readonly number[]): numb
   return smallestEigenvalue(matrix) - formationError(rows, matrix);
 }
 
-/** Increases a positive upper bound enough to cover the rounding errors of a few operations. */
-export function roundedUp(x: number): number {
+/** Increases a positive upper bound enough to cover the rounding errors of a short sum. `roundedUp` has an eighth of this margin. */
+export function safelyAbove(x: number): number {
   return x * (1 + 32 * Number.EPSILON);
 }
 
 /** Decreases a positive lower bound in the same way. */
-export function roundedDown(x: number): number {
+export function safelyBelow(x: number): number {
   return x * (1 - 32 * Number.EPSILON);
 }
 
 /** Returns an upper bound on the Euclidean norm of x. */
 export function lengthOf(x: readonly number[]): number {
-  return roundedUp(Math.hypot(...x));
+  return safelyAbove(Math.hypot(...x));
 }

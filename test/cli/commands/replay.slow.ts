@@ -124,7 +124,7 @@ describe('a saved counterexample', () => {
     expect(verdict).toMatchObject({
       verdict: 'violated',
       stages: { randomTests: 'holds', search: 'not-applicable', worstCase: 'violated' },
-      counterexample: { scenario: 'interpolants/smooth-strongly-convex-interpolant', digits: 60 },
+      counterexample: { scenario: 'worst/smooth-strongly-convex-interpolant', digits: 60 },
     });
     const { measured, bound } = verdict.counterexample!;
     expect(Number(measured) / Number(bound)).toBeGreaterThan(1.01);

@@ -74,7 +74,7 @@ export function interpolantOf(
 }
 
 function at(name: string, instance: object): NamedInstance {
-  return { scenario: `interpolants/${name}`, instance };
+  return { scenario: `worst/${name}`, instance };
 }
 
 function conditionsOf({ chosen: { of, conditions } }: UnknownFunction): UnknownFunction['chosen']['conditions'] {

@@ -24,7 +24,7 @@ export function operatorInterpolantOf(
   const { scenario, constant, image } = nonexpansive;
   const points = found(operator).filter(({ x }) => x.some((xj) => xj !== 0));
   return {
-    scenario: `interpolants/${scenario}`,
+    scenario: `worst/${scenario}`,
     instance: {
       ...(constant === undefined ? {} : { constant }),
       points: points.map(({ x }) => x),

@@ -53,7 +53,7 @@ export interface WorstFunction {
    */
   readonly simulated: number;
   readonly start: readonly number[];
-  /** The scenario, such as 'interpolants/smooth-convex-interpolant', with the noise if components are sampled. */
+  /** The scenario, such as 'worst/smooth-convex-interpolant', with the noise if components are sampled. */
   readonly scenario: string;
   /** The function as a test case. It is missing if the worst case also chooses stored points or oracle errors. */
   readonly trial?: TestCase;

@@ -53,7 +53,7 @@ describe('the worst-case function', () => {
     const { worstFunction } = worstCase(underTest, { horizon: 5 }, { construct: true });
     // The Huber function of Drori & Teboulle 2014, whose slope is 1/11 beyond a kink there: 1 - 1/11 = 0.9091.
     expect(worstFunction!.trial!.instance.objective).toEqual({
-      scenario: 'interpolants/smooth-convex-interpolant',
+      scenario: 'worst/smooth-convex-interpolant',
       instance: { L: 1, anchors: [[0.9091]], heights: [expect.closeTo(0.0826, 4)], start: [1] },
     });
     expect(worstFunction!.replay).toMatch(
