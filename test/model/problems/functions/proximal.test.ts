@@ -15,7 +15,8 @@ const number = fc.double({ min: -5, max: 5, noNaN: true });
 
 /** A proximal step in one variable, in float64 and in 60 digits. */
 function steps(prox: Proximal['prox'], x: number, step: number): [number, number] {
-  const [fast, exact] = [[0], [A.of(0)]] as [number[], Scalar[]];
+  const fast = [0];
+  const exact = [A.of(0)];
   prox(floatField, [x] as unknown as Scalar[], floatField.of(step), fast as unknown as Scalar[]);
   prox(A, [A.of(x)], A.of(step), exact);
   return [fast[0], A.toNumber(exact[0])];
