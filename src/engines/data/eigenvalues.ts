@@ -4,6 +4,7 @@
  * An estimate t is verified by a Cholesky factorization of t I - G or G - t I. Forming a Gram matrix from m terms changes
  * its entry (j, k) by at most gamma(m) sqrt(G_jj G_kk). A factorization of order d that succeeds is exact for a matrix that
  * differs in the same way, with m = d + 1. Such a difference lies between -d gamma diag(G) and d gamma diag(G).
+ * A `Gram` has the lower triangle of G in `lower`, and m in `terms`.
  *
  * @see Higham, Accuracy and Stability of Numerical Algorithms (2002), chapters 3 and 10; Rump, Verification of positive
  *   definiteness, BIT 46 (2006).
@@ -45,20 +46,27 @@ export function lanczos(apply: LinearMap, dim: number, steps: number): number {
     if (!Number.isFinite(alpha)) break;
     plainKernels.addScaled(next, -alpha, v);
     plainKernels.addScaled(next, -beta, previous);
-    [previous, v, beta] = [v, next, norm(next)];
+    previous = v;
+    v = next;
+    beta = norm(next);
     alphas.push(alpha);
     betas.push(beta);
   }
-  const entry = (i: number, j: number): number =>
-    i === j ? alphas[i] : Math.abs(i - j) === 1 ? betas[Math.min(i, j)] : 0;
-  return alphas.length === 0 ? 0 : realEigenvalues(alphas.map((_, i) => alphas.map((_, j) => entry(i, j)))).at(-1)!;
+  if (alphas.length === 0) return 0;
+  const entry = (i: number, j: number): number => {
+    if (i === j) return alphas[i];
+    return Math.abs(i - j) === 1 ? betas[Math.min(i, j)] : 0;
+  };
+  const tridiagonal = alphas.map((_, i) => alphas.map((_, j) => entry(i, j)));
+  return realEigenvalues(tridiagonal).at(-1)!;
 }
 
 /** Factorizes `factor` times G with a new diagonal. Returns the inverse map, or undefined if a pivot is not positive. */
 export function factorize({ lower }: Gram, factor: number, diagonal: (entry: number) => number): LinearMap | undefined {
   const entry = (j: number, k: number): number =>
     j === k ? diagonal(lower[j][j]) : factor * lower[Math.max(j, k)][Math.min(j, k)];
-  const cholesky = new CholeskyDecomposition(new Matrix(lower.map((_, j) => lower.map((_, k) => entry(j, k)))));
+  const rows = lower.map((_, j) => lower.map((_, k) => entry(j, k)));
+  const cholesky = new CholeskyDecomposition(new Matrix(rows));
   if (!cholesky.isPositiveDefinite()) return undefined;
   return (v) => Float64Array.from(cholesky.solve(Matrix.columnVector([...v])).to1DArray());
 }
@@ -78,23 +86,25 @@ const margin = ({ lower, terms }: Gram): number => lower.length * gamma(terms + 
 /** Relative distances from an estimate at which verification is tried. */
 const SLACKS = [1e-12, 1e-9, 1e-6, 1e-3, 0.1, 0.9];
 const LANCZOS_STEPS = 80;
+const POWER_STEPS = 40;
 
 /** Returns an upper bound on the largest eigenvalue of the exact Gram matrix. */
 export function certifyLargest(gram: Gram): number {
   const { lower } = gram;
   const estimate = lanczos((v) => multiply(gram, v), lower.length, LANCZOS_STEPS);
-  const verified = SLACKS.map((slack) => estimate * (1 + slack)).find((t) => factorize(gram, -1, (entry) => t - entry));
+  const candidates = SLACKS.map((slack) => estimate * (1 + slack));
+  const verified = candidates.find((t) => factorize(gram, -1, (entry) => t - entry));
   const trace = lower.reduce((sum, row, j) => sum + row[j], 0);
   return roundUp((verified ?? trace) * (1 + margin(gram)));
 }
 
 /** Returns a lower bound on the smallest eigenvalue of the exact Gram matrix; 0 if the matrix may be singular. */
 export function certifySmallest(gram: Gram): number {
-  const shifted = (t: number) => factorize(gram, 1, (entry) => entry * (1 - margin(gram)) - UNDERFLOW - t);
-  const inverse = shifted(0);
+  const factorizeShifted = (t: number) => factorize(gram, 1, (entry) => entry * (1 - margin(gram)) - UNDERFLOW - t);
+  const inverse = factorizeShifted(0);
   if (!inverse) return 0;
   const estimate = 1 / lanczos(inverse, gram.lower.length, LANCZOS_STEPS);
-  return SLACKS.map((slack) => estimate * (1 - slack)).find(shifted) ?? 0;
+  return SLACKS.map((slack) => estimate * (1 - slack)).find(factorizeShifted) ?? 0;
 }
 
 /**
@@ -106,11 +116,12 @@ export function certifyLargestByMagnitudes(matrix: DataMatrix, weights: Float64A
   const magnitudes = { ...matrix, values: matrix.values.map(Math.abs) };
   let v: Float64Array = new Float64Array(matrix.columns).fill(1);
   let bound = Number.POSITIVE_INFINITY;
-  for (let step = 0; step < 40; step++) {
+  for (let step = 0; step < POWER_STEPS; step++) {
     const image = gramProduct(magnitudes, weights, v);
     const ratio = image.reduce((largest, entry, j) => Math.max(largest, entry / v[j]), 0);
     if (ratio === 0) break;
     bound = Math.min(bound, ratio);
+    // The floor keeps v positive. Dividing by v then magnifies an error from underflow by at most 1e30.
     v = image.map((entry) => Math.max(entry / ratio, 1e-30));
   }
   return roundUp(Number.isFinite(bound) ? bound : 0, matrix.rows + matrix.columns) + 1e30 * UNDERFLOW;

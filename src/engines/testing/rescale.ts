@@ -52,36 +52,39 @@ export function testUnits(
  */
 export function checkRescaling(underTest: TheoremUnderTest, testCases: readonly TestCase[]): string | undefined {
   const { theorem, id } = underTest;
-  if (theorem.observe) return 'the rescaling test needs an objective; the units of the formulas were checked';
+  const isComputation = Boolean(theorem.observe);
+  if (isComputation) return 'the rescaling test needs an objective; the units of the formulas were checked';
   if (theorem.problem) return 'the theorem is about one explicit function, which has no units';
   if (theorem.method?.outside)
     return 'an external program may have its own constants; the units of the formulas were checked';
-  const symbols = symbolDimensions(underTest);
+  const dimensions = symbolDimensions(underTest);
   for (const testCase of testCases) {
     const { instance, parameters } = testCase;
     const scaledTestCase: TestCase = {
-      instance: { ...instance, overrides: instance.overrides && scaledValues(instance.overrides, symbols) },
-      parameters: scaledValues(parameters, symbols),
+      instance: { ...instance, overrides: instance.overrides && scaledValues(instance.overrides, dimensions) },
+      parameters: scaledValues(parameters, dimensions),
     };
+    // The first supported mode is used. 'float64 moments' computes expectations without sampling.
     const modes = theorem.claims.some(({ quantifier }) => quantifier.kind === 'in-expectation')
       ? (['float64 moments', 'float64'] as const)
       : (['float64'] as const);
     for (const mode of modes) {
       const streams = () => seededStreams('rescale', id);
-      const plain = catchUnsupported(() => prepare(underTest, testCase, mode).run(streams()));
+      const original = catchUnsupported(() => prepare(underTest, testCase, mode).run(streams()));
       const scaled = catchUnsupported(() =>
-        prepare(underTest, scaledTestCase, mode, (setup) => scaledSetup(underTest, setup, symbols)).run(streams()),
+        prepare(underTest, scaledTestCase, mode, (setup) => scaledSetup(underTest, setup, dimensions)).run(streams()),
       );
-      if (plain instanceof Error || scaled instanceof Error) continue;
-      compareRatios(underTest, plain, scaled);
+      if (original instanceof Error || scaled instanceof Error) continue;
+      compareRatios(underTest, original, scaled);
       break;
     }
   }
   return undefined;
 }
 
-function factor(text: string): number {
-  return scaleOf(dimension(text), RESCALING.value, RESCALING.length);
+/** Returns the factor by which the rescaling multiplies a quantity with a given unit. */
+function scaleFactor(unit: string): number {
+  return scaleOf(dimension(unit), RESCALING.value, RESCALING.length);
 }
 
 /** Values of symbols, each scaled by its dimension. */
@@ -90,34 +93,37 @@ function scaledValues(
   dimensions: Readonly<Record<string, string>>,
 ): Record<string, number> {
   return Object.fromEntries(
-    Object.entries(values).map(([symbol, value]) => [symbol, value * factor(dimensions[symbol] ?? '1')]),
+    Object.entries(values).map(([symbol, value]) => [symbol, value * scaleFactor(dimensions[symbol] ?? '1')]),
   );
 }
 
+/** A run has its arithmetic `A`, `rows` of measurements, and a `scope` with the values of constants and parameters. */
 type Run = ReturnType<ReturnType<typeof prepare>['run']>;
 
-function compareRatios(underTest: TheoremUnderTest, plain: Run, scaled: Run): void {
+function compareRatios(underTest: TheoremUnderTest, original: Run, scaled: Run): void {
   const { theorem, id } = underTest;
   for (const claim of theorem.claims) {
     if (claim.is === '<=>') continue;
-    const test = comparer(claim, plain.A, `theorem ${id}`, { measured: measuredSymbols(underTest) });
-    plain.rows.forEach((measurements, index) => {
-      const here = rowScope(plain.scope, measurements, plain.A);
-      const there = rowScope(scaled.scope, scaled.rows[index], scaled.A);
-      if (!test.applies(here)) return;
-      const [a, b] = [here, there].map((scope, i) => {
-        const roundingErrors = [plain, scaled][i].roundingErrors[index] ?? {};
-        return test.compare(test.left(scope), test.right(scope), scope, test.floor(roundingErrors));
-      });
-      if (claim.is === '=' || [a, b].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined')) return;
-      if (
-        a.ratio === b.ratio ||
-        Math.abs(a.ratio - b.ratio) <= FLOAT_SLACK * 1e3 * Math.max(a.ratio, b.ratio, UNDERFLOW)
-      )
-        return;
+    const test = comparer(claim, original.A, `theorem ${id}`, { measured: measuredSymbols(underTest) });
+    original.rows.forEach((measurements, index) => {
+      const originalScope = rowScope(original.scope, measurements, original.A);
+      const scaledScope = rowScope(scaled.scope, scaled.rows[index], scaled.A);
+      if (!test.applies(originalScope)) return;
+      const compareSides = (run: Run, scope: typeof originalScope) => {
+        const left = test.left(scope);
+        const right = test.right(scope);
+        const roundingError = test.floor(run.roundingErrors[index] ?? {});
+        return test.compare(left, right, scope, roundingError);
+      };
+      const before = compareSides(original, originalScope);
+      const after = compareSides(scaled, scaledScope);
+      const lacksRatio = [before, after].some(({ outcome }) => outcome === 'skipped' || outcome === 'undefined');
+      if (claim.is === '=' || lacksRatio) return;
+      const tolerance = FLOAT_SLACK * 1e3 * Math.max(before.ratio, after.ratio, UNDERFLOW);
+      if (before.ratio === after.ratio || Math.abs(before.ratio - after.ratio) <= tolerance) return;
       throw new UnitError({
         where: `theorem ${id}, dimensions`,
-        problem: `measured/bound changes from ${a.ratio} to ${b.ratio} when f and x are rescaled, at ${JSON.stringify(measurements.k ?? index)}`,
+        problem: `measured/bound changes from ${before.ratio} to ${after.ratio} when f and x are rescaled, at ${JSON.stringify(measurements.k ?? index)}`,
         advice: 'The method or the claim depends on the scale of f or x, or a symbol does not have its declared unit.',
       });
     });
@@ -128,15 +134,16 @@ function compareRatios(underTest: TheoremUnderTest, plain: Run, scaled: Run): vo
 function scaledSetup(
   { library }: TheoremUnderTest,
   setup: ProblemSetup,
-  symbols: Readonly<Record<string, string>>,
+  dimensions: Readonly<Record<string, string>>,
 ): ProblemSetup {
+  // A fact is keyed by its formula if the theorem has it `written` out, and otherwise by 'name' or 'name@function'.
   const definitionOf = (fact: string) =>
     setup.written?.[fact] ? conditionAssumption(fact) : library.assumptions[fact.split('@')[0]];
   const facts = (old: Problem['facts']): Problem['facts'] =>
     Object.fromEntries(
       Object.entries(old).map(([fact, values]) => [
         fact,
-        values.map((value, i) => value * factor(definitionOf(fact)?.constants?.[i]?.dimension ?? '1')),
+        values.map((value, i) => value * scaleFactor(definitionOf(fact)?.constants?.[i]?.dimension ?? '1')),
       ]),
     );
   const { objective, noise } = setup;
@@ -146,12 +153,12 @@ function scaledSetup(
     objective: objective && {
       ...transformedProblem(objective, RESCALING),
       facts: facts(objective.facts),
-      constants: scaledValues(objective.constants ?? {}, symbols),
+      constants: scaledValues(objective.constants ?? {}, dimensions),
     },
     noise: noise && {
       ...transformedNoise(noise, RESCALING),
       facts: facts(noise.facts),
-      constants: scaledValues(noise.constants ?? {}, symbols),
+      constants: scaledValues(noise.constants ?? {}, dimensions),
     },
   };
 }

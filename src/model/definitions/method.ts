@@ -8,20 +8,22 @@ import type { CheckedRule } from '../../language/check/updateRule.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { MethodContext, MethodParameters, OutsideMethod, ParameterKinds, Step, Views } from './methodContext.js';
 
+/** The values that `init` receives. The kind of each parameter determines its type. */
 type Given<P extends MethodParameters> = { readonly [K in keyof P]: ParameterKinds[P[K][0]] };
 
 /**
  * A method, written once for all back ends. `init` allocates its state and returns the step function, which updates the
- * iterate in place from x_k to x_{k+1}, for k = 0, 1, ...
+ * iterate in place from x_k to x_{k+1}, for k = 0, 1, ... It may also return views: the parts of its state that
+ * claims can read, such as an average of the iterates.
  */
 export interface Method<P extends MethodParameters = MethodParameters> {
-  /** The checked update rule, if the method is written as one. */
+  /** The parsed and type-checked update rule, if the method is written as one. */
   readonly checked?: CheckedRule;
   /** Whether it stands for a differential equation, which only `latex` shows. */
   readonly isFlow?: boolean;
-  /** For a method in code: the views that claims may refer to, such as { x_i: 'family', 'd-': 'vector' }. */
+  /** For a method in code: its views, such as { x_i: 'family', 'd-': 'vector' }. 'd-' is d of the previous iteration. */
   readonly variables?: Readonly<Record<string, VariableKind>>;
-  /** The source text of the update rule or the system. */
+  /** The source text of the update rule or the system of indexed equations. */
   readonly rule?: string;
   /** The default formulas that were given with that text. */
   readonly defaults?: Readonly<Record<string, string>>;
@@ -30,6 +32,7 @@ export interface Method<P extends MethodParameters = MethodParameters> {
   readonly title: string;
   /** One iteration in LaTeX. */
   readonly latex: string;
+  /** The pair [kind, default symbol] of each parameter, such as { eta: ['schedule', 'eta'] }. */
   readonly parameters: P;
   init(context: MethodContext, parameters: Given<P>): Step | { step: Step; views: Views };
 }
@@ -60,6 +63,7 @@ export const bindMethod = (method: Method, formulas: Readonly<Record<string, str
   ),
 });
 
+/** A method that can also be called with formulas for its parameters. */
 export type Tunable<P> = Method & ((formulas: { readonly [K in keyof P]?: string | number }) => ConfiguredMethod);
 
 /** A method, or just its update rule, which then also serves as its title. */
@@ -73,12 +77,13 @@ export function expectParameters(
   const names = Object.keys(parameters);
   const unknown = Object.keys(formulas).find((name) => !names.includes(name));
   if (unknown === undefined) return;
-  const own = names.find((name) => parameters[name][1] === unknown);
+  // The user may have written a parameter's default symbol in place of its name.
+  const intended = names.find((name) => parameters[name][1] === unknown);
   throw new DefinitionError({
     where: `method ${title}`,
     problem: `the method has no parameter "${unknown}"`,
-    advice: own
-      ? `Did you mean "${own}"?`
+    advice: intended
+      ? `Did you mean "${intended}"?`
       : didYouMean(unknown, names).trim() || `Its parameters are: ${names.join(', ') || 'none'}.`,
   });
 }

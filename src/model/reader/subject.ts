@@ -4,6 +4,9 @@
  * The engines (testing, performance estimation and proofs) read only scalar formulas. So each kind of subject replaces
  * the other parts of a formula, such as |x - x*|, by variables whose values are observed in a test. Each kind also has
  * its own scope of names.
+ *
+ * The `axes` of a variable are its indices. The time axis is the iteration, and `NOW` is the counter k.
+ * `keyOf` returns the same text for equal expressions.
  */
 
 import type { CheckedClaim } from '../../language/check/claim.js';
@@ -58,22 +61,24 @@ export function definitionFinder(
   { variables }: Definitions,
   prepare: (expr: Expr) => Expr,
 ): (part: Expr) => Expr | undefined {
-  const values = variables
+  const expansions = variables
     .filter(({ type, axes }) => type.kind === 'scalar' && axes.every(({ isTime }) => isTime))
     .map((variable) => reference(variable, hasTime(variable) ? [NOW] : []))
-    .map((use) => [prepare(use), use] as const);
+    .map((symbol) => ({ symbol, value: prepare(symbol) }));
   const isAbbreviation = (value: Expr): boolean =>
     value.op !== 'literal' &&
     value.op !== 'variable' &&
     subexpressions(value).every((part) => isScalar(part) && part.op !== 'oracle' && part.op !== 'reduce');
-  const uses = new Map(values.flatMap(([value, use]) => (isAbbreviation(value) ? [[keyOf(value), use]] : [])));
-  return (part) => uses.get(keyOf(part));
+  const symbolsByValue = new Map<string, Expr>();
+  for (const { symbol, value } of expansions) if (isAbbreviation(value)) symbolsByValue.set(keyOf(value), symbol);
+  return (part) => symbolsByValue.get(keyOf(part));
 }
 
 /** Checks a scalar formula. */
 export const checkScalar = (subject: Pick<TheoremSubject, 'scope' | 'prepare'>, source: Source): Expr =>
   expectScalar(subject.prepare(subject.scope.check(parseExpression(source))));
 
+/** Parses the left side of each definition in a theorem's `where`. */
 export const parsedDefinitions = (where: DefinitionNodes, at: FieldName): ParsedDefinition[] =>
   Object.entries(where).map(([key, value]) => ({
     key: parseExpression({ text: key, where: at(`where.${key}`) }),
@@ -86,19 +91,20 @@ export const familyNames = (definitions: readonly ParsedDefinition[]): string[] 
 
 /** Returns the equations of each definition, for the report. */
 export function definingLines({ names, variables, functions }: Definitions): Theorem['definitions'] {
-  const byName = new Map<string, readonly DefiningLine[]>([
-    ...variables.map(
-      (variable) => [variable.name, variable.equations!.map((equation) => definingLine(variable, equation))] as const,
-    ),
-    ...[...functions.values()].map((callee) => {
-      const args = [...callee.indices, ...callee.parameters].map((variable) => reference(variable));
-      const target: Expr = { op: 'call', callee, args, type: callee.body.type, span: callee.body.span };
-      return [callee.name, [{ target, value: callee.body }]] as const;
-    }),
-  ]);
+  const byName = new Map<string, readonly DefiningLine[]>();
+  for (const defined of variables) {
+    const lines = defined.equations!.map((equation) => definingLine(defined, equation));
+    byName.set(defined.name, lines);
+  }
+  for (const callee of functions.values()) {
+    const args = [...callee.indices, ...callee.parameters].map((variable) => reference(variable));
+    const target: Expr = { op: 'call', callee, args, type: callee.body.type, span: callee.body.span };
+    byName.set(callee.name, [{ target, value: callee.body }]);
+  }
   return Object.fromEntries(names.flatMap((name) => (byName.has(name) ? [[name, byName.get(name)!]] : [])));
 }
 
+/** Rebuilds the left side of an equation from its subscripts: `a_0`, `a_{k+1}`, or `p_{i<=n}` if a size was declared. */
 function definingLine(defined: Variable, { pattern, value }: Equation): DefiningLine {
   const indices = pattern.map((subscript, axis) => {
     if (typeof subscript === 'number') return literal(subscript);

@@ -3,7 +3,8 @@
  *
  * A hypothesis is the range for which the theorem is claimed, and may be unbounded, such as '(0, inf)'. A test range is
  * the bounded part of it that tests draw from. Both are called rules, as is a formula or a set of choices. The horizon
- * T is the number of iterations.
+ * T is the number of iterations. A table is a Cartesian power such as '[0, 1]^(n x d)': `item` is the rule of one entry,
+ * and `lengths` has n and d.
  */
 
 import { DefinitionError } from '../../common/errors.js';
@@ -19,6 +20,7 @@ export const DEFAULT_HORIZON = 40;
 
 /** Parses a range of horizons: '40', '1..40', '[1, 40]' or '2..inf'. */
 export function parseHorizons(text: string | number, where: string): [number, number] {
+  // Matches a range without an upper end: '2..inf' or '[2, inf)'.
   const [, low] = /^\s*\[?\s*(\d+)\s*(?:\.\.|,)\s*(?:inf|∞)\s*\)?\s*$/.exec(String(text)) ?? [];
   if (low) return [Number(low), Number.POSITIVE_INFINITY];
   const range = integerRange(String(text));
@@ -63,12 +65,12 @@ export function withDefaultRanges(
   testRanges: Rules | undefined,
   hasHorizon: boolean,
 ): Rules | undefined {
-  const open = Object.entries(hypotheses).filter(
+  const unbounded = Object.entries(hypotheses).filter(
     ([name, range]) => isUnbounded(range) && testRanges?.[name] === undefined && !(name === 'T' && hasHorizon),
   );
-  return open.length === 0
-    ? testRanges
-    : { ...testRanges, ...Object.fromEntries(open.map(([name, range]) => [name, defaultRange(String(range), name)])) };
+  if (unbounded.length === 0) return testRanges;
+  const defaults = unbounded.map(([name, range]) => [name, defaultRange(String(range), name)]);
+  return { ...testRanges, ...Object.fromEntries(defaults) };
 }
 
 /**
@@ -79,16 +81,19 @@ function defaultRange(hypothesis: string, where: string): string {
   const { item, lengths } = tableOf(hypothesis);
   const rule = ruleOf(item, where);
   if (rule.kind !== 'range') return hypothesis;
-  const { low, high, open, isInteger: whole } = rule;
-  const from = open.low ? '(' : '[';
-  const to = open.high ? ')' : ']';
+  const { low, high, open, isInteger } = rule;
+  const leftBracket = open.low ? '(' : '[';
+  const rightBracket = open.high ? ')' : ']';
   const table = lengths.length > 0 ? `^(${lengths.join(' x ')})` : '';
-  if (whole) return `${low}..${Number(low) + 3}${table}`;
-  if (low === '-inf') return (high === 'inf' ? '[-4, 4]' : `[${high} - 4, ${high}${to}`) + table;
-  if (Number(low) === 0) return (open.low && !table ? '[0.01, 100]' : `${from}0, 4]`) + table;
-  return `${from}${low}, ${Number.isNaN(Number(low)) ? `${low} + 9*abs(${low})` : Number(low) + 9 * Math.abs(Number(low))}]${table}`;
+  if (isInteger) return `${low}..${Number(low) + 3}${table}`;
+  if (low === '-inf') return (high === 'inf' ? '[-4, 4]' : `[${high} - 4, ${high}${rightBracket}`) + table;
+  if (Number(low) === 0) return (open.low && !table ? '[0.01, 100]' : `${leftBracket}0, 4]`) + table;
+  const start = Number(low);
+  const end = Number.isNaN(start) ? `${low} + 9*abs(${low})` : start + 9 * Math.abs(start);
+  return `${leftBracket}${low}, ${end}]${table}`;
 }
 
+/** Tests whether a range ends at inf or starts at -inf. */
 const isUnbounded = (range: string | number): boolean =>
   /(\.\.|,)\s*\+?(inf\b|∞)|^\s*[([]\s*-(inf\b|∞)/.test(String(range));
 
@@ -106,6 +111,7 @@ function exceeds(range: string, hypothesis: string, where: string): boolean {
   const inner = ruleOf(tested.item, where);
   const outer = ruleOf(claimed.item, where);
   if (outer.kind === 'formula') return true;
+  /** Evaluates a formula, or returns NaN if it is not a known number. */
   const constant = (text: string): number => {
     const formula = checkNumbers(parseExpression({ text, where }));
     return formula && freeSymbols(formula).length === 0 ? numberOf(text, where) : Number.NaN;

@@ -30,7 +30,7 @@ export const pathWeight = (A: Field, { outcomes, factors }: PathProbability): Sc
 /** The number of random paths from which the number of paths is estimated. */
 const PROBES = 64;
 /** The enumeration is abandoned if the estimate exceeds the limit by this factor. */
-const FACTOR = 4;
+const SAFETY_FACTOR = 4;
 
 /**
  * Visits every path of a run whose randomness consists of finite choices, with its probability.
@@ -38,7 +38,7 @@ const FACTOR = 4;
  * The state of a run cannot be cloned, so each path is replayed from the start. The choices are counted through like an
  * odometer, which gets a new wheel whenever the run makes a further choice.
  *
- * @param random - If given, it is used to estimate the number of paths as soon as two differ in length. `run` must then
+ * @param random - If given, it is used to estimate the number of paths once the tree proves uneven. `run` must then
  * have no side effects other than what `visit` reads.
  * @throws {@link MissingOracleError} if the run samples a continuous variable.
  * @throws {@link TooManyPaths} if it has more than `limit` paths.
@@ -50,33 +50,36 @@ export function enumeratePaths(
   random?: Stream,
 ): void {
   const wheels: Wheel[] = [];
-  let first: number | undefined;
+  let firstEstimate: number | undefined;
   for (let paths = 0; ; paths++) {
     if (paths >= limit) throw tooMany(limit);
-    // The length of the first path already shows if there are too many.
-    const odometer = new Odometer(wheels, undefined, first === undefined ? limit : undefined);
+    // The estimate from the first path must already be within the limit.
+    const odometer = new Odometer(wheels, undefined, firstEstimate === undefined ? limit : undefined);
     run(odometer);
     wheels.length = odometer.used;
-    const count = product(wheels);
-    first ??= count;
+    const estimate = estimatePathCount(wheels);
+    firstEstimate ??= estimate;
     visit({ outcomes: odometer.outcomes, factors: odometer.factors });
+    // Advance the odometer: drop the trailing wheels that are at their last choice, and turn the one before them.
     while (wheels.length > 0 && wheels.at(-1)!.choice === wheels.at(-1)!.arity - 1) wheels.pop();
     if (wheels.length === 0) return;
     wheels.at(-1)!.choice++;
-    if (random && count !== first) {
+    if (random && estimate !== firstEstimate) {
       expectFewer(limit, run, random);
       random = undefined;
     }
   }
 }
 
+/** One random choice on a path, among `arity` alternatives. */
 interface Wheel {
   readonly arity: number;
   choice: number;
   probabilities?: readonly Scalar[];
 }
 
-function product(wheels: readonly Wheel[]): number {
+/** Returns the number of paths if all of them branch like this one. */
+function estimatePathCount(wheels: readonly Wheel[]): number {
   return wheels.reduce((all, { arity }) => all * arity, 1);
 }
 
@@ -91,40 +94,44 @@ function tooMany(limit: number): TooManyPaths {
  * Source: Knuth, Estimating the efficiency of backtrack programs, 1975.
  */
 function expectFewer(limit: number, run: (streams: PathStreams) => void, random: Stream): void {
-  let left = PROBES * FACTOR * limit;
+  let budget = PROBES * SAFETY_FACTOR * limit;
   for (let i = 0; i < PROBES; i++) {
     const wheels: Wheel[] = [];
-    run(new Odometer(wheels, (arity) => random.index(arity), left, limit));
-    left -= product(wheels);
+    run(new Odometer(wheels, (arity) => random.index(arity), budget, limit));
+    budget -= estimatePathCount(wheels);
   }
 }
 
 /** Random streams that replay given choices, and then make new ones. Opening a stream again repeats its numbers. */
 class Odometer implements PathStreams {
+  /** The number of wheels that the run has read. */
   used = 0;
   outcomes = 1;
   readonly factors: Scalar[] = [];
-  private choices = 1;
-  private readonly named = new Map<string, number[]>();
+  private estimate = 1;
+  private readonly wheelsByStream = new Map<string, number[]>();
 
-  /** @param most - The largest inverse probability of a path. Beyond it, there are more than `limit` paths. */
+  /** @param maxEstimate - The largest product of a path's arities. Beyond it, more than `limit` paths are reported. */
   constructor(
     private readonly wheels: Wheel[],
-    private readonly further: (arity: number) => number = () => 0,
-    private readonly most = Number.POSITIVE_INFINITY,
-    private readonly limit = most,
+    private readonly chooseNew: (arity: number) => number = () => 0,
+    private readonly maxEstimate = Number.POSITIVE_INFINITY,
+    private readonly limit = maxEstimate,
   ) {}
 
   of(name: string, index = 0): Stream {
     const key = `${name}#${index}`;
-    let positions = this.named.get(key);
-    if (!positions) this.named.set(key, (positions = []));
-    let read = 0;
+    let positions = this.wheelsByStream.get(key);
+    if (!positions) {
+      positions = [];
+      this.wheelsByStream.set(key, positions);
+    }
+    let drawCount = 0;
     const choose = (arity: number, probabilities?: readonly Scalar[]): number => {
-      const at = read++;
-      const isNew = at === positions.length;
+      const draw = drawCount++;
+      const isNew = draw === positions.length;
       if (isNew) positions.push(this.next(arity, probabilities));
-      const wheel = this.wheels[positions[at]];
+      const wheel = this.wheels[positions[draw]];
       if (isNew) wheel.probabilities = probabilities;
       // Coupled runs share their random numbers, which give the same choice only under the same distribution.
       else if (wheel.arity !== arity || String(wheel.probabilities) !== String(probabilities))
@@ -152,11 +159,11 @@ class Odometer implements PathStreams {
 
   private next(arity: number, probabilities?: readonly Scalar[]): number {
     const position = this.used++;
-    if (position === this.wheels.length) this.wheels.push({ arity, choice: this.further(arity) });
-    this.choices *= arity;
+    if (position === this.wheels.length) this.wheels.push({ arity, choice: this.chooseNew(arity) });
+    this.estimate *= arity;
     if (probabilities) this.factors.push(probabilities[this.wheels[position].choice]);
     else this.outcomes *= arity;
-    if (this.choices > this.most) throw tooMany(this.limit);
+    if (this.estimate > this.maxEstimate) throw tooMany(this.limit);
     return position;
   }
 }

@@ -5,6 +5,7 @@
  * The variables are a positive semidefinite Gram matrix G and free scalars f. A form is an affine function of them, and
  * each constraint says that a form is 0 or at most 0. In the Lagrangian, S is the matrix of G (the slack matrix) and r
  * the vector of f, both with a minus sign. c_0 and b_k are the constants of the objective and of constraint k.
+ * A program has the `order` of G and the number of `free` scalars. A form lists its coefficients in `gram` and `free`.
  */
 
 import { indefiniteRow } from '../../../numerics/exact/ldl.js';
@@ -49,28 +50,28 @@ export type DualVerification = { readonly verified: true } | { readonly verified
  */
 export function verify(program: ExactProgram, { multipliers, upper, tolerance }: DualProof): DualVerification {
   const { objective, constraints, order, free } = program;
-  const no = (why: string): DualVerification => ({ verified: false, why });
+  const reject = (why: string): DualVerification => ({ verified: false, why });
   if (multipliers.length !== constraints.length)
-    return no(`there are ${multipliers.length} multipliers for ${constraints.length} constraints`);
-  if (compared(tolerance, ZERO) < 0) return no('the tolerance is negative');
+    return reject(`there are ${multipliers.length} multipliers for ${constraints.length} constraints`);
+  if (compared(tolerance, ZERO) < 0) return reject('the tolerance is negative');
   const negative = constraints.findIndex(({ is }, k) => is === '<=' && compared(multipliers[k], ZERO) < 0);
-  if (negative >= 0) return no(`the multiplier of "${constraints[negative].name}" is negative`);
+  if (negative >= 0) return reject(`the multiplier of "${constraints[negative].name}" is negative`);
 
   const weighted: Weighted[] = [
     { form: objective, weight: { numerator: -1n, denominator: 1n } },
     ...constraints.flatMap(({ form }, k) => (isZero(multipliers[k]) ? [] : [{ form, weight: multipliers[k] }])),
   ];
-  const left = new Array<Rational>(free).fill(ZERO);
+  const residual = new Array<Rational>(free).fill(ZERO);
   for (const { form, weight } of weighted)
-    for (const [index, value] of form.free) left[index] = plus(left[index], times(weight, value));
-  const unbalanced = left.findIndex((rest) => !isZero(rest));
-  if (unbalanced >= 0) return no(`the multipliers do not cancel the function value ${unbalanced}`);
+    for (const [index, value] of form.free) residual[index] = plus(residual[index], times(weight, value));
+  const unbalanced = residual.findIndex((entry) => !isZero(entry));
+  if (unbalanced >= 0) return reject(`the multipliers do not cancel the function value ${unbalanced}`);
 
   const proved = boundOf(weighted, tolerance);
-  if (compared(proved, upper) > 0) return no('the multipliers prove a larger upper bound than the one stated');
+  if (compared(proved, upper) > 0) return reject('the multipliers prove a larger upper bound than the one stated');
 
   const row = indefiniteRow(slackMatrix(weighted, order, tolerance));
-  return row === undefined ? { verified: true } : no(`the slack matrix is not positive semidefinite (row ${row})`);
+  return row === undefined ? { verified: true } : reject(`the slack matrix is not positive semidefinite (row ${row})`);
 }
 
 interface Weighted {
@@ -93,6 +94,7 @@ export function upperOf(
   );
 }
 
+/** Returns c_0 - sum lambda_k b_k, plus the most that a perturbation of the constants can add. */
 function boundOf(weighted: readonly Weighted[], tolerance: Rational): Rational {
   let total = ZERO;
   let magnitude = ZERO;
@@ -107,28 +109,27 @@ function boundOf(weighted: readonly Weighted[], tolerance: Rational): Rational {
 
 /** Returns the lower triangle of 2*(S - diag(rho)), multiplied by a common denominator. */
 function slackMatrix(weighted: readonly Weighted[], order: number, tolerance: Rational): bigint[][] {
-  const ofWeights = commonDenominator(weighted.map(({ weight }) => weight));
-  const ofValues = commonDenominator(weighted.flatMap(({ form }) => form.gram.map(([, , value]) => value)));
+  const weightDenominator = commonDenominator(weighted.map(({ weight }) => weight));
+  const entryDenominator = commonDenominator(weighted.flatMap(({ form }) => form.gram.map(([, , value]) => value)));
   const rows = Array.from({ length: order }, (_, i) => new Array<bigint>(i + 1).fill(0n));
   for (const { form, weight } of weighted) {
-    const lambda = wholeTimes(weight, ofWeights);
-    const touched = new Set<number>();
+    // Multiplying by a common denominator (`wholeTimes`) turns each rational number into an integer.
+    const lambda = wholeTimes(weight, weightDenominator);
+    const usedRows = new Set<number>();
     let largest = 0n;
     for (const [i, j, value] of form.gram) {
-      const entry = wholeTimes(value, ofValues);
-      rows[Math.max(i, j)][Math.min(i, j)] += (i === j ? 2n : 1n) * tolerance.denominator * lambda * entry;
-      touched.add(i).add(j);
-      largest = larger(largest, entry);
+      const entry = wholeTimes(value, entryDenominator);
+      const factor = i === j ? 2n : 1n;
+      rows[Math.max(i, j)][Math.min(i, j)] += factor * tolerance.denominator * lambda * entry;
+      usedRows.add(i).add(j);
+      const size = abs(entry);
+      if (size > largest) largest = size;
     }
     // An off-diagonal coefficient is split between two entries, so this bounds each row sum of the perturbation.
-    const off = 2n * tolerance.numerator * larger(0n, lambda) * largest * BigInt(touched.size);
-    for (const i of touched) rows[i][i] -= off;
+    const rowSumBound = 2n * tolerance.numerator * abs(lambda) * largest * BigInt(usedRows.size);
+    for (const i of usedRows) rows[i][i] -= rowSumBound;
   }
   return rows;
 }
 
-/** Returns max(a, |b|) for a >= 0. */
-function larger(a: bigint, b: bigint): bigint {
-  const size = b < 0n ? -b : b;
-  return size > a ? size : a;
-}
+const abs = (value: bigint): bigint => (value < 0n ? -value : value);

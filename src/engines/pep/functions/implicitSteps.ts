@@ -3,6 +3,8 @@
  *
  * A `GramVector` is a symbolic vector: its coefficient of x*, followed by its coefficients in the basis of the Gram
  * matrix. A function's minorant is its known quadratic part, if that is treated separately (`quadraticPart.ts`).
+ * `slice(1)` and `point` drop the coefficient of x*, which is 1 for a point and 0 for a direction.
+ * A `Summand` is a function, `part`, with a weight. `part.solution` is its interpolation point (x, g, f) at x*.
  */
 
 import { type GramSpace, point } from '../gram/gramSpace.js';
@@ -10,7 +12,7 @@ import { accumulate, type GramVector, sameVector, sizeOf } from '../gram/gramVec
 import type { Summand } from './functions.js';
 
 interface Step {
-  readonly of: readonly Summand[];
+  readonly summands: readonly Summand[];
   readonly from: GramVector;
   readonly to: GramVector;
 }
@@ -24,34 +26,36 @@ const CLOSE = 0.1;
 /** The implicit steps of a run. A repeated step has the same result. */
 export class ImplicitSteps {
   private readonly steps: Step[] = [];
-  private readonly balanced: Step[] = [];
+  private readonly stationaryPoints: Step[] = [];
 
   constructor(private readonly space: GramSpace) {}
 
   /** Returns the point `to` = from - sum of weight*g, where each g is a new subgradient of its function at `to`. */
-  take(from: GramVector, of: readonly Summand[]): GramVector {
-    const earlier = findStep(this.steps, from, of);
+  take(from: GramVector, summands: readonly Summand[]): GramVector {
+    const earlier = findStep(this.steps, from, summands);
     if (earlier) return earlier;
-    // If the gradient is mu*x + g, the end point is (from - weight*g)/(1 + weight*mu).
-    const distance = distanceAfter(from, of);
-    const gradients = of.map(({ part, weight }) => {
-      const g =
-        distance > 0 && distance < CLOSE * this.space.unit
-          ? part.unknownNear(part.solution!, distance / weight)
-          : part.unknown(from.slice(1), weight);
+    const distance = distanceAfter(from, summands);
+    const endsNearSolution = distance > 0 && distance < CLOSE * this.space.unit;
+    const gradients = summands.map(({ part, weight }) => {
+      // Both calls create an unknown subgradient. The first writes it as the subgradient at x* plus a small vector.
+      const g = endsNearSolution
+        ? part.unknownNear(part.solution!, distance / weight)
+        : part.unknown(from.slice(1), weight);
       if (part.minorant) accumulate(g, 1, part.minorant.slope);
       return g;
     });
-    const denominator = 1 + of.reduce((sum, { part, weight }) => sum + weight * (part.minorant?.mu ?? 0), 0);
+    // If the gradient is mu*x + g, the end point is (from - weight*g)/(1 + weight*mu).
+    const denominator = 1 + summands.reduce((sum, { part, weight }) => sum + weight * (part.minorant?.mu ?? 0), 0);
     const end = point(from, 'a proximal step');
-    gradients.forEach((g, i) => accumulate(end, -of[i].weight, g));
+    gradients.forEach((g, i) => accumulate(end, -summands[i].weight, g));
     end.forEach((coefficient, i) => (end[i] = coefficient / denominator));
     const to = [1, ...end];
-    of.forEach(({ part }, i) => {
+    // Each function gets an interpolation point at the end of the step.
+    summands.forEach(({ part }, i) => {
       if (part.minorant) accumulate(gradients[i], part.minorant.mu, end);
       part.answer(end, gradients[i]);
     });
-    this.steps.push({ of, from: [...from], to });
+    this.steps.push({ summands, from: [...from], to });
     return to;
   }
 
@@ -59,39 +63,39 @@ export class ImplicitSteps {
    * Returns a point at which slope + sum of weight*gradient is 0: the result of a Bregman step, or the minimizer of a
    * sum.
    */
-  balance(slope: GramVector, of: readonly Summand[]): GramVector {
-    const earlier = findStep(this.balanced, slope, of);
+  balance(slope: GramVector, summands: readonly Summand[]): GramVector {
+    const earlier = findStep(this.stationaryPoints, slope, summands);
     if (earlier) return earlier;
     const to = this.space.freshPoint();
-    const others = [...of];
+    const others = [...summands];
     const last = others.pop()!;
-    const rest = slope.slice(1);
-    for (const { part, weight } of others) accumulate(rest, weight, part.at(to).g);
-    last.part.settle(
-      to.slice(1),
-      rest.map((coefficient) => -coefficient / last.weight),
-    );
-    this.balanced.push({ of, from: [...slope], to });
+    const partialSum = slope.slice(1);
+    for (const { part, weight } of others) accumulate(partialSum, weight, part.at(to).g);
+    // The last gradient is not free: it cancels the others, and later oracle calls at this point return it.
+    const lastGradient = partialSum.map((coefficient) => -coefficient / last.weight);
+    last.part.settle(to.slice(1), lastGradient);
+    this.stationaryPoints.push({ summands, from: [...slope], to });
     return to;
   }
 }
 
-function findStep(steps: readonly Step[], from: GramVector, of: readonly Summand[]): GramVector | undefined {
+function findStep(steps: readonly Step[], from: GramVector, summands: readonly Summand[]): GramVector | undefined {
   const isSame = (other: readonly Summand[]): boolean =>
-    other.length === of.length && other.every(({ part, weight }, i) => part === of[i].part && weight === of[i].weight);
-  return steps.find((step) => isSame(step.of) && sameVector(step.from, from))?.to;
+    other.length === summands.length &&
+    other.every(({ part, weight }, i) => part === summands[i].part && weight === summands[i].weight);
+  return steps.find((step) => isSame(step.summands) && sameVector(step.from, from))?.to;
 }
 
 /**
  * Bounds the distance of a step's end point from x*. Resolvents are nonexpansive, so it is at most the distance from
  * the start of the step that ends at x*.
  */
-function distanceAfter(from: GramVector, of: readonly Summand[]): number {
-  const begins = from.slice(1);
-  for (const { part, weight } of of) {
+function distanceAfter(from: GramVector, summands: readonly Summand[]): number {
+  const offset = from.slice(1);
+  for (const { part, weight } of summands) {
     const { solution, minorant } = part;
     if (!solution || minorant || weight < 0) return Number.POSITIVE_INFINITY;
-    accumulate(begins, -weight, solution.g);
+    accumulate(offset, -weight, solution.g);
   }
-  return sizeOf(begins);
+  return sizeOf(offset);
 }

@@ -5,6 +5,11 @@
  * k. Its origin is the first iteration that it executes. The state invariants are simple facts that need no
  * multipliers, such as feasibility, and are proved by an induction of their own. `identity.ts` proves the other
  * inequalities.
+ *
+ * A `Setting` has the hypotheses and the state invariants of a case. The other invariants hold from k = `from` on, and
+ * `history` is the number of iterations before k that a stage executes. `Numbers` evaluates scalars under the hypotheses
+ * of a stage. A `Count` is an iteration `base + offset`, where `base` is a Lean term, or empty for a constant.
+ * In the Lean text, ω is a random outcome, i' a component of a finite sum, and ih' the induction hypothesis.
  */
 
 import { NOW, reference } from '../../../language/ir/build.js';
@@ -42,8 +47,10 @@ interface Invariant {
 /** Returns a function that applies the proof of an invariant to one iteration. */
 const instancesOf =
   (invariants: readonly Invariant[]) =>
-  (name: string, time: Count): string =>
-    `${applied(invariants.find((invariant) => invariant.name === name)!.fact, countText(time))} (by omega) (by omega)`;
+  (name: string, time: Count): string => {
+    const { fact } = invariants.find((invariant) => invariant.name === name)!;
+    return `${applied(fact, countText(time))} (by omega) (by omega)`;
+  };
 
 const NO_STATE: KnownState = { equations: [], feasible: new Map() };
 
@@ -80,17 +87,21 @@ class CaseProof {
   private stage(stage: Stage, source: string, prove: (numbers: Numbers, state: KnownState) => string[]): string[] {
     const { setting, printer } = this;
     const script = new Script(this.outer);
-    const texts = 'k' in stage ? [] : this.stateTexts(count(ORIGIN));
+    const hasFixedIteration = 'k' in stage;
+    const texts = hasFixedIteration ? [] : this.stateTexts(count(ORIGIN));
+    // In Lean, h.1, h.2.1, h.2.2.1, ... are the parts of a conjunction h.
     const proofs = texts.map((text, i) => script.have(text, `${source}${'.2'.repeat(i)}.1`));
     const state = {
       equations: setting.state.flatMap((expr, i) => (isVectorEquation(expr) ? { expr, proof: proofs[i] } : [])),
       feasible: new Map(setting.feasible.map((variable, i) => [variable, proofs[setting.state.length + i]])),
     };
     const numbers = new Numbers(printer, script, setting, stage);
+    // No obligation is left if the hypotheses contradict each other.
     const lines = numbers.obligation ? prove(numbers, numbers.k.base ? state : NO_STATE) : [];
     return [...script.lines, ...lines];
   }
 
+  /** Prints a proof by induction from iteration `first` to k, given the tactics of its start and its step. */
   private induction(
     name: string,
     first: number,
@@ -109,7 +120,8 @@ class CaseProof {
     return `∀ ${ORIGIN} : Nat, ${first} ≤ ${ORIGIN} → ${ORIGIN} ≤ ${this.k} → ${statement}`;
   }
 
-  private state(): string[] {
+  /** Proves the conjunction of the state invariants by induction. */
+  private proveStateInvariants(): string[] {
     const { setting } = this;
     const first = setting.from - setting.history;
     const conjunction = (time: Count): string =>
@@ -119,17 +131,26 @@ class CaseProof {
       this.stage(stage, "ih'", (numbers, state) => {
         const time = shifted(numbers.k, Number(stage.kind === 'step'));
         const scope = withTerm(at(time), COMPONENT, "i'");
-        const cases = (close: Parameters<typeof forEachOutcome<string>>[2]): string[] =>
-          byOutcome(forEachOutcome(numbers, state, close).map(({ run, result }) => ({ run, lines: [result] })));
+        /** Closes the goal with one tactic for each outcome of the method's coin flip, if it has one. */
+        const cases = (close: Parameters<typeof forEachOutcome<string>>[2]): string[] => {
+          const outcomes = forEachOutcome(numbers, state, close);
+          return byOutcome(outcomes.map(({ run, result }) => ({ run, lines: [result] })));
+        };
         const equation = (condition: Expr): string[] => [
           ...random,
           ...(IR.freeVariables(condition).has(COMPONENT) ? ["intro i'"] : []),
-          ...cases((run) => condition.args.map((side) => run.vector(side, scope)) && 'algebra'),
+          ...cases((run) => {
+            // Evaluating both sides records the equations that our tactic `algebra` needs.
+            for (const side of condition.args) run.vector(side, scope);
+            return 'algebra';
+          }),
         ];
         const parts = [
-          ...setting.state.map((condition) =>
-            isVectorEquation(condition) ? equation(condition) : [`exact ${numbers.decide(condition, scope)[1]}`],
-          ),
+          ...setting.state.map((condition) => {
+            if (isVectorEquation(condition)) return equation(condition);
+            const [, proof] = numbers.decide(condition, scope);
+            return [`exact ${proof}`];
+          }),
           ...setting.feasible.map((variable) => [
             ...random,
             ...cases((run) => `exact ${run.feasible(run.value(reference(variable, [NOW]), scope))}`),
@@ -233,7 +254,7 @@ class CaseProof {
     const positions = [...early.map((_, i) => `${k} = ${i}`), `${from} ≤ ${k}`];
     return [
       ...(T ? [`obtain ⟨${T}, _⟩ : ∃ ${T}, ${k} = ${T} := ⟨_, rfl⟩`] : []),
-      ...this.state(),
+      ...this.proveStateInvariants(),
       ...inductions,
       ...(from === 0
         ? late

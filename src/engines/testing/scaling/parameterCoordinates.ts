@@ -3,6 +3,7 @@
  *
  * A coordinate is a number u > 0 whose range grows with the level of the search, for example as [4^-level, 4^level]. As
  * u goes to 0 or to infinity, the parameter approaches an open or infinite end of its own range.
+ * `coordinate(key, [a, b])` has the range [4^(a*level), 4^(b*level)], and `LEVEL_STEP` is log(4).
  */
 
 import { numeralValue } from '../../../language/ir/formula.js';
@@ -13,11 +14,13 @@ import type { TheoremUnderTest } from '../../../model/simulation/prepareTestCase
 import { type NumericRange, valueAt } from '../../../model/simulation/rangePositions.js';
 import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.js';
 
+/** The logarithm of each coordinate, by its key. */
 type Logs = Readonly<Record<string, number>>;
 
 /** A parameter as a function of a coordinate u > 0. */
 interface MappedParameter {
   readonly coordinate: Coordinate;
+  /** Returns a position from 0 to 1 in the parameter's range, or a function from that range to the value. */
   choose(u: number): ParameterChoices[string];
   readonly isCount?: boolean;
 }
@@ -67,7 +70,10 @@ function mapParameter(
   if (rule.scale === 'log' && !isInfinite(rule.high))
     return {
       coordinate: coordinate(key, [-1, 1], { label: name, isHidden }),
-      choose: (u) => (range) => clamp(u * clamp(1, range.low, range.high), valueAt(range, 0), valueAt(range, 1)),
+      choose: (u) => (range) => {
+        const center = clamp(1, range.low, range.high);
+        return clamp(u * center, valueAt(range, 0), valueAt(range, 1));
+      },
     };
   return mapInterval(
     name,
@@ -89,18 +95,25 @@ function mapInterval(
   isHighOpen: boolean,
   isHidden: boolean,
 ): MappedParameter {
-  let ends = { low: 0, high: Number.POSITIVE_INFINITY };
+  // The ends may depend on the instance, so the labels use the latest range that `value` has received.
+  let latestRange = { low: 0, high: Number.POSITIVE_INFINITY };
   const rounded = (end: number): number => Number(end.toPrecision(6));
+  // The quantity that goes to infinity as u goes to 0 (direction -1) or to infinity (direction 1).
   const labels = {
-    '-1': () =>
-      ends.low === 0 ? `1/${name}` : Number.isFinite(ends.low) ? `1/(${name} - ${rounded(ends.low)})` : `-${name}`,
-    '1': () => (Number.isFinite(ends.high) ? `1/(${rounded(ends.high)} - ${name})` : name),
+    '-1': () => {
+      const { low } = latestRange;
+      if (low === 0) return `1/${name}`;
+      return Number.isFinite(low) ? `1/(${name} - ${rounded(low)})` : `-${name}`;
+    },
+    '1': () => (Number.isFinite(latestRange.high) ? `1/(${rounded(latestRange.high)} - ${name})` : name),
   };
   const grows = { '-1': isLowOpen && !isHidden, '1': isHighOpen && !isHidden };
   const value = (u: number, range: NumericRange): number => {
     const { low, high } = range;
-    ends = range;
-    const [above, below] = [isLowOpen ? u : u - 1 / 4, isHighOpen ? 1 / u : 1 / u - 1 / 4].map((x) => Math.max(0, x));
+    latestRange = range;
+    // At the first level, u is in [1/4, 4] and u/(1 + u) in [1/5, 4/5]. These limits are mapped to the closed ends.
+    const above = Math.max(0, isLowOpen ? u : u - 1 / 4);
+    const below = Math.max(0, isHighOpen ? 1 / u : 1 / u - 1 / 4);
     if (!Number.isFinite(high)) return Number.isFinite(low) ? low + above : u - 1 / u;
     if (!Number.isFinite(low)) return high - below;
     const first = isLowOpen ? 0 : 1 / 5;

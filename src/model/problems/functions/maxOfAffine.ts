@@ -16,39 +16,43 @@ export function maxOfAffine(
     float64(kernels) {
       const storedRows = rows.map((row) => kernels.copyIn(row));
       let largest = 0;
-      const active = (x: Float64Array): number => {
-        let at = 0;
+      /** Returns the first row that attains the maximum, and stores the maximum in `largest`. */
+      const findActiveRow = (x: Float64Array): number => {
+        let activeRow = 0;
         largest = Number.NEGATIVE_INFINITY;
         for (let i = 0; i < storedRows.length; i++) {
           const value = kernels.dot(storedRows[i], x) - offsets[i];
           if (value > largest) {
             largest = value;
-            at = i;
+            activeRow = i;
           }
         }
-        return at;
+        return activeRow;
       };
       return {
         value(x) {
-          active(x);
+          findActiveRow(x);
           return largest;
         },
-        gradient: (x, out) => out.set(storedRows[active(x)]),
+        gradient: (x, out) => out.set(storedRows[findActiveRow(x)]),
       };
     },
+    // The same function in any arithmetic A, such as high precision. `A.of` converts a number to it.
     over(A) {
-      const exact = rows.map((row) => row.map(A.of));
-      const values = (x: readonly Scalar[]): Scalar[] =>
-        exact.map((row, i) => row.reduce((sum, a, j) => A.add(sum, A.mul(a, x[j])), A.of(-offsets[i])));
-      const active = (all: readonly Scalar[]): number =>
-        all.reduce((best, value, i) => (A.compare(value, all[best]) > 0 ? i : best), 0);
+      const scalarRows = rows.map((row) => row.map(A.of));
+      const affineValue = (i: number, x: readonly Scalar[]): Scalar =>
+        scalarRows[i].reduce((sum, a, j) => A.add(sum, A.mul(a, x[j])), A.of(-offsets[i]));
+      const values = (x: readonly Scalar[]): Scalar[] => scalarRows.map((_, i) => affineValue(i, x));
+      const findActiveRow = (rowValues: readonly Scalar[]): number =>
+        rowValues.reduce((best, value, i) => (A.compare(value, rowValues[best]) > 0 ? i : best), 0);
       return {
         value(x) {
-          const all = values(x);
-          return all[active(all)];
+          const rowValues = values(x);
+          return rowValues[findActiveRow(rowValues)];
         },
         gradient(x, out) {
-          exact[active(values(x))].forEach((a, j) => {
+          const activeRow = findActiveRow(values(x));
+          scalarRows[activeRow].forEach((a, j) => {
             out[j] = a;
           });
         },

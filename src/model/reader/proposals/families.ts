@@ -14,6 +14,7 @@ import { isLiteral, plus } from '../../../language/ir/traverse.js';
 export interface ProposedFamily {
   /** The value of the symbol, in iteration k if it is a sequence. */
   readonly formula: Expr;
+  /** The range of each parameter of the family. Tests draw from `testRanges` instead, if it has an entry. */
   readonly ranges: Readonly<Record<string, string>>;
   readonly testRanges: Readonly<Record<string, string>>;
 }
@@ -54,18 +55,24 @@ export interface SequenceLimits {
   readonly testRange?: string;
 }
 
+/**
+ * Returns a family of sequences that respect the limits, and are monotone if there is a `trend`. The distance of a term
+ * from one limit, its height, is a multiple of a shape or of its reciprocal.
+ */
 export function sequencesWithin(
   symbol: string,
   { ends, partial, trend, isInteger, testRange }: SequenceLimits,
 ): ProposedFamily {
   const ranges: Record<string, string> = {};
+  /** Declares a parameter of the family, and returns its symbol. */
   const parameter = (name: string, range: string): Expr => {
     ranges[`${userName(symbol)}.${name}`] = range;
     return symbolic(`${userName(symbol)}.${name}`);
   };
-  const { text, ranges: ofShape } = trend ? FALLING : IRREGULAR;
+  const { text, ranges: shapeRanges } = trend ? FALLING : IRREGULAR;
   const shape = (): Expr => {
-    const values = new Map(Object.entries(ofShape).map(([name, range]) => [name, parameter(name, range)]));
+    const values = new Map(Object.entries(shapeRanges).map(([name, range]) => [name, parameter(name, range)]));
+    // The only symbol that is not a parameter is n, which becomes k + 1.
     return mapLeaves(parseFormula(text), ({ variable }) => values.get(variable.name) ?? plus(NOW, 1));
   };
   const rises = trend === 'increasing' || trend === 'nondecreasing';
@@ -73,11 +80,13 @@ export function sequencesWithin(
   const within = ({ lower, upper }: Ends): Expr => {
     if (lower && upper) {
       const width = isLiteral(lower.value, 0) ? upper.value : operation('subtract', upper.value, lower.value);
-      const fraction = parameter('fraction', (rises ? lower : upper).isStrict ? '(0, 1)' : '(0, 1]');
+      const initialEnd = rises ? lower : upper;
+      const fraction = parameter('fraction', initialEnd.isStrict ? '(0, 1)' : '(0, 1]');
       const height = operation('multiply', operation('multiply', width, fraction), shape());
       return rises ? operation('subtract', upper.value, height) : above(lower.value, height);
     }
-    const grows = trend !== undefined && rises === !upper;
+    const movesAwayFromLimit = upper ? !rises : rises;
+    const grows = trend !== undefined && movesAwayFromLimit;
     const height = operation(grows ? 'divide' : 'multiply', parameter('scale', '(0, inf)'), shape());
     if (upper) return operation('subtract', upper.value, height);
     return above(lower?.value ?? parameter('offset', '(-inf, inf)'), height);

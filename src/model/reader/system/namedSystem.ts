@@ -1,6 +1,7 @@
 /**
- * Reads `method({ title, steps })` whose steps are a system. A system gets its meaning only from a theorem, so the steps
- * become the theorem's lines, and the formulas of their parameters become its definitions.
+ * Reads `method({ title, steps })` whose steps are a system: indexed equations that are not a plain update rule.
+ * A system gets its meaning only from a theorem, so the steps become the text of the theorem's method, and the formulas
+ * of their parameters join its definitions, `spec.where`. Any other `where` is a location for error messages.
  */
 
 import { DefinitionError } from '../../../common/errors.js';
@@ -33,22 +34,26 @@ export function namedSystemOf(text: MethodText | undefined): NamedSystem | undef
   const { method, with: overrides } = 'method' in given ? given : { method: given, with: {} };
   const { title, rule: lines, defaults } = method;
   const where = `method ${title}`;
-  if (lines === undefined || !systemFeatureOf({ method: lines }, () => where)) return undefined;
+  if (lines === undefined) return undefined;
+  const isSystem = Boolean(systemFeatureOf({ method: lines }, () => where));
+  if (!isSystem) return undefined;
   const formulas = { ...defaults, ...overrides };
-  expectOpenSymbols(lines, Object.keys(formulas), where);
+  expectFreeSymbols(lines, Object.keys(formulas), where);
   return { title, lines, formulas };
 }
 
-function expectOpenSymbols(lines: string, names: readonly string[], where: string): void {
+/** Throws unless each name occurs in the lines, and is not defined by the left side of an equation. */
+function expectFreeSymbols(lines: string, names: readonly string[], where: string): void {
   const relations = relationsIn(parseQuantified({ text: lines, where }));
   const defined = relations.filter(isEquation).map(({ left }) => headOf(left));
-  const open = namesIn(nodesIn(relations)).flatMap(({ name }) => (defined.includes(name) ? [] : name));
-  const unknown = names.find((name) => !open.includes(name));
+  const symbols = namesIn(nodesIn(relations)).map(({ name }) => name);
+  const freeSymbols = symbols.filter((name) => !defined.includes(name));
+  const unknown = names.find((name) => !freeSymbols.includes(name));
   if (unknown !== undefined)
     throw new DefinitionError({
       where,
       problem: `the method has no parameter "${unknown}"`,
-      advice: didYouMean(unknown, open).trim() || 'Its parameters are the symbols that its steps do not define.',
+      advice: didYouMean(unknown, freeSymbols).trim() || 'Its parameters are the symbols that its steps do not define.',
     });
 }
 
@@ -60,23 +65,24 @@ function expectOpenSymbols(lines: string, names: readonly string[], where: strin
 export function withSystemLines(spec: TheoremSpec<Rules>, at: FieldName): TheoremSpec<Rules> {
   const system = namedSystemOf(spec.method);
   if (!system) return spec;
-  const { where = [] } = spec;
+  const { where: definitions = [] } = spec;
   const formulas = Object.entries(system.formulas).filter(([name, formula]) => formula !== name);
-  const declared = { ...spec.parameters, ...(Array.isArray(where) ? {} : where) };
-  const isOfTheorem = ([name, text]: readonly [string, string]): boolean =>
+  const declared = { ...spec.parameters, ...(Array.isArray(definitions) ? {} : definitions) };
+  // In a formula such as eta: '2*eta', the second eta is a symbol of the theorem.
+  const clashesWithTheorem = ([name, text]: readonly [string, string]): boolean =>
     Object.hasOwn(declared, name) || symbolsIn(parseExpression({ text, where: at('method') })).includes(name);
-  const [twice] = formulas.find(isOfTheorem) ?? [];
-  if (twice !== undefined)
+  const [clash] = formulas.find(clashesWithTheorem) ?? [];
+  if (clash !== undefined)
     throw new DefinitionError({
       where: at('method'),
-      problem: `"${twice}" has one meaning in the method and another in the theorem`,
-      advice: `A system shares its symbols with the theorem. Rename one of them, or set ${twice}: '${twice}' in the method.`,
+      problem: `"${clash}" has one meaning in the method and another in the theorem`,
+      advice: `A system shares its symbols with the theorem. Rename one of them, or set ${clash}: '${clash}' in the method.`,
     });
   return {
     ...spec,
     method: system.lines,
-    where: Array.isArray(where)
-      ? [...where, ...formulas.map(([name, formula]) => `${name} = ${formula}`)]
-      : { ...where, ...Object.fromEntries(formulas) },
+    where: Array.isArray(definitions)
+      ? [...definitions, ...formulas.map(([name, formula]) => `${name} = ${formula}`)]
+      : { ...definitions, ...Object.fromEntries(formulas) },
   };
 }

@@ -1,6 +1,9 @@
 /**
  * Compiles the operations that an abstract vector `Space` lacks, such as entries, matrices and p-norms. They are passed
  * to the dense evaluator (`../dense`), which works on the coordinates of the vectors.
+ *
+ * `Code<T>` is a closure that computes a T from the state of a run. A `Field` is an arithmetic, such as float64.
+ * A reduction is a sum, a maximum or the like over an index.
  */
 
 import { DIMENSION, reference, variable } from '../../../language/ir/build.js';
@@ -26,32 +29,39 @@ export function isOverCoordinates({ index, args: [, , body] }: ExprOf<'reduce'>)
 }
 
 /** Compiles an expression for the dense evaluator. The parts that read the run are compiled as usual, and become its inputs. */
-export function compileDense(c: Compiler, expr: Expr): Code<DenseValue> {
+export function compileDense(compiler: Compiler, expr: Expr): Code<DenseValue> {
   const inputs = new Map<Variable, Code<DenseValue>>([
     [DIMENSION, (run) => run.scalar.of(run.space.coordinates.read(run.start).length)],
   ]);
-  const byKey = new Map<string, Variable>();
-  const withInputs = (part: Expr, bound: ReadonlySet<Variable>): Expr => {
+  const inputsByKey = new Map<string, Variable>();
+  /** Replaces each largest proper part that reads the run by an input, unless it uses a `bound` index of an outer node. */
+  const extractInputs = (part: Expr, bound: ReadonlySet<Variable>): Expr => {
     if (part.op === 'variable' && (bound.has(part.variable) || part.variable === DIMENSION)) return part;
     const isIndependent = ![...freeVariables(part)].some((variable) => bound.has(variable));
     if (part === expr || !isIndependent || !readsRun(part)) {
       if (part.op === 'variable' || part.op === 'oracle') unsupported(part);
-      const inner = boundBy(part) ? new Set([...bound, boundBy(part)!]) : bound;
-      return { ...part, args: part.args.map((arg) => withInputs(arg, inner)) };
+      const boundInArgs = boundBy(part) ? new Set([...bound, boundBy(part)!]) : bound;
+      return { ...part, args: part.args.map((arg) => extractInputs(arg, boundInArgs)) };
     }
     if (part.type.kind === 'matrix')
       unsupported(part, 'The Hessian can be applied to a vector, as in ∇²f(x)*v or ∇²f(x)^-1*v.');
-    const input = byKey.get(keyOf(part)) ?? variable('input', 'parameter', { type: part.type });
-    if (!inputs.has(input)) inputs.set(input, isScalar(part) ? c.scalar(part) : coordinatesOf(c.vector(part)));
-    byKey.set(keyOf(part), input);
+    // Equal expressions have the same key, and share an input.
+    const input = inputsByKey.get(keyOf(part)) ?? variable('input', 'parameter', { type: part.type });
+    if (!inputs.has(input)) {
+      const code = isScalar(part) ? compiler.scalar(part) : coordinatesOf(compiler.vector(part));
+      inputs.set(input, code);
+    }
+    inputsByKey.set(keyOf(part), input);
     return reference(input, [], part.span);
   };
-  const closed = withInputs(expr, new Set());
+  const denseExpr = extractInputs(expr, new Set());
   const programs = new WeakMap<Field, DenseCode>();
   return (run) => {
     const { field } = run.space.coordinates;
-    if (!programs.has(field)) programs.set(field, new DenseCompiler(field).compile(closed));
-    return programs.get(field)!(new Evaluation((of) => inputs.get(of)!(run)));
+    if (!programs.has(field)) programs.set(field, new DenseCompiler(field).compile(denseExpr));
+    const program = programs.get(field)!;
+    const evaluation = new Evaluation((input) => inputs.get(input)!(run));
+    return program(evaluation);
   };
 }
 
