@@ -1,3 +1,5 @@
+/** The list of the stages of a check. The pool is the list of test cases that they share. */
+
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { NoTestCase } from '../../model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';

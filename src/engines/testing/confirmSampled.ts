@@ -1,3 +1,5 @@
+/** Confirms a violation that a statistical test has found, before it is reported. */
+
 import { type Claim, everyRun, hasSamplingBound } from '../../model/definitions/claim.js';
 import { type ComparisonRecord, comparisonRecords } from '../../model/simulation/comparisonRecords.js';
 import { floatField } from '../../model/simulation/prepareTestCase.js';

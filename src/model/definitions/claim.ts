@@ -1,3 +1,5 @@
+/** A claim: a relation between two formulas, and the sense in which it holds. */
+
 import type { Expr, Notation } from '../../language/ir/nodes.js';
 import type { Requirement } from '../problems/assumption.js';
 import type { Proof } from './proof.js';

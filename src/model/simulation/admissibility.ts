@@ -1,3 +1,5 @@
+/** Decides whether a test case satisfies the hypotheses of a theorem. */
+
 import { extensibleCopy } from '../../common/records.js';
 import { compile, evaluate, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';

@@ -126,6 +126,7 @@ export function summarizeSurvey(results: readonly SurveyLine[], left = 0): strin
   const experiments = results.flatMap((result) => (isTheorem(result) ? [] : result.experiment.status));
   const count = (status: string): number => experiments.filter((other) => other === status).length;
   const surviving = results.filter((result) => !isTheorem(result) && result.experiment.retuning === 'survives');
+  const retuned = count('separated') > 0 ? ` (${surviving.length} also if retuned)` : '';
   const observations = count('measured');
   const stored = results.filter((result) => result.stored && !isImplied(result)).length;
   const counts = [
@@ -133,7 +134,7 @@ export function summarizeSurvey(results: readonly SurveyLine[], left = 0): strin
     claims.length > 0 &&
       `${passed.length} of ${plural(claims.length, 'claim')} passed (${passed.filter(({ proved }) => proved).length} proved)`,
     experiments.length > observations &&
-      `${count('separated')} of ${plural(experiments.length - observations, 'ablation')} separated (${surviving.length} also if retuned)`,
+      `${count('separated')} of ${plural(experiments.length - observations, 'ablation')} separated${retuned}`,
     observations > 0 && plural(observations, 'observation'),
   ];
   const outcome = overallOutcome(results);
