@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 const ROOT = new URL('../../', import.meta.url);
 
 /** These only present results, or compute with integers. */
-const EXEMPT = /^src\/(common|web|plots|format|cli|numerics\/exact|numerics\/pow|api\/catalog)\b/;
+const EXEMPT = /^src\/(common|web|output|cli|numerics\/exact|numerics\/pow|api\/catalog)\b/;
 
 /** Returns the powers in a source text, except for squares, constant powers of 2, and powers of a BigInt. */
 function inexactPowers(source: string): string[] {

@@ -45,12 +45,14 @@ export interface ChosenRun {
 const DEMO_STEPS = 100;
 
 /**
- * One point of the theorem's first demonstration. The swept variable may be given like a parameter.
+ * One point of the theorem's first demonstration. A swept variable may be given like a parameter, and selects its own.
  *
  * @returns undefined if there is no demonstration, or if the given values take it outside the hypotheses.
  */
 export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun | undefined {
-  const declared = declaredDemos(underTest.theorem).at(0)?.(underTest);
+  const demos = declaredDemos(underTest.theorem).map((read) => read(underTest));
+  const unknown = Object.keys(Object(given.params)).filter((name) => !(name in underTest.theorem.parameters));
+  const declared = demos.find((other) => !sweepsIterations(other) && unknown.includes(other.swept)) ?? demos.at(0);
   if (!declared) return undefined;
   const { model } = declared.spec;
   const demo =
