@@ -52,7 +52,9 @@ export function figuresBench(): string {
   const turns = runPython<Record<string, [seconds: number, gap: number][]>>([pathOf('../numpy/figures.py')], 2);
   if (typeof turns === 'string') return turns;
   const rows = Object.entries(turns[0]).map(([name, sides]) => {
-    const [ours, plain] = [0, 1].map((side) => Math.min(...turns.map((turn) => turn[name][side][0])));
+    const fastest = (side: number) => Math.min(...turns.map((turn) => turn[name][side][0]));
+    const ours = fastest(0);
+    const plain = fastest(1);
     return [name, ...[ours, plain, ours / plain, ...sides.map(([, gap]) => gap)].map((x) => x.toPrecision(3))];
   });
   const heading = ['10,000 × 100 data', 'boundlab, s', 'NumPy, s', 'ratio', 'last gap', 'last gap in NumPy'];

@@ -74,7 +74,11 @@ const cases: Readonly<Record<string, Case>> = {
     program({ space, oracle, streams }, { eta }) {
       const { scalar, coordinates } = space;
       const [grad, mean, square, scaled] = Array.from({ length: 4 }, space.zeros);
-      const [first, second, firstShare, secondShare, shift] = [beta1, beta2, 1 - beta1, 1 - beta2, eps].map(scalar.of);
+      const first = scalar.of(beta1);
+      const second = scalar.of(beta2);
+      const firstShare = scalar.of(1 - beta1);
+      const secondShare = scalar.of(1 - beta2);
+      const shift = scalar.of(eps);
       const stream = streams.of('sample');
       return (x, k) => {
         oracle.sample(x, grad, stream);
@@ -92,7 +96,9 @@ const cases: Readonly<Record<string, Case>> = {
     parameters: { eta },
     program({ space, oracle, streams }) {
       const n = oracle.components;
-      const [one, share, length] = [1, 1 / n, eta].map(space.scalar.of);
+      const one = space.scalar.of(1);
+      const share = space.scalar.of(1 / n);
+      const length = space.scalar.of(eta);
       const grad = space.zeros();
       const change = space.zeros();
       const mean = space.zeros();

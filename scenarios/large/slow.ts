@@ -88,7 +88,8 @@ export const fourCurvatures = scenario({
   },
   build(instance) {
     const { scale, d, D, kappa, a, b } = instance;
-    const [left, ...curvatures] = [instance.left, instance.near, instance.middle, instance.far].map((curvature) =>
+    const left = Math.max(instance.left, 1 / kappa);
+    const curvatures = [instance.near, instance.middle, instance.far].map((curvature) =>
       Math.max(curvature, 1 / kappa),
     );
     const knots = [Math.min(a, b) * D, Math.max(a, b) * D];
@@ -149,15 +150,12 @@ export const twoKindsOfComponents = scenario({
   },
   build(instance) {
     const { scale, n, kappa } = instance;
-    const [firstCurvature, others, commonCurvature] = [
-      instance.firstCurvature,
-      instance.others,
-      instance.commonCurvature,
-    ].map((curvature) => scale * Math.max(curvature, 1 / kappa));
+    const firstCurvature = scale * Math.max(instance.firstCurvature, 1 / kappa);
+    const others = scale * Math.max(instance.others, 1 / kappa);
+    const commonCurvature = scale * Math.max(instance.commonCurvature, 1 / kappa);
     const size = Math.ceil(instance.firstFraction * n);
-    const [first, second] = [firstCurvature, others].map((curvature) =>
-      diagonalQuadratic([curvature, commonCurvature]),
-    );
+    const first = diagonalQuadratic([firstCurvature, commonCurvature]);
+    const second = diagonalQuadratic([others, commonCurvature]);
     return {
       dim: 2,
       start: initialPoint({ ...instance, d: 2 }),

@@ -38,8 +38,12 @@ export const logisticTail = scenario({
   build: ({ margin }) => ({
     ...withOracles((A, x) => {
       const one = A.of(1);
-      const [right, left, middle] = [x, A.neg(x), A.of(0)].map((u) => A.add(one, A.exp(A.sub(u, A.of(margin)))));
-      const [p, q] = [right, left].map((sum) => A.sub(one, A.div(one, sum)));
+      const onePlusExp = (u: typeof x) => A.add(one, A.exp(A.sub(u, A.of(margin))));
+      const right = onePlusExp(x);
+      const left = onePlusExp(A.neg(x));
+      const middle = onePlusExp(A.of(0));
+      const p = A.sub(one, A.div(one, right));
+      const q = A.sub(one, A.div(one, left));
       const value = A.log(A.div(A.mul(right, left), A.mul(middle, middle)));
       return [value, A.sub(p, q), A.add(A.div(p, right), A.div(q, left))];
     }),
@@ -62,7 +66,8 @@ export const logarithmicWell = scenario({
     ...withOracles((A, x) => {
       const one = A.of(1);
       const two = A.of(2);
-      const [here, there] = [x, A.of(m)].map((u) => A.add(one, A.mul(u, u)));
+      const here = A.add(one, A.mul(x, x));
+      const there = A.add(one, A.mul(A.of(m), A.of(m)));
       const u = A.div(here, there);
       return [
         A.div(A.sub(A.sub(u, one), A.log(u)), two),

@@ -18,7 +18,8 @@ export const roundedKink = scenario({
   build({ M, D, width }) {
     const length = D || 1;
     const objective = generic(1, (A) => {
-      const [scale, w] = [M, width * length].map(A.of);
+      const scale = A.of(M);
+      const w = A.of(width * length);
       const clipped = (x: typeof w): typeof w => (A.compare(x, w) > 0 ? w : A.compare(x, A.neg(w)) < 0 ? A.neg(w) : x);
       const slopeAt = (t: typeof w): typeof w => A.mul(t, A.sub(w, A.div(A.abs(t), A.of(2))));
       return {

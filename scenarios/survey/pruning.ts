@@ -22,7 +22,8 @@ const product = (factors: readonly number[]): number => factors.reduce((a, b) =>
 
 /** Measures the largest change of the outputs between two ReLU networks, and the quantities in its bound. */
 export function perturbation(original: Network, changed: Network, inputs: Matrix) {
-  const [before, after] = [original, changed].map((network) => outputsOf(network.forward(inputs)));
+  const before = outputsOf(original.forward(inputs));
+  const after = outputsOf(changed.forward(inputs));
   const norms = original.layers.map(spectralNorm);
   const errors = original.layers.map((layer, l) =>
     spectralNorm(layer.map((row, j) => difference(row, changed.layers[l][j]))),

@@ -198,12 +198,13 @@ describe('FedAvg on data split by label', () => {
 
   it('gives a graph by name the curve of its matrix', () => {
     const ring = [0, 1, 2, 3].map((i) => [0, 1, 2, 3].map((j) => ((i - j + 4) % 4 === 2 ? 0 : 1 / 3)));
-    const [named, given] = (['ring', ring] as const).map((network) =>
+    const runOn = (network: 'ring' | typeof ring) =>
       run('gradientTracking', {
         on: Problem.fromData(X, classes, { ...classification, workers: 4, network }),
         rounds: 9,
-      }),
-    );
+      });
+    const named = runOn('ring');
+    const given = runOn(ring);
     expect(column(named, 'value')).toEqual(closeTo(column(given, 'value')));
   });
 });

@@ -36,7 +36,8 @@ describe('Problem', () => {
     const { L, sigma2 } = data.constants;
     const known = { constants: { L, sigma2 }, lowerBound: data.minimum, noise: { batch } };
     const own = Problem.fromFunction(logistic, { ...declared, ...known });
-    const [first, second] = [data, own].map((on) => run(sgd.at({ eta: '1/L' }), { ...noisy, on }));
+    const first = run(sgd.at({ eta: '1/L' }), { ...noisy, on: data });
+    const second = run(sgd.at({ eta: '1/L' }), { ...noisy, on: own });
     expect(sigma2).toBeCloseTo(features.flat().reduce((sum, a) => sum + a * a, 0) / 40 / batch, 10);
     for (const name of ['value', 'high', 'bound'])
       expect(column(second, name)).toEqual(column(first, name).map((x) => x && expect.closeTo(x as number, 10)));
@@ -178,7 +179,8 @@ describe('run', () => {
   });
 
   it('lets the seed change only the sample paths', () => {
-    const [first, second] = [1, 3].map((seed) => run(sgd, { ...noisy, seed }));
+    const first = run(sgd, { ...noisy, seed: 1 });
+    const second = run(sgd, { ...noisy, seed: 3 });
     expect(column(first, 'bound')).toEqual(column(second, 'bound'));
     expect(column(first, 'value')).not.toEqual(column(second, 'value'));
   });
@@ -193,7 +195,8 @@ describe('run', () => {
   });
 
   it('recognizes a measure that is written out, and shows any other without a bound', () => {
-    const [gap, moved] = ['f(x) - f*', '|x - x0|'].map((measure) => run(gd, { on: huber, steps: 2, measure }));
+    const gap = run(gd, { on: huber, steps: 2, measure: 'f(x) - f*' });
+    const moved = run(gd, { on: huber, steps: 2, measure: '|x - x0|' });
     expect([...statuses(gap), ...statuses(moved)]).toEqual(['within bound', 'no bound']);
     expect(column(moved, 'value')).toEqual([0, 0.125, 0.25]);
   });

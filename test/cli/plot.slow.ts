@@ -29,7 +29,8 @@ describe('boundlab run --plot', () => {
     const folder = emptyFolder();
     for (const file of ['one.svg', 'two.svg', 'plot.png'])
       expect((await boundlab(['run', SGD, '--runs', '5', '--plot', file], folder)).status).toBe(0);
-    const [firstSvg, secondSvg] = ['one.svg', 'two.svg'].map((file) => readFileSync(join(folder, file), 'utf8'));
+    const firstSvg = readFileSync(join(folder, 'one.svg'), 'utf8');
+    const secondSvg = readFileSync(join(folder, 'two.svg'), 'utf8');
     expect(firstSvg).toMatch(/^<svg /);
     expect(firstSvg).toMatch(/<text /);
     expect(secondSvg).toBe(firstSvg);

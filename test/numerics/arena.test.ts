@@ -89,7 +89,11 @@ describe('Arena', () => {
   it('does not reach beyond the vectors it is given', () => {
     const arena = new Arena(MEGABYTE, MEGABYTE);
     for (let n = 1; n <= 33; n++) {
-      const [before, x, after, y] = [1, n, 1, n].map((length) => arena.copyIn(new Array<number>(length).fill(7)));
+      const sevens = (length: number) => arena.copyIn(new Array<number>(length).fill(7));
+      const before = sevens(1);
+      const x = sevens(n);
+      const after = sevens(1);
+      const y = sevens(n);
       arena.mix(x, 2, y, 3);
       arena.addScaled(x, 1, y);
       arena.scale(x, 0);

@@ -13,7 +13,9 @@ const evaluate = <N>(text: string, A: Arithmetic<N>, x = 0, y = 0): N =>
   compile(parseFormula(text), A)({ x: A.of(x), y: A.of(y) });
 
 /** Cancellation makes these operands wide, so an end that is rounded or chosen wrongly shows. */
-const [U, V] = ['x', 'y'].map((name) => `((${name}*sqrt(2) + 1e7) - 1e7)`);
+const withRoundingError = (name: string) => `((${name}*sqrt(2) + 1e7) - 1e7)`;
+const U = withRoundingError('x');
+const V = withRoundingError('y');
 const FORMULAS = [
   ...Object.entries(functions).map(([name, { arity }]) => (arity === 1 ? `${name}(${U})` : `${name}(${U}, ${V})`)),
   ...['+', '-', '*', '/', '^'].flatMap((operator) => [`${U} ${operator} ${V}`, `x ${operator} y`]),

@@ -106,7 +106,8 @@ describe('closed forms', () => {
   });
 
   it('of laziness: eigenvalues move to 1 by that much', () => {
-    const [brisk, lazy] = [0, 0.5].map((laziness) => path.build({ nodes: 6, laziness }).constants!);
+    const brisk = path.build({ nodes: 6, laziness: 0 }).constants!;
+    const lazy = path.build({ nodes: 6, laziness: 0.5 }).constants!;
     close(lazy.lambdaMin, 0.5 + 0.5 * brisk.lambdaMin, 6);
     close(lazy.lambda2, 0.5 + 0.5 * brisk.lambda2, 6);
   });

@@ -9,7 +9,10 @@ const gradientPush = computation({
   instance: directed,
   run(network, { setup, machine, number, random }) {
     const { count, slope } = examplesOf(machine);
-    const [M, T, eta, sigma] = ['M', 'T', 'eta', 'sigma'].map(number);
+    const M = number('M');
+    const T = number('T');
+    const eta = number('eta');
+    const sigma = number('sigma');
     // Node i holds the interval [i, i + 1] of [0, M], which the components divide equally.
     const localGradient = (i: number, z: readonly number[]): number[] => {
       let total = z.map(() => 0);

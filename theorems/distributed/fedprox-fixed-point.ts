@@ -7,7 +7,9 @@ const twoClients = (p: number, T: number) =>
   on(tiltedQuadratics({ curvatures: [[1], [0.1]], linearTerms: [[1], [0]], minimizer: [0], start: [0] }), { p, T });
 
 /** The bound at k and at k + 1, for the multipliers of the proof. */
-const [now, next] = ['k', '(k + 1)'].map((k) => `(q^${k}*D + (1 - q^${k})*bias)`);
+const distanceBound = (k: string) => `(q^${k}*D + (1 - q^${k})*bias)`;
+const now = distanceBound('k');
+const next = distanceBound('(k + 1)');
 /** A proximal step multiplies a distance by at most q, and by at least q minus twice this. */
 const radius = '((q - rho/(rho + L))/2)';
 const slack = `(${radius}*${now} + (1 - q)*bias)`;

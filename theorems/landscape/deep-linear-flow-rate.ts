@@ -34,7 +34,8 @@ const network = computation({
     // Each layer has the N-th roots of the singular values of the product.
     const shared = diagonal(values.map((value, i) => pow(value * gains[i], 1 / N)));
     const uneven = (factor: number) => diagonal(values.map((_, i) => (i === 0 ? factor : 1 / factor)));
-    const [last, first] = [left, right].map((turn) => polar(plusRows(I, 1, turn)));
+    const last = polar(plusRows(I, 1, left));
+    const first = polar(plusRows(I, 1, right));
     const start = tabulate(N, (l): Rows => {
       if (l === 0) return product(product(uneven(skew), shared), first);
       return l === N - 1 ? product(product(last, shared), uneven(1 / skew)) : shared;

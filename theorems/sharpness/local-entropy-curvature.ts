@@ -21,7 +21,10 @@ export const smoothed = computation({
         known.set(z, loss.t.length === 1 ? weight(z) : normalMean((other) => weight(z, other), spacing));
       return known.get(z)!;
     };
-    const [mass, first, second] = [0, 1, 2].map((power) => normalMean((z) => pow(z, power) * along(z), spacing));
+    const moment = (power: number) => normalMean((z) => pow(z, power) * along(z), spacing);
+    const mass = moment(0);
+    const first = moment(1);
+    const second = moment(2);
     const d = loss.b.length;
     const wave = loss.c * norm(loss.b) ** 2;
     let proximal = loss.b.map(() => 0);

@@ -4,7 +4,10 @@ import { binomial, pow, sum } from 'boundlab/math';
 /** The exact p-th moment for g_i = M Z_i + beta/2 Z_i sum_{j != i} Z_j, with n Rademacher variables Z_i. */
 const rademacherChaos = computation({
   run(_, { number }) {
-    const [n, p, M, beta] = ['n', 'p', 'M', 'beta'].map(number);
+    const n = number('n');
+    const p = number('p');
+    const M = number('M');
+    const beta = number('beta');
     const terms = Array.from(binomial(n, 0.5).probability, (probability, heads) => {
       const S = 2 * heads - n;
       return probability * pow(Math.abs(M * S + (beta / 2) * (S * S - n)), p);

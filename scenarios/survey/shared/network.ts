@@ -68,9 +68,10 @@ export class Network {
     for (const [i, image] of batch.entries()) inputs[i].set(image);
     return this.layers.map((layer, l) => {
       const isHidden = l < this.layers.length - 1;
-      const [sums, slopes, outputs] = ['sums', 'slopes', 'outputs'].map((name) =>
-        this.buffer(`${name} ${l}`, batch.length, layer.length),
-      );
+      const layerBuffer = (name: string) => this.buffer(`${name} ${l}`, batch.length, layer.length);
+      const sums = layerBuffer('sums');
+      const slopes = layerBuffer('slopes');
+      const outputs = layerBuffer('outputs');
       for (let i = 0; i < batch.length; i++) this.kernels.products(this.matrices[l], inputs[i], sums[i]);
       const deviations = isHidden && isNormalized ? standardize(sums) : undefined;
       const pass = { inputs, sums, deviations, slopes, outputs };

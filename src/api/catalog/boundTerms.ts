@@ -80,7 +80,8 @@ export function contractionFactor(bound: (at: SymbolValues) => number): number |
 
 /** Classifies a bound that decreases with k: it tends to zero, or to a noise floor. */
 export function limitBehavior(bound: (at: SymbolValues) => number): 'to zero' | 'to a floor' | undefined {
-  const [first, last] = [1, LARGE_K].map((k) => bound({ ...POINT, k }));
+  const first = bound({ ...POINT, k: 1 });
+  const last = bound({ ...POINT, k: LARGE_K });
   if (!(last < 0.999 * first)) return undefined;
   return last > 1e-6 * first && asymptoticExponent('k', bound) === 0 ? 'to a floor' : 'to zero';
 }

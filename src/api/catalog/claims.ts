@@ -70,7 +70,8 @@ function withLargestStep(parameters: Theorem['parameters'], at: SymbolValues): (
     const rule = parameters[name];
     if (rule?.kind === 'formula') return boundValue(rule.formula, numberOf);
     if (rule?.kind !== 'range' || !['eta', 'h'].includes(name)) return symbolValue(name, at);
-    const [low, high] = [rule.low, rule.high].map((end) => boundValue(end, numberOf));
+    const low = boundValue(rule.low, numberOf);
+    const high = boundValue(rule.high, numberOf);
     return rule.open.high ? (low + high) / 2 : high;
   };
 }

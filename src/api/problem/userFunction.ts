@@ -209,7 +209,12 @@ function withLowerBound(problem: Problem, minimum: number | undefined): Problem 
 
 /** A sum over the rows would give the mini-batch gradient another scale than the full gradient. */
 function expectMean(atStart: (rows: number[]) => ReturnType<Loss>): void {
-  const [once, twice] = [[0], [0, 0]].map(atStart).map(([value, gradient]) => [value, ...Array.from(gradient)]);
+  const valueAndGradient = (batch: number[]) => {
+    const [value, gradient] = atStart(batch);
+    return [value, ...Array.from(gradient)];
+  };
+  const once = valueAndGradient([0]);
+  const twice = valueAndGradient([0, 0]);
   const size = once.reduce((sum, entry) => sum + Math.abs(entry), 0);
   if (once.some((entry, i) => Math.abs(entry - twice[i]) > 1e-6 * size))
     reject('the loss differs between the rows [0] and [0, 0]', 'Return the mean over the rows, not the sum.');

@@ -214,9 +214,9 @@ function withFirstStepSize(demo: Demo): Control[] {
   const { theorem } = underTest;
   const method = theorem.method!;
   if (sweepsIterations(demo) || !(swept in method.parameters) || isStepSize(theorem, swept)) return [];
-  const [first, last] = [values[0], values.at(-1)!].map(
-    (value) => prepare(underTest, demo.casesAt(value)[0], 'float64').scope,
-  );
+  const scopeAt = (value: number) => prepare(underTest, demo.casesAt(value)[0], 'float64').scope;
+  const first = scopeAt(values[0]);
+  const last = scopeAt(values.at(-1)!);
   const name = Object.keys(method.parameters).find(
     (symbol) => isStepSize(theorem, symbol) && first[symbol] !== last[symbol],
   );

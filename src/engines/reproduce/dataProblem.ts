@@ -227,7 +227,9 @@ function estimate(classifier: Classifier, n: number): Constants {
     const all = Array.from({ length: n }, (_, i) => i);
     const subset = all.slice(0, PILOT.curvatureExamples);
     const x = arena.copyIn(classifier.start);
-    const [gradient, full, moved] = [0, 1, 2].map(() => arena.floats(x.length));
+    const gradient = arena.floats(x.length);
+    const full = arena.floats(x.length);
+    const moved = arena.floats(x.length);
 
     /** Power iteration with finite differences of the gradient. */
     const curvature = (): number => {

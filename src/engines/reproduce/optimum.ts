@@ -60,8 +60,12 @@ export function estimateOptimum(problem: Problem, options: OptimumOptions): Opti
 /** Returns the iterate with the smallest subgradient, and the norm of that subgradient. */
 function descend({ objective, proximal, start, facts }: Problem, options: OptimumOptions, arena: Arena) {
   const f = objective!.float64(arena);
-  const [x, y, next] = [0, 1, 2].map(() => arena.copyIn(start));
-  const [gradient, change, move] = [0, 1, 2].map(() => arena.floats(start.length));
+  const x = arena.copyIn(start);
+  const y = arena.copyIn(start);
+  const next = arena.copyIn(start);
+  const gradient = arena.floats(start.length);
+  const change = arena.floats(start.length);
+  const move = arena.floats(start.length);
   const scalars = (vector: Float64Array) => vector as unknown as Scalar[];
   const total = (at: Float64Array): number =>
     f.value(at) + (proximal ? floatField.toNumber(proximal.value(floatField, scalars(at))) : 0);

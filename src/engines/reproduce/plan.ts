@@ -84,7 +84,8 @@ function chooseSweep(underTest: TheoremUnderTest, problems: Problems): Plan | un
   if (hasGrowingEpochs(underTest, typical.testCase))
     throw new NoExperiment('each iteration uses more gradients than the one before, so long runs take too long');
   const steps = BUDGET / gradientsPerIteration(underTest, typical.testCase);
-  const [late, later] = [LATE, 2 * LATE].map(typical.bound);
+  const late = typical.bound(LATE);
+  const later = typical.bound(2 * LATE);
   if (!underTest.mentioned.has('T')) {
     if (late < pow(NEGLIGIBLE, 0.75) && later === late) return sweepLinearRate(underTest, problems, steps);
     const epochs = late > typical.bound(1) ? sweepEpochs(underTest, problems, typical.testCase) : undefined;
@@ -173,7 +174,9 @@ function sweepFloor(underTest: TheoremUnderTest, problems: Problems, steps: numb
   const gains = Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
     const hypothesis = hypothesisOf(rule);
     if (hypothesis.kind !== 'range' || hypothesis.isInteger || isOfFamily(underTest.theorem, name)) return [];
-    const [before, after] = [10, 1000].map((by) => changed(name, parameters[name] / by)?.bound(2 ** 40) ?? Number.NaN);
+    const floorAfterDividing = (by: number) => changed(name, parameters[name] / by)?.bound(2 ** 40) ?? Number.NaN;
+    const before = floorAfterDividing(10);
+    const after = floorAfterDividing(1000);
     return before / after > 5 ? [{ name, gain: before / after }] : [];
   });
   if (gains.length === 0) return undefined;
@@ -202,7 +205,8 @@ function sweepIterations(underTest: TheoremUnderTest, problems: Problems, steps:
   const isSingle = problems.hasConditionNumber || !problems.hasSpectrum;
   const base = problems.at(isSingle ? { d: MANY_COORDINATES } : {});
   const last = [65_536, 16_384].find((T) => T <= steps / (isSingle ? 3 : 1)) ?? HORIZON;
-  const [early, late] = [last / 16, last].map((T) => expectTuned(underTest, base, T));
+  const early = expectTuned(underTest, base, last / 16);
+  const late = expectTuned(underTest, base, last);
   if (!(Math.abs(Math.log(late.cost / early.cost)) > 0.1 * Math.log(16))) return undefined;
   const { T, ...free } = late.testCase.parameters;
   const values = logSpaced(last / pow(4, POINTS - 1), last, POINTS);
@@ -230,10 +234,12 @@ function flatterProblems(underTest: TheoremUnderTest, problems: Problems, steep:
   const flatten = (i: number, growth: number): ComposedInstance =>
     withConstantsOf(underTest, instance, problems.at({ scale: pow(4, -i), D: pow(growth, i) }));
   // The initial distance or the initial gap stays fixed, whichever the bound depends on.
-  const [atDistance, atGap] = [1, 2].map((growth) => {
+  const costChange = (growth: number) => {
     const flat = tune(underTest, flatten(6, growth), parameters.T, { fixed: parameters });
     return flat ? Math.abs(Math.log(flat.cost / steep.cost)) : Number.POSITIVE_INFINITY;
-  });
+  };
+  const atDistance = costChange(1);
+  const atGap = costChange(2);
   const keepsGap = atGap < atDistance - 0.01;
   const narrow = Array.from({ length: 16 }, (_, i) => flatten(i + 1, keepsGap ? 2 : 1));
   const wide = withConstantsOf(underTest, instance, problems.at({ d: 32, flattest: 1e-10 }));

@@ -100,7 +100,8 @@ export function gradientModel(
 
 /** Whether each iteration subtracts one gradient, with a step size that does not depend on the run. */
 export function isPlainDescent(underTest: TheoremUnderTest, testCase: TestCase): boolean {
-  const [first, second] = [0.5, 0.05].map((factor) => probe(underTest, testCase, factor));
+  const first = probe(underTest, testCase, 0.5);
+  const second = probe(underTest, testCase, 0.05);
   return first.every(
     ({ gradients, stepSize }, k) =>
       gradients === 1 && Math.abs(stepSize - second[k].stepSize) <= 1e-6 * Math.abs(stepSize),

@@ -195,7 +195,8 @@ export function withConstantsOf(
   flat: ComposedInstance,
 ): ComposedInstance {
   const { id, theorem, library } = underTest;
-  const [large, small] = [steep, flat].map((instance) => factsOf(library, buildSetup(underTest, instance)));
+  const large = factsOf(library, buildSetup(underTest, steep));
+  const small = factsOf(library, buildSetup(underTest, flat));
   const slack = requirementsOf(library, theorem, `theorem ${id}`).flatMap(({ requirement: { fact }, assumption }) => {
     const ratio = large[fact]?.[0] / small[fact]?.[0];
     return assumption.constants?.[0]?.is === 'upper' && ratio > 1 && Number.isFinite(ratio) ? [[fact, ratio]] : [];

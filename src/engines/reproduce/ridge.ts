@@ -37,7 +37,9 @@ export function minimize({ dim, float64 }: Objective, L: number): { minimizer: n
   const arena = sharedArena();
   return arena.during(() => {
     const f = float64(arena);
-    const [x, y, gradient] = [0, 1, 2].map(() => arena.floats(dim).fill(0));
+    const x = arena.floats(dim).fill(0);
+    const y = arena.floats(dim).fill(0);
+    const gradient = arena.floats(dim).fill(0);
     const momentum = (Math.sqrt(L) - Math.sqrt(RIDGE)) / (Math.sqrt(L) + Math.sqrt(RIDGE));
     for (let k = 0; k < MAX_STEPS; k++) {
       f.gradient(y, gradient);

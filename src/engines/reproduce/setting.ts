@@ -87,7 +87,8 @@ export function parameterValues(theorem: Theorem, scope: Readonly<Record<string,
 function describeParameters({ demo }: Sweep): string[] {
   const { theorem } = demo.underTest;
   const { method, notation } = theorem;
-  const [first, last] = [demo.values[0], demo.values.at(-1)!].map((value) => demo.casesAt(value)[0].parameters);
+  const first = demo.casesAt(demo.values[0])[0].parameters;
+  const last = demo.casesAt(demo.values.at(-1)!)[0].parameters;
   const print = (formula: Expr): string =>
     freeSymbols(formula).some((name) => isOfFamily(theorem, name))
       ? 'an admissible choice'
@@ -102,7 +103,8 @@ function describeParameters({ demo }: Sweep): string[] {
     const given = theorem.fixedValues?.[name];
     if (given !== undefined) return `${symbol} = ${given}`;
     if (rule.kind === 'formula') return `${symbol} = ${print(rule.formula)}`;
-    const [from, to] = [first[name], last[name]].map(shortValue);
+    const from = shortValue(first[name]);
+    const to = shortValue(last[name]);
     return from === to ? `${symbol} = ${to}` : `${symbol} = ${from} to ${to}${demo.goal ? ' (tuned)' : ''}`;
   });
   const all = [...ofMethod, ...ofTheorem];

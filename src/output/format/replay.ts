@@ -47,7 +47,9 @@ export function explainReplay(result: Replay, theorem: Theorem, options: ReplayE
 function sampleRows({ sampled = [], at, claim }: Replay): LabeledRow[] {
   const interval = sampled.find((row) => Object.entries(at).every(([symbol, value]) => row.at[symbol] === value));
   if (!interval) return [];
-  const [mean, lower, upper] = [interval.mean, interval.lower, interval.upper].map((x) => formatNumber(x, 4));
+  const mean = formatNumber(interval.mean, 4);
+  const lower = formatNumber(interval.lower, 4);
+  const upper = formatNumber(interval.upper, 4);
   const statistic = claim.quantifier === 'in-expectation' ? 'mean/bound' : 'failure frequency/allowed';
   return [
     ['sample', `${statistic} = ${mean} in ${plural(interval.runs, 'run')} (confidence interval ${lower} to ${upper})`],

@@ -124,7 +124,8 @@ export function comparisonText({ proved, excess, bound }: BoundComparison): stri
 
 function solverLines({ iterations, residuals, seconds }: WorstCaseResult): string[] {
   const time = formatNumber(seconds.build + seconds.solve, 2);
-  const [primal, dual] = [residuals.primal, residuals.dual].map((residual) => formatNumber(residual, 2));
+  const primal = formatNumber(residuals.primal, 2);
+  const dual = formatNumber(residuals.dual, 2);
   return [`${plural(iterations, 'iteration')} in ${time} s; residuals ${primal} (primal), ${dual} (dual)`];
 }
 

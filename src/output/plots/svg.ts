@@ -44,13 +44,14 @@ export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
     if (trace.line?.color || trace.marker?.color) return trace;
     return { ...trace, line: { ...trace.line, color: theme.series[i % theme.series.length] } };
   });
-  const [x, y] = (['x', 'y'] as const).map((name) =>
+  const axisScale = (name: 'x' | 'y') =>
     scaleOf(
       layout[`${name}axis`] ?? {},
       traces.flatMap((trace) => trace[name]),
       0.05,
-    ),
-  );
+    );
+  const x = axisScale('x');
+  const y = axisScale('y');
   const left =
     26 +
     18 * linesOf(layout.yaxis?.title?.text ?? '').length +

@@ -44,7 +44,8 @@ export function svgText(host: Element): string {
 /** Copies a figure with its computed styles inlined. */
 function standalone(svg: SVGSVGElement): SVGSVGElement {
   const copied = svg.cloneNode(true) as SVGSVGElement;
-  const [from, to] = [svg, copied].map((root) => [root, ...root.querySelectorAll<SVGElement>('*')]);
+  const from = [svg, ...svg.querySelectorAll<SVGElement>('*')];
+  const to = [copied, ...copied.querySelectorAll<SVGElement>('*')];
   from.forEach((node, i) => {
     const style = getComputedStyle(node);
     for (const property of STYLE_PROPERTIES) to[i].style.setProperty(property, style.getPropertyValue(property));

@@ -44,7 +44,8 @@ const MAX_DESCRIPTION = 32;
 
 export function displayedClaim(theorem: Theorem, claim: Claim): DisplayedClaim {
   const { definitions, symbolInfo, checked } = theorem;
-  const [left, right] = [claim.left, claim.right].map((side) => checked?.abbreviated(side) ?? side);
+  const left = checked?.abbreviated(claim.left) ?? claim.left;
+  const right = checked?.abbreviated(claim.right) ?? claim.right;
   const { counts, retained } = countUses([left, right], theorem);
   const isInserted = (name: string): boolean =>
     isPlain(ownValue(definitions, name)) && counts.get(name) === 1 && !retained.has(name);

@@ -170,7 +170,8 @@ function constantsIn(underTest: TheoremUnderTest, testCase: TestCase): Record<st
 type Range = Extract<ParameterRule, { kind: 'range' }>;
 
 function endsOf({ low, high }: Range, scope: Record<string, Scalar>): [number, number] | undefined {
-  const [from, to] = [low, high].map((end) => floatField.toNumber(compile(end, floatField)(scope)));
+  const from = floatField.toNumber(compile(low, floatField)(scope));
+  const to = floatField.toNumber(compile(high, floatField)(scope));
   return Number.isFinite(from) && Number.isFinite(to) && from <= to ? [from, to] : undefined;
 }
 

@@ -53,7 +53,8 @@ describe('FormulaFinder', () => {
       fc.property(formulas, ([a, s, b, t, c, u, d]) => {
         const formula = `(${a} ${s} ${b}) ${t} (${c} ${u} ${d})`;
         const found = new FormulaFinder(samplesOf(formula)).formula();
-        const [wanted, got] = [parseFormula(formula), found!.tree].map((tree) => valuesAt(tree, variables, fresh));
+        const wanted = valuesAt(parseFormula(formula), variables, fresh);
+        const got = valuesAt(found!.tree, variables, fresh);
         got.forEach((value, i) => expect(Math.abs(value / wanted[i] - 1)).toBeLessThan(1e-6));
       }),
       { numRuns: 12 },
@@ -64,9 +65,8 @@ describe('FormulaFinder', () => {
 describe('a formula with a factor', () => {
   it('is found where the factor is a fraction that no short formula has', () => {
     const found = new FormulaFinder(samplesOf('49/400*(k/(k + h))^k/(k + m)')).multiple();
-    const [wanted, got] = [parseFormula('49/400*(k/(k + h))^k/(k + m)'), found!.tree].map((tree) =>
-      valuesAt(tree, variables, fresh),
-    );
+    const wanted = valuesAt(parseFormula('49/400*(k/(k + h))^k/(k + m)'), variables, fresh);
+    const got = valuesAt(found!.tree, variables, fresh);
     got.forEach((value, i) => expect(value / wanted[i]).toBeCloseTo(1, 9));
   });
 });

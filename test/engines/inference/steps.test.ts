@@ -18,7 +18,8 @@ describe('the worst case as a function of the steps', () => {
     const choice = new StepsOfChoice(underTest, 0, chosen, 2, { L: 1, D: 1, mu: 0.1 });
     const steps = [1.2, 1.3];
     for (const [k, derivative] of choice.at(steps).gradient.entries()) {
-      const [up, down] = [1e-4, -1e-4].map((by) => choice.at(steps.with(k, steps[k] + by)).value);
+      const up = choice.at(steps.with(k, steps[k] + 1e-4)).value;
+      const down = choice.at(steps.with(k, steps[k] - 1e-4)).value;
       expect(derivative / ((up - down) / 2e-4)).toBeCloseTo(1, 4);
     }
   });

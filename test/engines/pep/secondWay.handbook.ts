@@ -33,7 +33,8 @@ const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
   return theorem.claims.flatMap((_, claim) => {
     const name = `${id}, claim ${claim}`;
     // For mu > L/2, the SDP is written in terms of f - mu/2 |x|^2.
-    const [found, curved] = [undefined, { L: 1, mu: 0.9 }].map((symbols) => formulatePep(underTest, claim, symbols));
+    const found = formulatePep(underTest, claim);
+    const curved = formulatePep(underTest, claim, { L: 1, mu: 0.9 });
     return [
       ...(found ? [{ name, underTest, found }] : []),
       ...(curved ? [{ name: `${name}, mu = 0.9 L`, underTest, found: curved }] : []),
@@ -43,10 +44,12 @@ const programs = Object.entries(library.theorems).flatMap(([id, theorem]) => {
 
 describe('an independent formulation of the PEP', () => {
   it.each(programs)('is the same: $name', ({ underTest, found }) => {
-    const [firstSample, secondSample] = [1, 2].map((seed) => {
+    const sample = (seed: number) => {
       const { conditions, objective } = comparedWith(underTest, found, numbers(seed));
       return [...conditions, ...(objective ? [objective] : [])];
-    });
+    };
+    const firstSample = sample(1);
+    const secondSample = sample(2);
     // Each SDP is scaled, so a form may differ by a positive factor that does not depend on the unknowns.
     firstSample.forEach(({ name, value, found: form }, i) => {
       const { value: other, found: otherForm } = secondSample[i];

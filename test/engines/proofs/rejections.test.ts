@@ -323,7 +323,8 @@ describe('the checker decides', () => {
     ],
     ['sum_{i=1}^{m} |x|^2 = 2*b*|x|^2', 'sum_{i=1}^{m} |x|^2 = b*|x|^2', { parameters: { b: '1..5', m: '2*b' } }],
   ])('%s, but not %s', (truth, falsehood, changes = {}) => {
-    const [accepted, rejected] = [truth, falsehood].map((claim) => verdict({ ...changes, claim }));
+    const accepted = verdict({ ...changes, claim: truth });
+    const rejected = verdict({ ...changes, claim: falsehood });
     expect(accepted).toBe('proved');
     expect(rejected).toMatch(/^the conclusion/);
   });

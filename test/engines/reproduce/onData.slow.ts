@@ -62,7 +62,10 @@ describe('logistic regression', () => {
     const sample = noise.float64!(plainKernels);
     const random = stream('batches');
     const draws = 1000;
-    const [x, full, batch, sum] = [0, 1, 2, 3].map(() => new Float64Array(objective.dim));
+    const x = new Float64Array(objective.dim);
+    const full = new Float64Array(objective.dim);
+    const batch = new Float64Array(objective.dim);
+    const sum = new Float64Array(objective.dim);
     objective.objective!.float64(plainKernels).gradient(x, full);
     let variance = 0;
     for (let i = 0; i < draws; i++) {

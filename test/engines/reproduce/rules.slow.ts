@@ -47,7 +47,9 @@ describe('a correct demonstration', () => {
   });
 
   it('depends on the seed and on nothing else', () => {
-    const [first, again, other] = [1, 1, 2].map((seed) => measureRate(sgd(), { seed }));
+    const first = measureRate(sgd(), { seed: 1 });
+    const again = measureRate(sgd(), { seed: 1 });
+    const other = measureRate(sgd(), { seed: 2 });
     expect(first).toMatchObject({ status: 'same rate', runs: 4, vacuous: false });
     expect(again).toEqual(first);
     expect(other.fitted).not.toBe(first.fitted);

@@ -54,10 +54,12 @@ describe('the counted work', () => {
   });
 
   it('grows with the cost of a matrix decomposition', () => {
-    const [small, large] = [4, 16].map((n) => {
+    const workAtSize = (n: number) => {
       const { runner, pool } = setUp(gaussianMatrix(n, 2));
       return workOf(() => runner.ensemble(pool[0].testCase).ensure(20));
-    });
+    };
+    const small = workAtSize(4);
+    const large = workAtSize(16);
     expect(large).toBeGreaterThan(20 * small);
   });
 

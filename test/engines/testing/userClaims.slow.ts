@@ -77,10 +77,10 @@ describe('noise that grows with the gap and the gradient', () => {
     // Moments do not apply to a left side that is not affine in the measures.
     const enumerated = { ...claim, left: underTest.theorem.parse('abs(gap + L*distSquared)') };
     for (const entry of exact) {
-      const [byMoments, byPaths] = [claim, enumerated].map(
-        (variant) =>
-          comparisonRecords(runner, variant, entry, { run: 0, mode: 'expectation', step: 4 })[0].comparison.left,
-      );
+      const leftSide = (variant: typeof claim) =>
+        comparisonRecords(runner, variant, entry, { run: 0, mode: 'expectation', step: 4 })[0].comparison.left;
+      const byMoments = leftSide(claim);
+      const byPaths = leftSide(enumerated);
       expect(Math.abs(byMoments - byPaths), entry.scenario).toBeLessThanOrEqual(1e-9 * byPaths + floatField.epsilon);
     }
   });

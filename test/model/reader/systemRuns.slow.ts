@@ -52,7 +52,8 @@ describe('a long run', () => {
     ['unbounded delays', { method: 'r_k ~ 0..k; x_{k+1} = x_k - ∇f(x_{r_k}; ξ_k)/(900*L)' }],
   ])('with %s has the same values if it forgets old members', (_, text) => {
     const forgetting = { assumes: NOISY, claim: 'E[min_{j=0}^{k} f(x_j) + f(x_k)] <= 1', title: 'test', ...text };
-    const [forgotten, kept] = [forgetting, keepingAll(forgetting)].map((spec) => leftSides(stated(spec), 900).values);
+    const forgotten = leftSides(stated(forgetting), 900).values;
+    const kept = leftSides(stated(keepingAll(forgetting)), 900).values;
     expect(new Set(forgotten).size).toBeGreaterThan(800);
     expect(forgotten).toEqual(kept);
   });
@@ -123,7 +124,8 @@ it('continues from the iterate of a control that stops', () => {
     },
   });
   const underTest = stated({ assumes: CONVEX, method: INNER.replace('/L', '/(99*L)'), claim: 'f(y_{k,1}) <= 1' });
-  const [usual, values] = [undefined, stopped].map((change) => leftSides(underTest, 700, change).values);
+  const usual = leftSides(underTest, 700).values;
+  const values = leftSides(underTest, 700, stopped).values;
   expect(usual[700]).toBeLessThan(usual[2]);
   expect(new Set(values.slice(2))).toEqual(new Set([usual[2]]));
 });

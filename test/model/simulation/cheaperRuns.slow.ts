@@ -26,16 +26,19 @@ function counted<T>(compute: () => T): { value: T; work: number } {
 
 it('skips the zero weights of a gossip step, with the same iterates', () => {
   // The factors in the other order are not recognized as a gossip step.
-  const [skipping, plain] = ['W_ij*x_j', 'x_j*W_ij'].map((term) => {
+  const gossipWith = (term: string) => {
     const stated = theorem({
       assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'doubly-stochastic', 'mixing(rho)'],
       method: [`x_i+ = sum_j ${term} - ∇f_i(x_i)/(4*L)`, 'x+ = mean_i x_i+'],
       claim: 'gap <= Delta',
     });
     return theoremUnderTest('test/gossip', stated, library);
-  });
+  };
+  const skipping = gossipWith('W_ij*x_j');
+  const plain = gossipWith('x_j*W_ij');
   const savings = drawPool(skipping, 1, EFFORT).map(({ testCase }) => {
-    const [a, b] = [skipping, plain].map((underTest) => counted(() => runnerOf(underTest).direct(testCase, 0).rows));
+    const a = counted(() => runnerOf(skipping).direct(testCase, 0).rows);
+    const b = counted(() => runnerOf(plain).direct(testCase, 0).rows);
     expect(a.value).toEqual(b.value);
     return b.work - a.work;
   });
@@ -50,9 +53,8 @@ it('finds the same ratios if the search estimates rounding errors only on demand
   });
   const underTest = theoremUnderTest('test/rounding', stated, library);
   const options = { work: 0, middle: 10, samples: false, random: stream(1) };
-  const [onDemand, always] = [0, 1].map(
-    () => new SearchObjective(runnerOf(underTest), [{ index: 0, claim: stated.claims[0] }], options),
-  );
+  const onDemand = new SearchObjective(runnerOf(underTest), [{ index: 0, claim: stated.claims[0] }], options);
+  const always = new SearchObjective(runnerOf(underTest), [{ index: 0, claim: stated.claims[0] }], options);
   const testCases: TestCase[] = drawPool(underTest, 1, EFFORT).map(({ testCase }) => testCase);
   // With a runner of its own, the objective uses ordinary runs.
   for (const testCase of testCases)

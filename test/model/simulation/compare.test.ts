@@ -34,7 +34,9 @@ function compare([left, is, right]: Sides, setting: Setting = {}): Comparison {
     nonNegative: false,
     ...fields,
   };
-  const [a, b] = [left, right].map((side) => (typeof side === 'string' ? A.literal(side) : A.of(side)));
+  const toScalar = (side: string | number) => (typeof side === 'string' ? A.literal(side) : A.of(side));
+  const a = toScalar(left);
+  const b = toScalar(right);
   const measured = new Set(isConstant ? ['a'] : ['a', 'b']);
   return comparer(claim, A, 'claim', { measured, outside }).compare(a, b, { a, b }, floor, () => rounding);
 }

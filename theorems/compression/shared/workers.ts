@@ -16,6 +16,7 @@ export const heterogeneousWorkers = (start: number) =>
 
 /** One worker with a quadratic that has these Hessian eigenvalues, started at (1, ..., 1). */
 export function singleWorker(spectrum: number[]) {
-  const [zeros, ones] = [0, 1].map((x) => spectrum.map(() => x));
+  const zeros = spectrum.map(() => 0);
+  const ones = spectrum.map(() => 1);
   return pulledQuadratics({ start: ones, workers: [{ spectrum, rankOne: zeros, linearTerm: zeros }] });
 }

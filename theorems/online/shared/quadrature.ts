@@ -8,7 +8,8 @@ type Point = readonly [s: number, loss: number, slope: number];
  * coarser rule, and the integral of the slope agrees with the change of the loss.
  */
 function nodes(at: (s: number) => Point, tolerance: number, [first, middle, last]: Point[]): [weight: number, Point][] {
-  const [left, right] = [first, last].map(([s]) => at((s + middle[0]) / 2));
+  const left = at((first[0] + middle[0]) / 2);
+  const right = at((last[0] + middle[0]) / 2);
   const all = [first, left, middle, right, last];
   const part = (last[0] - first[0]) / 12;
   const weights = [1, 4, 2, 4, 1].map((weight) => weight * part);

@@ -120,9 +120,8 @@ describe('douglasRachford', () => {
 describe('greedyFirstOrder', () => {
   it('is conjugate gradient on quadratics', () => {
     const problem = quadratic.build({ spectrum: [0.3, 1, 2, 7, 11], start: [3, -1, 2, 1, 0.5] });
-    const [greedy, conjugate] = [greedyFirstOrder, conjugateGradient].map((method) =>
-      values(method, problem, gap, 4, {}),
-    );
+    const greedy = values(greedyFirstOrder, problem, gap, 4, {});
+    const conjugate = values(conjugateGradient, problem, gap, 4, {});
     greedy.forEach((value, k) => {
       expect(Math.abs(value - conjugate[k])).toBeLessThanOrEqual(1e-12 * greedy[0]);
     });

@@ -63,7 +63,8 @@ describe('inexact gradients', () => {
   });
 
   it('do not matter to an exact line search if they are only too short', () => {
-    const [exact, short] = [undefined, shortened].map((noise) => run(bowl, inexactSteepestDescent, {}, 3, noise)[3]);
+    const exact = run(bowl, inexactSteepestDescent, {}, 3)[3];
+    const short = run(bowl, inexactSteepestDescent, {}, 3, shortened)[3];
     short.forEach((xi, i) => expectClose(xi, exact[i], { scale: 1 }));
   });
 });

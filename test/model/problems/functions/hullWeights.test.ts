@@ -50,7 +50,8 @@ describe('hullWeights', () => {
     ];
     fc.assert(
       fc.property(fc.double({ min: 0, max: 0.1, noNaN: true }), (a) => {
-        const [x, ys] = [[(4 + a) / 2, 5e-7], corners].map((given) => given as unknown) as [Scalar[], Scalar[][]];
+        const x = [(4 + a) / 2, 5e-7] as unknown as Scalar[];
+        const ys = corners as unknown as Scalar[][];
         const weights = hullWeights(
           floatField,
           floatField.of(1),
