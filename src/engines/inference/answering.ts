@@ -61,7 +61,7 @@ export function* answering(
     return {
       ...commonFields(question, fullSpace, []),
       status: 'none',
-      why: values.failure ?? 'too few PEPs could be solved',
+      why: values.failure?.reason ?? 'too few PEPs could be solved',
     };
   const found = yield* new FormulaSearch(question, values).within(fullSpace, survey);
   if (found) return yield* answerFrom(question, values, found);

@@ -17,7 +17,7 @@ import type { ResultCache } from './cache.js';
 import { type Question, questionOf, unitOfUnknown } from './query.js';
 import { SampleSpace } from './samplePoints.js';
 import { hasChoice, type OpenParameter } from './unknown.js';
-import { CachedValues, type Observation, type ValueSource } from './values.js';
+import { CachedValues, type MissingValue, type Observation, unsolved, type ValueSource } from './values.js';
 
 /** The accuracy of the minimizer, as a fraction of the range. It is reached only if the worst case has a kink there. */
 const RESOLUTION = 1e-8;
@@ -28,10 +28,14 @@ const MAX_HORIZON = 8;
 export const bestValues = (question: Question, cache: ResultCache): ValueSource =>
   new CachedValues(question, cache, bestValue, MAX_HORIZON);
 
-function bestValue({ underTest, claim, parameter = '' }: Question, symbols: Symbols, k: number): Observation | string {
+function bestValue(
+  { underTest, claim, parameter = '' }: Question,
+  symbols: Symbols,
+  k: number,
+): Observation | MissingValue {
   const { best, worst, edge } = minimize(underTest, { horizon: k, claim, symbols }, parameter, RESOLUTION);
-  if (edge) return `the best ${parameter} lies at the ${edge} end of the search range`;
-  return worst.status === 'solved' ? { k, at: symbols, value: best } : (worst.reason ?? worst.status);
+  if (edge) return { reason: `the best ${parameter} lies at the ${edge} end of the search range` };
+  return worst.status === 'solved' ? { k, at: symbols, value: best } : unsolved(worst);
 }
 
 /** No constant step size above this multiple of its natural unit improves a method. */

@@ -11,7 +11,7 @@ export interface ResultCache {
  *
  * @param key - Everything that the result depends on, apart from the theorem.
  */
-export function cached<T extends object | string>(cache: ResultCache, key: readonly unknown[], compute: () => T): T {
+export function cached<T extends object>(cache: ResultCache, key: readonly unknown[], compute: () => T): T {
   const name = JSON.stringify(key);
   const stored = cache.get(name) as T | undefined;
   if (stored !== undefined) return stored;

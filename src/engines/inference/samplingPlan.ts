@@ -64,8 +64,7 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
       if (missing === 0) return;
       // If only k varies, all points are the same, so a repeated horizon would add nothing.
       if (variesOnlyK && [...training, ...tests].some((observation) => observation.k === k)) continue;
-      if (EPOCH_FALLBACKS.includes(k) && !ks.includes(k) && !values.failure?.includes('the claim does not apply'))
-        return;
+      if (EPOCH_FALLBACKS.includes(k) && !ks.includes(k) && values.failure?.cause !== 'inapplicable') return;
       const found = k > (values.mostSteps ?? k) ? undefined : yield* values.at(point!, k);
       if (found) into.push(found);
       if (found) missing--;
@@ -73,8 +72,7 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
   };
   for (const [i, ks] of steps.entries()) yield* take(i, ks, training);
   // A claim about the first iteration alone gets more points instead of more horizons.
-  const isFirstOnly =
-    !variesOnlyK && training.every(({ k }) => k === 1) && values.failure?.includes('"k = 1" is false');
+  const isFirstOnly = !variesOnlyK && values.isAboutFirstIteration;
   if (isFirstOnly) for (const i of steps.keys()) yield* take(steps.length + last.length + i, [1], training);
   else if (new Set(training.map(({ k }) => k)).size < MIN_HORIZONS) return undefined;
   if (training.length < MIN_VALUES) return undefined;

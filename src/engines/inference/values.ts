@@ -5,9 +5,12 @@
  */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { numeralValue, soleSymbol } from '../../language/ir/formula.js';
 import { unknownIn } from '../../language/ir/solve.js';
+import { UNCONFIRMED_RAY } from '../../numerics/sdp/solve.js';
+import { InapplicableClaim } from '../pep/query/claimSides.js';
 import type { Symbols } from '../pep/query/symbols.js';
-import { answer, type SolvingWatch } from '../pep/worstCase.js';
+import { answer, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
 import { cached, type ResultCache } from './cache.js';
 import type { Question } from './query.js';
 
@@ -24,6 +27,19 @@ export interface Observation {
   readonly relaxationReason?: string;
 }
 
+/** Stands for an observation that could not be computed. */
+export interface MissingValue {
+  readonly reason: string;
+  /** Set if the cause decides which points and horizons are tried next. */
+  readonly cause?: 'tooLarge' | 'inapplicable' | 'unbounded';
+}
+
+/** Explains why a PEP that was not solved gives no value. */
+export function unsolved({ status, reason = status }: WorstCase): MissingValue {
+  const seemsUnbounded = status === 'unbounded' || reason === UNCONFIRMED_RAY;
+  return seemsUnbounded ? { reason, cause: 'unbounded' } : { reason };
+}
+
 /** Relative difference below which a worst case and a bound count as equal. */
 export const EQUAL = 1e-5;
 
@@ -32,11 +48,13 @@ const MAX_PAIRS = 250;
 /** The limit on all constraints. A batch adds few points, but many independence conditions. */
 const MAX_CONSTRAINTS = 600;
 
+class TooManyConstraints extends UnsupportedError {}
+
 /** Returns a solver callback that rejects an SDP with too many constraints. */
 export const sizeLimit = (most: number): SolvingWatch => ({
   onProgram({ constraints }) {
     if (constraints.length > most)
-      throw new UnsupportedError(`a query solves only PEPs with at most ${most} interpolation conditions`);
+      throw new TooManyConstraints(`a query solves only PEPs with at most ${most} interpolation conditions`);
   },
   iterated() {},
 });
@@ -48,8 +66,10 @@ export interface ValueSource {
   readonly accuracy?: number;
   /** The longest horizon that is fast enough. */
   readonly mostSteps?: number;
-  /** The reason for the first missing value. */
-  readonly failure?: string;
+  /** The first missing value. */
+  readonly failure?: MissingValue;
+  /** Whether the claim has the condition k = 1. */
+  readonly isAboutFirstIteration?: boolean;
   /** The number of points at which the worst case seems to be unbounded. No formula holds there. */
   readonly unbounded?: number;
 }
@@ -61,26 +81,32 @@ export class CachedValues implements ValueSource {
    * The shortest horizon whose PEP was too large, for each combination of counts. Longer ones are not even formulated.
    */
   private readonly firstTooLarge = new Map<string, number>();
-  failure: string | undefined;
+  failure: MissingValue | undefined;
   unbounded = 0;
 
   /** @param solve - Returns a value, or the reason why there is none. */
   constructor(
     private readonly question: Question,
     private readonly cache: ResultCache,
-    private readonly solve: (question: Question, point: Symbols, k: number) => Observation | string,
+    private readonly solve: (question: Question, point: Symbols, k: number) => Observation | MissingValue,
     readonly mostSteps?: number,
   ) {}
+
+  get isAboutFirstIteration(): boolean {
+    const { when } = this.question.underTest.theorem.claims[this.question.claim];
+    if (when?.op !== 'apply' || when.primitive !== '=') return false;
+    return when.args.some((side) => soleSymbol(side) === 'k') && when.args.some((side) => numeralValue(side) === 1);
+  }
 
   *at(point: Symbols, k: number): Generator<Observation, Observation | undefined> {
     const counts = String(Object.entries(point).filter(([, value]) => Number.isInteger(value) && value > 1));
     if (k >= (this.firstTooLarge.get(counts) ?? Number.POSITIVE_INFINITY)) return undefined;
     const { claim, parameter = 'bound' } = this.question;
     const found = cached(this.cache, [parameter, claim, k, point], () => this.solved(point, k));
-    if (typeof found === 'string') {
+    if ('reason' in found) {
       this.failure ??= found;
-      if (/at most \d+ (interpolation )?conditions/.test(found)) this.firstTooLarge.set(counts, k);
-      if (/unbounded|grows? for ever/.test(found)) this.unbounded++;
+      if (found.cause === 'tooLarge') this.firstTooLarge.set(counts, k);
+      if (found.cause === 'unbounded') this.unbounded++;
       return undefined;
     }
     if (!this.reported.has(found)) yield found;
@@ -88,11 +114,13 @@ export class CachedValues implements ValueSource {
     return found;
   }
 
-  private solved(point: Symbols, k: number): Observation | string {
+  private solved(point: Symbols, k: number): Observation | MissingValue {
     try {
       return this.solve(this.question, point, k);
     } catch (error) {
-      if (error instanceof UnsupportedError || error instanceof BoundlabError) return error.message;
+      if (error instanceof TooManyConstraints) return { reason: error.message, cause: 'tooLarge' };
+      if (error instanceof InapplicableClaim) return { reason: error.message, cause: 'inapplicable' };
+      if (error instanceof UnsupportedError || error instanceof BoundlabError) return { reason: error.message };
       throw error;
     }
   }
@@ -103,17 +131,18 @@ export function worstValue(
   { underTest, claim, right, published }: Question,
   symbols: Symbols,
   k: number,
-): Observation | string {
+): Observation | MissingValue {
   const { worst, pep } = answer(
     underTest,
     { horizon: k, claim, symbols, most: MAX_PAIRS },
     { watch: sizeLimit(MAX_CONSTRAINTS) },
   );
-  if (worst.status !== 'solved') return worst.reason ?? worst.status;
-  if (pep.measuredRight === 'difference') return 'both sides of the claim depend on the run';
+  if (worst.status !== 'solved') return unsolved(worst);
+  if (pep.measuredRight === 'difference') return { reason: 'both sides of the claim depend on the run' };
   // If the right side depends on the run, the worst case is the factor that it needs.
   const isRatio = pep.measuredRight === 'ratio';
-  if (isRatio && right.op === 'placeholder') return 'the right side depends on the run, and ? is not a factor of it';
+  if (isRatio && right.op === 'placeholder')
+    return { reason: 'the right side depends on the run, and ? is not a factor of it' };
   const value = isRatio ? worst.value : unknownIn(right, worst.value, { ...worst.symbols, k });
   const { relaxationReason, boundOverWorst: slack } = worst;
   const excess = worst.least ? worst.bound - worst.value : worst.value - worst.bound;

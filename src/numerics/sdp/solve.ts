@@ -37,6 +37,9 @@ const RAY_ACCURACY = 1e-4;
 /** A first-order error estimate is only trusted below this relative size. */
 const MAX_UNCERTAINTY = 1e-2;
 
+/** The reason of an inconclusive solution if the program is unbounded only in floating point. */
+export const UNCONFIRMED_RAY = 'the objective seems to grow for ever, which exact arithmetic did not confirm';
+
 /** Solves a semidefinite program, and brackets its value using the primal and dual residuals. */
 export function solveSdp(sdp: Sdp, { gap = GAP, iterations = ITERATIONS, iterated }: SolverOptions = {}): Solution {
   const presolved = presolve(sdp);
@@ -44,8 +47,7 @@ export function solveSdp(sdp: Sdp, { gap = GAP, iterations = ITERATIONS, iterate
   if (!problem) return withoutSolution(sdp, 'infeasible', infeasible);
   /** An improving ray only shows that the value is infinite if the program is feasible. */
   const classifyRay = ({ gram, free }: SolverPoint): Ending => {
-    if (!growsForever(sdp, gram, free))
-      return ['inconclusive', 'the objective seems to grow for ever, which exact arithmetic did not confirm'];
+    if (!growsForever(sdp, gram, free)) return ['inconclusive', UNCONFIRMED_RAY];
     const feasibilityProblem = { ...problem, c: new Float64Array(problem.unknowns) };
     const { ended, partial } = iterateOnWorkingSet(feasibilityProblem, {
       gap: TARGET_FRACTIONS[0] * gap,

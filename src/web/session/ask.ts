@@ -119,7 +119,7 @@ function worstCaseCurve(question: Question, values: readonly Observation[]): Obs
 function tryWorstCase(...args: Parameters<typeof worstValue>): Observation | undefined {
   try {
     const value = worstValue(...args);
-    return typeof value === 'string' ? undefined : value;
+    return 'reason' in value ? undefined : value;
   } catch (error) {
     if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
     throw error;

@@ -136,6 +136,16 @@ describe('answering', () => {
     expect(answer).toMatchObject({ bound: '(L - mu)*D/L', where: { k: [1, 1] } });
   });
 
+  it('recognizes a claim about the first step if the counter is not called k', () => {
+    const stated = theorem({
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+      method: 'x_{t+1} = x_t - ∇f(x_t)/L',
+      claim: '|x_t - x*| <= D when t = 1',
+    });
+    const answer = answerTo(questionOf(theoremUnderTest('mine', stated, library), 0));
+    expect(answer).toMatchObject({ bound: '(L - mu)*D/L' });
+  });
+
   it('notes when a method reduces to a simpler one', () => {
     expect(answerTo(questionAbout('distributed/local-gd-heterogeneous-convex', 1)).simpler).toEqual(['H']);
   });

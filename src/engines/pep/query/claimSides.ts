@@ -24,6 +24,9 @@ export interface ClaimSides {
   readonly right: Scalar;
 }
 
+/** The condition of a claim is false at the horizon. */
+export class InapplicableClaim extends UnsupportedError {}
+
 /** Runs the method along one sample path. */
 export type Run = (plan: TrajectoryPlan, scope: Readonly<Record<string, Scalar>>, streams: Streams) => Trajectory;
 
@@ -72,7 +75,7 @@ export function sidesOf(
     const all = { ...scope, ...start, ...initial, ...last[0], k: A.of(symbols.T) } as Record<string, Scalar>;
     if (usesDimension && !('d' in all)) rejectDimension();
     if (when && A.toNumber(when(all)) === 0)
-      throw new UnsupportedError(
+      throw new InapplicableClaim(
         `the claim does not apply here: "${formulaText(claim.when!, claim.notation)}" is false after ${symbols.T} ${symbols.T === 1 ? 'iteration' : 'iterations'}`,
       );
     return { left: left(all), right: right(all) };
