@@ -103,7 +103,7 @@ export class TestCaseChoices {
       const longestFirst = testCases.sort((a, b) => horizon(b) - horizon(a));
       return {
         key: `attains ${label}`,
-        description: describeInstance(underTest.library, testCases[0].instance),
+        description: describeInstance(underTest.library, testCases[0].instance) ?? 'chosen by hand',
         open: (_, claim) => ({ underTest, testCase: firstApplicable(underTest, longestFirst, claim) }),
       };
     });
@@ -112,10 +112,11 @@ export class TestCaseChoices {
   private fitting(): Openable[] {
     return scenarioCombinations(this.underTest).map((setting) => ({
       key: `fits ${setting.name}`,
-      description: titles(
-        this.underTest.library,
-        setting.parts.map(([, name]) => name),
-      ),
+      description:
+        titles(
+          this.underTest.library,
+          setting.parts.map(([, name]) => name),
+        ) ?? 'drawn at random',
       open: (seed) => ({ underTest: this.underTest, testCase: longTestCase(this.underTest, setting, seed) }),
     }));
   }
@@ -217,13 +218,13 @@ function shortSeries(underTest: TheoremUnderTest, testCase: TestCase, claim: num
   }
 }
 
-/** Joins the titles of scenarios, without trivial ones such as "No noise". */
-function titles({ scenarios }: Library, names: readonly string[]): string {
-  const all = names.flatMap((name) => scenarios[name]?.title ?? []);
-  return all.filter((title, i) => i === 0 || !/^no\b/i.test(title)).join(', ') || 'The computation of the theorem';
+/** Joins the titles of scenarios, without "No noise" and "No compression". A computation has no scenarios. */
+function titles({ scenarios }: Library, names: readonly string[]): string | undefined {
+  const shown = names.flatMap((name) => scenarios[name] ?? []).filter(({ idle, axis }) => !idle || axis === 'network');
+  return shown.length > 0 ? shown.map(({ title }) => title).join(', ') : undefined;
 }
 
-function describeInstance(library: Library, instance: TestCase['instance']): string {
+function describeInstance(library: Library, instance: TestCase['instance']): string | undefined {
   return titles(
     library,
     AXES.flatMap((axis) => instance[axis]?.scenario ?? []),

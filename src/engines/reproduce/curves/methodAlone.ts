@@ -2,6 +2,7 @@
 
 import { BoundlabError, DefinitionError, FormulaError, InstanceError } from '../../../common/errors.js';
 import { parseFormula } from '../../../language/check/formula.js';
+import { UNDEFINED_SYMBOL_HINT } from '../../../language/check/references.js';
 import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
 import type { Method, MethodText } from '../../../model/definitions/method.js';
 import type { Theorem } from '../../../model/definitions/theorem.js';
@@ -139,7 +140,8 @@ function readMethod(title: string, text: MethodText, where: Definitions, ofSum: 
     }
   if (!(plainError instanceof FormulaError)) throw plainError;
   const { problem, source, span } = plainError;
-  const advice = problem.startsWith('the symbol') ? 'Give it a value with method(...).at({ ... }).' : plainError.advice;
+  const isUndefinedSymbol = plainError.advice === UNDEFINED_SYMBOL_HINT;
+  const advice = isUndefinedSymbol ? 'Give it a value with method(...).at({ ... }).' : plainError.advice;
   throw new FormulaError({ where: `method ${title}`, problem, source, span, advice });
 }
 

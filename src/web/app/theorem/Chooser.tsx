@@ -32,9 +32,6 @@ const GROUPS: readonly (readonly [TestCaseGroup, string])[] = [
   ['lacks', 'lacks an assumption'],
 ];
 
-/** The description of the test cases of a theorem with a custom computation. */
-const COMPUTATION_DESCRIPTION = 'The computation of the theorem';
-
 /** Shows a few test cases as buttons, and the others in a list. */
 export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props) {
   const current = testCases.find(({ key }) => key === chosen);
@@ -51,7 +48,6 @@ export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props)
     const group = groupOf(testCase);
     const { description, key } = testCase;
     if (group === 'attains') return isRefuted ? 'counterexample' : 'tightest instance';
-    if (description === COMPUTATION_DESCRIPTION) return 'drawn at random';
     return group === 'drops' ? (breaks[Number(key.replace('drops ', ''))] ?? description) : description;
   };
   const visible = current && !buttons.includes(current) ? [...buttons, current] : buttons;
@@ -80,9 +76,7 @@ export function Chooser({ testCases, chosen, choose, isRefuted, breaks }: Props)
               <optgroup key={group} label={title}>
                 {members.map((testCase) => (
                   <option key={testCase.key} value={testCase.key}>
-                    {group === 'attains' && testCase.description !== COMPUTATION_DESCRIPTION
-                      ? testCase.description
-                      : nameOf(testCase)}
+                    {group === 'attains' ? testCase.description : nameOf(testCase)}
                   </option>
                 ))}
               </optgroup>
