@@ -7,7 +7,7 @@ import { everyNth } from '../support/nightly.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 
-it('runs the demonstration by default, with its noise, momentum and workers', () => {
+it('runs the experiment by default, with its noise, momentum and workers', () => {
   expect(simulateTestCase('sgd/nonconvex-fixed-step').constants).toMatchObject({
     d: 8,
     sigma2: expect.closeTo(0.16, 6),
@@ -16,14 +16,14 @@ it('runs the demonstration by default, with its noise, momentum and workers', ()
   expect(simulateTestCase('distributed/local-sgd-identical-convex').params.M).toBeGreaterThan(1);
 });
 
-it('retunes the demonstration for the given horizon, and takes the swept variable like a parameter', () => {
+it('retunes the experiment for the given horizon, and takes the swept variable like a parameter', () => {
   expect(simulateTestCase('adam/nonconvex-momentum', { steps: 50 }).params).toMatchObject({ T: 50, beta2: 1 - 1 / 50 });
   expect(
     simulateTestCase('momentum/conjugate-gradient-energy-norm', { set: { kappa: 7 }, steps: 1 }).constants.kappa,
   ).toBeCloseTo(7, 9);
 });
 
-it('uses typical parameters and noise where there is no demonstration', () => {
+it('uses typical parameters and noise where there is no experiment', () => {
   const { params, constants } = simulateTestCase('distributed/downpour-round-robin', { runs: 2 });
   expect(params.M).toBeGreaterThan(1);
   expect(constants.sigma2).toBeGreaterThan(0);

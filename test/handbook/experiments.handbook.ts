@@ -67,7 +67,7 @@ describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: 
   }, 60_000);
 });
 
-describe('a demonstration with settles', () => {
+describe('an experiment with settles', () => {
   const id = 'distributed/easgd-strongly-convex';
   const problem = on(scenarios.quadratic({ spectrum: [1], start: [1] }), scenarios.noNoise({ sigma2: 0 }));
   const parameters = { eta: 0.02, alpha: 0.2, beta: 0.9, p: 1 };

@@ -1,4 +1,4 @@
-/** Runs the demonstrations of the handbook, and compares the results with those that the page shows. */
+/** Runs the experiments of the handbook, and compares the results with those that the page shows. */
 
 import { describe, expect, it } from 'vitest';
 import { cellsOf } from '../../src/api/experiments/declaredDemos.js';
@@ -13,7 +13,7 @@ import { expectStored } from '../support/storedRates.js';
 const demos = selectRows([])
   .flatMap((row) => surveyRows[row].sweeps ?? [])
   .map(({ theorem }) => ({ id: theorem, demoIndex: cellsOf(theorem).length }));
-/** The central results that take at most a few seconds. The nightly run has the demonstrations of all theorems. */
+/** The central results that take at most a few seconds. The nightly run has the experiments of all theorems. */
 const CENTRAL = [
   'composite/subgradient-fixed-step',
   'decentralized/gossip-linear-consensus',
@@ -40,7 +40,7 @@ it('leaves the rates of the cells to the results of the survey', () => {
   expect(stored.filter(({ id, demoIndex }) => demoIndex < cellsOf(id).length).map(({ id }) => id)).toEqual([]);
 });
 
-describe.each(selected)('demonstration $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {
+describe.each(selected)('experiment $demoIndex of $id', { timeout: 600_000 }, ({ id, demoIndex }) => {
   it('reproduces its rate and its stored figure', () => {
     const result = reproduceTheorem(id, { demoIndex });
     expect(result.reason).toBeUndefined();

@@ -79,7 +79,7 @@ it('shows a published bound in at least 39 cells', () => {
   expect(new Set(cells).size).toBeGreaterThanOrEqual(39);
 });
 
-it('prefers a published claim to that of a demonstration, and credits a known result', () => {
+it('prefers a published claim to that of an experiment, and credits a known result', () => {
   const originOf = (id: string) => listSurvey().find((cell) => cell.id === id)?.origin;
   expect(originOf('distributed/local-sgd-identical-convex')).toBe('attributed');
   expect(originOf('distributed/local-sgd-identical-nonconvex')).toBe('published');

@@ -1,4 +1,4 @@
-/** Finds the demonstrations that are written down for a theorem: in the user's file, or in the rows of the survey. */
+/** Finds the experiments that are written down for a theorem: in the user's file, or in the rows of the survey. */
 
 import { DefinitionError } from '../../common/errors.js';
 import { type Demo, parseDemo, readDemo } from '../../engines/reproduce/definition.js';
@@ -42,7 +42,7 @@ export function cellsOf(id: string | undefined): GridCell[] {
   return [...cells.filter(({ implied }) => !implied), ...cells.filter(({ implied }) => implied)];
 }
 
-/** Returns a reader for each demonstration. The rows do not apply to a changed copy of a handbook theorem. */
+/** Returns a reader for each experiment. The rows do not apply to a changed copy of a handbook theorem. */
 export function declaredDemos(theorem: Theorem): ((underTest: TheoremUnderTest) => Demo)[] {
   const id = idOf(theorem);
   const own = [theorem.demo ?? []].flat() as DemoSpec[];

@@ -7,7 +7,7 @@ import type { UserDefinitions } from '../handbook.js';
 
 /** The options of `reproduce`. */
 export interface DemoOptions extends UserDefinitions {
-  /** Selects one of the theorem's demonstrations. Default 0. */
+  /** Selects one of the theorem's experiments. Default 0. */
   readonly demoIndex?: number;
   /** A problem and a sweep of your own, in place of those of the theorem. */
   readonly demo?: DemoSpec;

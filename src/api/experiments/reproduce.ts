@@ -46,7 +46,7 @@ export function measureRates(given: Curves, options: ReproduceOptions = {}, cont
   }
   const objection = findObjection(loaded, options.seed, control);
   const valued = withValues(loaded.theorem, values);
-  // A declared demonstration has its own parameters.
+  // A declared experiment has its own parameters.
   const theorem = valued.fixedValues ? { ...valued, demo: undefined } : valued;
   const { demoIndex, demo, seed, runs, data, model } = options;
   const subject = { ...loaded, theorem, displayName: name, isUserTheorem: false };

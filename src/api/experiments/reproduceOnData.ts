@@ -1,4 +1,4 @@
-/** Runs a demonstration on Fashion-MNIST or on the user's data, in place of its own problem. */
+/** Runs an experiment on Fashion-MNIST or on the user's data, in place of its own problem. */
 
 import { type Control, fractionReporter, reporter } from '../../common/control.js';
 import { DefinitionError } from '../../common/errors.js';
@@ -51,7 +51,7 @@ const describePopulation = (name: string, model: DataUsed['model']): DataUsed =>
   approximate: false,
 });
 
-/** Runs a written demonstration on generalization. Only in a cell of the survey is the slope tested. */
+/** Runs a written experiment on generalization. Only in a cell of the survey is the slope tested. */
 function measureOnImages(given: Demo, options: DemoOptions, control?: Control): Measurement {
   const { seed = 1, runs = given.spec.runs ?? DEFAULT_RUNS, model = given.spec.model ?? 'logistic' } = options;
   const data = describePopulation(String(options.data ?? 'fashion-mnist'), model);
@@ -174,7 +174,7 @@ function onUserData(demo: Demo, file: DataWithLoss, control?: Control) {
 /** The ranges of the horizon on real data. An iteration with the full gradient costs as much as hundreds with a mini-batch. */
 const HORIZONS = { exact: [1, 1000], stochastic: [20, 20_000] } as const;
 
-/** Measures the claim of a demonstration as the library's `reproduce` does with the option `on`. */
+/** Measures the claim of an experiment as the library's `reproduce` does with the option `on`. */
 function measureOn(
   on: Problem,
   demo: Pick<Demo, 'underTest' | 'spec'>,

@@ -1,7 +1,7 @@
 /**
  * The use case `reproduce`: measures a theorem's rate on a problem of realistic size.
  *
- * A demonstration (`Demo`) is such an experiment. It sweeps one variable, such as the number of iterations. It is planned
+ * An experiment (`Demo`) sweeps one variable, such as the number of iterations. It is planned
  * from the statement, unless a row of the survey or the user's field `demo` describes it.
  */
 
@@ -48,7 +48,7 @@ import type { DemoOptions } from './experimentOptions.js';
 import { findObjection, type Objection } from './objection.js';
 import { hasFreeSize, measureOnData, sweepTraining } from './reproduceOnData.js';
 
-/** The number of results that `reproduce` has for a theorem: one for each declared demonstration, or the planned ones. */
+/** The number of results that `reproduce` has for a theorem: one for each declared experiment, or the planned ones. */
 export function countRates(theorem: Theorem): number {
   const planned = theorem.training && hasFreeSize(theorem) ? 2 : 1;
   return declaredDemos(theorem).length || (plannedClaims(theorem).length > 0 ? planned : 0);
@@ -69,7 +69,7 @@ function plannedClaims(theorem: Theorem): Claim[] {
  * method. This takes a few seconds. A theorem that is not in the handbook first gets the quick check.
  *
  * @returns The status `inconclusive` with a reason if no problem or sweep fits.
- * @throws {@link DefinitionError} if the theorem states no rate, or a declared demonstration is outside its hypotheses.
+ * @throws {@link DefinitionError} if the theorem states no rate, or a declared experiment is outside its hypotheses.
  */
 export function reproduceTheorem(theorem: TheoremInput, options: DemoOptions = {}, control?: Control): Reproduction {
   const loaded = resolveTheorem(theorem, options, ['demoIndex', 'demo', 'seed', 'runs', 'data', 'model']);
@@ -86,7 +86,7 @@ export function withObjection(rate: Reproduction, objection: Objection | undefin
   return objection && rate.status !== 'bound exceeded' ? { ...rate, caveat: undefined, ...objection } : rate;
 }
 
-/** Returns undefined if the demonstration is to be planned. */
+/** Returns undefined if the experiment is to be planned. */
 function chooseDemo(underTest: TheoremUnderTest, { demo, demoIndex = 0, data }: DemoOptions): Demo | undefined {
   if (demo) return parseDemo(underTest, demo, 'demo');
   const { id, theorem } = underTest;
@@ -100,7 +100,7 @@ function chooseDemo(underTest: TheoremUnderTest, { demo, demoIndex = 0, data }: 
   if (demoIndex >= count)
     throw new DefinitionError({
       where: `theorem ${id}`,
-      problem: `there is no demonstration with index ${demoIndex}`,
+      problem: `there is no experiment with index ${demoIndex}`,
       advice: `The indices go from 0 to ${count - 1}.`,
     });
   const declared = declaredDemos(theorem).at(demoIndex)?.(underTest);
@@ -116,13 +116,13 @@ interface MeasureOptions extends DemoOptions {
   readonly testsOnlyBound?: boolean;
 }
 
-/** Runs a demonstration that is written down. */
+/** Runs an experiment that is written down. */
 export function runDemo(demo: Demo, options: MeasureOptions, control?: Control): Reproduction {
   const measurement = unlessUnfit([NoExperiment, MissingOracleError], () => measure(demo, options, control));
   return { ...headerOf(demo.original, demo.stated, options), ...measurement };
 }
 
-/** Measures the first claim for which a demonstration can be planned. */
+/** Measures the first claim for which an experiment can be planned. */
 function planAndRun(underTest: TheoremUnderTest, options: MeasureOptions, control?: Control): Reproduction {
   // A formula can leave its domain at the sizes that a plan chooses.
   const errors = [NoExperiment, MissingOracleError, FormulaError];
@@ -187,7 +187,7 @@ function expectOwnProblem({ where }: Demo, { data, model }: DemoOptions): void {
   if (data === undefined && model === undefined) return;
   throw new DefinitionError({
     where,
-    problem: 'this demonstration has its own data and model',
+    problem: 'this experiment has its own data and model',
     advice: 'Omit --data and --model.',
   });
 }

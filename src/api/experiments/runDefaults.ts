@@ -1,7 +1,7 @@
 /**
  * Chooses the test case of the command `run` when the caller gives no instance.
  *
- * There are three sources: the theorem's demonstration, which is an experiment that sweeps one variable to measure the
+ * There are three sources: the theorem's experiment, which sweeps one variable to measure the
  * rate; its tight cases, which attain the bound; and a typical case, which is drawn from scenarios.
  */
 
@@ -41,13 +41,13 @@ export interface ChosenRun {
   readonly runs?: number;
 }
 
-/** The horizon for a demonstration that has none of its own. */
+/** The horizon for an experiment that has none of its own. */
 const DEMO_STEPS = 100;
 
 /**
- * One point of the theorem's first demonstration. A swept variable may be given like a parameter, and selects its own.
+ * One point of the theorem's first experiment. A swept variable may be given like a parameter, and selects its own.
  *
- * @returns undefined if there is no demonstration, or if the given values take it outside the hypotheses.
+ * @returns undefined if there is no experiment, or if the given values take it outside the hypotheses.
  */
 export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): ChosenRun | undefined {
   const demos = declaredDemos(underTest.theorem).map((read) => read(underTest));
@@ -68,7 +68,7 @@ export function demoRun(underTest: TheoremUnderTest, given: UserTestCase): Chose
   const [{ instance, parameters }] = demo.casesAt(value);
   const defaults = { ...(underTest.theorem.method && { T: DEMO_STEPS }), ...parameters };
   const params = withDefaults(underTest.theorem.parameters, fixed, defaults);
-  // Only the theorem of the moved demonstration knows the population.
+  // Only the theorem of the moved experiment knows the population.
   const chosen = demo === declared ? underTest : demo.underTest;
   const testCase = completeTestCase(chosen, { instance, params, outside: true }, 1);
   if (!given.outside && ruledOut(chosen, testCase) !== undefined) return undefined;

@@ -81,7 +81,7 @@ export interface SimulationTable {
 /**
  * Runs the method on one test case and returns both sides of each claim at each iteration. Nothing is tested.
  *
- * @param options - Without an instance or a scenario, the test case comes from the theorem's demonstration. If there is none, the
+ * @param options - Without an instance or a scenario, the test case comes from the theorem's experiment. If there is none, the
  * problem is random and the parameters are typical. The same scenario and seed give the same problem for every theorem.
  * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
  * @example
@@ -135,7 +135,7 @@ function withGivenValues({ underTest, testCase }: ChosenRun, set: GivenValues, o
   const { instance, parameters } = testCase;
   const constants = allConstants(underTest, instance, parameters.T);
   const values = evaluateGiven(theorem, inEngineSymbols(theorem, set), () => constants);
-  // The swept variable of a demonstration has already selected the instance.
+  // The swept variable of an experiment has already selected the instance.
   const remaining = Object.entries(values).filter(
     ([name]) => name in theorem.parameters || typeof set[name] === 'string',
   );

@@ -1,4 +1,4 @@
-/** The `reproduce` command: runs demonstrations, and prints one report for each or one table for all. */
+/** The `reproduce` command: runs experiments, and prints one report for each or one table for all. */
 
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
@@ -57,7 +57,7 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
   try {
     for (const [i, task] of tasks.entries()) {
       results.push(saved[i] ?? compute(task));
-      // JSON lines are printed immediately, because all demonstrations together take minutes.
+      // JSON lines are printed immediately, because all experiments together take minutes.
       if (json) reproduceReport([results[i]], { json });
     }
   } finally {
@@ -72,7 +72,7 @@ export async function reproduce(args: string[], flags: Options): Promise<number>
   return statusOf(results);
 }
 
-/** Prints the results of demonstrations, and returns their exit status. */
+/** Prints the results of experiments, and returns their exit status. */
 export function reproduceReport(results: readonly Reproduction[], { json }: { readonly json?: boolean }): number {
   stdout().write(json ? results.map((result) => `${JSON.stringify(result)}\n`).join('') : `${report(results)}\n`);
   return statusOf(results);
@@ -110,7 +110,7 @@ function plotter(file: string): (results: readonly Reproduction[]) => string {
 }
 
 /**
- * Loads the user's files and selects the demonstrations. A pattern may match theorems that state no rate, but every
+ * Loads the user's files and selects the experiments. A pattern may match theorems that state no rate, but every
  * argument must select at least one.
  */
 export async function planReproduce(

@@ -198,7 +198,7 @@ function formatRowTable(rows: readonly SimulationRow[], claims: number): string 
   );
 }
 
-/** The maximum printed length of an instance. The arrays of a demonstration can have thousands of entries. */
+/** The maximum printed length of an instance. The arrays of an experiment can have thousands of entries. */
 const MAX_INSTANCE_LENGTH = 800;
 
 function instanceText(instance: unknown): string {

@@ -1,5 +1,5 @@
 /**
- * The controls of a demonstration: the same sweep with a part of the method removed. If a control has the same slope,
+ * The controls of an experiment: the same sweep with a part of the method removed. If a control has the same slope,
  * the figure shows nothing about that part.
  */
 
@@ -94,7 +94,7 @@ export function runControls(sweep: Sweep, fit: Fit): { controls: ControlResult[]
 export const runAblation = (sweep: Sweep, ablation: Ablation): ControlResult | undefined =>
   measure(sweep, ablationControl(sweep.demo, ablation));
 
-/** Runs an ablation with each tuning of a demonstration. */
+/** Runs an ablation with each tuning of an experiment. */
 export function runRetuned(sweep: Sweep, ablation: Ablation): ControlResult[] {
   const { demo } = sweep;
   const { method, with: formulas } = applyChange(demo.original.theorem, ablation);

@@ -106,12 +106,12 @@ export interface Decay {
   readonly sweep: Sweep;
   readonly fit: Fit;
   readonly judgment: Judgment;
-  /** Set for a trusted demonstration, and for one with an ablation. */
+  /** Set for a trusted experiment, and for one with an ablation. */
   readonly comparison?: BoundComparison;
 }
 
 /**
- * Runs a demonstration, and tests the bound and then the decay.
+ * Runs an experiment, and tests the bound and then the decay.
  *
  * @param options - Without `runs`, an uncertain slope is measured again with more of them.
  */

@@ -1,7 +1,7 @@
 /**
- * Validates the description of a demonstration, and builds its test cases.
+ * Validates the description of an experiment, and builds its test cases.
  *
- * A demonstration shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
+ * An experiment shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
  * over several decades, and compares the slope on log-log axes with the slope of the bound.
  */
 
@@ -30,10 +30,10 @@ export interface Goal {
   readonly fixed?: Readonly<Record<string, number>>;
 }
 
-/** No demonstration fits a claim. The message is the reason. */
+/** No experiment fits a claim. The message is the reason. */
 export class NoExperiment extends UnsupportedError {}
 
-/** A demonstration that a theorem declares, or that was planned from its statement. */
+/** An experiment that a theorem declares, or that was planned from its statement. */
 export interface Demo {
   readonly spec: Omit<DemoSpec, 'on' | 'sweep'>;
   /** The complete theorem, and the demonstrated claim as it is stated there. */
@@ -60,19 +60,19 @@ export interface Demo {
   readonly isTrusted?: boolean;
   /** The test cases at one value, of which the hardest counts. In a sweep over k, the value is the horizon. */
   readonly casesAt: (value: number) => readonly TestCase[];
-  /** Set if the demonstration is declared, so that its formulas can be evaluated on another problem. */
+  /** Set if the experiment is declared, so that its formulas can be evaluated on another problem. */
   readonly declaredAt?: (value: number) => DeclaredCase;
   /** Whether `stepsTo` counts gradients instead of iterations, because the length of an epoch is tuned. */
   readonly countsGradients?: boolean;
   /** Set if the parameters are tuned, so that they can be tuned on another problem. */
   readonly goal?: Goal;
-  /** The limit on the work of each sweep. A declared demonstration has none. */
+  /** The limit on the work of each sweep. A declared experiment has none. */
   readonly workLimit?: number;
   /** Whether a run has settled in its second half, over which the measured value is then averaged. */
   readonly settles?: boolean;
 }
 
-/** The number of runs at each point, unless a demonstration declares another. */
+/** The number of runs at each point, unless an experiment declares another. */
 export const DEFAULT_RUNS = 4;
 
 const numberThat =
@@ -134,7 +134,7 @@ export const showsLinearRate = ({ spec, swept }: Pick<Demo, 'spec' | 'swept'>): 
   swept === 'k' && spec.xScale === 'linear' && spec.yScale !== 'linear';
 
 /**
- * Validates a demonstration that a user has written.
+ * Validates an experiment that a user has written.
  *
  * @throws {@link DefinitionError} if a field is invalid.
  */
@@ -150,7 +150,7 @@ export function parseDemo(underTest: TheoremUnderTest, spec: DemoSpec, field: st
 }
 
 /**
- * Reads a demonstration whose fields have the right types.
+ * Reads an experiment whose fields have the right types.
  *
  * @throws {@link DefinitionError} if the fields do not fit together, or do not fit the theorem.
  */
@@ -311,7 +311,7 @@ function evenlySpaced(first: number, last: number, count: number): number[] {
   return isCount ? [...new Set(values.map(Math.round))] : values;
 }
 
-/** Returns one point of a declared demonstration. */
+/** Returns one point of a declared experiment. */
 function declaredCaseAt(
   spec: DemoSpec,
   { underTest, swept, where }: Pick<Demo, 'underTest' | 'swept' | 'where'>,
@@ -323,7 +323,7 @@ function declaredCaseAt(
   const input = isFunction ? (spec.on as (swept: object) => unknown)({ [swept]: value, [name]: value }) : spec.on;
   const given = on(input as CaseInput, name === 'k' || parameters.includes(name) ? { [name]: value } : {});
   const declaredCase = underTest.theorem.readCase(given, where);
-  // A test case may override a constant, but the constants of a demonstration must be the certified ones.
+  // A test case may override a constant, but the constants of an experiment must be the certified ones.
   const [unknown] = Object.keys(declaredCase.overrides ?? {}).filter((key) => !parameters.includes(key));
   if (unknown !== undefined)
     throw new DefinitionError({

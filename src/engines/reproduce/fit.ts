@@ -1,5 +1,5 @@
 /**
- * The statistics of a demonstration, which sweeps one variable x to show that a theorem's rate occurs: the measured
+ * The statistics of an experiment, which sweeps one variable x to show that a theorem's rate occurs: the measured
  * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
  */
 

@@ -1,4 +1,4 @@
-/** Runs an observation: a demonstration whose own code measures the curves, for example on a trained network. */
+/** Runs an observation: an experiment whose own code measures the curves, for example on a trained network. */
 
 import { DefinitionError } from '../../common/errors.js';
 import { evaluate, leavesOf, valueKey } from '../../language/ir/formula.js';

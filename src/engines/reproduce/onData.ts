@@ -1,5 +1,5 @@
 /**
- * Moves a demonstration to a problem on real data, keeping its method, parameters and claim. A demonstration sweeps one
+ * Moves an experiment to a problem on real data, keeping its method, parameters and claim. An experiment sweeps one
  * variable, such as the horizon, to show that a theorem's rate occurs (`definition.ts`).
  */
 
@@ -26,7 +26,7 @@ export const assumesMinimizer = ({ underTest, where }: Demo): boolean =>
     ({ requirement }) => requirement.fact === 'minimizer',
   );
 
-/** Gives a demonstration on generalization a population of real examples. Its sweep and its parameters are unchanged. */
+/** Gives an experiment on generalization a population of real examples. Its sweep and its parameters are unchanged. */
 export function moveToPopulation(demo: Demo, objective: ScenarioInstance): Demo {
   const underTest = withScenarios(demo.underTest, [objective]);
   const casesAt = (value: number): TestCase[] => [
@@ -41,7 +41,7 @@ const ADVICE = 'Choose a theorem on smooth or convex functions, such as sgd/nonc
 const LINEAR = { first: 10, last: 1e4, points: 7, stepsTo: 1e-6 };
 
 /**
- * Moves the demonstration of a linear rate to data. It counts iterations while a ridge term varies the condition number.
+ * Moves the experiment of a linear rate to data. It counts iterations while a ridge term varies the condition number.
  *
  * @param kappa - The condition number of the data's own problem, which may be infinite.
  * @param problemAt - Adds the ridge term that gives a smaller condition number.

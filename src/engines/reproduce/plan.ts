@@ -1,5 +1,5 @@
 /**
- * Plans the demonstration of a rate from the statement of a theorem. The assumptions select the problems, the values of
+ * Plans the experiment of a rate from the statement of a theorem. The assumptions select the problems, the values of
  * the bound select the swept variable, and the parameters minimize the bound.
  */
 
@@ -52,7 +52,7 @@ export function rateClaims(theorem: Theorem): Claim[] {
 }
 
 /**
- * Plans a demonstration of one of the {@link rateClaims}.
+ * Plans an experiment of one of the {@link rateClaims}.
  *
  * @throws {@link NoExperiment} with the reason if no problem or no sweep fits.
  */

@@ -17,13 +17,13 @@ import { describeNoise, describeSetting, parameterValues } from './setting.js';
 import { leftSideTitle } from './sharedMeasure.js';
 import type { Sweep } from './sweep.js';
 
-/** The result of one demonstration. A number that is not finite is null. */
+/** The result of one experiment. A number that is not finite is null. */
 export interface Reproduction {
   readonly schema: 'boundlab/reproduce@2';
   readonly id: string;
   readonly title: string;
   readonly demoIndex: number;
-  /** The number of demonstrations that the theorem has. */
+  /** The number of experiments that the theorem has. */
   readonly demoCount: number;
   readonly claim: string;
   /** The index of that claim in the theorem, or -1 for a claim with an unspecified constant. */

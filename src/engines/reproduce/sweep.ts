@@ -1,5 +1,5 @@
 /**
- * Runs the demonstration of a rate, and records the measured value and the bound at each value of the swept variable.
+ * Runs the experiment of a rate, and records the measured value and the bound at each value of the swept variable.
  *
  * Each such value is a point of the sweep. With the option `stepsTo`, the measured value is the number of iterations
  * until the left side of the claim has fallen by that factor.
@@ -59,7 +59,7 @@ const unchecked = (instance: TestCase['instance']): TestCase['instance'] => ({
   ...Object.fromEntries(AXES.flatMap((axis) => (instance[axis] ? [[axis, { ...instance[axis], beyond: true }]] : []))),
 });
 
-/** The points of a demonstration, computed on demand and at most once. */
+/** The points of an experiment, computed on demand and at most once. */
 export class Sweep {
   /** Whether a run has drawn a random number so far. */
   isRandom = false;

@@ -134,7 +134,7 @@ export interface TheoremTests {
   /** The `demo` field as it was written. `parseDemo` validates it. */
   readonly demo?: unknown;
   /**
-   * Reads a result of `on` for a demonstration, in the same way as those of the mutants.
+   * Reads a result of `on` for an experiment, in the same way as those of the mutants.
    * @internal
    */
   readonly readCase: (input: object, where: string) => DeclaredCase;
@@ -280,7 +280,7 @@ export interface Mutant extends Change {
 export interface Ablation extends Change {
   /** The assumption or condition that is dropped. */
   readonly drops: string;
-  /** The name by which a demonstration refers to the ablation. */
+  /** The name by which an experiment refers to the ablation. */
   readonly name?: string;
   /** The conditions among them. */
   readonly droppedConditions?: readonly Expr[];

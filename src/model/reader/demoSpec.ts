@@ -35,7 +35,7 @@ export interface ObservationContext {
 export type AxisScale = 'log' | 'linear';
 
 /**
- * A demonstration: a problem and a sweep that replace those which `reproduce` would choose.
+ * An experiment: a problem and a sweep that replace those which `reproduce` would choose.
  *
  * @example
  * demo: {

@@ -132,7 +132,7 @@ export interface ErratumSpec {
 
 /** An ablation: evidence that the claim fails without an assumption, a condition or a part of the method. */
 export interface AblationSpec<V = object> {
-  /** An identifier, by which a demonstration refers to the ablation. It is not needed if the key is one. */
+  /** An identifier, by which an experiment refers to the ablation. It is not needed if the key is one. */
   readonly name?: string;
   readonly reason: string;
   /**

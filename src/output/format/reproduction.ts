@@ -19,7 +19,7 @@ function formatSlack({ points }: Reproduction): string {
 /** The verdict, followed by the evidence. */
 export function explainReproduction(result: Reproduction): string {
   const { id, demoIndex, demoCount, variable, points, status, reason, caveat, controls, note } = result;
-  const name = demoCount > 1 && !result.data ? `${id}  (demonstration ${demoIndex + 1} of ${demoCount})` : id;
+  const name = demoCount > 1 && !result.data ? `${id}  (experiment ${demoIndex + 1} of ${demoCount})` : id;
   const verdict = status === 'faster' ? 'FASTER on this problem' : status.toUpperCase();
   const head = [`${verdict}${caveat ? `, but ${caveat}` : ''}  ${name}`, `  ${result.claim}`, ''];
   const why: LabeledRow = ['Reason', ...(reason ? [reason] : [])];

@@ -118,7 +118,7 @@ def reproduce(
     seed, measure
         As in `run`. A measure needs `on`.
     demo : int, default 0
-        Without `on`: the index of the demonstration, if the theorem has several.
+        Without `on`: the index of the experiment, if the theorem has several.
     data, model : str, optional
         Without `on`: train this model on a built-in data set. The slope is then reported, but not tested.
 

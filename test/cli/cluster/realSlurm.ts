@@ -79,7 +79,7 @@ describe('boundlab cluster submit, on a real Slurm', () => {
     expect(again).toMatchObject({ status: 0, stdout: expect.stringMatching(/\d passed/) });
   });
 
-  it('runs demonstrations in shards, with the same results as a local run', async () => {
+  it('runs experiments in shards, with the same results as a local run', async () => {
     const ended = await boundlab(`cluster submit reproduce ${DEMOS} --shards 3 --out demos --wait`);
     const local = await boundlab(`reproduce ${DEMOS} --json --quiet`);
     expect(ended).toMatchObject({ status: 0, stdout: expect.stringMatching(/same rate/i) });

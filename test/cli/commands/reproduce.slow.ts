@@ -82,7 +82,7 @@ it.each([
 
 it.each([
   [['gd/descent-lemma'], 'no claim bounds a run'],
-  [[NESTEROV, '--demo-index', '2'], 'no demonstration with index 2'],
+  [[NESTEROV, '--demo-index', '2'], 'no experiment with index 2'],
   [[NESTEROV, '--plot', 'rate.png'], '.svg or .html'],
   [[NESTEROV, '--model', 'mlp'], 'a model needs a data set'],
   [[NESTEROV, '--data', 'mnist'], 'unknown data set "mnist"'],

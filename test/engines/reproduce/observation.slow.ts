@@ -1,4 +1,4 @@
-/** Tests demonstrations with the field `observe`. */
+/** Tests experiments with the field `observe`. */
 import { describe, expect, it } from 'vitest';
 import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
 import { theorem } from '../../../src/index.js';

@@ -1,4 +1,4 @@
-/** Tests `reproduce` on statements without a demonstration: true, loose and false bounds, and broken methods. */
+/** Tests `reproduce` on statements without an experiment: true, loose and false bounds, and broken methods. */
 import { expect, it } from 'vitest';
 import { method, theorem } from '../../../src/api/definers.js';
 import { runControls } from '../../../src/engines/reproduce/controls.js';

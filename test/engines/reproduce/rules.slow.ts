@@ -1,4 +1,4 @@
-/** Shows that each rule of `reproduce` can fail, and that invalid demonstrations are rejected. */
+/** Shows that each rule of `reproduce` can fail, and that invalid experiments are rejected. */
 import { describe, expect, it } from 'vitest';
 import { computation, on, theorem } from '../../../src/api/definers.js';
 import { DefinitionError } from '../../../src/common/errors.js';
@@ -39,7 +39,7 @@ const sampleMean = (factor: number): Theorem =>
     demo: { on: on({}), sweep: { n: [10, 1e4] }, runs: 1000 },
   });
 
-describe('a correct demonstration', () => {
+describe('a correct experiment', () => {
   it('passes, and returns plain JSON', () => {
     const result = measureRate(descent());
     expect(result).toMatchObject({ status: 'same rate', runs: 1, controls: [{ name: 'stopped at k = 10' }] });
@@ -142,7 +142,7 @@ it.each<[Record<string, unknown>, RegExp]>([
   [{ claim: 'other' }, /no claim "other"/],
   [{ against: 'kapa' }, /Did you mean "kappa"/],
   [{ stepsTo: 0.1 }, /k cannot be swept/],
-])('rejects the demonstration %j', (changes, message) => {
+])('rejects the experiment %j', (changes, message) => {
   const attempt = () => measureRate(descent(changes));
   expect(attempt).toThrow(DefinitionError);
   expect(attempt).toThrow(message);

@@ -7,7 +7,7 @@ import { theorem } from '../../../src/model/reader/theorem.js';
 import { coordinateSigns, spectralQuadratic } from '../../../src/scenarios.js';
 import { measureRate } from './measureRate.js';
 
-describe('a demonstration with an ablation', () => {
+describe('an experiment with an ablation', () => {
   const wide = spectralQuadratic({ d: 50, spread: 1e8, start: 1 });
   const accelerated = (shift: number) => ['x+ = y - ∇f(y)/L', `y+ = x+ + k/(k + ${shift})*(x+ - x)`];
   const nesterov = (bound: string, ablation: string | string[], demo: Partial<DemoSpec> = {}) =>
