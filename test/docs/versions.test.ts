@@ -8,3 +8,10 @@ it('CITATION.cff and CHANGELOG.md know the version of the package', () => {
   expect(read('CITATION.cff')).toMatch(new RegExp(`^version: ${version}\nlicense: ${license}$`, 'm'));
   expect(read('CHANGELOG.md')).toContain(`\n## ${version}\n`);
 });
+
+it('CHANGELOG.md has at most 30 lines for each version', () => {
+  const lengths = read('CHANGELOG.md')
+    .split('\n## ')
+    .map((section) => section.split('\n').length);
+  expect(Math.max(...lengths)).toBeLessThanOrEqual(30);
+});
