@@ -12,14 +12,13 @@ import { type BoundMethod, parameterFormula } from '../definitions/method.js';
 import type { CheckedFormulas, ConstantFormulas, Theorem } from '../definitions/theorem.js';
 import { gap } from '../library/measures/gaps.js';
 import { gradientNormSquared } from '../library/measures/gradients.js';
-import { requirement } from '../problems/assumption.js';
+import { textsOf } from '../problems/assumption.js';
 import { longRunComputation, longRunSymbols } from './asymptotics.js';
 import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
 import { type Default, isHypothesis } from './defaults.js';
 import { expectAveragedEstimates } from './estimates.js';
 import { type Evidence, testCase } from './evidence.js';
 import { parameterNames, type Setting, testedHorizons } from './hypotheses.js';
-import { standardNames } from './names.js';
 import { printReading } from './reading.js';
 import { recurrenceOf } from './runs/formulas.js';
 import { boundMethod } from './runs/method.js';
@@ -60,7 +59,7 @@ export function assemble(
     proofIdea: spec.proofIdea,
     sources: listSources(spec.source),
     tier: spec.tier,
-    assumptions: context.assumptions.map(requirement),
+    assumptions: context.assumptions,
     ...(iterated ?? { with: {} }),
     ...(longRun && { iterated: longRun }),
     ...(notation && { notation }),
@@ -201,10 +200,10 @@ function unusedAssumptions(
     ...Object.keys(method.method.parameters).map((name) => parameterFormula(method, name)),
   ];
   const used = new Set([...inClaims.map(({ symbol }) => symbol), ...formulas.flatMap(freeSymbols)]);
-  return standardNames(setting.spec.assumes).filter((assumption) => {
-    const { symbols } = requirement(assumption);
-    return symbols.length > 0 && !symbols.some((symbol) => used.has(symbol));
-  });
+  const unused = setting.assumes.filter(
+    ({ symbols }) => symbols.length > 0 && !symbols.some((symbol) => used.has(symbol)),
+  );
+  return textsOf(unused);
 }
 
 function constantFormulas(setting: Setting, names: readonly string[]): ConstantFormulas {

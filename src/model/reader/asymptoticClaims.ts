@@ -12,7 +12,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, substitute } from '../../language/ir/traverse.js';
 import type { AsymptoticClaim, Claim } from '../definitions/claim.js';
 import { parseStanding } from '../definitions/standing.js';
-import { requirement } from '../problems/assumption.js';
+import type { Requirement } from '../problems/assumption.js';
 import type { ClaimReader } from './claims.js';
 import { CLAIM_FIELDS, type ClaimSpec, type Rules } from './theoremSpec.js';
 
@@ -20,7 +20,7 @@ import { CLAIM_FIELDS, type ClaimSpec, type Rules } from './theoremSpec.js';
 export interface AsymptoticContext {
   readonly reader: ClaimReader;
   /** The assumptions of this claim in addition to the theorem's. */
-  readonly assumes: readonly string[];
+  readonly assumes: readonly Requirement[];
   readonly where: string;
 }
 
@@ -45,7 +45,7 @@ export function asymptoticClaim(
   const { notation, accuracy } = checked.asymptotic!;
   const explicit = (changes: Partial<CheckedClaim>): Claim => ({
     ...reader.convert({ ...checked, asymptotic: undefined, ...changes }).parts,
-    assumes: assumes.map(requirement),
+    assumes,
     expected: 'holds',
     nonNegative: false,
   });

@@ -10,18 +10,17 @@ import { formulaText } from '../../language/print/formula.js';
 import type { AsymptoticClaim, Claim, WorstCaseClaim } from '../definitions/claim.js';
 import { parseStanding } from '../definitions/standing.js';
 import type { Theorem } from '../definitions/theorem.js';
-import { requirement } from '../problems/assumption.js';
 import { asymptoticClaim } from './asymptoticClaims.js';
 import { isConvergence, RATE, UNDECIDED, varianceOf } from './asymptotics.js';
 import { type ClaimParts, ClaimReader, defined, type ReadClaim } from './claims.js';
 import { constantFormula, type Setting } from './hypotheses.js';
-import { standardNames } from './names.js';
+import type { DeclaredClaim } from './names.js';
 import { readProof } from './proofFields.js';
 import { reasonedLines } from './proofSketch.js';
 import { withSamplingBound } from './samplingBound.js';
-import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec, type ParsedClaim } from './theoremSpec.js';
+import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec } from './theoremSpec.js';
 
-export interface NamedClaim extends ParsedClaim, ReadClaim {}
+export interface NamedClaim extends DeclaredClaim, ReadClaim {}
 
 export interface CheckedTheorem extends Setting {
   readonly reader: ClaimReader;
@@ -54,7 +53,7 @@ export function checkClaims(setting: Setting): CheckedTheorem {
     (parts) => decidable(setting, parts),
     conjunction(numbers.ofClaims),
   );
-  const claims = spec.parsedClaims.map((claim) => {
+  const claims = setting.claims.map((claim) => {
     const read = reader.read(claim.tree);
     // The theorem's `scale` applies to each equality that has none of its own.
     return { ...claim, ...read, spec: { ...(read.parts.is === '=' && { scale: spec.scale }), ...claim.spec } };
@@ -119,28 +118,24 @@ function worstCaseClaim(
   };
 }
 
-function claimAboutOrder(context: CheckedTheorem, { name, where, spec, checked }: NamedClaim): AsymptoticClaim {
+function claimAboutOrder(context: CheckedTheorem, { where, spec, checked, assumes }: NamedClaim): AsymptoticClaim {
   if (!context.runs && !context.system)
     throw new DefinitionError({
       where,
       problem: 'asymptotic notation can be checked only in a theorem about a method',
       advice: 'Write the constant.',
     });
-  const assumes = name === undefined ? [] : standardNames(spec.assumes);
   return asymptoticClaim(checked, spec, { reader: context.reader, assumes, where });
 }
 
 function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
-  const { name, where, spec } = claim;
-  // The summary and the assumptions of a single claim are those of the theorem.
-  const own =
-    name === undefined
-      ? { assumes: [] }
-      : { name, summary: spec.summary, assumes: standardNames(spec.assumes).map(requirement) };
-  const assumed = [...context.assumptions.map(requirement), ...own.assumes].map(({ property }) => property);
+  const { name, where, spec, assumes } = claim;
+  const assumed = [...context.assumptions, ...assumes].map(({ property }) => property);
   return defined({
     ...withAccuracy(context, claim, spec, where),
-    ...own,
+    // The summary of a theorem's only claim is that of the theorem.
+    ...(name !== undefined && { name, summary: spec.summary }),
+    assumes,
     original: claim.isSwapped ? undefined : originalOf(spec.claim, claim.parts),
     expected: 'holds' as const,
     standing: spec.standing && parseStanding(spec.standing, spec.seen),
@@ -150,9 +145,8 @@ function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
 }
 
 function falseClaims(context: CheckedTheorem): EngineClaim[] {
-  return Object.entries(context.spec.falseClaims ?? {}).map(([text, falseClaim]) => {
+  return context.falseClaims.map(({ text, spec, assumes }) => {
     const where = context.at(`falseClaims["${text}"]`);
-    const spec: FalseClaimSpec = typeof falseClaim === 'string' ? { source: falseClaim } : falseClaim;
     checkFields(spec, FALSE_CLAIM_FIELDS, where);
     if (spec.erratum) checkFields(spec.erratum, ERRATUM_FIELDS, `${where}.erratum`);
     if (!spec.source)
@@ -167,7 +161,7 @@ function falseClaims(context: CheckedTheorem): EngineClaim[] {
     return {
       ...withAccuracy(context, claim, spec, where),
       original: claim.isSwapped ? undefined : originalOf(text, claim.parts),
-      assumes: standardNames(spec.assumes).map(requirement),
+      assumes,
       expected: 'violated',
       summary: spec.source.startsWith('folklore') ? spec.source : `published: ${spec.source}`,
     };

@@ -8,7 +8,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, isQuery } from '../../language/ir/traverse.js';
 import { allNodes, bareName } from '../../language/syntax/ast.js';
 import { parseExpression } from '../../language/syntax/parser.js';
-import { requirement } from '../problems/assumption.js';
+import type { Requirement } from '../problems/assumption.js';
 import type { DefinitionNodes } from './theoremSpec.js';
 
 /**
@@ -17,12 +17,10 @@ import type { DefinitionNodes } from './theoremSpec.js';
  */
 export function compositeFunctions(
   where: DefinitionNodes,
-  assumes: readonly string[],
+  assumes: readonly Requirement[],
   at: (field: string) => string,
 ): Readonly<Record<string, Expr>> {
-  const names = new Set(
-    assumes.map((assumption) => requirement(assumption).target).filter((name) => !['', 'each', 'set'].includes(name)),
-  );
+  const names = new Set(assumes.map(({ target }) => target).filter((name) => !['', 'each', 'set'].includes(name)));
   const found: Record<string, Expr> = {};
   if (names.size === 0) return found;
   for (const [key, body] of Object.entries(where)) {
@@ -43,16 +41,14 @@ export function compositeFunctions(
  * @param positive - The constants and parameters that are positive.
  */
 export function convexFunctions(
-  assumes: readonly string[],
+  assumes: readonly Requirement[],
   composites: Readonly<Record<string, Expr>>,
   positive: ReadonlySet<string>,
 ): ReadonlySet<string> {
   const names = new Set(
-    assumes
-      .map(requirement)
-      .flatMap(({ property, target }) =>
-        property === 'convex' || property === 'strongly-convex' ? target || 'f' : [],
-      ),
+    assumes.flatMap(({ property, target }) =>
+      property === 'convex' || property === 'strongly-convex' ? target || 'f' : [],
+    ),
   );
   const isPositive = (expr: Expr): boolean =>
     expr.op === 'variable'

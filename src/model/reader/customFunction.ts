@@ -24,7 +24,7 @@ import type { CaseSpec } from '../definitions/caseSpec.js';
 import { endValue, integerRange, numberOf, ruleOf, splitList, tableOf } from '../definitions/parameterRules.js';
 import { assumptions } from '../library/assumptions/index.generated.js';
 import { between } from '../library/computations/shapes.js';
-import { type Requirement, requirement } from '../problems/assumption.js';
+import type { Requirement } from '../problems/assumption.js';
 import { generic, perField } from '../problems/functions/buildingBlock.js';
 import { choice, type InstanceGenerator, integer, list, record, tuple } from '../problems/generators.js';
 import type { Objective, Problem } from '../problems/problem.js';
@@ -59,7 +59,7 @@ export interface FunctionSpec {
   /** The ranges for which the theorem is claimed. */
   readonly hypotheses: Rules;
   /** What is assumed about the function. It is tested, and its constants are estimated. */
-  readonly assumes?: readonly string[];
+  readonly assumes?: readonly Requirement[];
 }
 
 export class OwnFunction {
@@ -309,9 +309,9 @@ export class OwnFunction {
    * The assumptions about the objective, which are tested numerically. 'minimizer' is left out, since 'x*' gives it.
    */
   private get tested(): Requirement[] {
-    return (this.spec.assumes ?? [])
-      .map(requirement)
-      .filter(({ property }) => ownValue(assumptions, property)?.axis === 'objective' && property !== 'minimizer');
+    return (this.spec.assumes ?? []).filter(
+      ({ property }) => ownValue(assumptions, property)?.axis === 'objective' && property !== 'minimizer',
+    );
   }
 
   /** @throws {@link DefinitionError} if an assumption is false, or cannot be tested. */

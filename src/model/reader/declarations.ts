@@ -10,7 +10,7 @@ import { userName } from '../../language/ir/symbols.js';
 import { mentions } from '../../language/ir/traverse.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import { fail } from '../../language/syntax/source.js';
-import { conditionAssumption, isCondition, requirement } from '../problems/assumption.js';
+import { conditionAssumption, isCondition, type Requirement } from '../problems/assumption.js';
 import { findShadowingMeasure } from './reservedNames.js';
 import type { FieldName } from './subject.js';
 import type { CompleteSpec } from './theoremSpec.js';
@@ -69,8 +69,7 @@ export function normalizedNames(spec: CompleteSpec, at: FieldName): CompleteSpec
   };
 }
 
-function usesDimension(assumption: string): boolean {
-  const { property } = requirement(assumption);
+function usesDimension({ property }: Requirement): boolean {
   if (!isCondition(property)) return false;
   const formulas = conditionAssumption(property).holds!.flatMap(({ holds, when }) => (when ? [holds, when] : holds));
   return formulas.some((formula) => mentions(formula, DIMENSION));
@@ -83,7 +82,7 @@ function usesDimension(assumption: string): boolean {
  */
 export function expectDeclarable(
   { method, parameters = {}, where = {}, measures = [] }: CompleteSpec,
-  assumed: readonly string[],
+  assumed: readonly Requirement[],
   hasOwnFunction: boolean,
   at: FieldName,
 ): void {
@@ -106,16 +105,16 @@ export function expectDeclarable(
     if (hidesDimension && usesDimension(assumption))
       throw new DefinitionError({
         where: at(DIMENSION.name in where ? 'where.d' : 'parameters.d'),
-        problem: `d is the dimension in the assumption ${assumption}`,
+        problem: `d is the dimension in the assumption ${assumption.text}`,
         advice: 'Choose another name for the declared symbol.',
       });
-    const symbols = requirement(assumption).symbols.map(userName);
+    const symbols = assumption.symbols.map(userName);
     if (method) reject('assumes', symbols.find(isTaken));
     const fixed = symbols.find((symbol) => Object.hasOwn(parameters, symbol) || Object.hasOwn(where, symbol));
     if (fixed !== undefined)
       throw new DefinitionError({
         where: at(`${fixed in where ? 'where' : 'parameters'}.${fixed}`),
-        problem: `${fixed} is the constant of ${assumption}, and each problem has its own`,
+        problem: `${fixed} is the constant of ${assumption.text}, and each problem has its own`,
         advice: `Restrict it with when: '${fixed} <= 1/2', or write a number or a formula in its place.`,
       });
   }

@@ -4,16 +4,15 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { userName } from '../../language/ir/symbols.js';
 import { checkRule, ruleOf } from '../definitions/parameterRules.js';
 import type { ParameterRule, Theorem } from '../definitions/theorem.js';
-import { requirement } from '../problems/assumption.js';
 import { convexFunctions } from './compositeFunctions.js';
-import { type Names, standardNames, withTestedRanges } from './names.js';
+import { type Names, withTestedRanges } from './names.js';
 import { NumericalHypotheses } from './numericalHypotheses.js';
 import { type RunLimits, runFormulas } from './runs/formulas.js';
 import { checkScalar, type TheoremSubject } from './subject.js';
 import { DEFAULT_HORIZON, isPositive, parseHorizons } from './testRanges.js';
 import type { CompleteSpec, Rules } from './theoremSpec.js';
 
-/** A theorem without its claims. */
+/** A theorem whose claims have not been type-checked yet. */
 export interface Setting extends Names {
   readonly numbers: NumericalHypotheses;
   /** The theorem, with the ranges that tests draw from as its `parameters`. */
@@ -55,16 +54,15 @@ export function checkHypotheses(names: Names): Setting {
 
 function runLimits(names: Names, numbers: NumericalHypotheses): RunLimits {
   const { ranges } = numbers;
-  const own = standardNames(names.definition.assumes);
   const positive = new Set([
-    ...own.flatMap((assumption) => requirement(assumption).symbols).map(userName),
+    ...names.assumes.flatMap(({ symbols }) => symbols).map(userName),
     ...Object.keys(ranges).filter((name) => name !== 'T' && isPositive(ranges[name], names.at(`parameters.${name}`))),
   ]);
   const [least, most] = parseHorizons(ranges.T ?? '1..inf', names.at('parameters.T'));
   return {
     hasFixedHorizon: least > 1 || most < Infinity || numbers.usesHorizon,
     leastHorizon: least,
-    signs: { convex: convexFunctions(own, names.functions, positive), positive },
+    signs: { convex: convexFunctions(names.assumes, names.functions, positive), positive },
     families: numbers.families,
   };
 }

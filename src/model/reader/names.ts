@@ -7,7 +7,7 @@ import type { Expr, Notation } from '../../language/ir/nodes.js';
 import { symbolFor, userName } from '../../language/ir/symbols.js';
 import { type SymbolInfo, symbolInfoOf } from '../../language/ir/symbolTable.js';
 import { ruleOf } from '../definitions/parameterRules.js';
-import { requirement } from '../problems/assumption.js';
+import { distinctRequirements, type Requirement, requirement } from '../problems/assumption.js';
 import { compositeFunctions } from './compositeFunctions.js';
 import { OwnFunction } from './customFunction.js';
 import { expectDeclarable } from './declarations.js';
@@ -20,7 +20,17 @@ import { computationSubject, type FieldName, parsedDefinitions, type TheoremSubj
 import { type SystemSpec, symbolIn } from './system/check.js';
 import { IndexedSystem } from './system/subject.js';
 import { testedRules, withDefaultRanges } from './testRanges.js';
-import type { CompleteSpec, DefinitionNodes, Rules } from './theoremSpec.js';
+import type { CompleteSpec, DefinitionNodes, FalseClaimSpec, ParsedClaim, Rules } from './theoremSpec.js';
+
+export interface DeclaredClaim extends ParsedClaim {
+  /** The assumptions of this claim in addition to the theorem's. */
+  readonly assumes: readonly Requirement[];
+}
+
+interface DeclaredFalseClaim extends Pick<DeclaredClaim, 'assumes'> {
+  readonly text: string;
+  readonly spec: FalseClaimSpec;
+}
 
 export interface Names {
   readonly definition: CompleteSpec;
@@ -38,7 +48,12 @@ export interface Names {
   readonly functions: Readonly<Record<string, Expr>>;
   /** The entries of `where` other than functions of the problem. */
   readonly definitions: DefinitionNodes;
-  readonly assumptions: readonly string[];
+  /** The entries of the theorem's field `assumes`. */
+  readonly assumes: readonly Requirement[];
+  /** The same, followed by the assumptions that lines of the method state. */
+  readonly assumptions: readonly Requirement[];
+  readonly claims: readonly DeclaredClaim[];
+  readonly falseClaims: readonly DeclaredFalseClaim[];
   /** The constants of the assumptions, including those of single claims. */
   readonly assumedConstants: readonly string[];
   /** The symbols that a test case can give values to, apart from the parameters. */
@@ -47,10 +62,21 @@ export interface Names {
   readonly symbolOf: (name: string) => string;
 }
 
-export const standardNames = (assumes: readonly string[] = []): string[] => assumes.map(namedAssumption);
+/** Parses a field `assumes` for all later passes. A formula that defines an assumption of the library gets its name. */
+const parseAssumptions = (texts: readonly string[] = []): Requirement[] => texts.map(namedAssumption).map(requirement);
 
-const constantsIn = (assumptions: readonly string[]): string[] =>
-  assumptions.flatMap((assumption) => requirement(assumption).symbols);
+const constantsIn = (assumptions: readonly Requirement[]): string[] => assumptions.flatMap(({ symbols }) => symbols);
+
+function declareClaim(claim: ParsedClaim): DeclaredClaim {
+  // The only claim of a theorem has no name, and its fields are those of the theorem.
+  const assumes = claim.name === undefined ? [] : parseAssumptions(claim.spec.assumes);
+  return { ...claim, assumes };
+}
+
+function declareFalseClaim(text: string, entry: FalseClaimSpec | FalseClaimSpec['source']): DeclaredFalseClaim {
+  const spec = typeof entry === 'string' ? { source: entry } : entry;
+  return { text, spec, assumes: parseAssumptions(spec.assumes) };
+}
 
 export function withTestedRanges(
   spec: CompleteSpec,
@@ -70,8 +96,8 @@ export function withTestedRanges(
 export function declareNames(definition: CompleteSpec, at: FieldName): Names {
   const hypotheses = definition.parameters ?? {};
   const spec = withTestedRanges(definition, hypotheses, definition.testRanges, at);
-  const { method, computation, where = {}, parameters = {}, claims = {}, falseClaims = {} } = spec;
-  const assumes = standardNames(spec.assumes);
+  const { method, computation, where = {}, parameters = {} } = spec;
+  const assumes = parseAssumptions(spec.assumes);
   const functions = compositeFunctions(where, assumes, at);
   const entries = Object.entries(where).filter(([name]) => !(name.split('(')[0] in functions));
   const isOfFunction = (name: string): boolean =>
@@ -84,10 +110,10 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
     ? new OwnFunction({ fields, where: formulas, parameters, hypotheses, assumes }, at)
     : undefined;
 
-  const detailedFalseClaims = Object.values(falseClaims).filter((claim) => typeof claim !== 'string');
-  const assumed = [spec, ...Object.values(claims), ...detailedFalseClaims].flatMap((owner) =>
-    standardNames(owner.assumes),
-  );
+  const claims = spec.parsedClaims.map(declareClaim);
+  const falseClaims = Object.entries(spec.falseClaims ?? {}).map(([text, entry]) => declareFalseClaim(text, entry));
+  const assumedByClaims = [...claims, ...falseClaims].flatMap((claim) => claim.assumes);
+  const assumed = [...assumes, ...assumedByClaims];
   const stated = constantsIn(assumed);
   const symbolOf = (name: string): string => {
     if (spec.system) return symbolIn(spec.system, name, stated);
@@ -98,14 +124,25 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
   const symbols = Object.fromEntries(
     Object.entries(spec.symbols ?? {}).map(([name, text]) => [symbolOf(name), symbolInfoOf(text)]),
   );
-  const names = { definition, at, ownFunction, symbols, functions, definitions, symbolOf };
+  const names = {
+    definition,
+    at,
+    ownFunction,
+    symbols,
+    functions,
+    definitions,
+    symbolOf,
+    assumes,
+    claims,
+    falseClaims,
+  };
 
   const run = method && declareRun(runSpecOf(spec, assumed, names));
   const runs = run && runFormulas(run);
   const system = spec.system && declareSystem(spec.system, spec, stated, at);
   const data = method || system || computation ? undefined : new GivenData({ parameters, where: definitions }, at);
   const subject = runs ?? system ?? data ?? computationSubject(definitions, Object.keys(parameters), stated, at);
-  const assumptions = [...new Set([...assumes, ...(run?.assumptions ?? [])])];
+  const assumptions = distinctRequirements([...assumes, ...(run?.assumptions ?? [])]);
   const assumedConstants = [...new Set(constantsIn([...assumptions, ...assumed]))];
   expectDeclarable({ ...spec, where: definitions }, [...assumptions, ...assumed], hasOwnFunction, at);
   const constants = [...(data?.names ?? ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
@@ -127,10 +164,9 @@ function declareSystem(system: SystemSpec, spec: CompleteSpec, constants: readon
 
 function runSpecOf(
   spec: CompleteSpec,
-  assumed: readonly string[],
+  requirements: readonly Requirement[],
   names: Pick<Names, 'definitions' | 'functions' | 'symbols' | 'ownFunction' | 'at'>,
 ): RunSpec {
-  const requirements = assumed.map(requirement);
   const isComposite = requirements.some(({ property }) => property === 'composite' || property === 'splittable');
   return {
     method: spec.method!,
@@ -140,7 +176,7 @@ function runSpecOf(
     constantUnits: Object.fromEntries(requirements.flatMap(constantUnitsOf)),
     parameters: Object.keys(spec.parameters ?? {}),
     where: names.definitions,
-    constants: requirements.flatMap(({ symbols }) => symbols),
+    constants: constantsIn(requirements),
     functions: [...new Set([...requirements.map(({ target }) => target), ...Object.keys(names.functions)])].filter(
       (name) => !['', 'each', 'set', 'f'].includes(name),
     ),

@@ -16,7 +16,7 @@ import { isVariable, timeOf } from '../../../language/ir/traverse.js';
 import { bareName, type Node, type RuleNode } from '../../../language/syntax/ast.js';
 import { parseRule } from '../../../language/syntax/statements.js';
 import type { ConfiguredMethod } from '../../definitions/method.js';
-import { requirement } from '../../problems/assumption.js';
+import { type Requirement, requirement } from '../../problems/assumption.js';
 import { stationaryMethod } from '../complete/lemma.js';
 import { sourcesOf } from '../complete/trees.js';
 import { inStandardForm, MEASURE_HINTS } from '../libraryQuantities.js';
@@ -34,7 +34,9 @@ export function declareRun(spec: RunSpec): Run {
   const { checked, variables = {} } = method.method;
   const methodVariables: ReadonlyMap<string, Binding> = checked?.bindings ?? viewBindings(variables);
   const notation = { ...(checked?.notation ?? DEFAULT_NOTATION), ...spec.notation };
-  const assumptions = (checked?.statements ?? []).flatMap((line) => inexactGradientOf(line)?.assumption ?? []);
+  const assumptions = (checked?.statements ?? [])
+    .flatMap((line) => inexactGradientOf(line)?.assumption ?? [])
+    .map(requirement);
   const sequences = new Map<Variable, RuleNode>();
   for (const [name, value] of Object.entries(spec.where))
     if (value.kind === 'recurrence') sequences.set({ ...measuredVariable(name), symbol: symbolFor(name) }, value.rule);
@@ -98,12 +100,12 @@ function scheduleVariables({ method: { checked, parameters }, with: formulas }: 
     );
 }
 
-function constantVariables({ ownFunction, constants }: RunSpec, ofMethod: readonly string[]): Variable[] {
+function constantVariables({ ownFunction, constants }: RunSpec, ofMethod: readonly Requirement[]): Variable[] {
   const symbols = [
     ...(ownFunction?.constants.filter((name) => name !== 'd') ?? ['D', 'Delta']),
     ...(constants.includes('L') && constants.includes('mu') ? ['kappa'] : []),
     ...constants,
-    ...ofMethod.flatMap((assumption) => requirement(assumption).symbols),
+    ...ofMethod.flatMap((assumption) => assumption.symbols),
   ];
   return symbols
     .filter((symbol) => symbol !== 'n')

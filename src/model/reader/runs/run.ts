@@ -14,6 +14,7 @@ import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
 import type { Node, RuleNode } from '../../../language/syntax/ast.js';
 import type { Measure } from '../../definitions/measure.js';
 import type { ConfiguredMethod, Method } from '../../definitions/method.js';
+import type { Requirement } from '../../problems/assumption.js';
 import type { OwnFunction } from '../customFunction.js';
 import type { FieldName, Quantities } from '../subject.js';
 import type { DefinitionNodes } from '../theoremSpec.js';
@@ -61,7 +62,7 @@ export interface Run {
   /** The variables for the quantities that have no name. */
   readonly quantities: Quantities;
   /** The assumptions that a line such as `any d: |d - ∇f(x)| <= eps` states. */
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Requirement[];
   /** Expands the definitions in an expression, and brings it to a standard form. */
   readonly prepare: (expr: Expr) => Expr;
   /** Returns the value of a parameter of the method in iteration k. */
