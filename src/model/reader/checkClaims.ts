@@ -1,6 +1,7 @@
 /** Checks the claims of a theorem, and sorts them by the engine that decides them. */
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
+import { withoutUndefined } from '../../common/records.js';
 import { checkFields } from '../../common/validateFields.js';
 import { conjunction } from '../../language/ir/build.js';
 import { leavesOf, operation, symbolic } from '../../language/ir/formula.js';
@@ -12,7 +13,7 @@ import { parseStanding } from '../definitions/standing.js';
 import type { Theorem } from '../definitions/theorem.js';
 import { asymptoticClaim } from './asymptoticClaims.js';
 import { isConvergence, RATE, UNDECIDED, varianceOf } from './asymptotics.js';
-import { type ClaimParts, ClaimReader, defined, type ReadClaim } from './claims.js';
+import { type ClaimParts, ClaimReader, type ReadClaim } from './claims.js';
 import { constantFormula, type Setting } from './hypotheses.js';
 import type { DeclaredClaim } from './names.js';
 import { readProof } from './proofFields.js';
@@ -41,7 +42,7 @@ export const isExplicit = ({ checked }: NamedClaim): boolean =>
   checked.sense.kind !== 'worstCase' && !checked.asymptotic;
 
 const originalOf = (text: string, { left, is, right, when }: ClaimParts): Claim['original'] =>
-  defined({ text, left, is, right, when });
+  withoutUndefined({ text, left, is, right, when });
 
 /** @throws {@link FormulaError} if a claim has no meaning. */
 export function checkClaims(setting: Setting): CheckedTheorem {
@@ -131,7 +132,7 @@ function claimAboutOrder(context: CheckedTheorem, { where, spec, checked, assume
 function engineClaim(context: CheckedTheorem, claim: NamedClaim): EngineClaim {
   const { name, where, spec, assumes } = claim;
   const assumed = [...context.assumptions, ...assumes].map(({ property }) => property);
-  return defined({
+  return withoutUndefined({
     ...withAccuracy(context, claim, spec, where),
     // The summary of a theorem's only claim is that of the theorem.
     ...(name !== undefined && { name, summary: spec.summary }),
@@ -190,9 +191,9 @@ export function withAccuracy(
       problem: 'only an equality or a limit can have a tolerance',
       advice: 'An inequality is tested as it is written: put the room that it needs into its bound.',
     });
-  const scale = context.reader.scale(
+  const scale = context.reader.roundingScale(
     claim,
     spec.scale === undefined ? undefined : { text: spec.scale, where: `${where}.scale` },
   );
-  return defined({ ...parts, quantifier, scale, tolerance });
+  return withoutUndefined({ ...parts, quantifier, scale, tolerance });
 }

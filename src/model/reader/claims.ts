@@ -35,6 +35,7 @@ export interface ClaimParts {
   readonly quantifier: Quantifier;
 }
 
+/** A claim before (`checked`) and after (`parts`) its conversion by `formulas`. */
 export interface ReadClaim {
   readonly checked: CheckedClaim;
   readonly formulas: ClaimFormulas;
@@ -43,9 +44,14 @@ export interface ReadClaim {
   readonly isSwapped: boolean;
 }
 
-/** Removes the fields that are undefined, which would hide others when spread. */
-export const defined = <T extends object>(fields: T): T =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
+/** The condition of a claim that has none. */
+const alwaysTrue = (): Expr => literal(1);
+
+/** Tests for a vector or matrix, other than a broadcast scalar such as the 0 of `x = 0`. */
+function isVectorSide(side: Expr): boolean {
+  const isBroadcast = side.op === 'fill' && !side.isWritten;
+  return sizesOf(side.type).length > 0 && !isBroadcast;
+}
 
 export class ClaimReader {
   /** Maps the engines' formula of each side that was read to its type-checked expression. */
@@ -54,25 +60,26 @@ export class ClaimReader {
   /**
    * @param isMeasured - Tests whether a variable of the engines' formulas depends on the run.
    * @param extraCondition - Returns a condition that a claim needs in addition to its own.
-   * @param iterations - A condition on the iteration that every claim has.
+   * @param sharedCondition - A condition of every claim, such as k >= 3.
    */
   constructor(
     private readonly subject: TheoremSubject,
     readonly parse: (source: Source) => ClaimNode,
     private readonly isMeasured: (use: Reference) => boolean,
     private readonly extraCondition: (parts: ClaimParts) => Expr | undefined,
-    private readonly iterations?: Expr,
+    private readonly sharedCondition?: Expr,
   ) {}
 
+  /** Type-checks and converts a claim. */
   read(tree: ClaimNode): ReadClaim {
     const checked = checkClaim(tree, this.subject.scope, this.subject.prepare);
-    return this.convert({ ...checked, when: conjunction([checked.when, this.iterations]) });
+    return this.convert({ ...checked, when: conjunction([checked.when, this.sharedCondition]) });
   }
 
   /**
    * Reads a variant of a claim, such as a deliberately false bound, and returns the parts that differ from the claim.
    */
-  variant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
+  readVariant(source: Source, claim: ReadClaim): Partial<ClaimParts> {
     const { claim: checked, isComplete } = checkVariant(
       this.parse(source),
       claim.checked,
@@ -80,12 +87,12 @@ export class ClaimReader {
       this.subject.prepare,
     );
     const { parts } = this.convert(checked);
-    if (isComplete) return { ...parts, when: parts.when ?? (claim.parts.when && literal(1)) };
+    // A variant that is a whole claim also replaces the original condition.
+    if (isComplete) return { ...parts, when: parts.when ?? (claim.parts.when && alwaysTrue()) };
     const changes: { left?: Expr; right?: Expr; when?: Expr; is?: Relation } = {};
     for (const field of ['left', 'right', 'when'] as const) {
-      // A missing condition is the formula 1, which is always true.
-      const before = claim.parts[field] ?? literal(1);
-      const after = parts[field] ?? literal(1);
+      const before = claim.parts[field] ?? alwaysTrue();
+      const after = parts[field] ?? alwaysTrue();
       if (!isSame(before, after)) changes[field] = after;
     }
     if (parts.is !== claim.parts.is) changes.is = parts.is;
@@ -96,28 +103,30 @@ export class ClaimReader {
    * Returns the magnitude to which the rounding error of an equality is relative: a given formula, or the sum of the
    * norms of its two vectors.
    */
-  scale({ checked, formulas }: ReadClaim, source?: Source): Expr | undefined {
+  roundingScale({ checked, formulas }: ReadClaim, source?: Source): Expr | undefined {
     if (source) return formulas.formula(checkScalar(this.subject, source));
-    const norms = checked.vectors
-      ?.filter((side) => sizesOf(side.type).length > 0 && !(side.op === 'fill' && !side.isWritten))
-      .map(magnitude);
-    return norms?.length ? formulas.formula(norms.reduce((a, b) => apply('add', [a, b]))) : undefined;
+    const vectors = checked.vectors?.filter(isVectorSide) ?? [];
+    if (vectors.length === 0) return undefined;
+    const sumOfNorms = vectors.map(magnitude).reduce((sum, norm) => apply('add', [sum, norm]));
+    return formulas.formula(sumOfNorms);
   }
 
   /** Converts a type-checked claim. In an inequality for every run, the measured side is put on the left. */
   convert(checked: CheckedClaim, formulas = this.subject.claimFormulas(checked)): ReadClaim {
     const left = formulas.formula(checked.left);
     const right = formulas.formula(checked.right);
-    this.sides.set(left, formulas.moved(checked.left));
-    this.sides.set(right, formulas.moved(checked.right));
+    this.sides.set(left, formulas.reindex(checked.left));
+    this.sides.set(right, formulas.reindex(checked.right));
     const baseParts = {
       left,
       is: checked.relation,
       right,
       when: formulas.condition([left, right]),
-      quantifier: this.quantifier(checked, formulas, right),
+      quantifier: this.readQuantifier(checked, formulas, right),
     };
-    const parts = { ...baseParts, when: conjunction([baseParts.when, this.extraCondition(baseParts)]) };
+    const when = conjunction([baseParts.when, this.extraCondition(baseParts)]);
+    const parts = { ...baseParts, when };
+
     const isMeasured = (formula: Expr): boolean => leavesOf(formula).some(this.isMeasured);
     const isInequality = parts.is === '<=' || parts.is === '>=';
     const isSwapped = checked.sense.kind === 'always' && isInequality && !isMeasured(left) && isMeasured(right);
@@ -126,18 +135,16 @@ export class ClaimReader {
     return { checked, formulas, isSwapped, parts: { ...parts, left: right, is: reversed, right: left } };
   }
 
-  /** Reads min_j E[term_j]: returns the term, the first j, and how far the last j lags behind k. */
+  /** Reads min_j E[term_j]: returns term_k, the first j, and how far the last j lags behind k. */
   private minimumOfExpectations(side: Expr): Extract<Quantifier, { kind: 'in-expectation' }>['least'] {
     const minimum = minimumIn(side)!;
-    const first = constantIndex(minimum.args[0]);
-    const offset = offsetFrom(minimum.args[1], COUNTER);
-    const term = rewrite(side, (part) =>
-      part === minimum ? substitute(minimum.args[2], minimum.index, NOW) : undefined,
-    );
-    const usesOneIterate =
-      availableAfter(term).offset <= 0 &&
-      !references(minimum.args[2]).some((use) => isOfRun(use) && mentions(use, COUNTER));
-    if (first === undefined || offset === undefined || !usesOneIterate)
+    const [lowerLimit, upperLimit, body] = minimum.args;
+    const first = constantIndex(lowerLimit);
+    const offset = offsetFrom(upperLimit, COUNTER);
+    const term = rewrite(side, (part) => (part === minimum ? substitute(body, minimum.index, NOW) : undefined));
+    const usesLaterIterate = availableAfter(term).offset > 0;
+    const usesCurrentIterate = references(body).some((use) => isOfRun(use) && mentions(use, COUNTER));
+    if (first === undefined || offset === undefined || usesLaterIterate || usesCurrentIterate)
       return fail(
         minimum.span,
         'this minimum of expectations is not supported',
@@ -146,7 +153,9 @@ export class ClaimReader {
     return { term: this.subject.formula(term), first, lag: -offset };
   }
 
-  private quantifier({ sense, left, right: bound }: CheckedClaim, formulas: ClaimFormulas, right: Expr): Quantifier {
+  /** @param bound - The converted right side. */
+  private readQuantifier(checked: CheckedClaim, formulas: ClaimFormulas, bound: Expr): Quantifier {
+    const { sense } = checked;
     switch (sense.kind) {
       case 'always':
       case 'worstCase':
@@ -154,24 +163,30 @@ export class ClaimReader {
       case 'limit':
         return { kind: 'limit' };
       case 'expectation': {
-        if (sense.isLeast) return { kind: 'in-expectation', least: this.minimumOfExpectations(formulas.moved(left)) };
+        if (sense.isLeast) {
+          const least = this.minimumOfExpectations(formulas.reindex(checked.left));
+          return { kind: 'in-expectation', least };
+        }
         // E[V+] <= c*V bounds the mean of the next value of V given the past.
-        const hasPrevious = previousKeys(right).length > 0;
-        const isConditional = sense.given !== undefined || (hasPrevious && !sense.isOfBothSides);
-        const last = availableAfter(formulas.moved(apply('subtract', [left, bound]))).offset;
-        if (isConditional && !(typeof sense.given === 'object' && last === 0))
+        const isRecurrence = previousKeys(bound).length > 0;
+        const isConditional = sense.given !== undefined || (isRecurrence && !sense.isOfBothSides);
+        const bothSides = formulas.reindex(apply('subtract', [checked.left, checked.right]));
+        const endsAtCurrentIteration = availableAfter(bothSides).offset === 0;
+        const isGivenWholePast = typeof sense.given === 'object';
+        if (isConditional && !(isGivenWholePast && endsAtCurrentIteration))
           fail(
-            left.span,
+            checked.left.span,
             'this expectation is not over the last step, given the whole past',
             'Write E_k[...] around the terms of iteration k + 1, and write the method as equations.',
           );
         return {
           kind: 'in-expectation',
-          ...((sense.isOfBothSides || hasPrevious) && { isOfBothSides: true }),
+          ...((sense.isOfBothSides || isRecurrence) && { isOfBothSides: true }),
           ...(isConditional && { given: 'previous-state' }),
         };
       }
       case 'probability': {
+        // In `P[for all k: ...] >= 1 - delta`, `failure` is delta and `over` is k.
         const { failure, over } = sense;
         const isOverIterations = over === 'k' || over === this.subject.scope.context.time?.counter;
         return {

@@ -1,6 +1,7 @@
 /** Reads the evidence that a theorem's tests can fail: its mutants, its named test cases and its ablations. */
 
 import { BoundlabError, DefinitionError } from '../../common/errors.js';
+import { withoutUndefined } from '../../common/records.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { checkFields } from '../../common/validateFields.js';
 import { literal, variable } from '../../language/ir/build.js';
@@ -21,7 +22,6 @@ import {
   variablesIn,
   withAccuracy,
 } from './checkClaims.js';
-import { defined } from './claims.js';
 import { complete } from './complete/complete.js';
 import { parseDefinitions } from './complete/trees.js';
 import { normalizedNames } from './declarations.js';
@@ -159,7 +159,7 @@ function evidenceOf(
     if (typeof mutant !== 'string') checkFields(mutant, MUTANT_FIELDS, `${where}.mutants`);
     const { reason, counterexample } =
       typeof mutant === 'string' ? { reason: mutant, counterexample: undefined } : mutant;
-    const changes = defined(context.reader.variant({ text, where: `${where}.mutants` }, claim));
+    const changes = withoutUndefined(context.reader.readVariant({ text, where: `${where}.mutants` }, claim));
     return {
       ...changes,
       claim: index,
@@ -203,7 +203,7 @@ function ablationsOf(
         why: spec.reason,
         on: spec.counterexample ? testCase(context, spec.counterexample, where) : tight,
         ...(relaxed && { when: relaxed.parts.when ?? literal(1) }),
-        ...(spec.claim && defined(context.reader.variant({ text: spec.claim, where }, claim))),
+        ...(spec.claim && withoutUndefined(context.reader.readVariant({ text: spec.claim, where }, claim))),
         ...changes,
       };
     }),
@@ -290,8 +290,8 @@ function withEquations(
   const other = checkClaims(checkHypotheses(declareNames(definition, at)));
   // Reading the claims tells the system which quantities to compute.
   for (const own of other.claims) {
-    for (const text of Object.keys(own.spec.mutants ?? {})) other.reader.variant({ text, where }, own);
-    if (variant && own.name === claim.name) other.reader.variant({ text: variant, where }, own);
+    for (const text of Object.keys(own.spec.mutants ?? {})) other.reader.readVariant({ text, where }, own);
+    if (variant && own.name === claim.name) other.reader.readVariant({ text: variant, where }, own);
   }
   return { method: other.system!.fields.method, with: {} };
 }
@@ -319,7 +319,7 @@ function withDefinitions(
   // Reading the claims tells the computation which quantities to compute.
   for (const own of other.claims) {
     withAccuracy(other, own, own.spec, where);
-    if (variant && own.name === claim.name) other.reader.variant({ text: variant, where }, own);
+    if (variant && own.name === claim.name) other.reader.readVariant({ text: variant, where }, own);
   }
   return other.data!.computation;
 }

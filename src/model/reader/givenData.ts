@@ -150,7 +150,7 @@ export class GivenData implements TheoremSubject {
       when,
       ...[...this.claimConditions].flatMap(([text, conditions]) => (text === without ? [] : conditions)),
     ]);
-    return { moved: (expr) => expr, formula, condition: () => condition && formula(condition) };
+    return { reindex: (expr) => expr, formula, condition: () => condition && formula(condition) };
   }
 
   /** Whether all quantities of the claims are closed formulas. */

@@ -1,6 +1,7 @@
 /** The source text of a theorem as JSON, which is the input of the command line, Python, the page and papers. */
 
 import { DefinitionError } from '../../common/errors.js';
+import { withoutUndefined } from '../../common/records.js';
 import { ownValue, suggestKnown } from '../../common/suggestions.js';
 import {
   type Check,
@@ -16,7 +17,6 @@ import type { ConfiguredMethod, Method, MethodText } from '../definitions/method
 import type { Proof, ProofCase } from '../definitions/proof.js';
 import type { Theorem } from '../definitions/theorem.js';
 import * as methods from '../library/methods/index.generated.js';
-import { defined } from './claims.js';
 import { specOf, theorem, withoutEmptyFields } from './theorem.js';
 import { CLAIM_FIELDS, type Rules, THEOREM_FIELDS, type TheoremSpec } from './theoremSpec.js';
 
@@ -133,7 +133,7 @@ export function specFromJson(json: TheoremJson): TheoremSpec<Rules> {
     name,
     validFields(claim, CLAIM_CHECKS, CLAIM_FIELDS, `theorem, claims.${name}`),
   ]);
-  return defined({
+  return withoutUndefined({
     ...fields,
     method: method && methodFromJson(method),
     claims: claims && Object.fromEntries(validClaims),
@@ -222,7 +222,7 @@ export function formatTheoremFile(json: TheoremJson): string {
   const { title, assumes, method, standardSymbols, ...others } = withoutEmptyFields(specFromJson(json));
   const builtin = method === undefined || isLines(method) ? undefined : builtinToJson(method);
   const call = builtin?.with ? `${builtin.name}(${formatLiteral(builtin.with)})` : builtin?.name;
-  const fields = defined({ title, assumes, method, ...others, standardSymbols: standardSymbols || undefined });
+  const fields = withoutUndefined({ title, assumes, method, ...others, standardSymbols: standardSymbols || undefined });
   return [
     "import { theorem } from 'boundlab';",
     ...(builtin ? [`import { ${builtin.name} } from 'boundlab/methods';`] : []),

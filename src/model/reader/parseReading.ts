@@ -1,13 +1,13 @@
 /** Reads the lines after "Read as" back into the fields of a strict theorem. */
 
 import { DefinitionError } from '../../common/errors.js';
+import { withoutUndefined } from '../../common/records.js';
 import { isOracleName } from '../../language/check/calls.js';
 import { PHRASES } from '../../language/print/phrases.js';
 import { allNodes, bareName } from '../../language/syntax/ast.js';
 import { parseClaim } from '../../language/syntax/parser.js';
 import { tokenize } from '../../language/syntax/tokenStream.js';
 import { tableOf } from '../definitions/parameterRules.js';
-import { defined } from './claims.js';
 import { pointsOf } from './complete/lemma.js';
 import { splitQualifiers } from './complete/qualifiers.js';
 import { claimNodes } from './complete/trees.js';
@@ -56,7 +56,7 @@ export function parseReading(text: string): ReadingFields {
     return assumes ? { claim, assumes: splitItems(assumes) as AssumptionText[] } : { claim };
   });
   const isSingle = claims.length === 1 && !claims[0].assumes;
-  return defined({
+  return withoutUndefined({
     strict: true,
     method,
     notation,

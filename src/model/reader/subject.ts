@@ -33,7 +33,7 @@ export type FieldName = (field: string) => string;
 /** Converts the formulas of one claim. Their iteration indices may be shifted, all by the same amount. */
 export interface ClaimFormulas {
   /** Shifts the iteration indices in a part of the claim, so that it needs no value from after iteration k. */
-  moved(expr: Expr): Expr;
+  reindex(expr: Expr): Expr;
   formula(expr: Expr): Expr;
   /** Returns the condition of the claim, with the conditions under which its values exist. */
   condition(sides: readonly Expr[]): Expr | undefined;
@@ -165,6 +165,6 @@ export function computationSubject(
     prepare: (expr) => expand(expr),
     constantFormula: formula,
     abbreviated: (expr) => scalarFormula(expr, definitionFinder(definitions, expand)),
-    claimFormulas: ({ when }) => ({ moved: (expr) => expr, formula, condition: () => when && formula(when) }),
+    claimFormulas: ({ when }) => ({ reindex: (expr) => expr, formula, condition: () => when && formula(when) }),
   };
 }

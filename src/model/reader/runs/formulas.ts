@@ -143,7 +143,7 @@ function claimFormulas(
     ]);
     return all && formulas.formula(all);
   };
-  return { moved: move, formula, condition };
+  return { reindex: move, formula, condition };
 }
 
 /** Tests whether the run is the same for every horizon. */

@@ -119,13 +119,13 @@ export class IndexedSystem implements TheoremSubject {
       );
     // The engines take a minimum of expectations over the rows up to k.
     const isAtHorizon = isMean && sense.isLeast && !mentions(left, COUNTER);
-    const moved = (expr: Expr): Expr =>
+    const reindex = (expr: Expr): Expr =>
       rewrite(expr, (part) =>
         isAtHorizon && part.op === 'reduce' && part.by === 'min'
           ? { ...part, args: part.args.with(1, substitute(part.args[1], HORIZON, NOW)) }
           : undefined,
       );
-    const whole = [moved(left), right, ...(when ? [when] : [])];
+    const whole = [reindex(left), right, ...(when ? [when] : [])];
     const hasCounter = whole.some((part) => mentions(part, COUNTER));
     const first = firstIterationOf(whole, this.spec.start);
     const condition = conjunction([
@@ -138,9 +138,9 @@ export class IndexedSystem implements TheoremSubject {
     const formula = (expr: Expr): Expr =>
       scalarFormula(expr, (part) => (isScalarOperation(part) ? undefined : observed(part)));
     return {
-      moved,
+      reindex,
       formula: (expr) =>
-        isMean && isRandom(expr) && !contains(expr, isNamedMeasure) ? observed(moved(expr)) : formula(moved(expr)),
+        isMean && isRandom(expr) && !contains(expr, isNamedMeasure) ? observed(reindex(expr)) : formula(reindex(expr)),
       condition: () => condition && formula(condition),
     };
   }

@@ -15,7 +15,7 @@ import { createCompiler } from './compiler.js';
 import { COUNT_SLOT, type Code, type RunFrame, slotOf, startOf } from './frame.js';
 import { bindIndex, compileCondition, isRelation } from './integers.js';
 import { roundingError } from './rounding.js';
-import { inCase } from './scalars.js';
+import { compileBranch } from './scalars.js';
 
 /**
  * One comparison of a condition. An equation of two vectors has the kind `apart`, and compares their distance with 0.
@@ -124,7 +124,7 @@ export class CompiledCondition {
     const compiled = { lesser: this.c.scalar(lesser), greater: this.c.scalar(greater), samplingErrors };
     this.samplingErrors = [];
     const error = this.withRounding
-      ? inCase(
+      ? compileBranch(
           this.c,
           apply(
             'add',

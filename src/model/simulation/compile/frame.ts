@@ -82,6 +82,8 @@ export type OracleCall = (run: RunFrame, x: Vector, out: Vector) => void;
 
 export const startOf: Code<Vector> = (run) => run.start;
 
+export const isZero = ({ scalar }: RunFrame, value: Scalar): boolean => scalar.compare(value, scalar.of(0)) === 0;
+
 const codeBySlot: Code<Vector>[] = [];
 const slotsByCode = new Map<Code<Vector>, number>();
 

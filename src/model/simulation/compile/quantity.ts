@@ -36,7 +36,8 @@ import { COUNT_SLOT, type Code, FormulaCache, frameOf, type RunFrame, startOf } 
 import { History, type Retention, type Snapshot } from './history.js';
 import { compileInteger, compilePosition } from './integers.js';
 import { countOf } from './method.js';
-import { COMBINE, inCase, NEUTRAL } from './scalars.js';
+import { COMBINE, NEUTRAL } from './scalarReductions.js';
+import { compileBranch } from './scalars.js';
 import { viewName } from './updateRule.js';
 
 const isOfMethod = ({ role }: Variable): boolean => role === 'state' || role === 'local';
@@ -133,7 +134,7 @@ class CompiledQuantity {
     let value: Code<Scalar>;
     const prepare = builder.block(() => {
       value = this.c.scalar(expr);
-      this.rounding = rounding && inCase(this.c, rounding);
+      this.rounding = rounding && compileBranch(this.c, rounding);
     });
     this.read = (run) => {
       prepare(run);

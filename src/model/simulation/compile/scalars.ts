@@ -1,21 +1,19 @@
 /**
  * Compiles scalar expressions: step sizes, norms, inner products and function values.
  *
- * `Code` is a closure that operates on the memory of one run (`frame.ts`). A `level` is the nesting depth of the block
- * to which code is added (`builder.ts`). A proof runs the same code, with symbols in place of numbers.
- * `builder.stored` computes a value once and keeps it in that memory. Dense code works on explicit coordinates.
+ * The result is `Code`: a closure that reads slots in the memory of one run (`frame.ts`). A proof runs the same code,
+ * with symbols in place of numbers. `builder.stored` computes a common subexpression once, and keeps it in a slot.
  */
 
-import { apply, COUNTER, oracle, oracleIndices, SCALAR } from '../../../language/ir/build.js';
+import { apply, COUNTER, oracle, SCALAR } from '../../../language/ir/build.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
 import type { Expr, ExprOf, Primitive, Reference } from '../../../language/ir/nodes.js';
-import { bestLossOf, lineSearchOf, polyakStepOf } from '../../../language/ir/rewrites.js';
+import { polyakStepOf } from '../../../language/ir/rewrites.js';
 import { scalarOperation } from '../../../language/ir/scalarOperations.js';
 import { parameterKey } from '../../../language/ir/symbols.js';
 import {
   isApply,
   isLiteral,
-  isQuery,
   isSame,
   isScalar,
   isVariable,
@@ -28,26 +26,19 @@ import { fail } from '../../../language/syntax/source.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import { type Compiler, unsupported } from './context.js';
 import { compileDense, isOverCoordinates } from './coordinates.js';
-import type { Code, RunFrame } from './frame.js';
-import {
-  checkedPosition,
-  compileCondition,
-  compileInteger,
-  compilePosition,
-  compileTime,
-  forEachIndex,
-  isRelation,
-  isStoredAsInteger,
-} from './integers.js';
+import { type Code, isZero } from './frame.js';
+import { compileCondition, compileInteger, compileTime, isRelation, isStoredAsInteger } from './integers.js';
+import { compileMinimum, compileOracleCall } from './scalarOracles.js';
+import { COMBINE, compileReduction } from './scalarReductions.js';
 
-export const one: Code<Scalar> = (run) => run.one;
+const readOne: Code<Scalar> = (run) => run.one;
 
 export function compileScalar(compiler: Compiler, expr: Expr): Code<Scalar> {
   const supplied = compiler.environment.scalar(expr);
   if (supplied) return supplied;
   switch (expr.op) {
     case 'literal':
-      return isLiteral(expr, 1) ? one : compileLiteral(compiler, expr);
+      return isLiteral(expr, 1) ? readOne : compileLiteral(compiler, expr);
     case 'constant':
       return expr.name === 'identity' ? unsupported(expr) : compileLiteral(compiler, expr);
     case 'variable':
@@ -57,13 +48,7 @@ export function compileScalar(compiler: Compiler, expr: Expr): Code<Scalar> {
     case 'norm':
       return compileNorm(compiler, expr);
     case 'if':
-      return compiler.builder.stored(expr, () => {
-        const holds = compileCondition(compiler, expr.args[0]);
-        // The identity of this object marks both branches as belonging to one conditional.
-        const caseOf = {};
-        const [ifTrue, ifFalse] = expr.args.slice(1).map((value) => inCase(compiler, value, caseOf));
-        return (run) => (holds(run) ? ifTrue(run) : ifFalse(run));
-      });
+      return compileConditional(compiler, expr);
     case 'reduce':
       return isOverCoordinates(expr) ? compileOnCoordinates(compiler, expr) : compileReduction(compiler, expr);
     case 'oracle':
@@ -89,6 +74,7 @@ export function compileScalar(compiler: Compiler, expr: Expr): Code<Scalar> {
   }
 }
 
+/** Compiles an expression that needs the entries of its vectors, and not only their inner products. */
 const compileOnCoordinates = (compiler: Compiler, expr: Expr): Code<Scalar> =>
   compiler.builder.stored(expr, () => compileDense(compiler, expr) as Code<Scalar>);
 
@@ -104,17 +90,32 @@ function compileLiteral(compiler: Compiler, numeral: Expr): Code<Scalar> {
   return (run) => run.literals[slot];
 }
 
-/** Compiles a number that is computed only when its case is selected. */
-export function inCase(compiler: Compiler, expr: Expr, caseOf: object = {}): Code<Scalar> {
-  let value = one;
-  const prepare = compiler.builder.block(
+function compileConditional(compiler: Compiler, expr: ExprOf<'if'>): Code<Scalar> {
+  const [condition, consequent, alternative] = expr.args;
+  return compiler.builder.stored(expr, () => {
+    const holds = compileCondition(compiler, condition);
+    const conditionalId = {};
+    const ifTrue = compileBranch(compiler, consequent, conditionalId);
+    const ifFalse = compileBranch(compiler, alternative, conditionalId);
+    return (run) => (holds(run) ? ifTrue(run) : ifFalse(run));
+  });
+}
+
+/**
+ * Compiles a scalar whose subexpressions are evaluated only when the returned code is called.
+ *
+ * @param conditionalId - The same object for branches that exclude each other.
+ */
+export function compileBranch(compiler: Compiler, expr: Expr, conditionalId: object = {}): Code<Scalar> {
+  let value: Code<Scalar>;
+  const evaluateSubexpressions = compiler.builder.block(
     () => {
       value = compiler.scalar(expr);
     },
-    { caseOf },
+    { caseOf: conditionalId },
   );
   return (run) => {
-    prepare(run);
+    evaluateSubexpressions(run);
     return value(run);
   };
 }
@@ -122,10 +123,11 @@ export function inCase(compiler: Compiler, expr: Expr, caseOf: object = {}): Cod
 /** Tests whether a number depends only on parameters, and optionally on the counter. */
 export function isParametric(expr: Expr, withCounter = false): boolean {
   if (expr.op === 'literal') return true;
-  if (expr.op === 'variable')
-    return expr.variable === COUNTER
-      ? withCounter
-      : expr.variable.role === 'schedule' && offsetFrom(timeOf(expr)!, COUNTER) !== undefined;
+  if (expr.op === 'variable') {
+    if (expr.variable === COUNTER) return withCounter;
+    // A parameter of the method, such as eta_k or eta_{k-1}.
+    return expr.variable.role === 'schedule' && offsetFrom(timeOf(expr)!, COUNTER) !== undefined;
+  }
   return (
     expr.op === 'apply' &&
     scalarOperation(expr.primitive) !== undefined &&
@@ -134,7 +136,10 @@ export function isParametric(expr: Expr, withCounter = false): boolean {
   );
 }
 
-/** Compiles the factor of a vector, and marks it for the fused loops if it depends only on parameters. */
+/** The nesting depth of code that is outside all loops and branches. */
+const TOP_LEVEL = 0;
+
+/** Compiles the coefficient of a vector. If it depends only on parameters, the fused loops (`loops.ts`) may cache it. */
 export function compileFactor(compiler: Compiler, expr: Expr): Code<Scalar> {
   if (!isParametric(expr)) return compiler.scalar(expr);
   const compile = (): Code<Scalar> => {
@@ -142,7 +147,7 @@ export function compileFactor(compiler: Compiler, expr: Expr): Code<Scalar> {
     compiler.builder.loops.settings.add(value);
     return value;
   };
-  return compiler.builder.once(expr, 'factor', compile, 0);
+  return compiler.builder.once(expr, 'factor', compile, TOP_LEVEL);
 }
 
 function compileParameter(compiler: Compiler, expr: Reference): Code<Scalar> {
@@ -154,10 +159,8 @@ function compileParameter(compiler: Compiler, expr: Reference): Code<Scalar> {
   if (variable.role === 'dimension') return (run) => run.scalar.of(run.space.coordinates.read(run.start).length);
   if (variable !== COUNTER && !['schedule', 'parameter', 'argument'].includes(variable.role)) return unsupported(expr);
   // Proofs know the counter as a symbol, so its value comes from the parameters as well.
-  const slot = findOrAppend(
-    compiler.builder.layout.parameters,
-    variable.role === 'parameter' ? variable.symbol : parameterKey(variable),
-  );
+  const key = variable.role === 'parameter' ? variable.symbol : parameterKey(variable);
+  const slot = findOrAppend(compiler.builder.layout.parameters, key);
   const time = timeOf(expr);
   if (!time || isVariable(time, COUNTER)) return (run) => run.parameters[slot](run.k);
   const iteration = compileTime(compiler, time);
@@ -165,14 +168,16 @@ function compileParameter(compiler: Compiler, expr: Reference): Code<Scalar> {
 }
 
 /** Tests whether a vector has a written number of entries, as [a, b] does. It need not fit into the problem's space. */
-const hasOwnSize = ({ type }: Expr): boolean =>
+const hasLiteralLength = ({ type }: Expr): boolean =>
   type.kind === 'vector' && type.size.op === 'literal' && !isLiteral(type.size, 1);
 
 function compileApplication(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   const { primitive, args } = expr;
-  const squared = squaredNormOf(expr);
-  if ((squared ? [squared] : args).some(hasOwnSize)) return compileOnCoordinates(compiler, expr);
-  if (squared?.type.kind === 'vector') return compileInnerProduct(compiler, squared, squared);
+  // The v of |v|^2, which is computed without a square root.
+  const normArgument = squaredNormOf(expr);
+  const operands = normArgument ? [normArgument] : args;
+  if (operands.some(hasLiteralLength)) return compileOnCoordinates(compiler, expr);
+  if (normArgument?.type.kind === 'vector') return compileInnerProduct(compiler, normArgument, normArgument);
   if (primitive === 'inner' && args[0].type.kind === 'vector') return compileInnerProduct(compiler, args[0], args[1]);
   if (!args.every(isScalar)) return compileOnCoordinates(compiler, expr);
   if (primitive === 'divide' || primitive === 'divideOrZero') return compileQuotient(compiler, expr);
@@ -180,11 +185,25 @@ function compileApplication(compiler: Compiler, expr: ExprOf<'apply'>): Code<Sca
     const holds = compileCondition(compiler, expr);
     return (run) => run.scalar.of(Number(holds(run)));
   }
-  if (primitive === 'power' && !isLiteral(args[1], 2)) return compileOperation(compiler, primitive, args);
-  if (isScalarFunction(primitive) && primitive !== 'sqrt' && !(primitive === 'min' && args.length === 2))
-    return compileOperation(compiler, primitive, args);
-  const [a, b] = (primitive === 'power' ? args.slice(0, 1) : args).map(compiler.scalar);
-  switch (primitive) {
+  if (primitive === 'power')
+    return isLiteral(args[1], 2) ? compileSquare(compiler, args[0]) : compileFunction(compiler, primitive, args);
+  const isInEverySpace = primitive === 'sqrt' || (primitive === 'min' && args.length === 2);
+  if (isScalarFunction(primitive) && !isInEverySpace) return compileFunction(compiler, primitive, args);
+  return compileArithmetic(compiler, expr);
+}
+
+function compileSquare(compiler: Compiler, base: Expr): Code<Scalar> {
+  const evaluateBase = compiler.scalar(base);
+  return (run) => {
+    const value = evaluateBase(run);
+    return run.scalar.mul(value, value);
+  };
+}
+
+/** Compiles an operation that the scalars of every space have. */
+function compileArithmetic(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
+  const [a, b] = expr.args.map(compiler.scalar);
+  switch (expr.primitive) {
     case 'negate':
       return (run) => run.scalar.neg(a(run));
     case 'add':
@@ -197,35 +216,35 @@ function compileApplication(compiler: Compiler, expr: ExprOf<'apply'>): Code<Sca
       return (run) => run.scalar.sqrt(a(run));
     case 'min':
       return (run) => run.scalar.min(a(run), b(run));
-    case 'power':
-      return (run) => {
-        const base = a(run);
-        return run.scalar.mul(base, base);
-      };
     default:
       return unsupported(expr);
   }
 }
 
-/** Compiles a function that is not an operation of every space. Values that depend only on parameters are shared between runs. */
-function compileOperation(compiler: Compiler, primitive: Primitive, args: readonly Expr[]): Code<Scalar> {
+/** Compiles a function such as exp or log. Values that depend only on parameters and k are cached across runs. */
+function compileFunction(compiler: Compiler, primitive: Primitive, args: readonly Expr[]): Code<Scalar> {
   const { layout } = compiler.builder;
   const slot = findOrAppend(layout.formulas, primitive);
-  const values = args.map(compiler.scalar);
-  const [a, b] = values;
-  const value: Code<Scalar> =
-    values.length === 1
-      ? (run) => run.formulas[slot](a(run))
-      : values.length === 2
-        ? (run) => run.formulas[slot](a(run), b(run))
-        : (run) => run.formulas[slot](...values.map((each) => each(run)));
-  if (!args.every((arg) => isParametric(arg, true))) return value;
-  const schedule = layout.schedules++;
-  return (run) => (run.schedules ? (run.schedules[schedule][run.k] ??= value(run)) : value(run));
+  const evaluate = callFunction(slot, args.map(compiler.scalar));
+  if (!args.every((arg) => isParametric(arg, true))) return evaluate;
+  const cacheSlot = layout.schedules++;
+  return (run) => {
+    if (!run.schedules) return evaluate(run);
+    const cache = run.schedules[cacheSlot];
+    cache[run.k] ??= evaluate(run);
+    return cache[run.k];
+  };
 }
 
-const isZero = ({ scalar }: RunFrame, value: Scalar): boolean => scalar.compare(value, scalar.of(0)) === 0;
+/** Returns code that calls the function in a slot. It allocates no array for one or two arguments. */
+function callFunction(slot: number, args: readonly Code<Scalar>[]): Code<Scalar> {
+  const [a, b] = args;
+  if (args.length === 1) return (run) => run.formulas[slot](a(run));
+  if (args.length === 2) return (run) => run.formulas[slot](a(run), b(run));
+  return (run) => run.formulas[slot](...args.map((arg) => arg(run)));
+}
 
+/** Compiles a/b. The primitive `divideOrZero` has the convention 0/0 = 0. */
 function compileQuotient(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar> {
   const [numerator, divisor] = expr.args;
   const guard = compiler.guardedQuotients.get(expr);
@@ -236,7 +255,7 @@ function compileQuotient(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar
       `guarded by ${keyOf(guard)}`,
     );
   const polyak = expr.primitive === 'divideOrZero' && polyakStepOf(numerator, divisor);
-  // Performance estimation knows Polyak's step size as a whole.
+  // Performance estimation cannot divide by |g|^2, so Polyak's step size is an oracle.
   if (polyak)
     return compiler.builder.stored(expr, () => {
       const x = compiler.vector(polyak.x);
@@ -248,21 +267,24 @@ function compileQuotient(compiler: Compiler, expr: ExprOf<'apply'>): Code<Scalar
   const b = compiler.scalar(divisor);
   if (expr.primitive === 'divide') return (run) => run.scalar.div(a(run), b(run));
   return (run) => {
-    const top = a(run);
-    const bottom = b(run);
+    const aValue = a(run);
+    const bValue = b(run);
     // A gap that should be 0 can be slightly negative after rounding.
-    return isZero(run, bottom) && run.scalar.compare(top, run.scalar.of(0)) <= 0 ? bottom : run.scalar.div(top, bottom);
+    const isZeroOverZero = isZero(run, bValue) && run.scalar.compare(aValue, run.scalar.of(0)) <= 0;
+    return isZeroOverZero ? bValue : run.scalar.div(aValue, bValue);
   };
 }
 
+/** Compiles the coefficient of (a/b)*u. It is 0 if b and u are, as in g/|g| at a stationary point. */
 function compileGuardedQuotient(compiler: Compiler, numerator: Expr, divisor: Expr, vector: Expr): Code<Scalar> {
   const a = compiler.scalar(numerator);
   const b = compiler.scalar(divisor);
   const u = compiler.vector(vector);
   return (run) => {
-    const top = a(run);
-    const bottom = b(run);
-    return isZero(run, bottom) && isZero(run, run.space.dot(u(run), u(run))) ? bottom : run.scalar.div(top, bottom);
+    const aValue = a(run);
+    const bValue = b(run);
+    const isZeroOverZero = isZero(run, bValue) && isZero(run, run.space.dot(u(run), u(run)));
+    return isZeroOverZero ? bValue : run.scalar.div(aValue, bValue);
   };
 }
 
@@ -275,122 +297,27 @@ function compileInnerProduct(compiler: Compiler, u: Expr, v: Expr): Code<Scalar>
 }
 
 function compileNorm(compiler: Compiler, expr: ExprOf<'norm'>): Code<Scalar> {
-  const [of] = expr.args;
-  // The dual norm is that of the geometry in which the problem measures steps.
-  if (expr.norm === 'dual')
-    return compiler.scalar(
-      apply('negate', [apply('inner', [of, oracle('steepest', [of], { type: of.type, span: expr.span })], SCALAR)]),
-    );
-  if (hasOwnSize(of)) return compileOnCoordinates(compiler, expr);
+  const [operand] = expr.args;
+  if (expr.norm === 'dual') {
+    // |g|_* = -<g, s>, where s is the steepest descent direction of unit length in the problem's norm.
+    const direction = oracle('steepest', [operand], { type: operand.type, span: expr.span });
+    const slope = apply('inner', [operand, direction], SCALAR);
+    return compiler.scalar(apply('negate', [slope]));
+  }
+  if (hasLiteralLength(operand)) return compileOnCoordinates(compiler, expr);
   if (expr.norm === 'euclidean')
     return compiler.builder.stored(expr, () => {
-      const squared = compileInnerProduct(compiler, of, of);
+      const squared = compileInnerProduct(compiler, operand, operand);
       return (run) => run.scalar.sqrt(squared(run));
     });
   if (expr.norm !== 'one' && expr.norm !== 'max') return compileOnCoordinates(compiler, expr);
   return compiler.builder.stored(expr, () => {
-    const vector = compiler.vector(of);
+    const vector = compiler.vector(operand);
     const combine = COMBINE[expr.norm === 'one' ? 'sum' : 'max']!;
     return (run) => {
       const { read, field } = run.space.coordinates;
-      return read(vector(run)).reduce((total, entry) => combine(run, total, field.abs(entry)), run.scalar.of(0));
-    };
-  });
-}
-
-function compileOracleCall(compiler: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
-  const { of } = expr;
-  const [index, second] = oracleIndices(expr);
-  if (expr.query === 'mixingWeight') {
-    const [i, j] = [index, second].map((node) => compilePosition(compiler, node));
-    const outOfRange = (): never =>
-      fail(
-        expr.span,
-        'a subscript of the mixing matrix is out of range',
-        'Write W_ij with two nodes i and j from 1 to n. The matrix cannot depend on the iteration.',
-      );
-    return (run) => run.oracle.weights[i(run)]?.[j(run)] ?? outOfRange();
-  }
-  if (expr.query === 'minimum') {
-    if (of!.role !== 'objective') return unsupported(expr);
-    const i = index && checkedPosition(compiler, index);
-    return i ? (run) => run.oracle.componentMinimum(i(run)) : (run) => run.oracle.minimum;
-  }
-  // A method may use f_i(x*), but never x* itself.
-  if (
-    index &&
-    of!.role === 'objective' &&
-    isQuery(expr.args[0], 'minimizer') &&
-    !compiler.environment.vector(expr.args[0])
-  ) {
-    const i = checkedPosition(compiler, index);
-    return (run) => run.oracle.componentAtMinimizer(i(run));
-  }
-  return compiler.builder.stored(expr, () => {
-    const x = compiler.vector(expr.args[0]);
-    if (of!.role === 'regularizer') return (run) => run.oracle.proximalValue(x(run));
-    if (of!.role === 'other') return (run) => run.oracle.functionNamed(of!.symbol).value(x(run));
-    if (!index) return (run) => run.oracle.value(x(run));
-    const i = of!.role === 'loss' ? compileTime(compiler, index) : checkedPosition(compiler, index);
-    return of!.role === 'loss'
-      ? (run) => run.oracle.lossValue(i(run), x(run))
-      : (run) => run.oracle.componentValue(i(run), x(run));
-  });
-}
-
-/** Compiles an exact line search, or the loss of the best fixed decision. */
-function compileMinimum(compiler: Compiler, expr: ExprOf<'minimize'>): Code<Scalar> {
-  const search = lineSearchOf(expr);
-  if (search)
-    return compiler.builder.stored(expr, () => {
-      const [x, direction] = search.map(compiler.vector);
-      return (run) => run.oracle.exactLineSearch(x(run), direction(run));
-    });
-  const losses =
-    bestLossOf(expr) ?? unsupported(expr, 'Supported minima are argmin_s f(x - s*d) and min_u sum_{j<k} l_j(u).');
-  const last = compileInteger(compiler, losses.args[1]);
-  if (losses.by === 'sum') return (run) => run.oracle.bestLoss(last(run) + 1);
-  return (run) => {
-    const rounds = last(run) + 1 || 1;
-    return run.scalar.div(run.oracle.bestLoss(rounds), run.scalar.of(rounds));
-  };
-}
-
-type Combine = (run: RunFrame, a: Scalar, b: Scalar) => Scalar;
-
-const add: Combine = ({ scalar }, a, b) => scalar.add(a, b);
-
-export const COMBINE: Readonly<Partial<Record<ExprOf<'reduce'>['by'], Combine>>> = {
-  sum: add,
-  mean: add,
-  prod: ({ scalar }, a, b) => scalar.mul(a, b),
-  min: ({ scalar }, a, b) => scalar.min(a, b),
-  max: ({ scalar }, a, b) => scalar.max?.(a, b) ?? scalar.neg(scalar.min(scalar.neg(a), scalar.neg(b))),
-  all: (run, a, b) => run.scalar.of(Number(!isZero(run, a) && !isZero(run, b))),
-};
-
-/** The value of a sum or a product without terms. Other reductions have none. */
-export const NEUTRAL: Readonly<Partial<Record<ExprOf<'reduce'>['by'], number>>> = { sum: 0, prod: 1, all: 1 };
-
-function compileReduction(compiler: Compiler, expr: ExprOf<'reduce'>): Code<Scalar> {
-  const { by, index } = expr;
-  const combine =
-    COMBINE[by] ?? unsupported(expr, 'An argmin can be over a point, a step size or the entries of a vector.');
-  return compiler.builder.stored(expr, () => {
-    const slot = compiler.builder.layout.numbers++;
-    const [first, last] = expr.args.slice(0, 2).map((limit) => compileInteger(compiler, limit));
-    const loop = forEachIndex(compiler, index, first, last, () => {
-      const term = compiler.scalar(expr.args[2]);
-      const position = compiler.indices.get(index)!;
-      compiler.builder.emit((run) => {
-        run.numbers[slot] = position(run) + 1 === first(run) ? term(run) : combine(run, run.numbers[slot], term(run));
-      });
-    });
-    return (run) => {
-      const count = last(run) - first(run) + 1;
-      if (count <= 0) return run.scalar.of(NEUTRAL[by] ?? Number.NaN);
-      loop(run);
-      return by === 'mean' ? run.scalar.div(run.numbers[slot], run.scalar.of(count)) : run.numbers[slot];
+      const entries = read(vector(run));
+      return entries.reduce((total, entry) => combine(run, total, field.abs(entry)), run.scalar.of(0));
     };
   });
 }
