@@ -78,7 +78,8 @@ function algebraicOperations(digits: number) {
   const Down = Decimal.clone({ precision: digits, rounding: Decimal.ROUND_FLOOR });
   const Up = Decimal.clone({ precision: digits, rounding: Decimal.ROUND_CEIL });
   const fraction = (value: Q.Rational): Interval => {
-    const [numerator, denominator] = [value.numerator, value.denominator].map(String);
+    const numerator = String(value.numerator);
+    const denominator = String(value.denominator);
     const isShort = Q.absolute(value).numerator < MAX_FRACTION && value.denominator < MAX_FRACTION;
     return {
       low: Down.div(numerator, denominator),

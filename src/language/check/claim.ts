@@ -232,7 +232,8 @@ class ClaimChecker {
     if (operator === '->') return this.limit(node);
     if (operator === '<=>')
       return { sense: { kind: 'always' }, left: this.scalar(left), relation: operator, right: this.scalar(right) };
-    const [event, otherEvent] = [left, right].map((side) => allNodes(side).find(isProbability));
+    const event = allNodes(left).find(isProbability);
+    const otherEvent = allNodes(right).find(isProbability);
     if (operator !== '=' && isProbability(left) && !otherEvent)
       return this.probability(soleArgument(left), operator, this.scalar(right));
     if (operator !== '=' && isProbability(right) && !event)
@@ -245,7 +246,8 @@ class ClaimChecker {
         relation: operator,
         right: this.scalar(right),
       };
-    const [a, b] = [left, right].map((side) => withIndicators(this.side(side)));
+    const a = withIndicators(this.side(left));
+    const b = withIndicators(this.side(right));
     if ([a, b].flatMap(expectationsIn).some(isConditional))
       return {
         sense: { kind: 'expectation', isOfBothSides: needsExpectation(b), given: this.given(node, [a, b]) },

@@ -20,7 +20,8 @@ export function checkDistribution(node: DistributionNode, scope: Scope, defaultT
   const type = typeOfSizes(sizes, span);
   const draw = (details: Draw): Expr => ({ op: 'draw', ...details, ...(arbitrary && { arbitrary }), span });
   if (node.kind === 'named') return draw(checkNamed(node, scope, type, sizes.length > 0 ? type : defaultType));
-  const [first, last] = [node.first, node.last].map((end) => scope.check(end));
+  const first = scope.check(node.first);
+  const last = scope.check(node.last);
   const integers = (ends: readonly Expr[]): Expr => draw({ distribution: 'integers', args: ends, type });
   // {x_1, ..., x_T} is an iterate at a random iteration.
   const isOfIterates = first.op === 'variable' && isVariable(last, first.variable) && first.variable.role === 'state';

@@ -3,7 +3,7 @@
 import { apply, conjunction, SCALAR } from '../ir/build.js';
 import type { Expr, ExprOf, Primitive, Type } from '../ir/nodes.js';
 import { foldOffsets, hasTime, isLiteral, isScalar, sizesOf } from '../ir/traverse.js';
-import { allNodes, bareName, childNodes, type Node, type NodeOf } from '../syntax/ast.js';
+import { allNodes, bareName, childNodes, inclusiveLimit, type Node, type NodeOf } from '../syntax/ast.js';
 import { isFreeIn } from '../syntax/extent.js';
 import { fail, replacing, spanning, spanText, wholeSpan } from '../syntax/source.js';
 import { checkDerivative } from './calls.js';
@@ -98,7 +98,8 @@ function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: S
   if (operator === '+' || operator === '-') {
     rejectMarkBeforeMinus(left, right, operator, scope);
     rejectIndexAfterSum(left, right);
-    const [a, b] = [left, right].map((side) => ifDetermined(() => scope.check(side)));
+    const a = ifDetermined(() => scope.check(left));
+    const b = ifDetermined(() => scope.check(right));
     if (a && !isScalar(a)) rejectUnbracedIndex(left, right, operator, scope);
     if (a && b) return foldOffsets(addOrSubtract(operator === '+' ? 'add' : 'subtract', a, b, span));
     // While one term has an unknown type, a vector or matrix term stands in for the sum.
@@ -182,10 +183,8 @@ function checkConditionalMean({ operand, over, times, span }: NodeOf<'conditiona
 
 function checkMembership({ element, set, span }: NodeOf<'member'>, scope: Scope): Expr {
   if (set.kind === 'named') return fail(span, `membership in ${set.name} cannot be tested`);
-  const [lower, upper] =
-    set.kind === 'interval'
-      ? [set.lower, set.upper]
-      : [set.first, set.last].map((value) => value && { value, isStrict: false });
+  const lower = set.kind === 'interval' ? set.lower : inclusiveLimit(set.first);
+  const upper = set.kind === 'interval' ? set.upper : set.last && inclusiveLimit(set.last);
   const of = expectScalar(scope.check(element));
   const limits = [
     lower && apply(lower.isStrict ? '>' : '>=', [of, expectScalar(scope.check(lower.value))], SCALAR, span),
@@ -212,7 +211,9 @@ function checkBars({ operand, subscript, span }: NodeOf<'bars'>, scope: Scope): 
 }
 
 function checkConditional(node: NodeOf<'if'>, scope: Scope): Expr {
-  const [yes, test, no] = [node.yes, node.test, node.no].map((part) => ifDetermined(() => scope.check(part)));
+  const yes = ifDetermined(() => scope.check(node.yes));
+  const test = ifDetermined(() => scope.check(node.test));
+  const no = ifDetermined(() => scope.check(node.no));
   if (yes && test && no) return select(test, yes, no, node.span);
   // While a type is unknown, a case that has one stands in for the whole.
   const cases = [yes, no].filter((branch) => branch !== undefined).filter((branch) => !isLiteral(branch, 0));

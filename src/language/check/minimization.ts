@@ -81,7 +81,8 @@ function overFeasibleSet(minimum: ExprOf<'minimize'>): Expr {
   const terms =
     (gives === 'point' && (objective.op !== 'norm' || squaredNormOf(squared)) && objectiveTerms(squared, unknown)) ||
     [];
-  const [slopes, squares] = (['slope', 'square'] as const).map((kind) => terms.filter((term) => term.kind === kind));
+  const slopes = terms.filter(({ kind }) => kind === 'slope');
+  const squares = terms.filter(({ kind }) => kind === 'square');
   const mayBeConcave = squares.some(({ factor }) => !isNonNegative(factor));
   if (mayBeConcave || terms.length === 0 || slopes.length + squares.length < terms.length || squares.length > 1)
     fail(

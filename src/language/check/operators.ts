@@ -61,8 +61,8 @@ export function commonType(values: readonly Expr[], span: Span): Type {
 }
 
 function mismatch(a: Expr, b: Expr, span: Span, hint?: string): never {
-  const [first, second] = [a, b].map((operand) => `"${spanText(operand.span)}" is ${describeType(operand.type)}`);
-  return fail(span, `the shapes do not match: ${first}, and ${second}`, hint);
+  const describe = (operand: Expr): string => `"${spanText(operand.span)}" is ${describeType(operand.type)}`;
+  return fail(span, `the shapes do not match: ${describe(a)}, and ${describe(b)}`, hint);
 }
 
 /** Converts a value to a type that it can stand for. */

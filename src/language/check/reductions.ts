@@ -21,6 +21,7 @@ import {
   allNodes,
   bareName,
   childNodes,
+  inclusiveLimit,
   type Limit,
   type NameNode,
   type Node,
@@ -180,13 +181,15 @@ function withoutException(node: NodeOf<'reduce'>, except: Node): Node {
 /** Checks `min_{x ∈ {x_0, ..., x_T}} f(x)`. The argmin is then an iterate. Returns undefined if the limits are numbers. */
 function asReductionOverIterates(node: NodeOf<'reduce'>, scope: Scope): Expr | undefined {
   const { operator, binder, body, span } = node;
-  const [first, last] = [binder.lower!, binder.upper!].map(({ value }) => value);
+  const first = binder.lower!.value;
+  const last = binder.upper!.value;
   if (first.kind !== 'name' || last.kind !== 'name' || first.name !== last.name) return undefined;
   if ([first, last].some((end) => end.subscripts.length !== 1 || isScalar(scope.check(end)))) return undefined;
   const usedNames = allNodes(node).map(bareName);
   const unused = [...'jisr'].find((name) => !usedNames.includes(name) && !scope.value(name));
   const index = nameNode(unused ?? "j'", binder.variable.span);
-  const [lower, upper] = [first, last].map(({ subscripts: [value] }) => ({ value, isStrict: false }));
+  const lower = inclusiveLimit(first.subscripts[0]);
+  const upper = inclusiveLimit(last.subscripts[0]);
   const term = replaceNodes(body, (part) =>
     bareName(part) === binder.variable.name ? nameNode(first.name, part.span, [index]) : undefined,
   );

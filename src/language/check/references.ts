@@ -331,7 +331,8 @@ function timedReference(
   span: Span,
 ): Expr {
   const { first, now } = scope.context.time!;
-  const [single, family] = [1, 2].map((count) => binding.variables.find(({ axes }) => axes.length === count));
+  const single = binding.variables.find(({ axes }) => axes.length === 1);
+  const family = binding.variables.find(({ axes }) => axes.length === 2);
   const position = given ? -1 : timePosition(subscripts, family !== undefined, single !== undefined, scope);
   const explicitTime = given ?? subscripts[position];
   const indices = subscripts.filter((_, i) => i !== position);

@@ -95,9 +95,11 @@ export interface EarlierValue {
 /** Reads a line that equates two successive terms of a variable, up to `x_0 = x_1`. */
 export function earlierValueOf(statement: StatementNode): EarlierValue | undefined {
   if (statement.kind !== 'assign') return undefined;
-  const [a, b] = [statement.target, statement.value].map(scriptsOf);
+  const a = scriptsOf(statement.target);
+  const b = scriptsOf(statement.value);
   if (!a || !b || a.head.name !== b.head.name) return undefined;
-  const [ofA, ofB] = [a, b].map(({ scripts }) => scripts.slice(0, -1).map(bareName));
+  const ofA = a.scripts.slice(0, -1).map(bareName);
+  const ofB = b.scripts.slice(0, -1).map(bareName);
   if (ofA.includes(undefined) || ofA.join() !== ofB.join()) return undefined;
   const indices = [a, b].flatMap(({ scripts }) => scripts.slice(-1).flatMap((script) => offsetOf(script) ?? []));
   const [earlier, later] = indices.flatMap(({ symbol, offset }) => (symbol ? [] : offset)).sort((i, j) => i - j);

@@ -322,7 +322,8 @@ class RuleChecker {
   private round(): Statement[] {
     this.assigned = new Map();
     this.parameters.clear();
-    const [initial, step] = [true, false].map((isInitial) => this.scope(isInitial));
+    const initial = this.scope(true);
+    const step = this.scope(false);
     for (const node of this.all) this.inference.attempt(() => this.noteRange(node, step));
     const check = (node: StatementNode): Statement[] => {
       const isInitial = targetNodes(node).some((target) => this.counting.targets.get(target)!.start !== undefined);

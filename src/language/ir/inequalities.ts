@@ -48,9 +48,10 @@ export type Trend = 'nonincreasing' | 'decreasing' | 'nondecreasing' | 'increasi
 export function trendOf(condition: Expr, symbol: string): Trend | undefined {
   const inequality = asInequality(condition);
   if (!inequality) return undefined;
-  const [lesser = Number.NaN, greater = Number.NaN] = [inequality.lesser, inequality.greater].map((side) =>
-    isUseOf(side, symbol) && side.args.length === 1 ? offsetFrom(side.args[0], COUNTER) : undefined,
-  );
+  const timeOffset = (side: Expr): number | undefined =>
+    isUseOf(side, symbol) && side.args.length === 1 ? offsetFrom(side.args[0], COUNTER) : undefined;
+  const lesser = timeOffset(inequality.lesser) ?? Number.NaN;
+  const greater = timeOffset(inequality.greater) ?? Number.NaN;
   if (lesser * greater !== 0 || Math.abs(lesser - greater) !== 1) return undefined;
   if (lesser > greater) return inequality.isStrict ? 'decreasing' : 'nonincreasing';
   return inequality.isStrict ? 'increasing' : 'nondecreasing';

@@ -125,9 +125,8 @@ function simpleTerm(expr: Expr, u: Variable): Omit<ObjectiveTerm, 'factor'> | un
 /** Rewrites `argmin_u (<g, u> + c*h(u) + |u - x|^2/(2*s))` as `prox(c*s*h, x - s*g)`, if the objective has this form. */
 export function asProximalStep({ variable, args: [objective] }: ExprOf<'minimize'>): Expr | undefined {
   const terms = objectiveTerms(objective, variable) ?? [];
-  const [[square, secondSquare], [value, secondValue]] = (['square', 'function'] as const).map((kind) =>
-    terms.filter((term) => term.kind === kind),
-  );
+  const [square, secondSquare] = terms.filter(({ kind }) => kind === 'square');
+  const [value, secondValue] = terms.filter(({ kind }) => kind === 'function');
   if (
     !square ||
     secondSquare ||

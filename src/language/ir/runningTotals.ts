@@ -30,7 +30,8 @@ export function withRunningTotals(original: readonly Statement[]): { statements:
     const total =
       totals.get(keyOf(part)) ?? variable(`total${totals.size || ''}`, 'state', { axes: [TIME], type: part.type });
     totals.set(keyOf(part), total);
-    const [old, updated] = [0, 1].map((offset) => reference(total, [plus(NOW, offset)], part.span));
+    const old = reference(total, [plus(NOW, 0)], part.span);
+    const updated = reference(total, [plus(NOW, 1)], part.span);
     // A sum that is empty in the first iteration gets its next term after all other lines.
     const term = substitute(part.args[2], part.index, plus(part.args[1], 1 - count));
     const operation = OPERATIONS[part.by as keyof typeof OPERATIONS];

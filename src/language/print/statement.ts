@@ -30,14 +30,15 @@ export function statementTexts({ symbols, hypotheses }: Statement, print: Print,
     const isEnd = (limit: Limit | undefined): boolean =>
       limit !== undefined &&
       (isInteger(sort) ? (constantIndex(limit.value) ?? -1) >= 0 : !contains(limit.value, (part) => !isScalar(part)));
-    const [lower, upper] = (['lower', 'upper'] as const)
-      .map((side) =>
-        take(
-          symbol,
-          (condition) => directLimit(condition, symbol)?.side === side && isEnd(directLimit(condition, symbol)),
-        ),
-      )
-      .map((condition) => condition && directLimit(condition, symbol));
+    const takeLimit = (side: Limit['side']): Limit | undefined => {
+      const condition = take(symbol, (candidate) => {
+        const limit = directLimit(candidate, symbol);
+        return limit?.side === side && isEnd(limit);
+      });
+      return condition && directLimit(condition, symbol);
+    };
+    const lower = takeLimit('lower');
+    const upper = takeLimit('upper');
     const range = isInteger(sort) ? integerRange(lower, upper) : intervalText(lower, upper, print);
     switch (sort.kind) {
       case 'sequence': {

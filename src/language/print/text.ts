@@ -121,7 +121,8 @@ export class TextPrinter {
   }
 
   claim({ sense, left, relation, right, when, asymptotic }: CheckedClaim): string {
-    const [a, bound] = [left, right].map((side) => this.expression(side));
+    const a = this.expression(left);
+    const bound = this.expression(right);
     const order = asymptotic && `${asymptotic.notation}(${bound})`;
     const b = asymptotic?.accuracy ? `${asymptotic.accuracy.name} after ${order} steps` : (order ?? bound);
     const statement = (): string => {
@@ -392,7 +393,8 @@ export class TextPrinter {
   private reduction({ by, index, args: [first, last, body] }: ExprOf<'reduce'>): Printed {
     const shift =
       index.sort === 'iteration' && constantIndex(first) === 0 && !by.startsWith('arg') ? this.notation.first : 0;
-    const [from, to] = [first, last].map((limit) => this.text(plus(limit, shift)));
+    const from = this.text(plus(first, shift));
+    const to = this.text(plus(last, shift));
     const term = substitute(body, index, plus(reference(index), -shift));
     if (by === 'all') return [`for all ${from} <= ${index.name} <= ${to}: ${this.text(term)}`, PRECEDENCE.iff];
     return [`${by}_{${index.name}=${from}}^{${to}} ${this.within(term, PRECEDENCE.power)}`, PRECEDENCE.reduce];

@@ -114,6 +114,8 @@ export interface Limit {
   readonly isStrict: boolean;
 }
 
+export const inclusiveLimit = (value: Node): Limit => ({ value, isStrict: false });
+
 /** A claim, a mutant or a condition. A mutant may consist of `when ...` alone. */
 export interface ClaimNode {
   readonly span: Span;

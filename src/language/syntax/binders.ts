@@ -1,6 +1,6 @@
 /** Converts the conditions under a sum, such as `0 <= j < k`, to its index and limits. */
 
-import type { Binder, NameNode, Node, NodeOf } from './ast.js';
+import { type Binder, inclusiveLimit, type NameNode, type Node, type NodeOf } from './ast.js';
 import { expectWholeSet } from './sets.js';
 import { fail } from './source.js';
 
@@ -31,7 +31,8 @@ function rangesUpTo(conditions: readonly Node[], last: Node): Binder[] {
   const start = conditions[position];
   if (start?.kind !== 'binary')
     return fail(conditions[0].span, 'an upper limit needs an index with its first value', HINT);
-  const [lower, upper] = [start.right, last].map((value) => ({ value, isStrict: false }));
+  const lower = inclusiveLimit(start.right);
+  const upper = inclusiveLimit(last);
   return [
     ...[...conditions.slice(0, position), start.left].map((index) => ({ variable: indexOf(index), lower, upper })),
     ...conditions.slice(position + 1).flatMap(limitsIn),
@@ -74,7 +75,7 @@ function membership({ element, set, span }: NodeOf<'member'>): Binder {
     return set.name === 'Reals' ? { variable, isOverSpace: true } : { variable, domain: set.name, set };
   }
   if (set.kind === 'interval' || !set.last) return fail(span, 'this is not the range of an index', HINT);
-  return { variable, lower: { value: set.first, isStrict: false }, upper: { value: set.last, isStrict: false } };
+  return { variable, lower: inclusiveLimit(set.first), upper: inclusiveLimit(set.last) };
 }
 
 function limitOf(comparison: Node, index: Node): Binder {

@@ -3,6 +3,7 @@
 import {
   allNodes,
   childNodes,
+  inclusiveLimit,
   type Node,
   nameNode,
   type Reduction,
@@ -16,7 +17,8 @@ import { fail, type Span } from './source.js';
 function differences(a: Node, b: Node): [Node, Node][] | undefined {
   if (structureOf(a) === structureOf(b)) return [];
   if (ungrouped(a).kind === 'number') return [[a, b]];
-  const [ofA, ofB] = [a, b].map(childNodes);
+  const ofA = childNodes(a);
+  const ofB = childNodes(b);
   const blank = (node: Node, children: readonly Node[]): string =>
     structureOf(replaceNodes(node, (part) => (children.includes(part) ? nameNode('', part.span) : undefined)));
   if (blank(a, ofA) !== blank(b, ofB)) return undefined;
@@ -51,6 +53,6 @@ export function reductionOf(operator: Reduction, leading: readonly Node[], last:
     .map((node) => (node.kind === 'name' ? node.name : ''));
   const variable = nameNode([...'jsri'].find((name) => !usedNames.includes(name))!, span);
   const body = replaceNodes(first, (node) => (pairs.some(([a]) => a === node) ? variable : undefined));
-  const [from, to] = [lower, upper].map((value) => ({ value, isStrict: false }));
-  return { kind: 'reduce', operator, binder: { variable, lower: from, upper: to }, body, span };
+  const binder = { variable, lower: inclusiveLimit(lower), upper: inclusiveLimit(upper) };
+  return { kind: 'reduce', operator, binder, body, span };
 }

@@ -148,7 +148,8 @@ function rangeOf(
 export function typicalValues(rule: ParameterRule): number[] {
   if (rule.kind === 'choice') return [...rule.values];
   if (rule.kind === 'formula') return [];
-  const [low, high] = [rule.low, rule.high].map(numeralValue);
+  const low = numeralValue(rule.low);
+  const high = numeralValue(rule.high);
   if (!Number.isFinite(low + high)) return [];
   return [0.5, 0.05, 0.95, 0.25, 0.75].map((u) => {
     const value = rule.scale === 'log' ? low * pow(high / low, u) : low + u * (high - low);

@@ -215,7 +215,8 @@ export class OwnFunction {
     const rule = ruleOf(range, where);
     if (rule.kind === 'choice') return choice(...rule.values);
     if (rule.kind === 'formula') return choice(numberOf(rule.formula, where));
-    const [low, high] = [rule.low, rule.high].map((end) => endValue(end, (formula) => numberOf(formula, where)));
+    const low = endValue(rule.low, (formula) => numberOf(formula, where));
+    const high = endValue(rule.high, (formula) => numberOf(formula, where));
     return rule.isInteger ? integer(low, high) : between(low, high, rule.open);
   }
 

@@ -110,7 +110,11 @@ class Inequality {
 
   /** Returns the constant with which both sides are equal. It is NaN unless they are affine in it, and differ by more than rounding. */
   root(points: readonly Point[]): number {
-    const [a, b, c] = [1, 2, 3].map((constant) => this.evaluate(points, constant).reduce((x, y) => x - y));
+    const residualAt = (constant: number): number =>
+      this.evaluate(points, constant).reduce((lesser, greater) => lesser - greater);
+    const a = residualAt(1);
+    const b = residualAt(2);
+    const c = residualAt(3);
     const slope = b - a;
     const isAffine = Math.abs(c - b - slope) <= 1e-6 * Math.abs(slope);
     return isAffine && Math.abs(slope) > ROUNDING * this.magnitude ? 1 - a / slope : Number.NaN;

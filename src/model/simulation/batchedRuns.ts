@@ -1,3 +1,5 @@
+/** Batches the runs of an external optimizer. */
+
 import { sharedArena } from '../../numerics/arena.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Method } from '../definitions/method.js';

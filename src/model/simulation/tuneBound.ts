@@ -134,7 +134,8 @@ function coordinateMap(rule: FreeRule, digits?: number): (scope: Values, u: numb
     return (_, u) => sorted[(sorted.length >> 1) + Math.round(u)] ?? Number.NaN;
   }
   const { open, isInteger } = hypothesis;
-  const [lowIn, highIn] = [hypothesis.low, hypothesis.high].map((end) => compile(end, float64));
+  const lowIn = compile(hypothesis.low, float64);
+  const highIn = compile(hypothesis.high, float64);
   const middleIn = testedMiddle(rule);
   return (scope, u) => {
     const low = lowIn(scope);
@@ -165,7 +166,8 @@ function testedMiddle(rule: FreeRule): (scope: Values) => number {
     const median = rule.values.toSorted((a, b) => a - b)[rule.values.length >> 1];
     return () => median;
   }
-  const [low, high] = [rule.low, rule.high].map((end) => compile(end, float64));
+  const low = compile(rule.low, float64);
+  const high = compile(rule.high, float64);
   const isGeometric = rule.scale === 'log' && !rule.isInteger;
   return (scope) => (isGeometric ? Math.sqrt(low(scope) * high(scope)) : midpoint(low(scope), high(scope)));
 }

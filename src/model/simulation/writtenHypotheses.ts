@@ -156,7 +156,8 @@ function solve(
   directions: ReadonlyMap<string, BoundDirection>,
 ): Values | undefined {
   const suffices = (j: number, at: Values): boolean => {
-    const [scale, coefficient] = [lesser, greater[j]].map((term) => evaluate(term.coefficient, at));
+    const scale = evaluate(lesser.coefficient, at);
+    const coefficient = evaluate(greater[j].coefficient, at);
     return scale > 0 && coefficient < Infinity && coefficient >= CERTIFIED_MARGIN * scale * factors[j];
   };
   const solved = new Set<string>();

@@ -43,13 +43,15 @@ export function greatestCommonDivisor(a: P.Polynomial, b: P.Polynomial): P.Polyn
   const q = P.primitive(b);
   if (P.leading(p) === 0n || P.leading(q) === 0n) return integer;
   const [variable] = P.variablesOf(p);
-  const [smaller] = [p, q].map(height).sort((u, v) => Number(u - v));
-  let point = 2n * smaller + 29n;
+  const heights = [height(p), height(q)];
+  const [smallerHeight] = heights.sort((u, v) => Number(u - v));
+  let point = 2n * smallerHeight + 29n;
   for (let attempts = 0; attempts < 4; attempts++, point = (point * 73794n) / 27011n) {
     if (point.toString(2).length * Math.max(P.degree(p, variable), P.degree(q, variable)) > MAX_BITS) break;
-    const [u, v] = [p, q].map((polynomial) =>
-      P.coefficientsIn(polynomial, variable).reduceRight((sum, c) => P.add(c, sum, point)),
-    );
+    const evaluateAtPoint = (polynomial: P.Polynomial) =>
+      P.coefficientsIn(polynomial, variable).reduceRight((sum, c) => P.add(c, sum, point));
+    const u = evaluateAtPoint(p);
+    const v = evaluateAtPoint(q);
     if (u.size === 0 || v.size === 0) continue;
     const candidate = P.primitive(digitsOf(greatestCommonDivisor(u, v), variable, point));
     if (findQuotient(p, candidate) && findQuotient(q, candidate)) return P.multiply(integer, candidate);

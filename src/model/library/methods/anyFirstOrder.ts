@@ -1,3 +1,5 @@
+/** The general first-order method with fixed coefficients, for lower bounds. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

@@ -1,3 +1,5 @@
+/** Newton's method with cubic regularization. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

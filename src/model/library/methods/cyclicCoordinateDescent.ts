@@ -1,3 +1,5 @@
+/** Coordinate descent in a fixed cyclic order. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

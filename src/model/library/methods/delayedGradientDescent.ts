@@ -1,3 +1,5 @@
+/** Gradient descent and SGD with stale gradients. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

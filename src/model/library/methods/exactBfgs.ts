@@ -1,3 +1,5 @@
+/** The quasi-Newton method BFGS with exact line search. */
+
 import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
 

@@ -1,3 +1,5 @@
+/** The continuous-time limit of gradient descent. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

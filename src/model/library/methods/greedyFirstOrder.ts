@@ -1,3 +1,5 @@
+/** The first-order method with an exact search over the span of its gradients. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

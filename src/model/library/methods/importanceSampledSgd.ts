@@ -1,3 +1,5 @@
+/** SGD that samples the components in proportion to their smoothness. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

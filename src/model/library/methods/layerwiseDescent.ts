@@ -1,3 +1,5 @@
+/** Descent with a normalized step for each layer (LARS). */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

@@ -1,3 +1,5 @@
+/** SGD that samples the components without replacement. */
+
 import { method } from '../../simulation/defineMethod.js';
 
 /**

@@ -1,3 +1,5 @@
+/** Shampoo, which preconditions the gradient of a matrix from both sides. */
+
 import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
 import { matrices } from '../../../numerics/spaces/matrices.js';
 import { symmetricPower } from '../../../numerics/spaces/singularValues.js';

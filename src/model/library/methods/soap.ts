@@ -1,3 +1,5 @@
+/** SOAP, which runs Adam in the eigenbases of Shampoo's preconditioners. */
+
 import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
 import { singularDecomposition } from '../../../numerics/spaces/singularValues.js';

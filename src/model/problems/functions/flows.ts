@@ -81,7 +81,9 @@ export const threeSlopesFlow =
     let at = x;
     let left = t;
     for (const piece of pieces) {
-      const [h, end, stationary] = [piece.curvature, piece.end, piece.stationary].map(A.of);
+      const h = A.of(piece.curvature);
+      const end = A.of(piece.end);
+      const stationary = A.of(piece.stationary);
       if (A.compare(at, end) <= 0) continue;
       const away = A.sub(at, stationary);
       const arrival = A.div(A.log(A.div(away, A.sub(end, stationary))), h);

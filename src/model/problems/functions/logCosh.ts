@@ -1,3 +1,5 @@
+/** The log-cosh loss, a smooth approximation of the absolute value. */
+
 import type { Link } from './links.js';
 
 /** Above this argument, log cosh is linear in float64. Using the linear form avoids overflow. */

@@ -1,3 +1,5 @@
+/** The log-sum-exp objective, a smooth approximation of a maximum of linear functions. */
+
 import { clear } from '../../../numerics/kernels.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';

@@ -1,3 +1,5 @@
+/** Convex piecewise linear objectives. */
+
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 

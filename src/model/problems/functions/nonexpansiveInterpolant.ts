@@ -22,7 +22,8 @@ export function nonexpansiveInterpolant(dim: number, points: Rows, images: Rows)
   const origin = new Array<number>(dim).fill(0);
   const over = perField((A) => {
     const flat = origin.map(A.of);
-    const [from, to] = [points, images].map((rows) => [flat, ...rows.map((row) => row.map(A.of))]);
+    const from = [flat, ...points.map((row) => row.map(A.of))];
+    const to = [flat, ...images.map((row) => row.map(A.of))];
     const vertices = from.map((z, i) => [
       ...z.map((zj) => A.div(zj, A.of(2))),
       ...to[i].map((tj) => A.div(tj, A.of(-2))),

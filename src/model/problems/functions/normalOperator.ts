@@ -40,7 +40,8 @@ function multiplied(
   j: number,
   [real, imaginary]: Complex,
 ): void {
-  const [u, v] = [2 * j, 2 * j + 1].map((i) => A.sub(x[i], A.of(center[i])));
+  const u = A.sub(x[2 * j], A.of(center[2 * j]));
+  const v = A.sub(x[2 * j + 1], A.of(center[2 * j + 1]));
   out[2 * j] = A.sub(A.mul(real, u), A.mul(imaginary, v));
   out[2 * j + 1] = A.add(A.mul(imaginary, u), A.mul(real, v));
 }

@@ -1,3 +1,5 @@
+/** A linear unit with a normalized output, as a model of scale invariance. */
+
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

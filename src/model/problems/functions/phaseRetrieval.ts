@@ -1,3 +1,5 @@
+/** Robust phase retrieval, a nonsmooth and weakly convex objective. */
+
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

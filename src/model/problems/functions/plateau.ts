@@ -13,7 +13,11 @@ import type { Link } from './links.js';
  */
 export function plateauLink(mu: number, width: number): Link {
   const over = (A: Field) => {
-    const [m, w, one, two, zero] = [mu, width, 1, 2, 0].map(A.of);
+    const m = A.of(mu);
+    const w = A.of(width);
+    const one = A.of(1);
+    const two = A.of(2);
+    const zero = A.of(0);
     const s = A.mul(w, A.sqrt(A.div(A.mul(two, m), A.add(one, m))));
     const top = A.mul(two, w);
     const joint = A.sub(top, s);

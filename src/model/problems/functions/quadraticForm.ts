@@ -1,3 +1,5 @@
+/** Quadratic objectives with a dense Hessian. */
+
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

@@ -1,3 +1,5 @@
+/** Translates an objective. */
+
 import type { Objective } from '../problem.js';
 
 /** Builds `f(x) = piece(x - center)`, which moves the minimizer exactly in every arithmetic. */

@@ -13,7 +13,11 @@ export const SPIRAL = { strength: 0.5, turn: 8 };
  */
 export function spiral(weight: number): Objective {
   return generic(2, (A) => {
-    const [w, a, b, one, two] = [weight, SPIRAL.strength, SPIRAL.turn, 1, 2].map(A.of);
+    const w = A.of(weight);
+    const a = A.of(SPIRAL.strength);
+    const b = A.of(SPIRAL.turn);
+    const one = A.of(1);
+    const two = A.of(2);
     const polar = ([x, y]: readonly Scalar[]) => {
       const r = A.sqrt(A.add(A.mul(x, x), A.mul(y, y)));
       if (A.compare(r, A.of(0)) === 0) return undefined;

@@ -1,3 +1,5 @@
+/** The regression loss of a neural network with one hidden layer. */
+
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';

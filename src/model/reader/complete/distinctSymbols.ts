@@ -109,13 +109,15 @@ export function distinguishSymbols(
   { method, where, claims }: Readonly<Record<'method' | 'where' | 'claims', readonly Source[]>>,
   gradient?: string,
 ): (source: Source) => Source {
-  const [inMethod, inHypotheses] = [method, where].map((sources) => sources.flatMap(usesIn));
+  const inMethod = method.flatMap(usesIn);
+  const inHypotheses = where.flatMap(usesIn);
   const inDefinitions = [...inMethod, ...inHypotheses];
   const uses = [...inDefinitions, ...claims.flatMap(usesIn)];
   const named = (name: string): Use[] => uses.filter(({ token }) => token.text === name);
   // A plain x_t or x* next to a bold x_t is a slip. A plain letter on its own, or with an equation of its own, is not.
   const isPlainToo = (name: string): boolean => {
-    const [bold, plain] = [true, undefined].map((isBold) => named(name).filter(({ token }) => token.isBold === isBold));
+    const bold = named(name).filter(({ token }) => token.isBold === true);
+    const plain = named(name).filter(({ token }) => token.isBold === undefined);
     const areAssigned = [bold, plain].every((some) => some.some((use) => use.isTarget && inDefinitions.includes(use)));
     return name !== 'E' && bold.length > 0 && (areAssigned || plain.some(({ isBare }) => isBare));
   };
@@ -139,7 +141,8 @@ export function distinguishSymbols(
   for (const {
     token: { text },
   } of inHypotheses.filter(({ isBare, isCompared }) => isBare && isCompared)) {
-    const [own, ofMethod] = [inHypotheses, inMethod].map((some) => some.filter(({ token }) => token.text === text));
+    const own = inHypotheses.filter(({ token }) => token.text === text);
+    const ofMethod = inMethod.filter(({ token }) => token.text === text);
     const isSequence = own.some((use) => inHypotheses.some(({ defines }) => defines === use));
     if (isSequence && !own.some(({ isWholeSide }) => isWholeSide) && !ofMethod.some(({ isBare }) => isBare))
       constants.add(text);

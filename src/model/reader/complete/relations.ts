@@ -6,6 +6,7 @@ import {
   type Comparison,
   type DistributionNode,
   type Node,
+  type NodeOf,
   type SetNode,
   type StatementNode,
   structureOf,
@@ -96,13 +97,15 @@ export function relationsIn(items: readonly Item[]): Relation[] {
   return sharing.length > 0 ? fail(sharing[0].span, 'this is neither a definition nor a condition', hint) : relations;
 }
 
+function inequalityIn(line: StatementNode | undefined): NodeOf<'binary'> | undefined {
+  if (line?.kind !== 'suppose' || line.condition.kind !== 'binary') return undefined;
+  return ['<', '>'].includes(line.condition.operator[0]) ? line.condition : undefined;
+}
+
 /** Rejects `p <= a, b <= q`. */
 function rejectSharedChain(before: StatementNode | undefined, statement: StatementNode): void {
-  const [a, b] = [before, statement].map((line) =>
-    line?.kind === 'suppose' && line.condition.kind === 'binary' && ['<', '>'].includes(line.condition.operator[0])
-      ? line.condition
-      : undefined,
-  );
+  const a = inequalityIn(before);
+  const b = inequalityIn(statement);
   if (
     a &&
     a.operator[0] === b?.operator[0] &&

@@ -119,7 +119,8 @@ class Proposer {
   }
 
   private addNonEmpty(lower: Limit, upper: Limit): void {
-    const [lesser, greater] = [lower, upper].map(({ value }) => IR.substitute(value, COUNTER, literal(0)));
+    const lesser = IR.substitute(lower.value, COUNTER, literal(0));
+    const greater = IR.substitute(upper.value, COUNTER, literal(0));
     this.constraints.push({ lesser, greater, isStrict: lower.isStrict || upper.isStrict });
   }
 
@@ -135,33 +136,37 @@ class Proposer {
     return IR.contains(limit.value, (part) => !IR.isScalar(part)) && signOf(limit.value, this.intervals) > 0;
   }
 
-  /** Joins the limits on each side. A side without any gets the end of the symbol's interval. */
   private tightest(symbol: string, limits: readonly Limit[]): Ends {
-    const [lower, upper] = (['lower', 'upper'] as const).map((side, end): Limit | undefined => {
-      const isImplied = (limit: Limit, by: Limit): boolean => {
-        const [lesser, greater] = side === 'lower' ? [limit, by] : [by, limit];
-        return (
-          IR.isSame(limit.value, by.value) ||
-          intervalOf(lesser.value, this.intervals)[1] <= intervalOf(greater.value, this.intervals)[0]
-        );
-      };
-      let needed: Limit[] = [];
-      // Of two equal limits the strict one stays.
-      for (const limit of limits.toSorted((a, b) => Number(b.isStrict) - Number(a.isStrict)))
-        if (limit.side === side && !needed.some((other) => isImplied(limit, other)))
-          needed = [...needed.filter((other) => !isImplied(other, limit)), limit];
-      const value = (this.intervals.get(symbol) ?? REALS)[end];
-      if (needed.length === 0)
-        return Number.isFinite(value) ? { side, value: literal(value), isStrict: false } : undefined;
-      if (needed.length === 1) return needed[0];
-      const values = needed.map((limit) => limit.value);
-      return {
-        side,
-        value: apply(side === 'lower' ? 'max' : 'min', values),
-        isStrict: needed.every(({ isStrict }) => isStrict),
-      };
-    });
+    const lower = this.tightestLimit(symbol, limits, 'lower');
+    const upper = this.tightestLimit(symbol, limits, 'upper');
     return { lower, upper };
+  }
+
+  /** Joins the limits on one side. A side without any gets the end of the symbol's interval. */
+  private tightestLimit(symbol: string, limits: readonly Limit[], side: Limit['side']): Limit | undefined {
+    const isImplied = (limit: Limit, by: Limit): boolean => {
+      const [lesser, greater] = side === 'lower' ? [limit, by] : [by, limit];
+      return (
+        IR.isSame(limit.value, by.value) ||
+        intervalOf(lesser.value, this.intervals)[1] <= intervalOf(greater.value, this.intervals)[0]
+      );
+    };
+    let needed: Limit[] = [];
+    // Of two equal limits the strict one stays.
+    for (const limit of limits.toSorted((a, b) => Number(b.isStrict) - Number(a.isStrict)))
+      if (limit.side === side && !needed.some((other) => isImplied(limit, other)))
+        needed = [...needed.filter((other) => !isImplied(other, limit)), limit];
+    const [low, high] = this.intervals.get(symbol) ?? REALS;
+    const value = side === 'lower' ? low : high;
+    if (needed.length === 0)
+      return Number.isFinite(value) ? { side, value: literal(value), isStrict: false } : undefined;
+    if (needed.length === 1) return needed[0];
+    const values = needed.map((limit) => limit.value);
+    return {
+      side,
+      value: apply(side === 'lower' ? 'max' : 'min', values),
+      isStrict: needed.every(({ isStrict }) => isStrict),
+    };
   }
 
   private add(symbol: string, sort: Sort, ends: Ends): void {
@@ -244,7 +249,8 @@ export const rejectEquation = ({ holds }: Hypothesis): never =>
   );
 
 function integerRange({ lower, upper }: Ends): string {
-  const [low = 0, high = Infinity] = [lower, upper].map((limit) => limit && constantValue(limit.value));
+  const low = (lower && constantValue(lower.value)) ?? 0;
+  const high = (upper && constantValue(upper.value)) ?? Infinity;
   const first = lower?.isStrict ? Math.floor(low) + 1 : Math.ceil(low);
   const last = upper?.isStrict ? Math.ceil(high) - 1 : Math.floor(high);
   return `${Math.max(0, first)}..${Number.isFinite(last) ? last : 'inf'}`;

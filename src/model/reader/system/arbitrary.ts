@@ -230,9 +230,8 @@ export function numbersWithin(
   span: Span,
 ): DistributionNode | undefined {
   if (limits.some(({ side }) => side === 'norm')) return undefined;
-  const [lower, upper] = (['lower', 'upper'] as const).map((side): Limit[] =>
-    limits.filter((limit) => limit.side === side),
-  );
+  const lower: Limit[] = limits.filter(({ side }) => side === 'lower');
+  const upper: Limit[] = limits.filter(({ side }) => side === 'upper');
   const infinity = nameNode('Infinity', span);
   if (set?.kind === 'integers' || set?.name === 'Naturals') {
     const [from, to] = set.kind === 'integers' ? [set.first, set.last] : [numeral(1, span)];
@@ -242,7 +241,8 @@ export function numbersWithin(
   }
   if (isPositiveByDefault(set, limits) || (set && set.name !== 'Reals'))
     lower.unshift({ value: numeral(0, span), isStrict: set?.name !== 'NonNegativeReals' });
-  const [lows, highs] = [lower, upper].map((some) => some.map(({ value }) => value));
+  const lows = lower.map(({ value }) => value);
+  const highs = upper.map(({ value }) => value);
   const args: Node[] = [
     tightest('max', lows) ?? { kind: 'negate', operand: infinity, span },
     tightest('min', highs) ?? infinity,

@@ -1,6 +1,9 @@
+/** Rewrites coin flips, batches and permutations in a system of equations in terms of explicit draws. */
+
 import { distributionNamed, signatureOf } from '../../../language/ir/distributions.js';
 import {
   COIN,
+  inclusiveLimit,
   type NameNode,
   type Node,
   type NodeOf,
@@ -88,10 +91,8 @@ export function useEntriesOfLists(text: SystemText): void {
       : undefined;
   const entryOf = (list: NameNode, at: Node): Node => ({ kind: 'bracket', callee: list, args: [at], span: list.span });
   const over = (list: NameNode, variable: NameNode, operator: NodeOf<'reduce'>['operator'], body: Node): Node => {
-    const [lower, upper] = [numeral(1, list.span), lengths.get(list.name)!].map((value) => ({
-      value,
-      isStrict: false,
-    }));
+    const lower = inclusiveLimit(numeral(1, list.span));
+    const upper = inclusiveLimit(lengths.get(list.name)!);
     return { kind: 'reduce', operator, binder: { variable, lower, upper }, body, span: list.span };
   };
   const isList = (node: Node | undefined): node is NameNode => node?.kind === 'name' && lengths.has(node.name);

@@ -4,7 +4,7 @@ import { proximalFactors } from '../../../language/check/calls.js';
 import { isOptimalValue } from '../../../language/check/references.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import { distributionNamed } from '../../../language/ir/distributions.js';
-import { bareName, type Node, nameNode, ungrouped } from '../../../language/syntax/ast.js';
+import { bareName, inclusiveLimit, type Node, nameNode, ungrouped } from '../../../language/syntax/ast.js';
 import { fail } from '../../../language/syntax/source.js';
 import { headOf, NUMBER_SETS, numeral, type Relation } from '../complete/relations.js';
 import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.js';
@@ -77,7 +77,7 @@ export function drawExamples(text: SystemText, count: string): boolean {
     const { first, last } = population(node.span);
     return {
       ...node,
-      binder: { variable, lower: { value: first, isStrict: false }, upper: { value: last, isStrict: false } },
+      binder: { variable, lower: inclusiveLimit(first), upper: inclusiveLimit(last) },
     };
   };
   const suprema = text.claims

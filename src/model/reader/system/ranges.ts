@@ -1,7 +1,15 @@
 /** Attaches ranges such as `i = 1, ..., n` to the equations of a system. */
 
 import { offsetOf } from '../../../language/check/targets.js';
-import { bareName, COORDINATE, type NameNode, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
+import {
+  bareName,
+  COORDINATE,
+  inclusiveLimit,
+  type NameNode,
+  type Node,
+  nameNode,
+  structureOf,
+} from '../../../language/syntax/ast.js';
 import { fail, spanText } from '../../../language/syntax/source.js';
 import { comparison } from '../complete/relations.js';
 import { DIMENSION_NAME } from './check.js';
@@ -150,7 +158,8 @@ export function attachRanges(text: SystemText, counter: string): Loop {
       ({ symbol, entry }) => symbol === node.binder.variable.name && symbol !== counter && entry.isOfMethod,
     );
     if (!range?.last || another) return undefined;
-    const [lower, upper] = [range.first, range.last].map((value) => ({ value, isStrict: false }));
+    const lower = inclusiveLimit(range.first);
+    const upper = inclusiveLimit(range.last);
     return { ...node, binder: { ...node.binder, lower, upper } };
   });
   return {

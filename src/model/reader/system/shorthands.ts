@@ -1,7 +1,15 @@
 /** Writes out what a system may leave to a convention: the named quantities such as `gap`, and iterations before the start. */
 
 import { offsetOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, type NameNode, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
+import {
+  allNodes,
+  bareName,
+  inclusiveLimit,
+  type NameNode,
+  type Node,
+  nameNode,
+  structureOf,
+} from '../../../language/syntax/ast.js';
 import { parseExpression } from '../../../language/syntax/parser.js';
 import type { Span } from '../../../language/syntax/source.js';
 import type { Relation } from '../complete/relations.js';
@@ -69,7 +77,8 @@ function iterateNode(text: SystemText, { name, rule, axis }: Sequence): ((time: 
   const index = unusedName(['i', 'j', 'l'], text.nodes);
   return (time, span) => {
     const variable = nameNode(index, span);
-    const [lower, upper] = [indexNode(undefined, 1, span), other.right].map((value) => ({ value, isStrict: false }));
+    const lower = inclusiveLimit(indexNode(undefined, 1, span));
+    const upper = inclusiveLimit(other.right);
     const body = nameNode(name, span, axis === 0 ? [time, variable] : [variable, time]);
     return {
       kind: 'group',

@@ -91,7 +91,8 @@ function whereRelations({ where = [] }: TheoremSpec<Rules>, at: FieldName, disti
   if (Array.isArray(where))
     return sourcesOf(where, at('where')).flatMap((source) => relationsIn(parseQuantified(distinct(source))));
   return Object.entries(where).flatMap(([key, text]): Relation[] => {
-    const [target, value] = [key, text].map((part) => ({ text: part, where: at(`where.${key}`) }));
+    const target = { text: key, where: at(`where.${key}`) };
+    const value = { text, where: target.where };
     const definition = parseDefinition(value);
     if (definition.kind === 'recurrence') return relationsIn(definition.rule.statements);
     const left = parseExpression(target);

@@ -75,7 +75,8 @@ export const isListedFamily = (node: Node): boolean =>
   node.kind === 'name' && node.subscripts.some((script) => script.kind === 'binary' && script.operator === '<=');
 
 function isBefore(index: Node, other: Node): boolean {
-  const [a, b] = [index, other].map(offsetOf);
+  const a = offsetOf(index);
+  const b = offsetOf(other);
   return a?.symbol !== undefined && a.symbol === b?.symbol && a.offset < b.offset;
 }
 

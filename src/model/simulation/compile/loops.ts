@@ -181,7 +181,8 @@ export class Loops {
     const isFirst = ({ of }: Operand<Scalar>): boolean => this.settings.has(of) || this.constants.has(of);
     for (const [i, loop] of this.loops.entries()) {
       const operands = inputsOf(loop);
-      const [outputs, read] = [operands.outputs, operands.inputs].map((some) => register(vectors, some));
+      const outputs = register(vectors, operands.outputs);
+      const read = register(vectors, operands.inputs);
       const found = register(numbers, operands.numbers);
       const moving = ({ of }: Operand<Vector>): boolean => !this.fixedVectors.has(of);
       const each = [

@@ -173,9 +173,9 @@ export function writeMinimizer(c: Compiler, expr: ExprOf<'minimize'>, out: Code<
   const terms =
     objectiveTerms(expr.args[0], expr.variable) ??
     unsupported(expr, 'The objective can be a sum of terms c*f(u), <g, u> and c*|u - x|^2.');
-  const [functions, slopes, squares] = (['function', 'slope', 'square'] as const).map((kind) =>
-    terms.filter((term) => term.kind === kind),
-  );
+  const functions = terms.filter(({ kind }) => kind === 'function');
+  const slopes = terms.filter(({ kind }) => kind === 'slope');
+  const squares = terms.filter(({ kind }) => kind === 'square');
   const sum = (all: readonly Expr[]): Expr | undefined =>
     all.reduce<Expr | undefined>((total, term) => (total ? apply('add', [total, term]) : term), undefined);
   const weighted = (some: readonly ObjectiveTerm[]): Expr | undefined =>

@@ -138,7 +138,8 @@ function storedAt<K, T>(all: Map<K, StoredDraw<T>>, key: K, create: () => T): St
 /** Tests whether two calls of one oracle can both be made with equal subscripts. */
 function mayShareDraw(a: Site, b: Site): boolean {
   if (a.query !== b.query || !a.subscript !== !b.subscript) return false;
-  const [first, second] = [a, b].map(({ subscript }) => subscript && constantIndex(subscript));
+  const first = a.subscript && constantIndex(a.subscript);
+  const second = b.subscript && constantIndex(b.subscript);
   if (first !== undefined && second !== undefined && first !== second) return false;
   const fork = a.blocks.findIndex((block, i) => block !== b.blocks[i]);
   const conditional = a.blocks[fork]?.caseOf;

@@ -337,7 +337,8 @@ export class CompiledRule {
     });
     if (variable.role !== 'state' || isReassigned) return;
     for (let age = this.depths.get(variable) ?? 0; age > 0; age--) {
-      const [older, newer] = [-age, 1 - age].map((offset) => this.slots.get(slotKey(variable, offset))!);
+      const older = this.slots.get(slotKey(variable, -age))!;
+      const newer = this.slots.get(slotKey(variable, 1 - age))!;
       this.epilogue.push((run) => run.states[older].write(run.states[newer].read()));
     }
     const now = this.slots.get(slotKey(variable, 0))!;

@@ -160,7 +160,8 @@ function merged(terms: readonly Term[]): Term[] {
     const earlier = all[position];
     if (!earlier) all.push(term);
     else {
-      const [left, right] = [earlier, term].map(({ factor }) => factor ?? literal(1));
+      const left = earlier.factor ?? literal(1);
+      const right = term.factor ?? literal(1);
       const factor = apply(term.isMinus ? 'subtract' : 'add', [
         earlier.isMinus ? apply('negate', [left]) : left,
         right,
@@ -231,8 +232,9 @@ export function termWeight(c: Compiler, { by, args }: ExprOf<'reduce'>): Code<Sc
 function writeConditional(c: Compiler, { args: [test, yes, no] }: Expr, out: Code<Vector>, level: number): void {
   const holds = compileCondition(c, test);
   const caseOf = {};
-  const [first, second] = [yes, no].map((value) => c.builder.block(() => c.write(value, out), { caseOf }));
-  c.builder.emit((run) => (holds(run) ? first : second)(run), level);
+  const ifTrue = c.builder.block(() => c.write(yes, out), { caseOf });
+  const ifFalse = c.builder.block(() => c.write(no, out), { caseOf });
+  c.builder.emit((run) => (holds(run) ? ifTrue : ifFalse)(run), level);
 }
 
 function writeEntrywise(c: Compiler, expr: Expr, out: Code<Vector>, level: number): void {

@@ -600,7 +600,8 @@ export class DenseCompiler {
 
   private body({ indices, parameters, body }: DefinedFunction, A: Field) {
     const slots = new Map([...indices, ...parameters].map((variable) => [variable, this.slotCount++]));
-    const [indexSlots, argumentSlots] = [indices, parameters].map((all) => all.map((variable) => slots.get(variable)!));
+    const indexSlots = indices.map((variable) => slots.get(variable)!);
+    const argumentSlots = parameters.map((variable) => slots.get(variable)!);
     return { indexSlots, argumentSlots, body: this.value(body, { A, slots }) };
   }
 

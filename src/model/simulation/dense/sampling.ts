@@ -115,7 +115,8 @@ function integerBetween(low: number, high: number, random: Stream, { arbitrary, 
 /** @param position - From 0 at the lower end to 1 at the upper end. */
 function numberBetween(A: Field, low: Scalar, high: Scalar, position: number, expr: ExprOf<'draw'>): Scalar {
   const [isOpenBelow, isOpenAbove] = expr.arbitrary?.isOpen ?? [];
-  const [from, to] = [low, high].map(A.toNumber);
+  const from = A.toNumber(low);
+  const to = A.toNumber(high);
   const isEmpty = from > to || (from === to && (isOpenBelow || isOpenAbove));
   // The claims have a condition that excludes such a run.
   if (isEmpty && expr.arbitrary?.recursiveEnd) return low;

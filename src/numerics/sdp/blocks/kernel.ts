@@ -64,7 +64,8 @@ export function rationalKernel(primal: Float64Array, dual: Float64Array, n: numb
   const along = (v: readonly number[]): number =>
     primal.reduce((sum, entry, i) => sum + entry * v[Math.floor(i / n)] * v[i % n], 0);
   const ratios = range.map(({ value, vector }) => value / Math.max(along(vector), 1e-300));
-  const [maxRank, minRank] = [1e2, 1e7].map((threshold) => ratios.filter((ratio) => ratio > threshold).length);
+  const maxRank = ratios.filter((ratio) => ratio > 1e2).length;
+  const minRank = ratios.filter((ratio) => ratio > 1e7).length;
   const nullSpace = maxRank > 0 ? eigenpairs(primal, n) : [];
   for (let rank = maxRank; rank >= Math.max(1, minRank); rank--) {
     const found =
