@@ -173,6 +173,9 @@ function parseConditions(
   return { holds, constants, latex: conditionsLatex(holds) };
 }
 
+/** The targets that name no further function: the objective, its components and the feasible set. */
+export const BUILT_IN_TARGETS: readonly string[] = ['', 'f', 'each', 'set'];
+
 /** A parsed reference to an assumption, such as 'smooth(L)@each'. */
 export interface Requirement {
   /** The reference in standard form, for display. */

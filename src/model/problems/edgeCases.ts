@@ -26,6 +26,7 @@ export function edgeCaseNear<T>(generator: InstanceGenerator<T>, value: T, strea
   return { value };
 }
 
+/** Draws a degenerate variant without validating it. `stream.index(n) === 0` has the probability 1/n. */
 function degenerate(form: GeneratorForm, value: unknown, stream: Stream): unknown {
   switch (form.kind) {
     case 'choice':
@@ -37,16 +38,16 @@ function degenerate(form: GeneratorForm, value: unknown, stream: Stream): unknow
       if (items.length === 0) return value;
       const { form: item } = form.item;
       const chosenEntry = oneOf(items, stream);
-      const all = stream.index(3) === 0 ? degenerate(item, chosenEntry, stream) : chosenEntry;
-      const exception = stream.index(4) === 0 ? stream.index(items.length) : -1;
-      return items.map((old, i) => (i === exception ? old : all));
+      const repeatedEntry = stream.index(3) === 0 ? degenerate(item, chosenEntry, stream) : chosenEntry;
+      const unchangedPosition = stream.index(4) === 0 ? stream.index(items.length) : -1;
+      return items.map((old, i) => (i === unchangedPosition ? old : repeatedEntry));
     }
     case 'record': {
       const fields = Object.entries(form.fields);
       const record = { ...(value as Record<string, unknown>) };
-      for (const [size, [fewest, most]] of Object.entries(form.sizes)) {
-        if (fewest === most || stream.index(2) === 0) continue;
-        const length = oneOf([fewest, most, 2 * most], stream);
+      for (const [size, [minLength, maxLength]] of Object.entries(form.sizes)) {
+        if (minLength === maxLength || stream.index(2) === 0) continue;
+        const length = oneOf([minLength, maxLength, 2 * maxLength], stream);
         for (const [name, field] of fields) record[name] = resized(field.form, record[name], size, length);
       }
       for (const [name, field] of fields)
@@ -62,7 +63,7 @@ export function withLargestSizes(form: GeneratorForm, value: unknown): unknown {
   const fields = Object.entries(form.fields).map(([name, field]) => [
     name,
     Object.entries(form.sizes).reduce(
-      (items, [size, [, most]]) => resized(field.form, items, size, most),
+      (items, [size, [, maxLength]]) => resized(field.form, items, size, maxLength),
       Object(value)[name],
     ),
   ]);

@@ -79,50 +79,65 @@ function reject(path: string, expected: string, received: string): never {
   throw new InstanceError({ where: path, expected, received });
 }
 
-const STEPS = 1 << 24;
+/** A real number is drawn from a grid with this many intervals. */
+const GRID_INTERVALS = 1 << 24;
 
-/** Generates a number between two ends. `to` maps [0, 1] onto the range, and `from` is its inverse. */
-function ranged(
+/** The probabilities that a perturbation moves a number to an end of its range, or changes a given entry or field. */
+const JUMP_PROBABILITY = 0.05;
+const ENTRY_PROBABILITY = 0.6;
+const FIELD_PROBABILITY = 0.7;
+
+/** Shrinking rounds a number to these numbers of significant digits. */
+const SHRINKING_DIGITS = [1, 2, 3, 6];
+
+/** Generates a number between two ends. `quantile` maps [0, 1] onto the range, and `cdf` is its inverse. */
+function continuous(
   min: number,
   max: number,
   scale: 'linear' | 'log',
-  to: (u: number) => number,
-  from: (x: number) => number,
+  quantile: (u: number) => number,
+  cdf: (x: number) => number,
 ): InstanceGenerator<number> {
   const clip = (x: number): number => Math.min(max, Math.max(min, x));
-  const inner = fc.integer({ min: 0, max: STEPS }).map(
-    (i) => clip(to(i / STEPS)),
-    (x) => Math.round(from(x as number) * STEPS),
+  const onGrid = fc.integer({ min: 0, max: GRID_INTERVALS }).map(
+    (i) => clip(quantile(i / GRID_INTERVALS)),
+    (x) => Math.round(cdf(x as number) * GRID_INTERVALS),
   );
-  const what = scale === 'log' ? 'a positive number' : 'a number';
+  const description = scale === 'log' ? 'a positive number' : 'a number';
   return {
     form: { kind: 'number', min, max, scale, isInteger: false },
-    draw: () => fc.oneof({ weight: 6, arbitrary: inner }, { weight: 1, arbitrary: fc.constantFrom(min, max) }),
+    draw: () => fc.oneof({ weight: 6, arbitrary: onGrid }, { weight: 1, arbitrary: fc.constantFrom(min, max) }),
     check(value, path, _sizes, beyond) {
-      const { low, high } = beyond ? sameSide(min, max) : { low: min, high: max };
+      const { low, high } = beyond ? sameSignRange(min, max) : { low: min, high: max };
       if (typeof value !== 'number' || !(value >= low && value <= high))
-        reject(path, `${what} in [${low}, ${high}]`, formatValue(value));
+        reject(path, `${description} in [${low}, ${high}]`, formatValue(value));
     },
     perturb: (x, stream, radius) => {
-      if (stream.uniform() < 0.05) return stream.sign() > 0 ? max : min;
-      return clip(to(Math.min(1, Math.max(0, from(x) + radius * stream.normal()))));
+      if (stream.uniform() < JUMP_PROBABILITY) return stream.sign() > 0 ? max : min;
+      const u = cdf(x) + radius * stream.normal();
+      return clip(quantile(Math.min(1, Math.max(0, u))));
     },
     simpler: (x) => {
-      const rounded = [1, 2, 3, 6].map((digits) => Number(x.toPrecision(digits)));
-      const nice = [1, 0, ...rounded].filter((y) => y >= min && y <= max);
-      return [...new Set(nice)].filter((y) => y !== x && complexity(y) < complexity(x));
+      const rounded = SHRINKING_DIGITS.map((digits) => Number(x.toPrecision(digits)));
+      const candidates = [1, 0, ...rounded].filter((y) => y >= min && y <= max);
+      return [...new Set(candidates)].filter((y) => y !== x && complexity(y) < complexity(x));
     },
   };
 }
 
 /** Extends a range to all numbers of the same sign. */
-function sameSide(min: number, max: number): { low: number; high: number } {
-  return { low: min > 0 ? Number.MIN_VALUE : min === 0 ? 0 : -Number.MAX_VALUE, high: max <= 0 ? 0 : Number.MAX_VALUE };
+function sameSignRange(min: number, max: number): { low: number; high: number } {
+  const high = max <= 0 ? 0 : Number.MAX_VALUE;
+  if (min > 0) return { low: Number.MIN_VALUE, high };
+  return { low: min === 0 ? 0 : -Number.MAX_VALUE, high };
 }
 
-/** Measures how hard a number is to read, by counting its digits. */
+/** Measures how hard a number is to read, by counting its digits. A minus sign and the number 1 count half. */
 function complexity(x: number): number {
-  return x === 0 ? 0 : x === 1 ? 0.5 : String(x).replace(/[-.]|e.*$/g, '').length + (x < 0 ? 0.5 : 0);
+  if (x === 0) return 0;
+  if (x === 1) return 0.5;
+  const mantissaDigits = String(x).replace(/[-.]|e.*$/g, '').length;
+  return x < 0 ? mantissaDigits + 0.5 : mantissaDigits;
 }
 
 /**
@@ -132,7 +147,7 @@ function complexity(x: number): number {
  * real(-5, 5);
  */
 export function real(min: number, max: number): InstanceGenerator<number> {
-  return ranged(
+  return continuous(
     min,
     max,
     'linear',
@@ -149,7 +164,7 @@ export function real(min: number, max: number): InstanceGenerator<number> {
  */
 export function positive(min = 0.01, max = 100): InstanceGenerator<number> {
   const span = Math.log(max / min);
-  return ranged(
+  return continuous(
     min,
     max,
     'log',
@@ -174,12 +189,16 @@ export function integer(min: number, max: number): InstanceGenerator<number> {
       if (!Number.isInteger(value) || (value as number) < min || (value as number) > max)
         reject(path, `an integer in [${min}, ${max}]`, formatValue(value));
     },
-    perturb: (x, stream, radius) =>
-      clip(x + stream.sign() * Math.ceil(Math.abs(stream.normal()) * radius * (1 + max - min) * 0.5)),
+    perturb(x, stream, radius) {
+      const sign = stream.sign();
+      const distance = Math.ceil(Math.abs(stream.normal()) * radius * (1 + max - min) * 0.5);
+      return clip(x + sign * distance);
+    },
     simpler(x) {
       const simplest = clip(0);
-      const nearer = [simplest, simplest + Math.trunc((x - simplest) / 2), x - Math.sign(x - simplest)];
-      return [...new Set(nearer)].filter((y) => y !== x);
+      const halfway = simplest + Math.trunc((x - simplest) / 2);
+      const neighbor = x - Math.sign(x - simplest);
+      return [...new Set([simplest, halfway, neighbor])].filter((y) => y !== x);
     },
   };
 }
@@ -224,7 +243,7 @@ export function list<T>(size: string, item: InstanceGenerator<T>): InstanceGener
       for (let i = 0; i < value.length; i++) item.check(value[i], `${path}[${i}]`, sizes, beyond);
     },
     perturb: (values, stream, radius) =>
-      values.map((value) => (stream.uniform() < 0.6 ? item.perturb(value, stream, radius) : value)),
+      values.map((value) => (stream.uniform() < ENTRY_PROBABILITY ? item.perturb(value, stream, radius) : value)),
     simpler: (values) =>
       values.flatMap((value, i) =>
         item.simpler(value).map((simple) => values.map((old, j) => (j === i ? simple : old))),
@@ -273,28 +292,25 @@ export function record<F extends Fields>(
 ): InstanceGenerator<Values<F>> {
   type T = Values<F>;
   const generators = Object.entries(fields) as [keyof F & string, InstanceGenerator<unknown>][];
-  const sized = (name: string): string[] =>
+  const listsOfSize = (name: string): string[] =>
     generators.filter(([, { form }]) => form.kind === 'list' && form.size === name).map(([key]) => key);
   return {
     form: { kind: 'record', fields: Object.fromEntries(generators), sizes },
-    draw: (outer) => {
-      const lengths = fc.record(
-        Object.fromEntries(Object.entries(sizes).map(([name, [min, max]]) => [name, integer(min, max).draw({})])),
-      );
-      return lengths.chain((inner) => {
-        const all = { ...outer, ...(inner as Record<string, number>) };
-        return fc.record(Object.fromEntries(generators.map(([key, generator]) => [key, generator.draw(all)])), {
-          noNullPrototype: true,
-        }) as fc.Arbitrary<T>;
+    draw: (outerSizes) => {
+      const lengths = Object.entries(sizes).map(([name, [min, max]]) => [name, integer(min, max).draw({})] as const);
+      return fc.record(Object.fromEntries(lengths)).chain((ownSizes) => {
+        const allSizes = { ...outerSizes, ...ownSizes };
+        const arbitraries = generators.map(([key, generator]) => [key, generator.draw(allSizes)] as const);
+        return fc.record(Object.fromEntries(arbitraries), { noNullPrototype: true }) as fc.Arbitrary<T>;
       });
     },
-    check(value, path, outer, beyond) {
+    check(value, path, outerSizes, beyond) {
       if (value === null || typeof value !== 'object' || Array.isArray(value))
         return reject(path, 'an object', formatValue(value));
       const names = generators.map(([key]) => key);
       const extra = Object.keys(value).find((key) => !names.includes(key));
       if (extra !== undefined) reject(path, `fields ${names.join(', ')}`, `the field "${extra}"`);
-      const lengths = { ...outer };
+      const lengths = { ...outerSizes };
       for (const [key, generator] of generators) {
         if (!(key in value)) reject(path, `fields ${names.join(', ')}`, `no field "${key}"`);
         generator.check((value as Record<string, unknown>)[key], path ? `${path}.${key}` : key, lengths, beyond);
@@ -302,7 +318,8 @@ export function record<F extends Fields>(
       for (const [name, [min, max]] of Object.entries(sizes)) {
         const length = lengths[name];
         // A fixed length is structural, so it cannot be exceeded even with `beyond`.
-        if (length !== undefined && (length < min || (length > max && (!beyond || min === max))))
+        const limit = beyond && min !== max ? Infinity : max;
+        if (length !== undefined && (length < min || length > limit))
           reject(path || 'instance', `between ${min} and ${max} for the length ${name}`, String(length));
       }
     },
@@ -310,17 +327,17 @@ export function record<F extends Fields>(
       Object.fromEntries(
         generators.map(([key, generator]) => [
           key,
-          stream.uniform() < 0.7 ? generator.perturb(value[key], stream, radius) : value[key],
+          stream.uniform() < FIELD_PROBABILITY ? generator.perturb(value[key], stream, radius) : value[key],
         ]),
       ) as T,
     simpler: (value) => {
       const shorter = Object.entries(sizes).flatMap(([name, [min]]) => {
-        const keys = sized(name);
+        const keys = listsOfSize(name);
         const length = (value[keys[0]!] as unknown[] | undefined)?.length ?? 0;
-        if (length <= min || tableSize(value, name)) return [];
-        return Array.from({ length }, (_, drop) => ({
+        if (length <= min || hasTableOfOtherSize(value, name)) return [];
+        return Array.from({ length }, (_, position) => ({
           ...value,
-          ...Object.fromEntries(keys.map((key) => [key, withoutEntry(value[key], fields[key].form, name, drop)])),
+          ...Object.fromEntries(keys.map((key) => [key, withoutEntry(value[key], fields[key].form, name, position)])),
         }));
       });
       const simplerFields = generators.flatMap(([key, generator]) =>
@@ -330,11 +347,11 @@ export function record<F extends Fields>(
     },
   };
 
-  /** Whether a size is also the inner length of a table, whose columns can't be dropped with the outer lists. */
-  function tableSize(value: T, name: string): boolean {
+  /** Tests for a table whose rows another size counts. This size may count its columns, which are not shrunk. */
+  function hasTableOfOtherSize(value: T, name: string): boolean {
     return generators.some(([key]) => {
       const entry = value[key] as unknown;
-      return Array.isArray(entry) && Array.isArray(entry[0]) && sized(name).every((other) => other !== key);
+      return Array.isArray(entry) && Array.isArray(entry[0]) && listsOfSize(name).every((other) => other !== key);
     });
   }
 }

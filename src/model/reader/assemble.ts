@@ -1,4 +1,9 @@
-/** Collects the results of the other passes in the form that the engines (testing, worst cases and proofs) run. */
+/**
+ * Collects the results of the other passes in the form that the engines (testing, worst cases and proofs) run.
+ *
+ * The quantities in a claim are measured while a method is simulated, or are returned by a computation. A claim about
+ * the long run of a method, such as its rate on a quadratic, is turned into a computation (`asymptotics.ts`).
+ */
 
 import { splitIndexSuffix } from '../../language/check/references.js';
 import { dimension } from '../../language/ir/dimension.js';
@@ -17,13 +22,14 @@ import { longRunComputation, longRunSymbols } from './asymptotics.js';
 import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
 import { type Default, isHypothesis } from './defaults.js';
 import { expectAveragedEstimates } from './estimates.js';
-import { type Evidence, testCase } from './evidence.js';
+import type { Evidence } from './evidence.js';
 import { parameterNames, type Setting, testedHorizons } from './hypotheses.js';
 import { printReading } from './reading.js';
 import { recurrenceOf } from './runs/formulas.js';
 import { boundMethod } from './runs/method.js';
 import { unitsOfParameters } from './runs/units.js';
 import { checkScalar, definingLines } from './subject.js';
+import { readTestCase } from './testCases.js';
 import { parseHorizons } from './testRanges.js';
 
 /** The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array literal. */
@@ -35,20 +41,20 @@ export function assemble(
   { mutants, tight, ablations }: Evidence,
   defaults: readonly Default[],
 ): Theorem {
-  const { spec, run, runs, data, system, ownFunction, numbers } = context;
+  const { spec, run, data, system, ownFunction, numbers } = context;
   const notation = run?.notation ?? system?.spec.notation;
-  const withoutConstants = asymptoticClaims
+  const claimsUpToConstants = asymptoticClaims
     .flatMap((stated) => [stated, ...stated.mutants.map(({ claim }) => claim)])
     .map(({ claim }) => claim);
   const proposals = numbers.proposals(context);
   const conditions = data?.parameterConditions ?? numbers.filterFormulas(proposals);
-  const used = [...claims, ...worstCaseClaims, ...withoutConstants, ...mutants, ...ablations].flatMap(variablesOf);
-  const tuned = run && boundMethod(run, context.subject);
-  const longRun = used.some((variable) => isOfLongRun(context, variable)) ? tuned : undefined;
-  const iterated = longRun ? undefined : tuned;
-  const observed = longRun ? longRunComputation(longRun, used) : (spec.computation ?? data?.computation);
-  expectAveragedEstimates(claims, observed?.observe);
-  const measures = measuresOf(context, used, iterated);
+  const used = [...claims, ...worstCaseClaims, ...claimsUpToConstants, ...mutants, ...ablations].flatMap(variablesOf);
+  const method = run && boundMethod(run, context.subject);
+  const longRunMethod = used.some((variable) => isOfLongRun(context, variable)) ? method : undefined;
+  const simulatedMethod = longRunMethod ? undefined : method;
+  const computation = longRunMethod ? longRunComputation(longRunMethod, used) : (spec.computation ?? data?.computation);
+  expectAveragedEstimates(claims, computation?.observe);
+  const measures = measuresOf(context, used, simulatedMethod);
   const isNonNegative = (symbol: string): boolean =>
     system?.isNonNegative(symbol) ?? measures.some((measure) => measure.symbol === symbol && !measure.signed);
   return {
@@ -60,41 +66,37 @@ export function assemble(
     sources: listSources(spec.source),
     tier: spec.tier,
     assumptions: context.assumptions,
-    ...(iterated ?? { with: {} }),
-    ...(longRun && { iterated: longRun }),
+    ...(simulatedMethod ?? { with: {} }),
+    ...(longRunMethod && { iterated: longRunMethod }),
     ...(notation && { notation }),
     checked: checkedFormulas(context),
     reading: () => printReading(context, defaults),
     inferred: defaults.filter(isHypothesis).map(({ text }) => text),
-    unused: iterated && unusedAssumptions(context, used, conditions, iterated),
+    unused: simulatedMethod && unusedAssumptions(context, used, conditions, simulatedMethod),
     problem: ownFunction?.scenario,
     estimatedConstants: ownFunction && estimatedConstants(context),
     functions: context.functions,
     given: (ownFunction?.lines ?? data?.lines ?? []).map((line) => withHypothesis(context, line)),
-    observe: observed?.observe,
-    instance: observed?.shape as Theorem['instance'],
+    observe: computation?.observe,
+    instance: computation?.shape as Theorem['instance'],
     counts: data?.counts,
-    precision: iterated ? 'any' : (observed?.precision ?? 'float64'),
+    precision: simulatedMethod ? 'any' : (computation?.precision ?? 'float64'),
     parameters: context.rules,
     ...(spec.testRanges && { testRanges: testRanges(context) }),
-    ...horizonFields(context, (iterated ?? system) !== undefined, claims),
+    ...horizonFields(context, (simulatedMethod ?? system) !== undefined, claims),
     symbols: {
-      ...(iterated &&
-        runs &&
-        !ownFunction &&
-        unitsOfParameters(
-          runs.units(),
-          context.claims.map(({ checked: { left, right } }) => ({
-            left: runs.withFamilies(left),
-            right: runs.withFamilies(right),
-          })),
-          context.rules,
-          conditions,
-        )),
-      ...unitsOf(context, used, conditions, measures, (observed ?? system) !== undefined, longRun !== undefined),
+      ...(simulatedMethod && inferParameterUnits(context, conditions)),
+      ...unitsOf(
+        context,
+        used,
+        conditions,
+        measures,
+        (computation ?? system) !== undefined,
+        longRunMethod !== undefined,
+      ),
     },
     symbolInfo: {
-      ...(longRun && longRunSymbols(used)),
+      ...(longRunMethod && longRunSymbols(used)),
       ...data?.symbolInfo,
       ...ownFunction?.symbolInfo,
       ...context.symbols,
@@ -120,20 +122,16 @@ export function assemble(
     mutants,
     ablations,
     demo: spec.demo,
-    readCase: (input, where) => testCase(context, input as CaseInput, where),
+    readCase: (input, where) => readTestCase(context, input as CaseInput, where),
   };
 }
 
-const variablesOf = ({
-  left,
-  right,
-  when,
-  scale,
-  quantifier,
-}: Partial<Pick<Claim, 'left' | 'right' | 'when' | 'scale' | 'quantifier'>>): Variable[] =>
-  [left, right, when, scale, quantifier?.kind === 'in-expectation' ? quantifier.least?.term : undefined].flatMap(
-    (formula) => (formula ? variablesIn(formula) : []),
-  );
+function variablesOf(claim: Partial<Pick<Claim, 'left' | 'right' | 'when' | 'scale' | 'quantifier'>>): Variable[] {
+  const { left, right, when, scale, quantifier } = claim;
+  const minimizedTerm = quantifier?.kind === 'in-expectation' ? quantifier.least?.term : undefined;
+  const formulas = [left, right, when, scale, minimizedTerm].filter((formula) => formula !== undefined);
+  return formulas.flatMap(variablesIn);
+}
 
 /** Marks an expectation of a quantity that may be negative. */
 function withSign(
@@ -150,9 +148,9 @@ function horizonFields(
   claims: EngineClaims['claims'],
 ): Pick<Theorem, 'horizon' | 'horizonHypothesis' | 'steps' | 'hasOpenHorizon'> {
   const { spec, system } = setting;
-  const isOfSteps = system ? system.history !== undefined : claims.length > 0 && claims.every(isConditional);
+  const isAboutOneStep = system ? system.history !== undefined : claims.length > 0 && claims.every(isConditional);
   return {
-    horizon: testedHorizons(setting, isOfSteps),
+    horizon: testedHorizons(setting, isAboutOneStep),
     ...(setting.hypotheses.T !== undefined && {
       horizonHypothesis: parseHorizons(setting.hypotheses.T, setting.at('parameters.T')),
     }),
@@ -191,9 +189,10 @@ function unusedAssumptions(
   conditions: readonly Expr[],
   method: BoundMethod,
 ): string[] {
-  const ranges = Object.values(setting.rules).flatMap((rule) =>
-    rule.kind === 'formula' ? rule.formula : rule.kind === 'range' ? [rule.low, rule.high] : [],
-  );
+  const ranges = Object.values(setting.rules).flatMap((rule) => {
+    if (rule.kind === 'formula') return [rule.formula];
+    return rule.kind === 'range' ? [rule.low, rule.high] : [];
+  });
   const formulas = [
     ...conditions,
     ...ranges,
@@ -242,60 +241,74 @@ function withHypothesis(setting: Setting, line: string): string {
 
 function measuresOf(setting: Setting, used: readonly Variable[], method: BoundMethod | undefined): readonly Measure[] {
   const found = method ? setting.runs!.measuresOf(used) : (setting.spec.measures ?? []);
+  // Parsing a unit throws if it is invalid.
   for (const measure of found) dimension(measure.dimension);
   // A claim about constants alone is still tested on runs.
-  return method && found.length === 0 ? [setting.ownFunction ? gradientNormSquared : gap] : found;
+  if (method && found.length === 0) return [setting.ownFunction ? gradientNormSquared : gap];
+  return found;
 }
 
-/** Returns the units of the symbols that are not standard. */
+/** Infers the units of the parameters from the method, the claims and the conditions. */
+function inferParameterUnits({ runs, ownFunction, claims, rules }: CheckedTheorem, conditions: readonly Expr[]) {
+  if (!runs || ownFunction) return undefined;
+  const units = runs.units();
+  const sides = claims.map(({ checked }) => ({
+    left: runs.withFamilies(checked.left),
+    right: runs.withFamilies(checked.right),
+  }));
+  return unitsOfParameters(units, sides, rules, conditions);
+}
+
+/**
+ * Returns the units of the symbols that are not standard. The unit '1' is that of a dimensionless number.
+ *
+ * @param hasOwnQuantities - Whether a computation or a system of equations defines the quantities in the claims.
+ */
 function unitsOf(
   setting: Setting,
   used: readonly Variable[],
   conditions: readonly Expr[],
   measures: readonly Measure[],
-  isObserved: boolean,
+  hasOwnQuantities: boolean,
   isLongRun: boolean,
 ): Record<string, string> {
-  const pure = (names: readonly string[]): Record<string, string> =>
-    Object.fromEntries(names.map((name) => [name, '1']));
-  const declared = Object.entries(setting.symbols).flatMap(([name, { unit }]) => {
-    const isComputed =
-      setting.rules[name]?.kind === 'formula' ||
-      (!setting.data && Object.hasOwn(setting.definitions, name) && setting.definitions[name].kind !== 'recurrence');
-    return unit === undefined && isComputed ? [] : [[name, unit ?? '1']];
-  });
+  const units = new Map<string, string>();
   const symbols = used.map(({ symbol }) => symbol);
-  const all = [
-    ...symbols,
-    ...conditions.flatMap(freeSymbols),
-    ...parameterNames(setting),
-    ...setting.constants,
-    ...measures.map(({ symbol }) => symbol),
-  ];
-  return {
-    ...(isObserved &&
-      pure([
-        ...undescribed(setting, [...symbols, ...parameterNames(setting)], measures),
-        ...(setting.data?.sizes ?? []),
-      ])),
-    ...(isLongRun &&
-      Object.fromEntries(Object.entries(longRunSymbols(used)).map(([name, { unit = '1' }]) => [name, unit]))),
-    ...Object.fromEntries(declared),
-    // The user's own function maps numbers to a number.
-    // The units of a system are not checked.
-    ...((setting.ownFunction || setting.system) && pure(all)),
-  };
+  if (hasOwnQuantities) {
+    const undeclared = symbolsWithoutUnit(setting, [...symbols, ...parameterNames(setting)], measures);
+    for (const name of [...undeclared, ...(setting.data?.sizes ?? [])]) units.set(name, '1');
+  }
+  if (isLongRun) for (const [name, { unit = '1' }] of Object.entries(longRunSymbols(used))) units.set(name, unit);
+  for (const [name, { unit }] of Object.entries(setting.symbols))
+    if (unit !== undefined || !isDefinedByFormula(setting, name)) units.set(name, unit ?? '1');
+  // The user's own function maps numbers to a number, and the units of a system are not checked.
+  if (setting.ownFunction || setting.system) {
+    const allSymbols = [
+      ...symbols,
+      ...conditions.flatMap(freeSymbols),
+      ...parameterNames(setting),
+      ...setting.constants,
+      ...measures.map(({ symbol }) => symbol),
+    ];
+    for (const name of allSymbols) units.set(name, '1');
+  }
+  return Object.fromEntries(units);
+}
+
+function isDefinedByFormula({ rules, data, definitions }: Setting, name: string): boolean {
+  if (rules[name]?.kind === 'formula') return true;
+  return !data && Object.hasOwn(definitions, name) && definitions[name].kind !== 'recurrence';
 }
 
 /** Returns the symbols that are neither standard nor declared with a unit. */
-function undescribed(setting: Setting, symbols: readonly string[], measures: readonly Measure[]): string[] {
+function symbolsWithoutUnit(setting: Setting, symbols: readonly string[], measures: readonly Measure[]): string[] {
   const units = Object.values(setting.symbols).flatMap(({ unit }) => unit ?? []);
-  // A computation without a problem and without units is about pure numbers, whatever they are called.
-  const isPure =
+  // A computation without a problem and without units is about dimensionless numbers, whatever they are called.
+  const isDimensionless =
     !setting.spec.assumes &&
     (setting.data ? units.every((unit) => unit === '1') : setting.spec.computation && units.length === 0);
   const allowedNames = [
-    ...Object.keys({ ...(isPure ? {} : standardSymbols), ...setting.symbols }),
+    ...Object.keys({ ...(isDimensionless ? {} : standardSymbols), ...setting.symbols }),
     ...setting.constants,
     ...measures.map(({ symbol }) => symbol),
   ];

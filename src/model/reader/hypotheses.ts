@@ -19,16 +19,18 @@ export interface Setting extends Names {
   readonly spec: CompleteSpec;
   /** The wider ranges for which it is claimed. */
   readonly hypotheses: Rules;
+  /** The parsed range or formula of each parameter, by its symbol. */
   readonly rules: Theorem['parameters'];
 }
 
 /** @throws {@link BoundlabError} if a hypothesis has no meaning, or no test could satisfy it. */
 export function checkHypotheses(names: Names): Setting {
   const { definition, run, data, ownFunction, at } = names;
-  const ofFunction = ownFunction ? [...ownFunction.instanceNames, 'x0', 'd'] : [];
+  // These are drawn with the theorem's own function, as part of the problem instance.
+  const functionParameters = ownFunction ? [...ownFunction.instanceNames, 'x0', 'd'] : [];
   const numbers = new NumericalHypotheses(definition, {
     ...names,
-    ofInstance: data?.names ?? ofFunction,
+    ofInstance: data?.names ?? functionParameters,
     constants: names.assumedConstants,
   });
   const hypotheses = numbers.ranges;
@@ -39,7 +41,7 @@ export function checkHypotheses(names: Names): Setting {
   const runs = run && runFormulas(run, runLimits(names, numbers));
   const subject = runs ?? names.subject;
   const rules = Object.entries(data?.rules ?? tested)
-    .filter(([name]) => name !== 'T' && !ofFunction.includes(name))
+    .filter(([name]) => name !== 'T' && !functionParameters.includes(name))
     .map(([name, range]) => {
       const where = at(`parameters.${name}`);
       const rule = readRule(subject, range, where);
@@ -52,16 +54,17 @@ export function checkHypotheses(names: Names): Setting {
   return { ...names, subject, runs, numbers, spec, hypotheses, rules: Object.fromEntries(rules) };
 }
 
+/** Collects the consequences of the hypotheses that the conversion of claims needs: the horizons, and known signs. */
 function runLimits(names: Names, numbers: NumericalHypotheses): RunLimits {
   const { ranges } = numbers;
   const positive = new Set([
     ...names.assumes.flatMap(({ symbols }) => symbols).map(userName),
     ...Object.keys(ranges).filter((name) => name !== 'T' && isPositive(ranges[name], names.at(`parameters.${name}`))),
   ]);
-  const [least, most] = parseHorizons(ranges.T ?? '1..inf', names.at('parameters.T'));
+  const [minHorizon, maxHorizon] = parseHorizons(ranges.T ?? '1..inf', names.at('parameters.T'));
   return {
-    hasFixedHorizon: least > 1 || most < Infinity || numbers.usesHorizon,
-    leastHorizon: least,
+    hasFixedHorizon: minHorizon > 1 || maxHorizon < Infinity || numbers.usesHorizon,
+    leastHorizon: minHorizon,
     signs: { convex: convexFunctions(names.assumes, names.functions, positive), positive },
     families: numbers.families,
   };
@@ -79,14 +82,14 @@ export const parameterNames = ({ rules }: Setting): string[] => [...Object.keys(
  * The horizon of claims about one step, which fail early if at all. All histories of a coin flip in each iteration can be
  * enumerated.
  */
-const HORIZON_OF_STEPS = 6;
+const ONE_STEP_CLAIM_HORIZON = 6;
 
-/** @param isOfSteps - Whether the claims have conditional expectations. */
-export function testedHorizons(setting: Setting, isOfSteps = false): [number, number] {
+/** @param isAboutOneStep - Whether the claims have conditional expectations. */
+export function testedHorizons(setting: Setting, isAboutOneStep = false): [number, number] {
   const [low, high] = parseHorizons(
     setting.spec.parameters?.T ?? setting.hypotheses.T ?? '1..inf',
     setting.at('parameters.T'),
   );
-  const usual = isOfSteps ? HORIZON_OF_STEPS : DEFAULT_HORIZON;
-  return [low, Number.isFinite(high) ? high : Math.max(usual, 2 * low)];
+  const defaultHorizon = isAboutOneStep ? ONE_STEP_CLAIM_HORIZON : DEFAULT_HORIZON;
+  return [low, Number.isFinite(high) ? high : Math.max(defaultHorizon, 2 * low)];
 }

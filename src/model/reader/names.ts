@@ -7,7 +7,7 @@ import type { Expr, Notation } from '../../language/ir/nodes.js';
 import { symbolFor, userName } from '../../language/ir/symbols.js';
 import { type SymbolInfo, symbolInfoOf } from '../../language/ir/symbolTable.js';
 import { ruleOf } from '../definitions/parameterRules.js';
-import { distinctRequirements, type Requirement, requirement } from '../problems/assumption.js';
+import { BUILT_IN_TARGETS, distinctRequirements, type Requirement, requirement } from '../problems/assumption.js';
 import { compositeFunctions } from './compositeFunctions.js';
 import { OwnFunction } from './customFunction.js';
 import { expectDeclarable } from './declarations.js';
@@ -39,8 +39,11 @@ export interface Names {
   /** These two are set if the theorem is about a method. `runs` is then the subject. */
   readonly run?: Run;
   readonly runs?: RunFormulas;
+  /** Set if the theorem has neither a method nor a computation, and is about numbers, vectors or matrices. */
   readonly data?: GivenData;
+  /** Set if the method is a system of indexed equations. */
   readonly system?: IndexedSystem;
+  /** Set if the theorem gives its objective as a formula. */
   readonly ownFunction?: OwnFunction;
   readonly notation: Notation;
   readonly symbols: Readonly<Record<string, SymbolInfo>>;
@@ -78,17 +81,15 @@ function declareFalseClaim(text: string, entry: FalseClaimSpec | FalseClaimSpec[
   return { text, spec, assumes: parseAssumptions(spec.assumes) };
 }
 
+/** Replaces the ranges for which the theorem is claimed (`hypotheses`) by those that tests draw from. */
 export function withTestedRanges(
   spec: CompleteSpec,
   hypotheses: Rules,
   given: Rules | undefined,
   at: FieldName,
 ): CompleteSpec {
-  const testRanges = withDefaultRanges(
-    hypotheses,
-    given,
-    (spec.method ?? spec.system ?? spec.computation) !== undefined,
-  );
+  const isSimulated = (spec.method ?? spec.system ?? spec.computation) !== undefined;
+  const testRanges = withDefaultRanges(hypotheses, given, isSimulated);
   return { ...spec, parameters: testedRules(hypotheses, testRanges ?? {}, at), testRanges };
 }
 
@@ -99,27 +100,18 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
   const { method, computation, where = {}, parameters = {} } = spec;
   const assumes = parseAssumptions(spec.assumes);
   const functions = compositeFunctions(where, assumes, at);
-  const entries = Object.entries(where).filter(([name]) => !(name.split('(')[0] in functions));
-  const isOfFunction = (name: string): boolean =>
-    method !== undefined && (FUNCTION_FIELDS as readonly string[]).includes(name);
-  const definitions = Object.fromEntries(entries.filter(([name]) => !isOfFunction(name)));
-  const fields = Object.fromEntries(entries.filter(([name]) => isOfFunction(name)));
-  const formulas = Object.fromEntries(Object.entries(definitions).filter(([, { kind }]) => kind !== 'recurrence'));
-  const hasOwnFunction = method !== undefined && (fields['f(x)'] !== undefined || parameters.x0 !== undefined);
-  const ownFunction = hasOwnFunction
-    ? new OwnFunction({ fields, where: formulas, parameters, hypotheses, assumes }, at)
-    : undefined;
+  const { definitions, ownFunction } = splitDefinitions(spec, { functions, hypotheses, assumes }, at);
 
   const claims = spec.parsedClaims.map(declareClaim);
   const falseClaims = Object.entries(spec.falseClaims ?? {}).map(([text, entry]) => declareFalseClaim(text, entry));
   const assumedByClaims = [...claims, ...falseClaims].flatMap((claim) => claim.assumes);
   const assumed = [...assumes, ...assumedByClaims];
-  const stated = constantsIn(assumed);
+  const statedConstants = constantsIn(assumed);
   const symbolOf = (name: string): string => {
-    if (spec.system) return symbolIn(spec.system, name, stated);
+    if (spec.system) return symbolIn(spec.system, name, statedConstants);
     const isParameter = !ownFunction && Object.hasOwn(parameters, name);
     const isOfRun = method !== undefined && (isParameter || ownValue(definitions, name)?.kind === 'recurrence');
-    return isOfRun || stated.includes(symbolFor(name)) ? symbolFor(name) : name;
+    return isOfRun || statedConstants.includes(symbolFor(name)) ? symbolFor(name) : name;
   };
   const symbols = Object.fromEntries(
     Object.entries(spec.symbols ?? {}).map(([name, text]) => [symbolOf(name), symbolInfoOf(text)]),
@@ -139,15 +131,36 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
 
   const run = method && declareRun(runSpecOf(spec, assumed, names));
   const runs = run && runFormulas(run);
-  const system = spec.system && declareSystem(spec.system, spec, stated, at);
+  const system = spec.system && declareSystem(spec.system, spec, statedConstants, at);
   const data = method || system || computation ? undefined : new GivenData({ parameters, where: definitions }, at);
-  const subject = runs ?? system ?? data ?? computationSubject(definitions, Object.keys(parameters), stated, at);
+  const subject =
+    runs ?? system ?? data ?? computationSubject(definitions, Object.keys(parameters), statedConstants, at);
   const assumptions = distinctRequirements([...assumes, ...(run?.assumptions ?? [])]);
   const assumedConstants = [...new Set(constantsIn([...assumptions, ...assumed]))];
-  expectDeclarable({ ...spec, where: definitions }, [...assumptions, ...assumed], hasOwnFunction, at);
+  expectDeclarable({ ...spec, where: definitions }, [...assumptions, ...assumed], ownFunction !== undefined, at);
   const constants = [...(data?.names ?? ownFunction?.constants ?? ['D', 'Delta']), ...assumedConstants];
   const notation = run?.notation ?? spec.system?.notation ?? DEFAULT_NOTATION;
   return { ...names, subject, run, runs, data, system, notation, assumptions, assumedConstants, constants };
+}
+
+/** Separates the entries of `where` that give the objective, such as 'f(x)' and 'x*', from the other definitions. */
+function splitDefinitions(
+  { method, where = {}, parameters = {} }: CompleteSpec,
+  { functions, hypotheses, assumes }: Pick<Names, 'functions' | 'assumes'> & { hypotheses: Rules },
+  at: FieldName,
+): Pick<Names, 'definitions' | 'ownFunction'> {
+  // The key of a function is its signature, such as 'p(x)'.
+  const entries = Object.entries(where).filter(([name]) => !(name.split('(')[0] in functions));
+  const describesObjective = (name: string): boolean =>
+    method !== undefined && (FUNCTION_FIELDS as readonly string[]).includes(name);
+  const definitions = Object.fromEntries(entries.filter(([name]) => !describesObjective(name)));
+  const fields = Object.fromEntries(entries.filter(([name]) => describesObjective(name)));
+  const formulas = Object.fromEntries(Object.entries(definitions).filter(([, { kind }]) => kind !== 'recurrence'));
+  const hasOwnFunction = method !== undefined && (fields['f(x)'] !== undefined || parameters.x0 !== undefined);
+  const ownFunction = hasOwnFunction
+    ? new OwnFunction({ fields, where: formulas, parameters, hypotheses, assumes }, at)
+    : undefined;
+  return { definitions, ownFunction };
 }
 
 /** @param constants - The symbols of the constants of the assumptions. */
@@ -167,6 +180,8 @@ function runSpecOf(
   requirements: readonly Requirement[],
   names: Pick<Names, 'definitions' | 'functions' | 'symbols' | 'ownFunction' | 'at'>,
 ): RunSpec {
+  const targets = requirements.map(({ target }) => target);
+  const functions = [...new Set([...targets, ...Object.keys(names.functions)])];
   const isComposite = requirements.some(({ property }) => property === 'composite' || property === 'splittable');
   return {
     method: spec.method!,
@@ -177,9 +192,7 @@ function runSpecOf(
     parameters: Object.keys(spec.parameters ?? {}),
     where: names.definitions,
     constants: constantsIn(requirements),
-    functions: [...new Set([...requirements.map(({ target }) => target), ...Object.keys(names.functions)])].filter(
-      (name) => !['', 'each', 'set', 'f'].includes(name),
-    ),
+    functions: functions.filter((name) => !BUILT_IN_TARGETS.includes(name)),
     symbols: names.symbols,
     measures: spec.measures,
     ownFunction: names.ownFunction,

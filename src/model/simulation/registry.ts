@@ -36,13 +36,13 @@ export interface Library {
 }
 
 /** Memoizes a function for each library of assumptions. */
-function memoize<K extends object, V>(look: (library: Library, key: K, where: string) => V) {
+function memoize<K extends object, V>(compute: (library: Library, key: K, where: string) => V) {
   const cache = new WeakMap<Library['assumptions'], WeakMap<K, V>>();
   return (library: Library, key: K, where = ''): V => {
     const { assumptions } = library;
     const found = cache.get(assumptions) ?? new WeakMap<K, V>();
     cache.set(assumptions, found);
-    if (!found.has(key)) found.set(key, look(library, key, where));
+    if (!found.has(key)) found.set(key, compute(library, key, where));
     return found.get(key)!;
   };
 }
@@ -74,14 +74,18 @@ export function lookUpAssumption(library: Library, { property }: Requirement, wh
   return found;
 }
 
+/** Returns the name of an assumption with its constants, such as 'smooth(L)'. */
+function signature(name: string, { constants = [] }: Assumption): string {
+  const symbols = constants.map(({ symbol }) => symbol);
+  return symbols.length > 0 ? `${name}(${symbols.join(', ')})` : name;
+}
+
 /** Names the assumptions with a similar name, or else those whose definition has all words of the unknown name. */
 function unknownAssumptionAdvice({ assumptions }: Library, property: string): string {
   const terms = property.toLowerCase().split('-');
   const described = Object.entries(assumptions)
     .filter(([, { definition }]) => terms.every((term) => definition.toLowerCase().split(/\W+/).includes(term)))
-    .map(([name, { constants = [] }]) =>
-      constants.length > 0 ? `${name}(${constants.map(({ symbol }) => symbol).join(', ')})` : name,
-    );
+    .map(([name, assumption]) => signature(name, assumption));
   const related = described.length > 0 ? `It occurs in the definition of ${listed(described)}. ` : '';
   return (
     `${didYouMean(property, Object.keys(assumptions)) || related}\`boundlab builtins assumptions\` lists all. ` +
@@ -89,8 +93,8 @@ function unknownAssumptionAdvice({ assumptions }: Library, property: string): st
   );
 }
 
-type Assuming = Pick<Theorem, 'assumptions' | 'claims'>;
-type Needed = { readonly requirement: Requirement; readonly assumption: Assumption };
+type WithAssumptions = Pick<Theorem, 'assumptions' | 'claims'>;
+type ResolvedAssumption = { readonly requirement: Requirement; readonly assumption: Assumption };
 
 /**
  * Looks up the assumptions of a theorem. `all` includes those of single claims.
@@ -99,19 +103,25 @@ type Needed = { readonly requirement: Requirement; readonly assumption: Assumpti
  */
 export function requirementsOf(
   library: Library,
-  theorem: Assuming,
+  theorem: WithAssumptions,
   where: string,
   which: 'theorem' | 'all' = 'theorem',
-): readonly Needed[] {
-  return (which === 'all' ? allNeeded : needed)(library, theorem, where);
+): readonly ResolvedAssumption[] {
+  return (which === 'all' ? resolveWithClaims : resolveForTheorem)(library, theorem, where);
 }
 
-const needed = memoize((library, { assumptions }: Assuming, where) => lookUpAll(library, assumptions, where));
-const allNeeded = memoize((library, { assumptions, claims }: Assuming, where) =>
+const resolveForTheorem = memoize((library, { assumptions }: WithAssumptions, where) =>
+  lookUpAll(library, assumptions, where),
+);
+const resolveWithClaims = memoize((library, { assumptions, claims }: WithAssumptions, where) =>
   lookUpAll(library, [...assumptions, ...claims.flatMap(({ assumes }) => assumes)], where),
 );
 
-function lookUpAll(library: Library, requirements: readonly Requirement[], where: string): readonly Needed[] {
+function lookUpAll(
+  library: Library,
+  requirements: readonly Requirement[],
+  where: string,
+): readonly ResolvedAssumption[] {
   const all = distinctRequirements(requirements).map((requirement) => {
     const assumption = lookUpAssumption(library, requirement, where);
     const constants = assumption.constants ?? [];
@@ -119,7 +129,7 @@ function lookUpAll(library: Library, requirements: readonly Requirement[], where
       throw new DefinitionError({
         where,
         problem: `"${requirement.text}" has too many constants`,
-        advice: `Write ${requirement.property}${constants.length > 0 ? `(${constants.map((c) => c.symbol).join(', ')})` : ''}.`,
+        advice: `Write ${signature(requirement.property, assumption)}.`,
       });
     return { requirement, assumption };
   });
@@ -132,8 +142,9 @@ function lookUpAll(library: Library, requirements: readonly Requirement[], where
 /** All facts that follow from the certified ones. */
 export function allFacts(library: Library, facts: Facts): Facts {
   const direction = (fact: string): 'upper' | 'lower' | undefined => {
-    const is = library.assumptions[fact.split('@')[0]]?.constants?.[0]?.is;
-    return is === 'exact' ? undefined : is;
+    const [property] = fact.split('@');
+    const firstConstant = library.assumptions[property]?.constants?.[0];
+    return firstConstant?.is === 'exact' ? undefined : firstConstant?.is;
   };
   return closure(facts, rules(library), direction);
 }
@@ -145,22 +156,25 @@ export function allFacts(library: Library, facts: Facts): Facts {
  */
 export function candidates(
   library: Library,
-  theorem: Assuming & Pick<Theorem, 'method' | 'problem' | 'system'>,
+  theorem: WithAssumptions & Pick<Theorem, 'method' | 'problem' | 'system'>,
   where: string,
   which: 'ordinary' | 'all' | 'supplements' = 'ordinary',
 ): { axis: Axis; scenarios: [string, Scenario][] }[] {
-  const needs = new Map<Axis, string[]>();
-  if (theorem.system?.hasObjective ?? theorem.method ?? theorem.problem) needs.set('objective', []);
-  for (const { requirement, assumption } of requirementsOf(library, theorem, where))
-    needs.set(assumption.axis, [...(needs.get(assumption.axis) ?? []), requirement.fact]);
+  const factsByAxis = new Map<Axis, string[]>();
+  if (theorem.system?.hasObjective ?? theorem.method ?? theorem.problem) factsByAxis.set('objective', []);
+  for (const { requirement, assumption } of requirementsOf(library, theorem, where)) {
+    const facts = factsByAxis.get(assumption.axis) ?? [];
+    factsByAxis.set(assumption.axis, [...facts, requirement.fact]);
+  }
   const { problem } = theorem;
-  return [...needs].map(([axis, facts]) => {
-    const all = Object.entries(axis === 'objective' && problem ? ownScenario(problem) : library.scenarios).filter(
+  return [...factsByAxis].map(([axis, facts]) => {
+    const available = axis === 'objective' && problem ? ownScenario(problem) : library.scenarios;
+    const all = Object.entries(available).filter(
       ([, scenario]) =>
         scenario.axis === axis &&
         satisfiesAll(library, scenario, facts) &&
         isRelevant(library, scenario, facts) &&
-        !isForeign(library, scenario, facts, needs.get('noise')),
+        !isForeign(library, scenario, facts, factsByAxis.get('noise')),
     );
     if (which === 'all') return { axis, scenarios: all };
     const ordinary = all.filter(([, { demoOnly }]) => !demoOnly);
@@ -170,13 +184,8 @@ export function candidates(
       scenario.supplements?.split(' ').some((fact) => assumed.has(fact)),
     );
     if (which === 'supplements') return { axis, scenarios: supplements };
-    const isTooSpecial =
-      ordinary.length === 0 ||
-      sharedProperty(
-        library,
-        facts,
-        ordinary.map(([, scenario]) => scenario),
-      );
+    const ordinaryScenarios = ordinary.map(([, scenario]) => scenario);
+    const isTooSpecial = ordinary.length === 0 || sharedProperty(library, facts, ordinaryScenarios);
     return { axis, scenarios: isTooSpecial ? [...ordinary, ...supplements] : ordinary };
   });
 }
@@ -193,13 +202,13 @@ export function sharedProperty(library: Library, assumed: readonly string[], sce
 
 const ownScenario = (problem: Scenario): Library['scenarios'] => ({ [problem.title]: problem });
 
-const joined = new WeakMap<Library, WeakMap<Scenario, Library>>();
+const extendedLibraries = new WeakMap<Library, WeakMap<Scenario, Library>>();
 
 /** Adds the theorem's own function, if it has one, to the scenarios of a library. */
 export function libraryFor({ problem }: TheoremStatement, library: Library): Library {
   if (!problem || library.scenarios[problem.title] === problem) return library;
-  const cache = joined.get(library) ?? new WeakMap<Scenario, Library>();
-  joined.set(library, cache);
+  const cache = extendedLibraries.get(library) ?? new WeakMap<Scenario, Library>();
+  extendedLibraries.set(library, cache);
   let found = cache.get(problem);
   if (!found) {
     found = { ...library, scenarios: extensionOf(library.scenarios) };
@@ -229,17 +238,21 @@ const ALLOWS_CONSTRAINTS = [
 /** Bounds on stochastic gradients, which need a bound on the gradient over the feasible set. */
 export const GRADIENT_LENGTHS = ['bounded-second-moment', 'surely-bounded-gradient'];
 
-/** Whether an objective is outside the theorem although it has every assumed fact. */
+/**
+ * Tests whether an objective is outside the theorem although it has every assumed fact: its gradient is too large for
+ * the assumed noise, or it has a constraint or penalty that the theorem does not mention.
+ */
 export function isForeign(
   library: Library,
   scenario: Scenario,
   assumed: readonly string[],
-  ofNoise: readonly string[] = [],
+  noiseFacts: readonly string[] = [],
 ): boolean {
   if (scenario.axis !== 'objective') return false;
   const names = factNames(library, scenario);
   // Stochastic gradients are bounded only where the gradient is.
-  const needsBoundedGradient = [...ofNoise, ...ofNoise.flatMap(premisesOf).flat()].some((fact) =>
+  const noisePremises = noiseFacts.flatMap(premisesOf).flat();
+  const needsBoundedGradient = [...noiseFacts, ...noisePremises].some((fact) =>
     [...GRADIENT_LENGTHS, 'bounded-moment'].includes(fact),
   );
   if (needsBoundedGradient && !names.has('lipschitz@set')) return true;
@@ -271,7 +284,6 @@ export function scenarioNamed(library: Library, name: string, where: string): Sc
     throw new DefinitionError({
       where,
       problem: `unknown scenario "${name}"`,
-
       advice: suggestKnown(name, Object.keys(library.scenarios)),
     });
   return found;

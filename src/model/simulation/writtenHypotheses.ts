@@ -4,6 +4,9 @@
  * They are certified if the hypothesis follows from the problem's properties (`problems/conditions/certificates.ts`).
  * If no property implies it, they are estimated at random points, and a failing test is then no counterexample.
  * An upper bound on the Hessian is certified on quadratics, and estimated on other problems.
+ *
+ * For a hypothesis `c*A <= c_1*B_1 + c_2*B_2 + ...`, a certificate gives `factors` r_j with `A <= r_1*B_1 + r_2*B_2 + ...`.
+ * The constants in the coefficients are then chosen so that c_j >= c*r_j.
  */
 
 import { UnsupportedError } from '../../common/errors.js';
@@ -40,9 +43,9 @@ const certificatesFor = ({ property, target }: Requirement): readonly Certificat
   isCondition(property) && !target ? certificatesOf(property).certificates : [];
 
 /** Tests for an inequality in values and gradients of the objective, its components and its noise, without a certificate. */
-function isEstimated(need: Requirement): boolean {
-  if (!isCondition(need.property) || need.target || certificatesFor(need).length > 0) return false;
-  const [condition] = conditionAssumption(need.property).holds!;
+function isEstimated(hypothesis: Requirement): boolean {
+  if (!isCondition(hypothesis.property) || hypothesis.target || certificatesFor(hypothesis).length > 0) return false;
+  const [condition] = conditionAssumption(hypothesis.property).holds!;
   const calls = oraclesIn(condition);
   return (
     isApply(condition.holds, '<=', '>=') &&
@@ -63,14 +66,16 @@ function isEstimated(need: Requirement): boolean {
  */
 export const premisesOf = memoizeByText((fact): readonly (readonly string[])[] => {
   if (!isWrittenOut(fact)) return [];
-  const need = requirement(fact);
-  if (!isEstimated(need)) return certificatesFor(need).map(({ needs }) => needs);
+  const hypothesis = requirement(fact);
+  if (!isEstimated(hypothesis)) return certificatesFor(hypothesis).map(({ needs }) => needs);
   const { axis, holds } = conditionAssumption(fact);
-  const needs = oraclesIn(holds![0]).flatMap(({ query, indexCount }) => [
-    ...(indexCount > 0 ? ['finite-sum'] : []),
-    ...(query === 'minimizer' ? ['minimizer'] : query === 'minimum' ? ['bounded-below'] : []),
-  ]);
-  return [axis === 'objective' ? needs : []];
+  const premises: string[] = [];
+  for (const { query, indexCount } of oraclesIn(holds![0])) {
+    if (indexCount > 0) premises.push('finite-sum');
+    if (query === 'minimizer') premises.push('minimizer');
+    if (query === 'minimum') premises.push('bounded-below');
+  }
+  return [axis === 'objective' ? premises : []];
 });
 
 /** Tests whether a fact is a written-out hypothesis under which a function with a minimizer is convex. */
@@ -81,10 +86,10 @@ export const makesConvex = (fact: string): boolean => isWrittenOut(fact) && isCo
  * changes its sign at 1.
  */
 export const hasMonotoneConstants = memoizeByText((fact): boolean => {
-  const isOfConstants = (part: Expr): boolean =>
+  const isCoefficient = (part: Expr): boolean =>
     references(part).some(({ variable }) => variable.role === 'parameter') &&
     !contains(part, (inner) => inner.op === 'oracle' || !isScalar(inner));
-  const mayChangeSign = (part: Expr): boolean => isApply(part, 'subtract', 'negate', 'log') && isOfConstants(part);
+  const mayChangeSign = (part: Expr): boolean => isApply(part, 'subtract', 'negate', 'log') && isCoefficient(part);
   return !isWrittenOut(fact) || !contains(conditionAssumption(fact).holds![0].holds, mayChangeSign);
 });
 
@@ -106,8 +111,10 @@ export function estimatedHypothesis(
   { assumptions, claims, problem }: Theorem,
   known?: () => KnownProblem,
 ): Requirement | undefined {
-  const needs = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
-  return needs.find((need) => isEstimated(need) && !(known && curvatureCertificate(need, known())));
+  const hypotheses = problem ? [] : [...assumptions, ...claims.flatMap(({ assumes }) => assumes)];
+  return hypotheses.find(
+    (hypothesis) => isEstimated(hypothesis) && !(known && curvatureCertificate(hypothesis, known())),
+  );
 }
 
 /**
@@ -116,48 +123,52 @@ export function estimatedHypothesis(
  * @param seed - Determines the constants that the hypothesis leaves free, and the choice between certificates.
  */
 export function computeHypothesis(
-  need: Requirement,
+  hypothesis: Requirement,
   setup: ProblemSetup,
   facts: Facts,
   seed: string,
 ): readonly number[] | undefined {
   const { objective: problem, noise } = setup;
-  const { constants = [] } = conditionAssumption(need.property);
+  const { constants = [] } = conditionAssumption(hypothesis.property);
   if (!problem?.objective) return undefined;
   const random = stream('hypothesis', seed);
+  // Free constants are log-uniform in [1e-3, 10].
   const drawn = Object.fromEntries(constants.map(({ symbol }) => [symbol, pow(10, 1 - 4 * random.uniform())]));
   const directions = new Map(constants.map(({ symbol, is }) => [symbol, is]));
   const inOrder = (values: Values | undefined) => values && constants.map(({ symbol }) => values[symbol]);
   const hasAll = (needs: readonly string[]): boolean => needs.every((fact) => fact in facts);
   const sizes = { d: problem.dim, n: problem.components?.length ?? Number.NaN };
-  if (isEstimated(need)) {
-    const certificate = curvatureCertificate(need, { setup, facts });
-    if (certificate) return inOrder(solve(certificate.bound, certificate.factors, { ...sizes, ...drawn }, directions));
-    return premisesOf(need.fact).some(hasAll) ? inOrder(estimate(need.property, setup, drawn, directions)) : undefined;
+  if (isEstimated(hypothesis)) {
+    const certificate = curvatureCertificate(hypothesis, { setup, facts });
+    if (certificate)
+      return inOrder(solveForConstants(certificate.bound, certificate.factors, { ...sizes, ...drawn }, directions));
+    if (!premisesOf(hypothesis.fact).some(hasAll)) return undefined;
+    return inOrder(estimateConstants(hypothesis.property, setup, drawn, directions));
   }
   const known: KnownValues = { facts, constants: { ...problem.constants, ...noise?.constants, ...sizes } };
-  const choices = certificatesFor(need)
+  const choices = certificatesFor(hypothesis)
     .filter(({ needs }) => hasAll(needs))
     .map(({ factors }) => factors(known))
     .filter((factors) => factors.every((factor) => factor >= 0 && factor < Infinity));
   // Keep the certificates that no other one improves in every term.
-  const isBetter = (a: number[], b: number[]): boolean => a.every((x, j) => x <= b[j]) && a.some((x, j) => x < b[j]);
-  const best = choices.filter((factors) => !choices.some((other) => isBetter(other, factors)));
-  if (best.length === 0) return undefined;
-  const { bound } = certificatesOf(need.property);
-  return inOrder(solve(bound!, best[random.index(best.length)], { ...sizes, ...drawn }, directions));
+  const dominates = (a: number[], b: number[]): boolean => a.every((x, j) => x <= b[j]) && a.some((x, j) => x < b[j]);
+  const paretoOptimal = choices.filter((factors) => !choices.some((other) => dominates(other, factors)));
+  if (paretoOptimal.length === 0) return undefined;
+  const { bound } = certificatesOf(hypothesis.property);
+  const factors = paretoOptimal[random.index(paretoOptimal.length)];
+  return inOrder(solveForConstants(bound!, factors, { ...sizes, ...drawn }, directions));
 }
 
 /** Chooses one constant of each term so that its coefficient reaches the certified factor. The others keep their drawn values. */
-function solve(
+function solveForConstants(
   { lesser, greater }: SizeBound,
   factors: readonly number[],
   values: Values,
   directions: ReadonlyMap<string, BoundDirection>,
 ): Values | undefined {
-  const suffices = (j: number, at: Values): boolean => {
-    const scale = evaluate(lesser.coefficient, at);
-    const coefficient = evaluate(greater[j].coefficient, at);
+  const suffices = (j: number, trial: Values): boolean => {
+    const scale = evaluate(lesser.coefficient, trial);
+    const coefficient = evaluate(greater[j].coefficient, trial);
     return scale > 0 && coefficient < Infinity && coefficient >= CERTIFIED_MARGIN * scale * factors[j];
   };
   const solved = new Set<string>();
@@ -166,9 +177,9 @@ function solve(
       .flatMap(({ coefficient }) => freeSymbols(coefficient))
       .filter((symbol) => directions.has(symbol) && directions.get(symbol) !== 'exact');
     const symbol = symbols.find((symbol) => !solved.has(symbol)) ?? symbols[0];
-    const isFree = factors[j] === 0 || solved.has(symbol);
-    if (symbol === undefined || (isFree && suffices(j, values))) continue;
-    values[symbol] = tightest(directions.get(symbol)!, EXACT_SEARCH, (value) =>
+    const mayKeepValue = factors[j] === 0 || solved.has(symbol);
+    if (symbol === undefined || (mayKeepValue && suffices(j, values))) continue;
+    values[symbol] = tightestConstant(directions.get(symbol)!, FINE_BISECTION, (value) =>
       suffices(j, { ...values, [symbol]: value }),
     );
     solved.add(symbol);
@@ -182,12 +193,17 @@ interface Bisection {
   readonly steps: number;
 }
 
-const EXACT_SEARCH: Bisection = { exponent: 250, steps: 56 };
-const ROUGH_SEARCH: Bisection = { exponent: 40, steps: 10 };
+const FINE_BISECTION: Bisection = { exponent: 250, steps: 56 };
+const COARSE_BISECTION: Bisection = { exponent: 40, steps: 10 };
 
 /** Returns the smallest upper bound or the largest lower bound that passes a test. It is the loosest one if none passes. */
-function tightest(is: BoundDirection, { exponent, steps }: Bisection, passes: (value: number) => boolean): number {
-  let [loose, tight] = is === 'upper' ? [exponent, -exponent] : [-exponent, exponent];
+function tightestConstant(
+  direction: BoundDirection,
+  { exponent, steps }: Bisection,
+  passes: (value: number) => boolean,
+): number {
+  let loose = direction === 'upper' ? exponent : -exponent;
+  let tight = -loose;
   for (let step = 0; step < steps; step++) {
     const middle = (loose + tight) / 2;
     if (passes(pow(2, middle))) loose = middle;
@@ -200,10 +216,10 @@ function tightest(is: BoundDirection, { exponent, steps }: Bisection, passes: (v
 const OTHER_SCALES = [1e-2, 1e2];
 
 /** In more dimensions, or with more components, random points come nowhere near the worst ones. */
-const LARGEST_ESTIMATED = 8;
+const MAX_ESTIMATED_SIZE = 8;
 
 /** Estimates the first constant that can be loosened, from points near the initial point and the minimizer. */
-function estimate(
+function estimateConstants(
   text: string,
   setup: ProblemSetup,
   values: Values,
@@ -211,24 +227,24 @@ function estimate(
 ): Values | undefined {
   const [condition] = conditionAssumption(text).holds!;
   const problem = setup.objective!;
-  if (problem.dim > LARGEST_ESTIMATED || (problem.components?.length ?? 0) > LARGEST_ESTIMATED) return undefined;
-  const passes = (at: Values, scale = 1): boolean => {
+  if (problem.dim > MAX_ESTIMATED_SIZE || (problem.components?.length ?? 0) > MAX_ESTIMATED_SIZE) return undefined;
+  const passes = (trial: Values, scale = 1): boolean => {
     const center = (i: number): number => problem.minimizer?.[i] ?? 0;
     const start = problem.start.map((entry, i) => center(i) + scale * (entry - center(i)));
     const scaled = { ...setup, objective: { ...problem, start } };
     try {
-      return findViolation(condition, at, scaled, stream('estimate'), '') === undefined;
+      return findViolation(condition, trial, scaled, stream('estimate'), '') === undefined;
     } catch (error) {
       if (error instanceof UnsupportedError) return false;
       throw error;
     }
   };
-  const [symbol, is] = [...directions].find(([, direction]) => direction !== 'exact') ?? [];
+  const [symbol, direction] = [...directions].find(([, kind]) => kind !== 'exact') ?? [];
   if (symbol) {
-    const found = tightest(is!, ROUGH_SEARCH, (value) => passes({ ...values, [symbol]: value }));
+    const found = tightestConstant(direction!, COARSE_BISECTION, (value) => passes({ ...values, [symbol]: value }));
     // At the end of the range, no value has passed or none has failed.
-    if (Math.abs(Math.log2(found)) > ROUGH_SEARCH.exponent - 1) return undefined;
-    values[symbol] = is === 'upper' ? found * ESTIMATE_MARGIN : found / ESTIMATE_MARGIN;
+    if (Math.abs(Math.log2(found)) > COARSE_BISECTION.exponent - 1) return undefined;
+    values[symbol] = direction === 'upper' ? found * ESTIMATE_MARGIN : found / ESTIMATE_MARGIN;
   }
   const scales = mentions(condition.holds, START) ? [1] : [1, ...OTHER_SCALES];
   return scales.every((scale) => passes(values, scale)) ? values : undefined;

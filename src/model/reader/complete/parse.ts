@@ -17,7 +17,7 @@ import { type Source, wholeSpan } from '../../../language/syntax/source.js';
 import { parseRule } from '../../../language/syntax/statements.js';
 import { tokenize } from '../../../language/syntax/tokenStream.js';
 import type { Method } from '../../definitions/method.js';
-import { isCondition, requirement } from '../../problems/assumption.js';
+import { BUILT_IN_TARGETS, isCondition, requirement } from '../../problems/assumption.js';
 import { canonicalName } from '../declarations.js';
 import { LIBRARY_MEASURES } from '../libraryQuantities.js';
 import type { FieldName } from '../subject.js';
@@ -127,7 +127,7 @@ export function parseTheorem(spec: TheoremSpec<Rules>, at: FieldName): ParsedThe
   ];
   const functions = assumptions
     .flatMap((assumption) => (typeof assumption === 'string' ? requirement(assumption) : assumption).target ?? [])
-    .filter((name) => !['', 'each', 'set', 'f'].includes(name));
+    .filter((name) => !BUILT_IN_TARGETS.includes(name));
   const bounded = boundedSymbols(relations);
 
   const isLemma = !spec.method && !spec.computation && assumed.length > 0;
