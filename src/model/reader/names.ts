@@ -1,5 +1,6 @@
 /** Declares the names that a theorem's formulas may use, and checks its method and its definitions. */
 
+import { DefinitionError } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
 import { FUNCTION_FIELDS } from '../../language/check/objective.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
@@ -66,19 +67,29 @@ export interface Names {
 }
 
 /** Parses a field `assumes` for all later passes. A formula that defines an assumption of the library gets its name. */
-const parseAssumptions = (texts: readonly string[] = []): Requirement[] => texts.map(namedAssumption).map(requirement);
+function parseAssumptions(texts: readonly string[] | undefined, where: string): Requirement[] {
+  try {
+    return (texts ?? []).map(namedAssumption).map(requirement);
+  } catch (error) {
+    throw error instanceof DefinitionError ? new DefinitionError({ ...error, where }) : error;
+  }
+}
 
 const constantsIn = (assumptions: readonly Requirement[]): string[] => assumptions.flatMap(({ symbols }) => symbols);
 
 function declareClaim(claim: ParsedClaim): DeclaredClaim {
   // The only claim of a theorem has no name, and its fields are those of the theorem.
-  const assumes = claim.name === undefined ? [] : parseAssumptions(claim.spec.assumes);
+  const assumes = claim.name === undefined ? [] : parseAssumptions(claim.spec.assumes, `${claim.where}.assumes`);
   return { ...claim, assumes };
 }
 
-function declareFalseClaim(text: string, entry: FalseClaimSpec | FalseClaimSpec['source']): DeclaredFalseClaim {
+function declareFalseClaim(
+  text: string,
+  entry: FalseClaimSpec | FalseClaimSpec['source'],
+  at: FieldName,
+): DeclaredFalseClaim {
   const spec = typeof entry === 'string' ? { source: entry } : entry;
-  return { text, spec, assumes: parseAssumptions(spec.assumes) };
+  return { text, spec, assumes: parseAssumptions(spec.assumes, at(`falseClaims["${text}"].assumes`)) };
 }
 
 /** Replaces the ranges for which the theorem is claimed (`hypotheses`) by those that tests draw from. */
@@ -98,12 +109,12 @@ export function declareNames(definition: CompleteSpec, at: FieldName): Names {
   const hypotheses = definition.parameters ?? {};
   const spec = withTestedRanges(definition, hypotheses, definition.testRanges, at);
   const { method, computation, where = {}, parameters = {} } = spec;
-  const assumes = parseAssumptions(spec.assumes);
+  const assumes = parseAssumptions(spec.assumes, at('assumes'));
   const functions = compositeFunctions(where, assumes, at);
   const { definitions, ownFunction } = splitDefinitions(spec, { functions, hypotheses, assumes }, at);
 
   const claims = spec.parsedClaims.map(declareClaim);
-  const falseClaims = Object.entries(spec.falseClaims ?? {}).map(([text, entry]) => declareFalseClaim(text, entry));
+  const falseClaims = Object.entries(spec.falseClaims ?? {}).map(([text, entry]) => declareFalseClaim(text, entry, at));
   const assumedByClaims = [...claims, ...falseClaims].flatMap((claim) => claim.assumes);
   const assumed = [...assumes, ...assumedByClaims];
   const statedConstants = constantsIn(assumed);

@@ -13,7 +13,7 @@ import type { Measure } from '../definitions/measure.js';
 import type { ParameterRule, Theorem } from '../definitions/theorem.js';
 import { assumptions as library } from '../library/assumptions/index.generated.js';
 import { generalizationGap, uniformStability } from '../library/measures/generalization.js';
-import { conditionAssumption, isCondition, type Requirement, requirement } from '../problems/assumption.js';
+import { conditionAssumption, isCondition, type Requirement } from '../problems/assumption.js';
 import { PROBE, REPLACED } from '../simulation/training.js';
 import type { FieldName } from './subject.js';
 
@@ -102,7 +102,7 @@ function expectAssumptionsOnEachLoss({ assumptions, claims }: Theorem, where: st
   for (const need of [...assumptions, ...claims.flatMap(({ assumes }) => assumes)]) {
     const { text, fact, target } = need;
     const isOfOtherPart = axisOf(need) === 'network' || axisOf(need) === 'compressor';
-    if (target === 'each' || isOfOtherPart || [...OF_POPULATION, ...OF_SAMPLING].includes(fact) || isOfOneLoss(fact))
+    if (target === 'each' || isOfOtherPart || [...OF_POPULATION, ...OF_SAMPLING].includes(fact) || isOfOneLoss(need))
       continue;
     reject(
       where,
@@ -113,8 +113,8 @@ function expectAssumptionsOnEachLoss({ assumptions, claims }: Theorem, where: st
 }
 
 /** Tests for a written condition such as f_i(x) >= 0. A mean or a sum over the losses would depend on the training set. */
-function isOfOneLoss(fact: string): boolean {
-  if (!isCondition(fact) || requirement(fact).target) return false;
+function isOfOneLoss({ fact, target }: Requirement): boolean {
+  if (!isCondition(fact) || target) return false;
   const [{ holds }] = conditionAssumption(fact).holds!;
   const dependsOnSet = (part: Expr): boolean =>
     part.op === 'oracle'

@@ -1,0 +1,23 @@
+/** Tests that an error in an assumption names its field, and quotes what the user wrote. */
+import { expect, it } from 'vitest';
+import { theorem } from '../../../src/api/definers.js';
+
+it('names the claim that has a malformed assumption', () => {
+  const read = () =>
+    theorem({
+      assumes: ['convex', 'smooth(L)'],
+      method: 'x+ = x - ∇f(x)/L',
+      claims: { bounded: { claim: '|∇f(x)| <= G', assumes: ['lipschitz(G'] } },
+    });
+  expect(read).toThrow(/claims\.bounded\.assumes: .*"lipschitz\(G"/);
+});
+
+it('refuses a condition on another function in a claim about stability', () => {
+  const read = () =>
+    theorem({
+      assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', '|∇p(x)| <= B*|x|'],
+      method: 'x+ = x - g(x)/L',
+      claim: 'E[argStability] <= 2*G*k/(L*n)',
+    });
+  expect(read).toThrow('need not hold for the empirical risk');
+});
