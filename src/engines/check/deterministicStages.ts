@@ -6,7 +6,12 @@ import type { TestRunner } from '../../model/simulation/testRunner.js';
 import { exactEvidence } from '../pep/evidence.js';
 import { checkClaim } from '../proofs/prove.js';
 import type { Verdict } from '../testing/verdict.js';
-import { type WorstCaseStage, withoutWorstCases, worstCaseStage } from '../testing/worstCaseStage.js';
+import {
+  type WorstCaseAnswer,
+  type WorstCaseStage,
+  withoutWorstCases,
+  worstCaseStage,
+} from '../testing/worstCaseStage.js';
 import { type ProofStage, proofStage } from './proofStage.js';
 import { testWorstCaseClaims, type WorstCaseClaimResults } from './worstCaseClaims.js';
 
@@ -43,7 +48,7 @@ export class DeterministicStages {
   }
 
   worstCases(): WorstCaseStage {
-    if (!this.reusable) return this.solveWorstCases(this.runner, (claim) => this.hasCompleteProof(claim));
+    if (!this.reusable) return this.solveWorstCases();
     const { stages, stageReasons, worstCases, certificates } = this.reusable;
     return {
       outcome: stages.worstCase,
@@ -56,11 +61,29 @@ export class DeterministicStages {
     };
   }
 
-  /** Solves the performance estimation problems of the theorem, or of a mutant of it. */
-  solveWorstCases(runner: TestRunner, isProved?: (claim: number) => boolean): WorstCaseStage {
+  private solveWorstCases(): WorstCaseStage {
     if (this.skips('worstCase')) return withoutWorstCases(SKIPPED);
-    const answers = exactEvidence(runner.underTest, this.level, runner.effort.isThorough);
-    return worstCaseStage(runner, answers, isProved, this.options.claimIndices);
+    const answers = this.solvePeps(this.runner);
+    return worstCaseStage(this.runner, answers, this.provedSuspects(answers), this.options.claimIndices);
+  }
+
+  /** Computes the worst cases of a mutant, to which the proofs of the theorem do not apply. */
+  worstCasesOfMutant(mutantRunner: TestRunner): WorstCaseStage {
+    if (this.skips('worstCase')) return withoutWorstCases(SKIPPED);
+    return worstCaseStage(mutantRunner, this.solvePeps(mutantRunner));
+  }
+
+  private solvePeps({ underTest, effort }: TestRunner): WorstCaseAnswer[] {
+    return exactEvidence(underTest, this.level, effort.isThorough);
+  }
+
+  /** Returns the indices of the claims that are proved, although an unresolved worst case suggests a violation. */
+  provedSuspects(answers: readonly WorstCaseAnswer[]): number[] {
+    const { claims } = this.runner.underTest.theorem;
+    return answers.flatMap((answer, index) => {
+      const isSuspect = 'verdict' in answer && answer.unresolved?.hasSignOfViolation;
+      return isSuspect && claims[index].expected === 'holds' && this.hasCompleteProof(index) ? [index] : [];
+    });
   }
 
   private skips(stage: 'worstCase' | 'proof'): boolean {
@@ -68,7 +91,7 @@ export class DeterministicStages {
   }
 
   /** Whether the written proof of a claim covers all of its parameters. */
-  hasCompleteProof(index: number): boolean {
+  private hasCompleteProof(index: number): boolean {
     const { theorem } = this.runner.underTest;
     const claim = theorem.claims[index];
     return !this.skips('proof') && claim.proof !== undefined && checkClaim(theorem, claim).status === 'proved';
@@ -87,14 +110,15 @@ export class DeterministicStages {
     };
   }
 
-  /** @param isPromising - Whether the earlier stages suggest that a claim can be proved. */
-  proofs(isPromising: (claim: number) => boolean): ProofStage {
+  /** @param doubtfulClaims - The indices of the claims that may be false, for which no proof is searched. */
+  proofs(doubtfulClaims: ReadonlySet<number>): ProofStage {
     if (this.reusable) {
       const { stages, stageReasons, proofs } = this.reusable;
       return { outcome: stages.proof, why: stageReasons.proof, records: proofs };
     }
     if (this.skips('proof')) return { outcome: 'not-applicable', why: 'proofs were skipped', records: [] };
     const { underTest, effort } = this.runner;
-    return proofStage(underTest.theorem, (claim) => effort.searchesProofs && isPromising(claim));
+    const promisingClaims = [...underTest.theorem.claims.keys()].filter((index) => !doubtfulClaims.has(index));
+    return proofStage(underTest.theorem, effort.searchesProofs ? promisingClaims : []);
   }
 }

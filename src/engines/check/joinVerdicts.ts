@@ -3,10 +3,10 @@
 import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
 import { worstOrder } from '../testing/asymptoticClaims.js';
 import { counterexampleFields, counterexamplesOf } from '../testing/counterexample.js';
-import { mutationStage } from '../testing/mutationTesting.js';
 import { largestSizes } from '../testing/searchStage.js';
 import { joinSettingReports, overall, worstStage } from '../testing/summary.js';
 import type { SearchRecord, StageOutcome, Statistics, Verdict } from '../testing/verdict.js';
+import { mutationOutcome } from './mutationStage.js';
 import { summarizeProofs } from './proofStage.js';
 
 /** Gives the claims in the verdict on a part the indices that they have in the whole theorem. */
@@ -36,7 +36,7 @@ export function joinVerdicts(
   const claims = parts.flatMap((part) => part.claims).sort((a, b) => a.index - b.index);
   const mutants = [...parts, shared].flatMap((part) => part.mutants);
   const { stages, stageReasons } = joinStages(whole, parts);
-  stages.mutation = mutationStage(mutants, shared.ablations, stageReasons);
+  stages.mutation = mutationOutcome(mutants, shared.ablations, stageReasons);
   const found = parts.flatMap(counterexamplesOf);
   const unexpected = found.filter(({ claim }) => claims[claim].expected === 'holds');
   const joined: Verdict = {

@@ -17,9 +17,9 @@ export interface ProofStage {
  * Runs the stage. It holds if every claim that should hold is proved, and is violated if a proof in the theorem is
  * rejected.
  *
- * @param shouldSearch - Whether to search for a proof of a claim that has none, given its index.
+ * @param claimsToSearch - The indices of the claims for which a proof is searched if they have none.
  */
-export function proofStage(theorem: Theorem, shouldSearch: (claim: number) => boolean): ProofStage {
+export function proofStage(theorem: Theorem, claimsToSearch: readonly number[]): ProofStage {
   const claims = [...theorem.claims.entries()].filter(([, { expected }]) => expected === 'holds');
   const records = claims.flatMap(([index, claim]): ProofRecord[] => {
     if (claim.proof) {
@@ -28,7 +28,7 @@ export function proofStage(theorem: Theorem, shouldSearch: (claim: number) => bo
         checked.status === 'proved' ? { claim: index, region: checked.region } : { claim: index, why: checked.why },
       ];
     }
-    if (!shouldSearch(index)) return [];
+    if (!claimsToSearch.includes(index)) return [];
     const { status, region } = proveClaim(theorem, claim, SHORT_SEARCH);
     return status === 'proved' && region ? [{ claim: index, region, found: true }] : [];
   });

@@ -4,26 +4,25 @@ import { formatRatio } from '../../common/layout.js';
 import { mapWithinBudget } from '../../common/work.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { NoTestCase } from '../../model/simulation/generateTestCase.js';
+import type { NoTestCase } from '../../model/simulation/generateTestCase.js';
 import { untestedAssumption } from '../../model/simulation/hypotheses.js';
 import { untestedRandomness } from '../../model/simulation/missingOracles.js';
-import { drawPool } from '../../model/simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
-import { checkAsymptoticClaims } from '../testing/asymptoticClaims.js';
+import { type AsymptoticVerdicts, checkAsymptoticClaims } from '../testing/asymptoticClaims.js';
 import type { ClaimResult } from '../testing/claimResult.js';
 import { untestedConstantFunction } from '../testing/constantFunction.js';
 import { untestedGenerality } from '../testing/coverage.js';
 import { refutedByClimbing } from '../testing/hillClimbing.js';
-import { mutationStage, testChanges } from '../testing/mutationTesting.js';
 import { withProbabilityRestarts } from '../testing/probabilityRestarts.js';
 import { testUnits } from '../testing/rescale.js';
 import { type EarlierResults, type SearchStage, searchStage } from '../testing/searchStage.js';
 import { tightnessOf, worstStage } from '../testing/summary.js';
 import { retryUntilApplicable, testClaim } from '../testing/testClaim.js';
-import { checkWellFormed } from '../testing/validation.js';
+import { drawValidPool } from '../testing/validation.js';
 import type { ClaimVerdict, Verdict } from '../testing/verdict.js';
 import type { WorstCaseStage } from '../testing/worstCaseStage.js';
 import type { CheckContext } from './context.js';
+import { mutationOutcome, type RepeatableSearch, testChanges } from './mutationStage.js';
 import type { ProofStage } from './proofStage.js';
 import type { WorstCaseClaimResults } from './worstCaseClaims.js';
 
@@ -35,31 +34,16 @@ export interface Evidence {
   readonly randomTests: readonly ClaimResult[];
   readonly worstCases: WorstCaseStage & { readonly supremumClaims: WorstCaseClaimResults };
   readonly proofs: ProofStage;
-  readonly search: SearchStage & {
-    /** What the search knew when it started. Mutation tests repeat it with other seeds. */
-    readonly earlier: EarlierResults;
-    readonly asymptotic: ReturnType<typeof checkAsymptoticClaims>;
-  };
+  readonly search: RepeatableSearch & { readonly asymptotic: AsymptoticVerdicts };
   readonly mutation: Pick<Verdict, 'mutants' | 'ablations'>;
 }
 
 /** Draws the pool, and checks that the theorem's formulas can be evaluated on it. */
 export function validate(context: CheckContext): Entry[] | NoTestCase {
   context.announce('validation');
-  const pool = drawValidPool(context, context.runner.seed);
+  const pool = drawValidPool(context.runner);
   context.outcomes.validation = 'holds';
   return pool;
-}
-
-function drawValidPool({ underTest, runner }: CheckContext, seed: number): Entry[] | NoTestCase {
-  try {
-    const pool = drawPool(underTest, seed, runner.effort);
-    checkWellFormed(underTest, pool);
-    return pool;
-  } catch (error) {
-    if (error instanceof NoTestCase) return error;
-    throw error;
-  }
 }
 
 /** Tests the units of the claims on the first test cases. */
@@ -119,15 +103,17 @@ export function computeWorstCases(context: CheckContext): Evidence['worstCases']
 
 type EvidenceBeforeProofs = Pick<Evidence, 'randomTests' | 'worstCases'>;
 
-function isRefuted({ randomTests, worstCases }: EvidenceBeforeProofs, index: number): boolean {
-  return randomTests[index].verdict === 'violated' || worstCases.refuted.has(index);
+/** Returns the indices of the claims that a random test or a worst case has refuted. */
+function refutedClaims({ randomTests, worstCases }: EvidenceBeforeProofs): Set<number> {
+  const byRandomTests = randomTests.flatMap(({ verdict }, index) => (verdict === 'violated' ? [index] : []));
+  return new Set([...byRandomTests, ...worstCases.refuted.keys()]);
 }
 
 /** Checks the written proofs. For a new theorem, it also searches for proofs of the claims that are not in doubt. */
 export function checkProofs(context: CheckContext, evidence: EvidenceBeforeProofs): ProofStage {
   context.announce('proofs');
-  const isPromising = (index: number): boolean => !isRefuted(evidence, index) && !evidence.worstCases.open.has(index);
-  const proofs = context.deterministic.proofs(isPromising);
+  const doubtfulClaims = new Set([...refutedClaims(evidence), ...evidence.worstCases.open.keys()]);
+  const proofs = context.deterministic.proofs(doubtfulClaims);
   context.finish('proof', proofs);
   return proofs;
 }
@@ -141,9 +127,10 @@ export function searchForCounterexamples(
   const { helper, maxConstant, onStage: onProgress, onSearchResult: onResult } = context.options;
   const { pool, worstCases, proofs } = evidence;
   context.announce('adversarial search');
+  const validProofs = proofs.records.filter(({ region }) => region !== undefined);
   const earlier: EarlierResults = {
-    isRefuted: (index) => isRefuted(evidence, index),
-    isProved: (index) => proofs.records.some(({ claim, region }) => claim === index && region !== undefined),
+    refutedClaims: refutedClaims(evidence),
+    provedClaims: new Set(validProofs.map(({ claim }) => claim)),
     hasWorstCase: worstCases.outcome !== 'not-applicable',
     suspicions: worstCases.suspicions,
   };
@@ -167,23 +154,10 @@ export function runMutationTests(
   context: CheckContext,
   { pool, worstCases, search }: Pick<Evidence, 'pool' | 'worstCases' | 'search'>,
 ): Evidence['mutation'] {
-  const { runner, budget, deterministic } = context;
   context.announce('mutation tests');
-  const { mutants: ordinaryMutants, ablations } = testChanges(runner, {
-    budget,
-    worstCase: (mutantRunner) => deterministic.solveWorstCases(mutantRunner),
-    poolAt(seed) {
-      const otherPool = seed === runner.seed ? pool : drawValidPool(context, seed);
-      return otherPool instanceof NoTestCase ? pool : otherPool;
-    },
-    closestCases(otherRunner, otherPool) {
-      const isSameSeed = otherRunner.seed === runner.seed;
-      const { highest } = isSameSeed ? search : searchStage(otherRunner, otherPool, search.earlier, { budget });
-      return [...highest.values()].map(({ entry }) => entry);
-    },
-  });
+  const { mutants: ordinaryMutants, ablations } = testChanges(context, pool, search);
   const mutants = [...ordinaryMutants, ...worstCases.supremumClaims.mutants, ...search.asymptotic.mutants];
-  const outcome = mutationStage(mutants, ablations, context.reasons);
+  const outcome = mutationOutcome(mutants, ablations, context.reasons);
   context.finish('mutation', { outcome });
   return { mutants, ablations };
 }

@@ -46,8 +46,8 @@ export interface SearchStage {
 
 /** The results of the earlier stages. */
 export interface EarlierResults {
-  isRefuted(claim: number): boolean;
-  isProved(claim: number): boolean;
+  readonly refutedClaims: ReadonlySet<number>;
+  readonly provedClaims: ReadonlySet<number>;
   readonly hasWorstCase: boolean;
   readonly suspicions: ReadonlyMap<number, Suspicion>;
 }
@@ -95,12 +95,12 @@ export function searchStage(
   const workPerClaim = theorem.method ? effort.search : QUICK_WORK_OF_LEMMA;
   const isQuick = effort.isOfUser && !effort.isThorough;
   const fullWork = isQuick ? Math.max(sharedWork, all.length * workPerClaim) : sharedWork;
-  const left = all.filter(({ index }) => !earlier.isRefuted(index));
+  const left = all.filter(({ index }) => !earlier.refutedClaims.has(index));
   if (left.length === 0) {
     const why = all.length > 0 ? 'it is refuted already' : whyNoSearch(theorem);
     return { outcome: 'not-applicable', why, highest: new Map(), refuted: new Map(), open: new Map() };
   }
-  const unproved = left.filter(({ index }) => !earlier.isProved(index));
+  const unproved = left.filter(({ index }) => !earlier.provedClaims.has(index));
   const { longRuns, far, found } = runSearches(runner, { left, unproved, fullWork, pool }, options);
   const { refuted, open, sizes, lateRatios, farRatios, unbounded } = far;
   for (const [index, violation] of [...longRuns.refuted, ...found.refuted]) refuted.set(index, violation);

@@ -16,8 +16,21 @@ import {
   scopeOf,
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
+import { drawPool } from '../../model/simulation/testCasePool.js';
 import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { checkOraclesAreUsed } from './unusedOracles.js';
+
+/** Draws the pool of test cases for the runner's seed, and validates the theorem on it. */
+export function drawValidPool({ underTest, seed, effort }: TestRunner): Entry[] | NoTestCase {
+  try {
+    const pool = drawPool(underTest, seed, effort);
+    checkWellFormed(underTest, pool);
+    return pool;
+  } catch (error) {
+    if (error instanceof NoTestCase) return error;
+    throw error;
+  }
+}
 
 /** @throws DefinitionError if a formula uses a symbol that has no value, or a measure has the name of a constant. */
 export function checkWellFormed(underTest: TheoremUnderTest, pool: readonly Entry[]): void {

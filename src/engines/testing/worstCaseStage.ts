@@ -94,13 +94,13 @@ export function withoutWorstCases(why: string): WorstCaseStage {
  * Decides both stages from the solver's answer for each claim.
  * A known false claim may hold at the points that were solved.
  *
- * @param isProved - Whether a claim has a complete proof, which outranks an unresolved worst case.
+ * @param provedClaims - The indices of claims with a complete proof, which outranks an unresolved worst case.
  * @param claimIndices - The numbers by which messages name the claims. Default: their positions.
  */
 export function worstCaseStage(
   runner: TestRunner,
   answers: readonly WorstCaseAnswer[],
-  isProved: (claim: number) => boolean = () => false,
+  provedClaims: readonly number[] = [],
   claimIndices?: readonly number[],
 ): WorstCaseStage {
   const { claims } = runner.underTest.theorem;
@@ -121,7 +121,7 @@ export function worstCaseStage(
   }
   const unsupported = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
   const withoutResult = unsupported.filter(
-    ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || isProved(claim)),
+    ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || provedClaims.includes(claim)),
   );
   const failing = unsupported.filter((result) => !withoutResult.includes(result));
   const remarks = found.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);

@@ -25,7 +25,7 @@ it.each<[string, string, WorstCaseResult['unresolved'], TestText['proof']]>([
   const result: WorstCaseResult = { verdict: 'inconclusive', worst: [], reason: 'the reason', unresolved };
   const runner = new TestRunner(underTest, 1, effortOf({}));
   const stages = new DeterministicStages(runner, 'full', {});
-  const stage = worstCaseStage(runner, [result], (claim) => stages.hasCompleteProof(claim), [3]);
+  const stage = worstCaseStage(runner, [result], stages.provedSuspects([result]), [3]);
   expect(stage).toMatchObject({ outcome, why: 'claim 3: the reason' });
   expect(stage.open.has(0)).toBe(outcome === 'inconclusive');
 });
