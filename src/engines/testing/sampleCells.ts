@@ -11,8 +11,9 @@ import { literal } from '../../language/ir/build.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { type Claim, hasSamplingBound, needsExactMeans } from '../../model/definitions/claim.js';
+import type { Measurements } from '../../model/definitions/theorem.js';
 import { generalizationGap } from '../../model/library/measures/generalization.js';
-import { type Comparison, comparer, rowScope, rowScopes } from '../../model/simulation/compare.js';
+import { type Comparer, type Comparison, comparer, rowScope, rowScopes } from '../../model/simulation/compare.js';
 import { dependsOnRun, type leastOf, randomPartError, rowIndices } from '../../model/simulation/comparisonRecords.js';
 import type { Ensemble } from '../../model/simulation/ensemble.js';
 import {
@@ -72,11 +73,30 @@ function noteAdverse({ adverse }: Cell, run: number): void {
   if (adverse.length < MAX_ADVERSE_RUNS) adverse.push(run);
 }
 
+type Scope = ReturnType<typeof rowScope>;
+
+/** What the cells of one claim on one test case share. */
+interface CellContext {
+  readonly runner: TestRunner;
+  readonly claim: Claim;
+  readonly entry: Entry;
+  readonly ensemble: Ensemble;
+  /** The claim, compiled for float64. */
+  readonly compiled: Comparer;
+  /** Returns the scope of a row, in an object that the next call may overwrite. */
+  readonly scopeOf: (measurements: Measurements) => Scope;
+  /** The location for error messages. */
+  readonly where: string;
+}
+
 /** Returns an empty cell for each row of a test case to which the claim applies. */
 export function createCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
-  return claim.quantifier.kind === 'in-expectation'
-    ? meanCells(runner, claim, entry)
-    : eventCells(runner, claim, entry);
+  const where = `theorem ${runner.underTest.id}`;
+  const ensemble = runner.ensemble(entry.testCase);
+  const compiled = comparer(claim, floatField, where, { measured: measuredSymbols(runner.underTest) });
+  const scopeOf = rowScopes(ensemble.scope, floatField);
+  const context = { runner, claim, entry, ensemble, compiled, scopeOf, where };
+  return claim.quantifier.kind === 'in-expectation' ? meanCells(context) : eventCells(context);
 }
 
 /** A bound counts as deterministic if it is the same in this many runs. */
@@ -88,8 +108,8 @@ const RANDOM_BOUND_HINT = 'Write E[...] around it, or move it to the left and de
 function differsFromFirstRun(
   ensemble: Ensemble,
   index: number,
-  firstRun: ReturnType<typeof rowScope>,
-  evaluate: (row: typeof firstRun) => unknown,
+  firstRun: Scope,
+  evaluate: (row: Scope) => unknown,
 ): boolean {
   ensemble.ensure(DETERMINISM_RUNS);
   const rows = Array.from({ length: DETERMINISM_RUNS }, (_, run) => ensemble.rows(run)[index] ?? {});
@@ -109,19 +129,49 @@ function lowerCutoff(claim: Claim, size: number): number {
 const rangeFrom = (lowest: number): SamplingBound | undefined =>
   lowest > -Infinity ? { range: [lowest, Infinity] } : undefined;
 
+/** The context of a claim about an expectation. */
+interface MeanContext extends CellContext {
+  readonly quantifier: MeanQuantifier;
+  readonly is: '<=' | '>=' | '=';
+  /** The absolute rounding error of a run, estimated from the scale of the instance. */
+  readonly negligible: number;
+  readonly isNonNegative: boolean;
+}
+
+/** A row in which a mean is compared with a deterministic bound, and its scopes in two runs. */
+interface MeanRow {
+  readonly index: number;
+  readonly measurements: Measurements;
+  readonly bound: number;
+  readonly firstRun: Scope;
+  readonly secondRun: Scope;
+}
+
+/** What is known about the values of a row before they are sampled. */
+interface RowLimits {
+  /** The absolute rounding error of the mean. */
+  readonly floor: number;
+  /** Smaller values are raised to this one. */
+  readonly cutoff: number;
+  readonly samplingBound: SamplingBound;
+}
+
 /** Cells for E[left] against right, one for each compared row. */
-function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
-  const where = `theorem ${runner.underTest.id}`;
-  const A = floatField;
-  const ensemble = runner.ensemble(entry.testCase);
-  const compiled = comparer(claim, A, where, { measured: measuredSymbols(runner.underTest) });
-  const { scope } = ensemble;
-  const scopeOf = rowScopes(scope, A);
+function meanCells(cellContext: CellContext): Cell[] {
+  const context = meanContext(cellContext);
+  return context.ensemble.rows(0).flatMap((measurements, index) => {
+    const row = comparableRow(context, measurements, index);
+    if (!row) return [];
+    const limits = rowLimits(context, row);
+    return limits ? [meanCell(context, row, limits)] : [];
+  });
+}
+
+function meanContext(context: CellContext): MeanContext {
+  const { runner, claim, entry, where } = context;
   const negligible =
     relativeRoundingError(runner, entry.testCase) * instanceScale(runner.underTest, claim, entry.testCase);
   const quantifier = claim.quantifier as MeanQuantifier;
-  const declaredScale = claim.scale ?? literal(0);
-  const margin = claim.is === '=' ? (claim.tolerance ?? MARGIN_EQUALITY) : 0;
   const isNonNegative = quantifier.secondMoment !== undefined && hasKnownSign(runner, claim, entry);
   if (claim.is === '<=>')
     throw new DefinitionError({
@@ -129,75 +179,94 @@ function meanCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
       problem: `a claim about an expectation cannot use ${claim.is}`,
       advice: 'Use <=, >= or =.',
     });
-  return ensemble.rows(0).flatMap((measurements, index) => {
-    const firstRun = rowScope(scope, measurements, A);
-    if (!compiled.applies(firstRun)) return [];
-    ensemble.ensure(2);
-    const secondRun = rowScope(scope, ensemble.rows(1)[index] ?? {}, A);
-    const bound = A.toNumber(compiled.right(firstRun));
-    if (isOutsideDomain(claim, bound, scope, firstRun)) return [];
-    const variesBetweenRuns = (formula: Expr, evaluate: (row: typeof firstRun) => unknown): boolean =>
-      dependsOnRun(formula, measurements) && differsFromFirstRun(ensemble, index, firstRun, evaluate);
-    if (claim.when && variesBetweenRuns(claim.when, compiled.applies))
-      throw randomPartError('a condition', claim.when, RANDOM_CONDITION_HINT);
-    if (needsExactMeans(claim) && runner.isRandom(entry.testCase)) return [];
-    if (variesBetweenRuns(claim.right, compiled.right))
-      throw randomPartError('a right side', claim.right, RANDOM_BOUND_HINT);
+  return { ...context, quantifier, is: claim.is, negligible, isNonNegative };
+}
 
-    const value = (formula: Expr): number => A.toNumber(compile(formula, A)(firstRun));
-    const leftSide = (values: typeof firstRun): number => A.toNumber(compiled.left(values));
-    const sides = [bound, leftSide(firstRun), leftSide(secondRun)].map(Math.abs);
-    const leftSizes = ensemble.rows(0).map((row) => finiteMagnitude(leftSide(rowScope(scope, row, A))));
-    const largest = Math.max(0, ...leftSizes);
-    const scale = Math.abs(value(declaredScale));
-    // The absolute rounding error of the mean.
-    const floor = Math.max(
-      ROUNDING.precise * Math.max(sides[0], finiteMagnitude(sides[1])),
-      relativeRoundingError(runner, entry.testCase) * Math.max(largest, scale),
-      MEAN_ROUNDINGS * compiled.floor(ensemble.roundingErrors[index] ?? {}),
-    );
-    // Skip a row in which both sides are only rounding errors. Exact zeros are compared.
-    const isRounding = sides.every((side) => side <= floor) && sides.some((side) => side > 0);
-    const lowest = lowerCutoff(claim, Math.max(Math.abs(bound), floor));
-    const samplingBound = rangeFrom(lowest) ?? evaluateSamplingBound(quantifier, value, { isNonNegative, floor });
-    if ((largest > floor && isRounding) || hasOverflowed(claim, bound, samplingBound)) return [];
+/**
+ * Evaluates the bound in a row. Returns undefined if the claim does not apply there, or cannot be tested by sampling.
+ *
+ * @throws if the condition or the right side of the claim is random.
+ */
+function comparableRow(context: CellContext, measurements: Measurements, index: number): MeanRow | undefined {
+  const { runner, claim, entry, ensemble, compiled } = context;
+  const firstRun = rowScope(ensemble.scope, measurements, floatField);
+  if (!compiled.applies(firstRun)) return undefined;
+  ensemble.ensure(2);
+  const secondRun = rowScope(ensemble.scope, ensemble.rows(1)[index] ?? {}, floatField);
+  const bound = floatField.toNumber(compiled.right(firstRun));
+  if (isOutsideDomain(claim, bound, ensemble.scope, firstRun)) return undefined;
 
-    const is = claim.is as '<=' | '>=' | '=';
-    const tolerance = Math.max(floor, negligible);
-    const estimate = new SampledMean({ is, bound, margin, floor: is === '=' ? tolerance : floor, samplingBound });
-    const valueIn = quantifier.least?.isSampled
-      ? termAtLeastMean(ensemble, quantifier.least, index)
-      : (run: number): number => A.toNumber(compiled.left(scopeOf(ensemble.rows(run)[index])));
-    const add = observationAdder(estimate, { is: claim.is, bound, samplingBound, floor, negligible });
-    const intoRange = rangeRounder(runner, claim, { entry, index }, { ...estimate.claim, floor: tolerance });
-    const addRun = (run: number): void => {
-      const observation = Math.max(lowest, valueIn(run));
-      add(cell, run, intoRange(observation, run));
-    };
-    const cell: Cell = {
-      entry,
-      index,
-      at: rowIndices(measurements, A),
-      bound,
-      estimate,
-      runCount: 0,
-      addRun,
-      adverse: [],
-    };
-    return [cell];
-  });
+  const variesBetweenRuns = (formula: Expr, evaluate: (scope: Scope) => unknown): boolean =>
+    dependsOnRun(formula, measurements) && differsFromFirstRun(ensemble, index, firstRun, evaluate);
+  if (claim.when && variesBetweenRuns(claim.when, compiled.applies))
+    throw randomPartError('a condition', claim.when, RANDOM_CONDITION_HINT);
+  if (needsExactMeans(claim) && runner.isRandom(entry.testCase)) return undefined;
+  if (variesBetweenRuns(claim.right, compiled.right))
+    throw randomPartError('a right side', claim.right, RANDOM_BOUND_HINT);
+  return { index, measurements, bound, firstRun, secondRun };
+}
+
+/** Returns the limits of a row, or undefined if rounding or overflow makes the comparison meaningless. */
+function rowLimits(context: MeanContext, row: MeanRow): RowLimits | undefined {
+  const { claim, quantifier, isNonNegative } = context;
+  const { floor, isOnlyRounding } = estimateRounding(context, row);
+  const cutoff = lowerCutoff(claim, Math.max(Math.abs(row.bound), floor));
+  const evaluate = (formula: Expr): number => floatValue(formula, row.firstRun);
+  const samplingBound = rangeFrom(cutoff) ?? evaluateSamplingBound(quantifier, evaluate, { isNonNegative, floor });
+  if (isOnlyRounding || hasOverflowed(claim, row.bound, samplingBound)) return undefined;
+  return { floor, cutoff, samplingBound };
+}
+
+/** Estimates the absolute rounding error of a mean, and tests whether both sides have decayed below it. */
+function estimateRounding(context: CellContext, { index, bound, firstRun, secondRun }: MeanRow) {
+  const { runner, claim, entry, ensemble, compiled } = context;
+  const leftSide = (scope: Scope): number => floatField.toNumber(compiled.left(scope));
+  const firstLeft = leftSide(firstRun);
+  const secondLeft = leftSide(secondRun);
+  const leftSides = ensemble.rows(0).map((row) => leftSide(rowScope(ensemble.scope, row, floatField)));
+  const largestLeft = Math.max(0, ...leftSides.map(finiteMagnitude));
+  const declaredScale = Math.abs(floatValue(claim.scale ?? NO_SCALE, firstRun));
+  const floor = Math.max(
+    ROUNDING.precise * Math.max(Math.abs(bound), finiteMagnitude(firstLeft)),
+    relativeRoundingError(runner, entry.testCase) * Math.max(largestLeft, declaredScale),
+    MEAN_ROUNDINGS * compiled.floor(ensemble.roundingErrors[index] ?? {}),
+  );
+  const largestSide = Math.max(Math.abs(bound), Math.abs(firstLeft), Math.abs(secondLeft));
+  // Exact zeros are not rounding errors.
+  const isOnlyRounding = largestLeft > floor && largestSide > 0 && largestSide <= floor;
+  return { floor, isOnlyRounding };
+}
+
+const NO_SCALE = literal(0);
+
+const floatValue = (formula: Expr, scope: Scope): number => floatField.toNumber(compile(formula, floatField)(scope));
+
+/** Creates the empty sample of a row. */
+function meanCell(context: MeanContext, { index, measurements, bound }: MeanRow, limits: RowLimits): Cell {
+  const { runner, claim, entry, ensemble, compiled, scopeOf, quantifier, is, negligible } = context;
+  const { floor, cutoff, samplingBound } = limits;
+  const margin = is === '=' ? (claim.tolerance ?? MARGIN_EQUALITY) : 0;
+  const tolerance = Math.max(floor, negligible);
+  const estimate = new SampledMean({ is, bound, margin, floor: is === '=' ? tolerance : floor, samplingBound });
+  const valueInRun = quantifier.least?.isSampled
+    ? termAtLeastMean(ensemble, quantifier.least, index)
+    : (run: number): number => floatField.toNumber(compiled.left(scopeOf(ensemble.rows(run)[index])));
+  const addObservation = observationAdder(estimate, { is, bound, samplingBound, floor, negligible });
+  const roundIntoRange = rangeRounder(runner, claim, { entry, index }, { ...estimate.claim, floor: tolerance });
+  const addRun = (run: number): void => {
+    const observation = Math.max(cutoff, valueInRun(run));
+    addObservation(cell, run, roundIntoRange(observation, run));
+  };
+  const at = rowIndices(measurements, floatField);
+  const cell: Cell = { entry, index, at, bound, estimate, runCount: 0, addRun, adverse: [] };
+  return cell;
 }
 
 /**
  * Nothing is claimed if a constant is infinite, or if the bound is 0/0. For example, D^2/eta is 0/0 with eta = D/G if the
  * run starts at the minimizer.
  */
-function isOutsideDomain(
-  claim: Claim,
-  bound: number,
-  constants: ReturnType<typeof rowScope>,
-  rowValues: ReturnType<typeof rowScope>,
-): boolean {
+function isOutsideDomain(claim: Claim, bound: number, constants: Scope, rowValues: Scope): boolean {
   const { toNumber } = floatField;
   if (!Number.isFinite(bound) && Object.values(constants).some((value) => !Number.isFinite(toNumber(value))))
     return true;
@@ -221,8 +290,8 @@ interface MeanComparison {
 
 /** Returns a function that adds the value of one run to a sampled mean. */
 function observationAdder(estimate: SampledMean, { is, bound, samplingBound, floor, negligible }: MeanComparison) {
-  const [least, maxGenerated] = rangeOf(samplingBound);
-  const favorable = is === '=' ? Number.NaN : is === '<=' ? least : maxGenerated;
+  const [least, greatest] = rangeOf(samplingBound);
+  const favorable = is === '=' ? Number.NaN : is === '<=' ? least : greatest;
   return (cell: Cell, run: number, value: number): void => {
     if (Number.isNaN(value)) {
       cell.hasNaN = true;
@@ -236,7 +305,7 @@ function observationAdder(estimate: SampledMean, { is, bound, samplingBound, flo
     // Shift every value by the possible rounding error, in favor of the claim. Shifting only those near the bound
     // would bias the mean of a skewed distribution.
     if (is === '<=') estimate.add(Math.max(Math.min(least, value), value - negligible));
-    else estimate.add(is === '>=' ? Math.min(Math.max(maxGenerated, value), value + negligible) : value);
+    else estimate.add(is === '>=' ? Math.min(Math.max(greatest, value), value + negligible) : value);
   };
 }
 
@@ -269,8 +338,8 @@ function relativeRoundingError({ underTest }: TestRunner, { instance }: TestCase
 }
 
 /** @throws {@link DefinitionError} if the probability is undefined, and not only by an overflow as in exp(n)*exp(-2*n). */
-function failureProbability(formula: Expr, scope: ReturnType<typeof rowScope>, where: string): number {
-  const delta = floatField.toNumber(compile(formula, floatField)(scope));
+function failureProbability(formula: Expr, scope: Scope, where: string): number {
+  const delta = floatValue(formula, scope);
   if (!Number.isNaN(delta)) return delta;
   const values = freeSymbols(formula).map((symbol) => [symbol, roughField.of(floatField.toNumber(scope[symbol]))]);
   const withoutOverflow = roughField.toNumber(compile(formula, roughField)(Object.fromEntries(values)));
@@ -283,13 +352,9 @@ function failureProbability(formula: Expr, scope: ReturnType<typeof rowScope>, w
 }
 
 /** Tallies of the event that the claim fails: in each compared row, or in any row of a run. */
-function eventCells(runner: TestRunner, claim: Claim, entry: Entry): Cell[] {
-  const where = `theorem ${runner.underTest.id}`;
+function eventCells({ claim, entry, ensemble, compiled, scopeOf, where }: CellContext): Cell[] {
   const A = floatField;
-  const ensemble = runner.ensemble(entry.testCase);
-  const compiled = comparer(claim, A, where, { measured: measuredSymbols(runner.underTest) });
   const { scope } = ensemble;
-  const scopeOf = rowScopes(scope, A);
   const quantifier = claim.quantifier as Extract<Claim['quantifier'], { delta: Expr }>;
   const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const rowValues = scopeOf(ensemble.rows(run)[index]);

@@ -189,53 +189,82 @@ function causalityText(printer: Printer, { variable }: Equation): string {
 }
 
 /**
- * Returns the binders and the conclusion of the theorem.
+ * Returns the binders and the conclusion of the theorem. The order of the steps is that of the binders, because
+ * printing a formula declares its symbols.
  *
  * @param assuming - The hypotheses with which the proof excludes degenerate constants.
  */
 export function writeStatement(printer: Printer, assuming: readonly Expr[]): string[] {
   const { model } = printer;
-  const { assumptions, hypotheses, choices, usesHorizon, isConditional, rule } = model.statement;
+  const { assumptions, hypotheses, usesHorizon, isConditional, rule } = model.statement;
   if (isConditional) decline('the claim is about a conditional expectation');
   const k = counterOf(printer);
-  const stated = new Set<string>();
-  const assumeOnce = (condition: Expr): void => {
-    const text = printer.text(condition, at(count(k)));
-    if (stated.has(text)) return;
-    stated.add(text);
-    assume(printer, `range${stated.size}`, text);
-  };
-  const isAboutParameters = (condition: Expr): boolean =>
-    IR.references(condition).every(
-      ({ variable: { symbol } }) => model.statement.symbols.has(symbol) || symbol === HORIZON.symbol,
-    );
+  const scope = at(count(k));
+  const stateConditions = conditionWriter(printer, scope);
   const conditions = [...assumptions.domain, ...assuming, ...hypotheses];
-  for (const condition of conditions.filter(isAboutParameters)) skipIfUnsupported(() => assumeOnce(condition));
-  for (const [symbol, values] of choices) {
+
+  stateConditions(conditions.filter((condition) => isAboutParameters(printer, condition)));
+  stateChoices(printer);
+  // The variables of the update rule are named first, so that a clash of names does not rename them.
+  for (const variable of rule.variables) model.variableName(variable);
+  stateAssumptions(printer);
+  const claim = claimText(printer, scope);
+  declareRemainingSymbols(printer, conditions, scope);
+  stateMethod(printer);
+  stateConditions(conditions.filter((condition) => !IR.mentions(condition, COUNTER)));
+
+  model.binders.push(`(${k} : Nat)`);
+  stateConditions(conditions);
+  if (usesHorizon) stateConditions([apply('<=', [NOW, reference(HORIZON)])]);
+  model.isClosed = true;
+  return [...model.binders, `: ${claim}`];
+}
+
+/** Returns a function that states conditions as numbered hypotheses, and skips those that it has stated before. */
+function conditionWriter(printer: Printer, scope: Scope): (conditions: readonly Expr[]) => void {
+  const statedTexts = new Set<string>();
+  const assumeOnce = (condition: Expr): void => {
+    const text = printer.text(condition, scope);
+    if (statedTexts.has(text)) return;
+    statedTexts.add(text);
+    assume(printer, `range${statedTexts.size}`, text);
+  };
+  return (conditions) => {
+    for (const condition of conditions) skipIfUnsupported(() => assumeOnce(condition));
+  };
+}
+
+/** Tests whether a condition mentions only constants, parameters and the horizon. */
+function isAboutParameters({ model }: Printer, condition: Expr): boolean {
+  const symbols = IR.references(condition).map(({ variable }) => variable.symbol);
+  return symbols.every((symbol) => model.statement.symbols.has(symbol) || symbol === HORIZON.symbol);
+}
+
+/** States the values of each parameter that is chosen from a list, unless they are consecutive natural numbers. */
+function stateChoices(printer: Printer): void {
+  const { model } = printer;
+  for (const [symbol, values] of model.statement.choices) {
     const isInterval = model.naturals.has(symbol) && Math.max(...values) - Math.min(...values) < values.length;
     const cases = values.map((value) => printer.text(apply('=', [symbolNamed(symbol), literal(value)])));
     if (!isInterval) assume(printer, `${symbol}_values`, cases.join(' ∨ '));
   }
-  // The variables of the update rule are named first, so that a clash of names does not rename them.
-  for (const variable of rule.variables) model.variableName(variable);
-  stateAssumptions(printer);
-  const claim = claimText(printer, at(count(k)));
-  // Printing the other conditions declares their symbols before the equations of the method.
+}
+
+/** Declares the symbols of the conditions that are stated only after the method. */
+function declareRemainingSymbols(printer: Printer, conditions: readonly Expr[], scope: Scope): void {
   for (const condition of conditions)
-    if (!isAboutParameters(condition)) skipIfUnsupported(() => printer.text(condition, at(count(k))));
+    if (!isAboutParameters(printer, condition)) skipIfUnsupported(() => printer.text(condition, scope));
+}
+
+/** States the equations of the method, and that its choices do not depend on later draws. */
+function stateMethod(printer: Printer): void {
+  const { model } = printer;
   for (const equation of model.equations) {
     const text = equationText(printer, equation);
     if (text) model.binders.push(`(${printer.equationName(equation)} : ${text})`);
     if (isChoice(equation) && printer.isRandom(equation.variable))
       model.binders.push(`(${causalityName(printer, equation)} : ${causalityText(printer, equation)})`);
   }
-  for (const condition of conditions)
-    if (!IR.mentions(condition, COUNTER)) skipIfUnsupported(() => assumeOnce(condition));
-  model.binders.push(`(${k} : Nat)`);
-  if (usesHorizon) conditions.push(apply('<=', [NOW, reference(HORIZON)]));
-  for (const condition of conditions) skipIfUnsupported(() => assumeOnce(condition));
-  model.isClosed = true;
-  return [...model.binders, `: ${claim}`];
 }
 
 const assume = ({ model, problem }: Printer, fact: string, text: string): unknown =>
