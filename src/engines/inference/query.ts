@@ -96,10 +96,12 @@ export function withRight({ id, theorem, library }: TheoremUnderTest, index: num
 export function dimensionOfUnknown({ underTest, claim, right, parameter }: Question): Dimension {
   const symbols = symbolDimensions(underTest);
   if (parameter !== undefined) return unitOf(symbols[parameter]);
-  const [left, rest] = [underTest.theorem.claims[claim].left, filled(right, literal(1))].map((formula) => {
+  const dimensionOf = (formula: Expr): Dimension => {
     const unit = unitsOf(formula, symbols);
     return unit === 'zero' ? unitOf(undefined) : unit;
-  });
+  };
+  const left = dimensionOf(underTest.theorem.claims[claim].left);
+  const rest = dimensionOf(filled(right, literal(1)));
   return isPure(rest) ? left : product(left, rest, -1);
 }
 

@@ -245,9 +245,10 @@ export class SampleSpace {
     const rescaled = this.scaled(point, sizes);
     return this.varied.every(({ name, range }) => {
       if (!('high' in range)) return true;
-      const endsAt = (at: Symbols): number[] =>
-        [range.low, range.high].map((end) => valueIn(end, this.symbolsAt(at, 1)));
-      const [before, after] = [point, rescaled].map((at) => endsAt(at).map((end) => end / at[name]));
+      const relativeEnds = (at: Symbols): number[] =>
+        [range.low, range.high].map((end) => valueIn(end, this.symbolsAt(at, 1)) / at[name]);
+      const before = relativeEnds(point);
+      const after = relativeEnds(rescaled);
       return before.every((end, i) => end === after[i] || agree(after[i], end));
     });
   }
@@ -306,7 +307,8 @@ export class SampleSpace {
     if (!('kind' in range)) return range;
     if (range.kind === 'choice') return [Math.min(...range.values), Math.max(...range.values)];
     const symbols = this.symbolsAt(point, 1);
-    const [from, to] = [range.low, range.high].map((end) => valueIn(end, symbols));
+    const from = valueIn(range.low, symbols);
+    const to = valueIn(range.high, symbols);
     return [from, Math.min(to, from + (range.isInteger ? INTEGER_VALUES - 1 : MAX_RANGE))];
   }
 }

@@ -123,7 +123,8 @@ export class FormulaSearch {
 
   /** If only k varies, fits a formula for k >= 2, because the first iteration is often an exception. */
   private afterFirstStep(space: SampleSpace, fullSurvey: Survey): RegionalFit | undefined {
-    const [training, tests] = [fullSurvey.training, fullSurvey.tests].map((all) => all.filter(({ k }) => k > 1));
+    const training = fullSurvey.training.filter(({ k }) => k > 1);
+    const tests = fullSurvey.tests.filter(({ k }) => k > 1);
     if (space.variables.length > 0 || isConstant(this.question)) return undefined;
     if (training.length < MIN_LATER_VALUES || training.length === fullSurvey.training.length) return undefined;
     const found = fitted([], { training, tests });
@@ -153,9 +154,8 @@ export class FormulaSearch {
   private *inFirstSteps(space: SampleSpace, fullSurvey: Survey): SearchStep<RegionalFit> {
     const { question, values } = this;
     if (space.variables.length === 0 || question.parameter !== undefined || isConstant(question)) return undefined;
-    const [training, early] = [fullSurvey.training, fullSurvey.tests].map((all) =>
-      all.filter(({ k }) => k <= EARLY_HORIZON),
-    );
+    const training = fullSurvey.training.filter(({ k }) => k <= EARLY_HORIZON);
+    const early = fullSurvey.tests.filter(({ k }) => k <= EARLY_HORIZON);
     const earlyFit = fitWithFeatures(featureSets(question, space), space, { training, tests: early }, { most: SHORT });
     if (!earlyFit) return undefined;
     const last = yield* valuesAfter(values, space, EARLY_HORIZON);

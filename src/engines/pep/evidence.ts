@@ -512,9 +512,9 @@ function reasonOf(underTest: TheoremUnderTest, found: SolvedWorstCase, verdict: 
   // More than 6 digits are printed only to distinguish the worst case from the bound.
   const digits = value.toPrecision(6) === bound.toPrecision(6) ? 10 : 6;
   const rounded = (x: number): number => Number(x.toPrecision(digits));
-  const [unit, against] =
-    found.pep.measuredRight === 'ratio' ? [' times the right side', ''] : ['', `, the bound ${rounded(bound)}`];
-  if (verdict === 'violated') return `${start} over ${functions} is ${rounded(value)}${unit}${against}`;
+  const isRatio = found.pep.measuredRight === 'ratio';
+  const comparison = isRatio ? ' times the right side' : `, the bound ${rounded(bound)}`;
+  if (verdict === 'violated') return `${start} over ${functions} is ${rounded(value)}${comparison}`;
   const why = caveat ?? `no counterexample was constructed (lower estimate ${rounded(lower)})`;
-  return `${start} is estimated to be at most ${rounded(upper)}${unit}${against}; ${why}`;
+  return `${start} is estimated to be at most ${rounded(upper)}${comparison}; ${why}`;
 }

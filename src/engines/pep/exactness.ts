@@ -1,3 +1,5 @@
+/** Decides whether a computed worst case is exact, or only a bound from one side. */
+
 /**
  * How a worst case is bounded from both sides, by a run on a constructed function and by a dual bound.
  *

@@ -133,7 +133,8 @@ function scanned(
     return { points, range: [points[0], points[points.length - 1]], logarithmic: false, discrete: true };
   }
   if (rule.kind === 'formula') throw new Error('unreachable: computed parameters are not scanned');
-  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols));
+  const low = valueIn(rule.low, symbols);
+  const high = valueIn(rule.high, symbols);
   const logarithmic = rule.scale === 'log' && low > 0;
   const inset = OPEN * (high - low);
   const from = rule.open.low ? low + inset : low;

@@ -72,7 +72,8 @@ export function fractionText({ numerator, integer, factors }: Fraction, nameOf: 
     0n,
   );
   const common = P.term(lowest, P.content(numerator) * ([...numerator.values()].every((c) => c < 0n) ? -1n : 1n));
-  const [front, rest] = [common, findQuotient(numerator, common)!].map((factor) => polynomialText(factor, nameOf));
+  const front = polynomialText(common, nameOf);
+  const rest = polynomialText(findQuotient(numerator, common)!, nameOf);
   const below = [
     ...(integer === 1n ? [] : [String(integer)]),
     ...[...factors].map(

@@ -26,7 +26,8 @@ function divide(field: Field, a: Fraction, b: Fraction): Fraction | undefined {
   const inverse = field.inverse(b);
   if (inverse) return field.multiply(a, inverse);
   const common = greatestCommonDivisor(a.numerator, b.numerator);
-  const [top, bottom] = [a, b].map((value) => ({ ...value, numerator: findQuotient(value.numerator, common)! }));
+  const top = { ...a, numerator: findQuotient(a.numerator, common)! };
+  const bottom = { ...b, numerator: findQuotient(b.numerator, common)! };
   const reduced = field.inverse(bottom);
   return reduced && field.multiply(top, reduced);
 }

@@ -74,8 +74,9 @@ export function survivesLooserConstants(
     // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
     if (after?.outcome === 'undefined') return true;
     if (after?.outcome !== 'violated') return false;
-    const [a, b] = [after, before].map(({ excess }) => preciseField.literal(String(excess)));
-    return Math.abs(Math.log2(preciseField.toNumber(preciseField.div(a, b)))) < 1;
+    const excessAfter = preciseField.literal(String(after.excess));
+    const excessBefore = preciseField.literal(String(before.excess));
+    return Math.abs(Math.log2(preciseField.toNumber(preciseField.div(excessAfter, excessBefore)))) < 1;
   };
 }
 

@@ -148,7 +148,8 @@ function perturbParameters(
       continue;
     }
     if (rule.kind === 'range') {
-      const [low, high] = [rule.low, rule.high].map((end) => floatField.toNumber(compile(end, floatField)(scope)));
+      const low = floatField.toNumber(compile(rule.low, floatField)(scope));
+      const high = floatField.toNumber(compile(rule.high, floatField)(scope));
       parameters[name] = nearby(old[name], { ...rule, low, high }, random, radius);
     } else if (random.index(4) === 0) parameters[name] = rule.values[random.index(rule.values.length)];
     scope[name] = floatField.of(parameters[name]);

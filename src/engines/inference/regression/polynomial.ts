@@ -22,8 +22,9 @@ export function quotientOf(
 ): Expr {
   const signBalance = below.reduce((sum, { weight }) => sum + Math.sign(weight), 0);
   const sign = (signBalance || below[0].weight) < 0 ? -1 : 1;
-  const [N, D] = [above, below].map((terms) => sumOf(variables, terms, sign));
-  return isLiteral(D, 1) ? N : operation('divide', N, D);
+  const numerator = sumOf(variables, above, sign);
+  const denominator = sumOf(variables, below, sign);
+  return isLiteral(denominator, 1) ? numerator : operation('divide', numerator, denominator);
 }
 
 /** Returns a sum with the positive terms first, and then by decreasing degree. */

@@ -65,7 +65,8 @@ export function quotientFor(samples: Samples, most: number): Candidate | undefin
   for (const limits of LIMITS[Math.min(variables.length, LIMITS.length - 1)]) {
     const terms = shortest(samples, limits, most);
     if (terms) {
-      const [above, below] = [false, true].map((side) => terms.filter((term) => term.below === side));
+      const above = terms.filter((term) => !term.below);
+      const below = terms.filter((term) => term.below);
       return { tree: quotientOf(variables.map(symbolic), above, below), size: sizeOf(terms) };
     }
   }

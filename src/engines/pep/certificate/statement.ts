@@ -23,7 +23,8 @@ export function statementOf(
   { claim, symbols, classes, least, squared, measuredRight, functions, bound }: FormulatedPep,
 ): CertificateStatement {
   const stated = claimNumber(underTest, claim);
-  const [left, right] = [stated.left, stated.right].map((side) => formulaText(side));
+  const left = formulaText(stated.left);
+  const right = formulaText(stated.right);
   const symbolsIn = readClaim(underTest, stated).usedSymbols;
   const sides = { none: left, ratio: `(${left}) / (${right})`, difference: `(${left}) - (${right}) + ${bound}` };
   return {

@@ -47,12 +47,14 @@ function compileVector(expr: Expr, constants: Values<number>): CompiledVector {
   const [factor, vector] = isApply(second, 'multiply')
     ? [evaluate(second.args[0], constants), second.args[1]]
     : [1, second];
-  const [u, v] = [first, vector].map((operand) => compileVector(operand, constants));
+  const u = compileVector(first, constants);
+  const v = compileVector(vector, constants);
   return (points) => minus(u(points), v(points), factor);
 }
 
 function innerProduct(u: Expr, v: Expr, constants: Values<number>): Term {
-  const [left, right] = [u, v].map((operand) => compileVector(operand, constants));
+  const left = compileVector(u, constants);
+  const right = compileVector(v, constants);
   const hasGradient = contains(u, (part) => isQuery(part, 'gradient', 'operator'));
   const rank = u !== v ? PRODUCT : hasGradient ? SQUARE_OF_GRADIENTS : SQUARE_OF_POINTS;
   return { weight: 1, rank, add: (form, weight, points) => form.plusInner(weight, left(points), right(points)) };

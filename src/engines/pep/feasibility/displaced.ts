@@ -78,7 +78,9 @@ export function displaced(
     return name === 'inexactGradient' ? stream(path.seed, 'error', callCount++) : given;
   };
 
-  const [length, value, force] = [units.length, units.value, units.value / units.length].map(A.of);
+  const length = A.of(units.length);
+  const value = A.of(units.value);
+  const force = A.of(units.value / units.length);
   const toMoved = (x: Vector): Vector => vector(plus(A, origin, length, real(x)));
   const toOriginal = (x: Vector): Vector => vector(real(x).map((xi, i) => A.div(A.sub(xi, origin[i]), length)));
   const changed =

@@ -71,7 +71,8 @@ export function listener(unknowns: RecoveredUnknowns): Listener {
     const { onLineStep } = space;
     space.onLineStep = (from, to, along) => {
       onLineStep(from, to, along);
-      const [x, direction] = [from, along].map((gramVector) => at(gramVector as never));
+      const x = at(from as never);
+      const direction = at(along as never);
       unknowns.learn(to, plus(A, x, A.neg(lineSearch(x, direction)), direction), 'a line search');
     };
     const lineSearch = (x: Real, along: Real): Scalar => {

@@ -1,3 +1,5 @@
+/** Exports a semidefinite program (SDP) in the SDPA format, which other solvers read. */
+
 import type { LinearForm, Sdp } from '../../../numerics/sdp/sdp.js';
 
 /** A constraint <A, G> + slacks + function values + constant = 0, or the objective. */

@@ -64,7 +64,8 @@ export function sidesOf(
     previous,
     roundingErrors: false,
   };
-  const [left, right] = [claim.left, claim.right].map((side) => compile(side, A));
+  const left = compile(claim.left, A);
+  const right = compile(claim.right, A);
   const when = claim.when ? compile(claim.when, A) : undefined;
   const usesDimension = [claim.left, claim.right, claim.when ?? []]
     .flat()

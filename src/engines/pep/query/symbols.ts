@@ -152,7 +152,8 @@ function defaultOf(
   if (preferred !== undefined && within === undefined) return preferred;
   const u = within ?? 0.5;
   if (rule.kind === 'choice') return choiceAt(rule.values, u);
-  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols));
+  const low = valueIn(rule.low, symbols);
+  const high = valueIn(rule.high, symbols);
   if (u === 0 || u === 1) return valueAt({ ...rule, low, high }, u);
   const inside = rule.scale === 'log' && low > 0 ? low * pow(high / low, u) : low + u * (high - low);
   return rule.isInteger ? Math.round(inside) : inside;
@@ -177,7 +178,8 @@ export function valueIn(formula: Expr, symbols: Symbols): number {
 function outsideRule(rule: ParameterRule, value: number, symbols: Symbols): string | undefined {
   if (rule.kind === 'formula') return undefined;
   if (rule.kind === 'choice') return rule.values.includes(value) ? undefined : `one of ${rule.values.join(', ')}`;
-  const [low, high] = [rule.low, rule.high].map((end) => valueIn(end, symbols));
+  const low = valueIn(rule.low, symbols);
+  const high = valueIn(rule.high, symbols);
   // A computed end of the range has a rounding error.
   const slack = 4 * Number.EPSILON * Math.abs([high, low, 0].find(Number.isFinite)!);
   const fits =

@@ -239,8 +239,10 @@ export abstract class Evaluator {
   /** Each term of an arbitrary sequence is a new symbol between its limits. */
   private term({ term, lower, upper }: ArbitrarySequence, time: Fraction): Fraction {
     const { region } = this;
-    const [from, to] = [lower, upper].map((limit) => limit && this.number(limit.value, atIteration(time)));
-    const [hasFrom, hasTo] = [lower, upper].map((limit) => !limit?.isStrict);
+    const from = lower && this.number(lower.value, atIteration(time));
+    const to = upper && this.number(upper.value, atIteration(time));
+    const hasFrom = !lower?.isStrict;
+    const hasTo = !upper?.isStrict;
     return region.symbol(`term ${canonicalKey(term)}`, [time], () => {
       if (from && to) {
         const position = region.newCoordinate({ kind: 'unit', has0: hasFrom, has1: hasTo });

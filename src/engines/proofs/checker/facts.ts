@@ -130,7 +130,8 @@ export class Facts {
     if (name === 'jensen')
       return run.relation(jensen(setting.statement, run, this.checked(args[0])), atIteration(this.obligation.k));
     if (name === 'logarithm') {
-      const [a, b] = [args[0], args[1]].map((node) => this.checked(node));
+      const a = this.checked(args[0]);
+      const b = this.checked(args[1]);
       const tangent = apply('add', [apply('log', [a]), apply('divide', [apply('subtract', [b, a]), a])]);
       return run.relation(apply('<=', [apply('log', [b]), tangent]), this.env);
     }

@@ -44,7 +44,9 @@ export function fraction(numerator: bigint | number, denominator: bigint | numbe
   };
 }
 
-export const [ZERO, ONE, MINUS_ONE] = [0, 1, -1].map((value) => fraction(value));
+export const ZERO = fraction(0);
+export const ONE = fraction(1);
+export const MINUS_ONE = fraction(-1);
 
 export const coordinate = (index: number): Fraction => polynomial(P.term(P.monomial(index)));
 

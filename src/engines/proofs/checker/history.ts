@@ -187,7 +187,9 @@ export abstract class History extends Evaluator {
     const terms = this.terms(expr, env);
     let larger = this.minimum(expr, { ...terms, extra: terms.extra - 1 });
     if (index) {
-      const [first, last, j] = [expr.args[0], expr.args[1], index].map((operand) => this.number(operand, env));
+      const first = this.number(expr.args[0], env);
+      const last = this.number(expr.args[1], env);
+      const j = this.number(index, env);
       const isTerm = region.sign(region.subtract(j, first)) && (integerOf(region.subtract(last, j)) ?? -1) >= 0;
       if (!isTerm) reject(`${this.text(expr)} may have no term ${this.text(index)}`);
       larger = this.form(expr.args[2], { numbers: bind(undefined, expr.index, j) });

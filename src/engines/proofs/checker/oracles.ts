@@ -288,7 +288,9 @@ export class SymbolicRun extends Run {
     const eps = this.number(shift.op === 'fill' ? shift.args[0] : shift, env);
     if (!IR.isApply(root, 'sqrt') || region.sign(eps) !== 'positive') this.unsupported(expr);
     const p = space.vector('preconditioned', [m, this.secondMoment(root.args[0], env), single(NUMBER, eps)]);
-    const [low, high] = [eps, region.add(eps, this.number(G, {}))].map((factor) => space.scale(p, factor));
+    const largestDivisor = region.add(eps, this.number(G, {}));
+    const low = space.scale(p, eps);
+    const high = space.scale(p, largestDivisor);
     this.record(expr, 'preconditioned', space.inner(space.subtract(high, m), space.subtract(m, low)), false);
     return p;
   }
@@ -333,12 +335,14 @@ export class SymbolicRun extends Run {
     const isInSum = env.indices?.size || [...(env.numbers?.keys() ?? [])].some(({ role }) => role === 'index');
     if (!isModeled || !isPolyak || inExpectation || isInSum || region.sign(c) !== 'positive') this.unsupported(factor);
     // For a smooth, strongly convex f, |g|^2 lies between 2*mu and 2*L times the gap.
-    const [L, mu] = ['smooth', 'strongly-convex'].map((fact) => assumptions.constantsOf(fact)?.[0]);
+    const L = assumptions.constantsOf('smooth')?.[0];
+    const mu = assumptions.constantsOf('strongly-convex')?.[0];
     const size = region.symbol(`step size ${this.occasion(factor)}`, [], () => {
       if (!L || !mu) return region.newCoordinate({ kind: 'ray', has0: !problem.isSingleValued('f') });
-      const [low, high] = [L, mu].map((curvature) =>
-        region.multiply(region.multiply(c, fraction(1, 2)), this.inverse(curvature, {})),
-      );
+      const stepSizeAt = (curvature: Expr): Fraction =>
+        region.multiply(region.multiply(c, fraction(1, 2)), this.inverse(curvature, {}));
+      const low = stepSizeAt(L);
+      const high = stepSizeAt(mu);
       const position = region.newCoordinate({ kind: 'unit', has0: true, has1: true });
       return region.add(low, region.multiply(position, region.subtract(high, low)));
     });

@@ -176,7 +176,8 @@ export class Space {
     const hasSameIndex = first.index === second.index;
     // The mean of a deviation over its own index is 0.
     if (!hasSameIndex && (isAveraged(first) || isAveraged(second))) return NOTHING;
-    const [u, v] = [first, second].map((basis) => (hasSameIndex ? (basis.stored ?? basis) : basis));
+    const u = hasSameIndex ? (first.stored ?? first) : first;
+    const v = hasSameIndex ? (second.stored ?? second) : second;
     if ((u.isNoise && u.level > v.level) || (v.isNoise && v.level > u.level)) return NOTHING;
     if (u === v && u.square) return u.square;
     if (!this.products.get(u)?.has(v)) {

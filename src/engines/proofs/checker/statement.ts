@@ -111,7 +111,8 @@ function readClaim(theorem: Theorem, claim: Claim): ProofStatement {
   );
   expectOneInexactOracle(method.checked, assumptions);
   const read = (formula: Expr): Expr => expand(checked.expressionOf(formula) ?? unfold(formula));
-  const [left, right] = [claim.left, claim.right].map(read);
+  const left = read(claim.left);
+  const right = read(claim.right);
   const { symbols, definitions } = readSymbols(theorem, numerical, assumptions);
   if (claim.when) hypotheses.push(...IR.conjuncts(read(claim.when)));
   // A claim about the previous iteration says nothing at the start, and neither does one that divides by k.

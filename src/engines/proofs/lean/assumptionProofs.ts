@@ -82,9 +82,10 @@ export class AssumptionProofs {
    */
   proveQuadraticBounds(name: string, component?: string, isConvex = false): string {
     const { problem } = this.printer;
-    const [smooth, strong, convex, weak] = ['smooth', 'strongly-convex', 'convex', 'weakly-convex'].map((property) =>
-      problem.about(property, name),
-    );
+    const smooth = problem.about('smooth', name);
+    const strong = problem.about('strongly-convex', name);
+    const convex = problem.about('convex', name);
+    const weak = problem.about('weakly-convex', name);
     const gradient = this.gradient(name, component);
     const proof = `(between_of_lipschitz ${this.sign(smooth)} ${gradient} ${this.proveAssumption(smooth, component)})`;
     if (problem.has(strong) && !isConvex)

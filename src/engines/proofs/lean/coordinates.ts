@@ -311,9 +311,10 @@ export class Coordinates {
     const parts = [rational, region.subtract(polynomial(p), rational)];
     for (const [a, b] of [parts, parts.toReversed()]) {
       const excess = region.subtract(square(a), square(b));
-      const [own, other] = [a, excess].map((value) => region.sign(value));
-      if (!own || !other) continue;
-      const sign = signOf(own === 'positive' && other === 'positive');
+      const partSign = region.sign(a);
+      const excessSign = region.sign(excess);
+      if (!partSign || !excessSign) continue;
+      const sign = signOf(partSign === 'positive' && excessSign === 'positive');
       const text = `${this.text(a)} * ${this.text(a)} - ${this.text(b)} * ${this.text(b)}`;
       return derived(sign, `Has.dominant ${this.prove(a, sign)} ${this.prove(excess, sign, text)}`);
     }

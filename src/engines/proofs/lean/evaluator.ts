@@ -467,10 +467,9 @@ export abstract class Evaluator {
 
   /** Returns a variable of the method in one iteration. A table has the placeholder {@link HOLE} as its index. */
   variableAt(of: Variable, time: Count): Vector {
-    const [k, i] = [
-      { ...of, id: -2 },
-      { ...of, id: -3 },
-    ].map((variable) => ({ ...variable, role: 'index' as const, axes: [] }));
+    const indexVariable = (id: number): Variable => ({ ...of, id, role: 'index', axes: [] });
+    const k = indexVariable(-2);
+    const i = indexVariable(-3);
     const args = [...(this.printer.model.sizeOf(of) ? [reference(i)] : []), reference(k)];
     return this.vector(reference(of, args), withTerm({ counts: new Map([[k, time]]) }, i, HOLE));
   }

@@ -197,7 +197,8 @@ function vanishing(terms: Terms, atom: Atom, rest: Form): readonly Weighted[] {
   const [u, v] = atom.pair;
   if (!u.table || u.index !== v.index || !terms.randomIndices.has(u.index!)) return (u === v && u.square?.()) || [];
   // The product of two tables at a drawn index has the mean of their product over all indices.
-  const [a, b] = [u, v].map(({ table }) => terms.entry(table!, HOLE));
+  const a = terms.entry(u.table, HOLE);
+  const b = terms.entry(v.table!, HOLE);
   const product = `⟪${a.text}, ${b.text}⟫`;
   const text = `mean ${terms.lambda(product, u.table.size)}`;
   const mean = terms.mean(text, u.table.size, (i) => ({

@@ -102,6 +102,11 @@ export class Model {
     return this.names.get(key)!;
   }
 
+  /** Returns the name of a variable that a quantifier or a function binds. */
+  boundName(preferred: string): string {
+    return this.name(`bound ${preferred}`, preferred);
+  }
+
   /** Returns the name of a variable of the method. A table is capitalized if a vector has the same name. */
   variableName(of: Variable): string {
     const isShared =

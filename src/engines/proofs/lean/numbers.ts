@@ -8,6 +8,7 @@
  */
 
 import { COUNTER, HORIZON, reference } from '../../../language/ir/build.js';
+import type { Limit } from '../../../language/ir/inequalities.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
 import { isOfRun } from '../../../language/ir/time.js';
 import * as IR from '../../../language/ir/traverse.js';
@@ -117,18 +118,20 @@ export class Numbers {
     if (offset < 0) decline(`the proof uses a term of ${name} outside the iterations that it executes`);
     const k = countText(count(base, offset));
     const text = applied(name, k);
-    const [above, below] = [lower, upper].map((limit) => {
-      if (!limit) return undefined;
+    const proveLimit = (limit: Limit): string => {
       this.value(limit.value, {});
       const hypothesis = applied(printer.model.hypothesis(`${name}_${limit.side}`), k);
       return `(Has.${limit.isStrict ? 'lt' : 'le'}_iff.mp (${hypothesis}))`;
-    });
+    };
+    const above = lower && proveLimit(lower);
+    const below = upper && proveLimit(upper);
     if (!above && !below) return { name: `(${text})` };
     if (!above || !below) {
       const [distance, low] = script.obtain('uhh', above ? `Has.above ${above}` : `Has.below ${below}`);
       return { name: distance, low };
     }
-    const [from, to] = [lower!, upper!].map((limit) => printer.typed(limit.value, {}));
+    const from = printer.typed(lower.value, {});
+    const to = printer.typed(upper.value, {});
     const room = `(Has.of_eq (a := ${to} - ${from} - (${text} - ${from})) ${below} (by algebra))`;
     const [position, low, high, equation] = script.obtain('uhhh', `Has.scaled ${room} ${above}`);
     script.rewrite(text, `${from} + (${to} - ${from}) * ${position}`, `by rw [← ${equation}]; algebra`);

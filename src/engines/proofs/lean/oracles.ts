@@ -111,9 +111,8 @@ export class Oracles extends Evaluator {
   private get curvature(): Fraction | undefined {
     const { model } = this.printer;
     if (!model.isDeclared('assumed quadratic_value')) return undefined;
-    const [falling, isotropic] = ['falling', 'isotropic'].map(
-      (fact) => model.statement.assumptions.constantsOf(fact)?.[0],
-    );
+    const falling = model.statement.assumptions.constantsOf('falling')?.[0];
+    const isotropic = model.statement.assumptions.constantsOf('isotropic')?.[0];
     return isotropic ? this.numbers.value(isotropic, {}) : negate(this.numbers.value(falling!, {}));
   }
 
@@ -614,9 +613,9 @@ export class Oracles extends Evaluator {
       const given = `(w := ${printer.text(factor.args[0], scope)}) (s := ${coordinates.text(c)})`;
       const premises = `${printer.model.hypothesis('minimizer')} (by algebra) ${coordinates.prove(c, 'weak')}`;
       const subgradient = `(${assumptionProofs.subgradient('f', point.text)})`;
-      const [L, mu] = ['smooth', 'strongly-convex'].map(
-        (fact) => printer.model.statement.assumptions.constantsOf(fact)?.[0],
-      );
+      const { assumptions } = printer.model.statement;
+      const L = assumptions.constantsOf('smooth')?.[0];
+      const mu = assumptions.constantsOf('strongly-convex')?.[0];
       let names: string[];
       if (L && mu) {
         const wide = coordinates.prove(

@@ -236,7 +236,9 @@ export class Problem {
     const isOperator = OPERATORS.includes(name);
     const f = isOperator ? this.gradient(name) : this.value(name);
     return model.declare(`prox ${name}`, `${isOperator ? 'resolvent' : 'prox'}_${f}`, (prox) => {
-      const [t, z, index] = ['t', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
+      const t = model.boundName('t');
+      const z = model.boundName('z');
+      const index = model.boundName('i');
       const i = name === 'each' ? ` ${index}` : '';
       const x = `(${prox}${i} ${t} ${z})`;
       const meaning = isOperator ? `${x} + ${t} * ${f} ${x} = ${z}` : `Prox ${t} ${atom(f + i)} ${z} ${x}`;
@@ -281,7 +283,9 @@ export class Problem {
   }
 
   get mixingMatrix(): string {
-    const [u, i, j] = ['u', 'i', 'j'].map((letter) => this.model.name(`bound ${letter}`, letter));
+    const u = this.model.boundName('u');
+    const i = this.model.boundName('i');
+    const j = this.model.boundName('j');
     const [rho] = this.model.statement.assumptions.constantsOf('mixing') ?? [];
     const spread = (entry: string): string => `(mean fun ${i} => sq (${entry} ${i} - vectorMean ${u}))`;
     return this.model.declare('mixing matrix', 'W', (W) => {

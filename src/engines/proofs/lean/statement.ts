@@ -69,18 +69,17 @@ function subjectOf({ problem }: Printer, { target }: Condition, call: Expr | und
 function conditionText(printer: Printer, condition: Condition): string {
   const { model, problem } = printer;
   const { holds, when, isOnSet } = condition;
-  const boundName = (name: string): string => model.name(`bound ${name}`, name);
   const call = IR.subexpressions(holds).find(isDraw);
   const isMean = IR.contains(holds, ({ op }) => op === 'statistic');
   if (isMean && !model.statement.inExpectation) decline('the claim is not about expectations');
   const { target, hasIndex } = subjectOf(printer, condition, call);
   const names: string[] = [];
-  if (hasIndex) names.push(boundName('i'));
+  if (hasIndex) names.push(model.boundName('i'));
   if (call && !isMean) names.push('ξ');
   const premises: string[] = [];
-  let scope: Scope = { target, component: boundName('i'), worker: boundName('i'), outcome: call && 'ξ' };
+  let scope: Scope = { target, component: model.boundName('i'), worker: model.boundName('i'), outcome: call && 'ξ' };
   for (const { kind, variable } of quantifiedIn(condition)) {
-    const name = kind === 'round' ? counterOf(printer) : boundName(variable.name);
+    const name = kind === 'round' ? counterOf(printer) : model.boundName(variable.name);
     scope = kind === 'round' ? { ...scope, ...at(count(name)) } : withTerm(scope, variable, name);
     if (kind === 'number') names.push(`(${name} : R)`);
     else if (kind === 'point' || kind === 'direction') names.push(`(${name} : E)`);
@@ -97,7 +96,9 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
   const { model, problem } = printer;
   const { assumptions, inExpectation } = model.statement;
   const [property, target = ''] = fact.split('@');
-  const [x, z, i] = ['y', 'z', 'i'].map((letter) => model.name(`bound ${letter}`, letter));
+  const x = model.boundName('y');
+  const z = model.boundName('z');
+  const i = model.boundName('i');
   const name = functionOf(target);
   const index = target === 'each' ? [i] : [];
   // These are functions because printing a symbol declares it in the statement.
@@ -157,7 +158,9 @@ function textbookForm(printer: Printer, fact: string): readonly (readonly [fact:
 export function equationText(printer: Printer, equation: Equation): string | undefined {
   const { model, problem } = printer;
   const { kind, variable, value, line } = equation;
-  const [r, i, s] = ['r', 'i', 's'].map((letter) => model.name(`bound ${letter}`, letter));
+  const r = model.boundName('r');
+  const i = model.boundName('i');
+  const s = model.boundName('s');
   const { target, args, scope } = printer.instance(equation, count(counterOf(printer)), count(r), i);
   if (value) return forAll(args, `${target} = ${printer.text(value, scope)}`);
   if (!printer.isRandom(variable) || isChoice(equation)) {

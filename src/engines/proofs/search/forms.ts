@@ -121,9 +121,9 @@ export class Part {
       const goal =
         kind === 'conclusion' || kind === 'early' ? available.comparison(setting.statement.claim).form : undefined;
       if (kind === 'step' && template.power) {
-        const [now, next] = [obligation.k, region.add(obligation.k, ONE)].map((k) =>
-          obligation.runs[0].number(template.power!, obligation.environment(k)),
-        );
+        const nextIteration = region.add(obligation.k, ONE);
+        const now = obligation.runs[0].number(template.power, obligation.environment(obligation.k));
+        const next = obligation.runs[0].number(template.power, obligation.environment(nextIteration));
         const ratio =
           now.numerator.size > 0
             ? findQuotient(

@@ -121,13 +121,14 @@ export function growthFactors(
   const growth = Math.log(far.value / near.value);
   const fits = directions.flatMap((direction) => {
     const size = (measurement: Measurement): number => sizeAt(direction, measurement);
-    const [best] = [
+    const factors = [
       { text: `log(${direction.label()})`, at: (measurement: Measurement) => 1 + Math.log(size(measurement)) },
       ...POWERS.map(([p, q]) => ({
         text: powerText(direction.label(), p, q),
         at: (measurement: Measurement) => pow(size(measurement), p / q),
       })),
-    ]
+    ];
+    const [best] = factors
       .map((factor) => ({ ...factor, error: Math.abs(growth - Math.log(factor.at(far) / factor.at(near))) }))
       .sort((a, b) => a.error - b.error);
     if (!(best.error < 0.25 * growth + 0.1)) return [];
