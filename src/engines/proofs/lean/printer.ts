@@ -312,7 +312,7 @@ export class Printer {
   /** Returns a name for a bound index that shadows no other index. */
   binder(scope: Scope, ...preferred: string[]): string {
     const inUse = [...(scope.terms?.values() ?? []), ...[...(scope.counts?.values() ?? [])].map(({ base }) => base)];
-    const names = [...preferred, 'i1', 'i2', 'i3', 'i4'].map((name) => this.model.name(`bound ${name}`, name));
+    const names = [...preferred, 'i1', 'i2', 'i3', 'i4'].map((name) => this.model.boundName(name));
     return names.find((name) => !inUse.includes(name) && name !== scope.component)!;
   }
 

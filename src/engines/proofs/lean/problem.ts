@@ -140,7 +140,7 @@ export class Problem {
     const { has, model } = this;
     const { assumptions, hasSecondOperator } = model.statement;
     return model.declare('center', `${model.statement.rule.iterate.name}_star`, (star) => {
-      const y = model.name('bound y', 'y');
+      const y = model.boundName('y');
       const premise = has('feasible-set') ? `${this.set} ${y} → ` : '';
       const operators = hasSecondOperator ? ['A', 'B'] : ['A'];
       return [
@@ -175,7 +175,7 @@ export class Problem {
     if (this.model.statement.assumptions.isAttained)
       return this.isSum ? `(${this.objective(this.center)})` : this.objective(this.center);
     return this.model.declare('minimum', `${this.value('f')}_star`, (star) => {
-      const y = this.model.name('bound y', 'y');
+      const y = this.model.boundName('y');
       return `{${star} : R} ${this.assume('minimizer', `∀ ${y}, ${star} ≤ ${this.objective(y)}`)}`;
     });
   }
@@ -186,8 +186,8 @@ export class Problem {
 
   /** States that a function is the mean of its components. */
   private ofComponents(fact: string, objective: string, mean: string, each: string): string {
-    const x = this.model.name('bound y', 'y');
-    const i = this.model.name('bound i', 'i');
+    const x = this.model.boundName('y');
+    const i = this.model.boundName('i');
     return ` ${this.assume(fact, `∀ ${x}, ${objective} ${x} = ${mean} fun ${i} => ${each} ${i} ${x}`)}`;
   }
 
@@ -216,8 +216,8 @@ export class Problem {
     if (OPERATORS.includes(name)) return model.declare(`operator ${name}`, name, (A) => `{${A} : E → E}`);
     const f = this.value(name);
     return model.declare(`gradient ${name}`, `${f}'`, (g) => {
-      const x = model.name('bound y', 'y');
-      const i = name === 'each' ? ` ${model.name('bound i', 'i')}` : '';
+      const x = model.boundName('y');
+      const i = name === 'each' ? ` ${model.boundName('i')}` : '';
       const fi = atom(f + i);
       const gi = atom(g + i);
       const meaning = this.isDifferentiable(name)
@@ -250,8 +250,8 @@ export class Problem {
   /** Declares an oracle that maps vectors into the feasible set. `meaning` prints the property of its answers. */
   private onSet(preferred: string, meaning: (C: string, z: string, x: string, y: string) => string): string {
     const C = this.set;
-    const z = this.model.name('bound z', 'z');
-    const y = this.model.name('bound y', 'y');
+    const z = this.model.boundName('z');
+    const y = this.model.boundName('y');
     const binders = (name: string): string =>
       `{${name} : E → E} ${this.assume(`is_${name}`, `∀ ${z}, ${meaning(C, z, `(${name} ${z})`, y)}`)}`;
     return this.model.declare(`oracle ${preferred}`, preferred, binders);
@@ -270,8 +270,8 @@ export class Problem {
    * squared norms add up to its squared norm.
    */
   get coordinate(): string {
-    const v = this.model.name('bound v', 'v');
-    const i = this.model.name('bound i', 'i');
+    const v = this.model.boundName('v');
+    const i = this.model.boundName('i');
     const n = this.size;
     return this.model.declare('coordinate', 'part', (P) =>
       [

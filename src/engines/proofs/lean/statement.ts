@@ -186,7 +186,7 @@ export const causalityName = ({ model, problem }: Printer, { variable }: Equatio
 /** Prints that the vector chosen in iteration k depends only on the draws up to iteration k. */
 function causalityText(printer: Printer, { variable }: Equation): string {
   const k = counterOf(printer);
-  const j = printer.model.name('bound j', 'j');
+  const j = printer.model.boundName('j');
   const v = printer.problem.sequence(variable);
   return `∀ ω ω' ${k}, (∀ ${j}, ${j} ≤ ${k} → ω ${j} = ω' ${j}) → ${v} ω ${k} = ${v} ω' ${k}`;
 }
