@@ -56,14 +56,14 @@ function testAffectedClaims<C extends Change, V extends { verdict: string }>(
 ): V {
   if (!change.anyClaim) return test(change);
   let verdict: V | undefined;
-  for (const ofClaim of perClaimChanges(theorem, change)) {
-    verdict = unlessUndefined(() => test(ofClaim)) ?? verdict;
+  for (const changeOfClaim of perClaimChanges(theorem, change)) {
+    verdict = unlessFormulaError(() => test(changeOfClaim)) ?? verdict;
     if (verdict?.verdict === 'violated') break;
   }
   return verdict ?? test({ ...change, anyClaim: false });
 }
 
-function unlessUndefined<V>(attempt: () => V): V | undefined {
+function unlessFormulaError<V>(attempt: () => V): V | undefined {
   try {
     return attempt();
   } catch (error) {
@@ -128,9 +128,9 @@ function violationRatio({ violation, best }: ClaimResult): number | null {
 /** Tests an ablation: the claim must fail on its test cases, and these must violate only the named hypotheses. */
 export function testAblation(runner: TestRunner, ablation: Ablation): AblationResult {
   const { underTest } = runner;
-  const verdict = testAffectedClaims(underTest, ablation, (change) => testAblatedClaim(runner, change));
-  const reason = verdict.verdict === 'violated' ? validateAblation(underTest, ablation) : undefined;
-  return reason ? { ...verdict, verdict: 'inconclusive', detail: reason } : verdict;
+  const result = testAffectedClaims(underTest, ablation, (change) => testAblatedClaim(runner, change));
+  const whyInvalid = result.verdict === 'violated' ? validateAblation(underTest, ablation) : undefined;
+  return whyInvalid ? { ...result, verdict: 'inconclusive', detail: whyInvalid } : result;
 }
 
 function testAblatedClaim(runner: TestRunner, ablation: Ablation): AblationResult {

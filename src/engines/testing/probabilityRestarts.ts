@@ -13,7 +13,7 @@ import { hash } from '../../numerics/random.js';
 import type { ClaimResult } from './claimResult.js';
 import { attempt } from './perturbTestCase.js';
 import { search } from './search.js';
-import { EXACT_PROBABILITY } from './testClaim.js';
+import { EXACT_PROBABILITY } from './testDirectly.js';
 
 /** The maximum number of restarts, and their work for all claims of a theorem. */
 const RESTARTS = { count: 32, work: WORK_PER_SECOND } as const;

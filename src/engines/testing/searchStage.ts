@@ -3,7 +3,8 @@
  * problems (`scaling/`), and by the longer adversarial search on all scenarios of the theorem (`search.ts`).
  *
  * A suspicion comes from the earlier stage of exact worst cases. It means that these stay below the bound, but still
- * rise toward it at the longest horizon that could be solved.
+ * rise toward it at the longest horizon that could be solved. A target is a claim with its index, a ratio is
+ * measured/bound, and "far" refers to the search at large sizes.
  */
 
 import { plural } from '../../common/layout.js';
@@ -68,7 +69,7 @@ const UNBOUNDED_FRACTION = 0.2;
  * Long runs settle a suspicion only if their ratio reaches this fraction of that of the last exact worst case.
  * Otherwise the scenarios are too easy.
  */
-const COMPETENT = 0.98;
+const MIN_FRACTION_OF_WORST_CASE = 0.98;
 
 /** A run of an external optimizer costs about ten typical test cases, so a shorter search could hardly move. */
 const MIN_WORK_IF_EXTERNAL = 3000;
@@ -86,53 +87,68 @@ export function searchStage(
   earlier: EarlierResults,
   options: SearchStageOptions,
 ): SearchStage {
-  const { underTest, effort } = runner;
-  const { theorem } = underTest;
-  const minWork = theorem.method?.outside ? MIN_WORK_IF_EXTERNAL : 0;
-  const sharedWork = Math.max(minWork, effort.search * (earlier.hasWorstCase ? 1 : effort.alone));
-  const all = targets(theorem.claims, effort.isOfUser || sharedWork >= MIN_WIDE_WORK);
-  // A short search cannot be divided among several claims.
-  const workPerClaim = theorem.method ? effort.search : QUICK_WORK_OF_LEMMA;
-  const isQuick = effort.isOfUser && !effort.isThorough;
-  const fullWork = isQuick ? Math.max(sharedWork, all.length * workPerClaim) : sharedWork;
-  const left = all.filter(({ index }) => !earlier.refutedClaims.has(index));
-  if (left.length === 0) {
-    const why = all.length > 0 ? 'it is refuted already' : whyNoSearch(theorem);
+  const { allTargets, fullWork } = planSearch(runner, earlier.hasWorstCase);
+  const unrefuted = allTargets.filter(({ index }) => !earlier.refutedClaims.has(index));
+  if (unrefuted.length === 0) {
+    const why = allTargets.length > 0 ? 'it is refuted already' : whyNoSearch(runner.underTest.theorem);
     return { outcome: 'not-applicable', why, highest: new Map(), refuted: new Map(), open: new Map() };
   }
-  const unproved = left.filter(({ index }) => !earlier.provedClaims.has(index));
-  const { longRuns, far, found } = runSearches(runner, { left, unproved, fullWork, pool }, options);
-  const { refuted, open, sizes, lateRatios, farRatios, unbounded } = far;
-  for (const [index, violation] of [...longRuns.refuted, ...found.refuted]) refuted.set(index, violation);
-  for (const [index, whyUndecided] of [...longRuns.open, ...found.open]) open.set(index, whyUndecided);
+  const unproved = unrefuted.filter(({ index }) => !earlier.provedClaims.has(index));
+  const searches = runSearches(runner, { unrefuted, unproved, fullWork, pool }, options);
+
+  const { longRuns, far, adversarial } = searches;
+  const refuted = new Map([...far.refuted, ...longRuns.refuted, ...adversarial.refuted]);
+  const open = new Map([...far.open, ...longRuns.open, ...adversarial.open]);
   for (const { index } of unproved) {
     const suspicion = earlier.suspicions.get(index);
-    const reached = Math.max(lateRatios.get(index) ?? 0, found.lateRatios.get(index) ?? 0);
-    if (suspicion && !refuted.has(index) && !open.has(index) && reached < COMPETENT * suspicion.ratio)
+    if (!suspicion || refuted.has(index) || open.has(index)) continue;
+    const lateRatio = Math.max(far.lateRatios.get(index) ?? 0, adversarial.lateRatios.get(index) ?? 0);
+    if (lateRatio < MIN_FRACTION_OF_WORST_CASE * suspicion.ratio)
       open.set(
         index,
         `worst case (PEP): ${suspicion.reason}; no scenario is as hard, so longer runs cannot settle this`,
       );
   }
-  sizes.push(found.sizes, largestSizes(longRuns.sizes));
-  const testCaseCount = longRuns.sizes.length + far.testCaseCount + found.testCaseCount;
-  const highest = found.highest;
-  const families = found.families.size;
-  const ratios = [...highest.values()].map(({ comparison }) => comparison.ratio).concat(...farRatios.values());
-  const maxRatio = ratios.length > 0 ? finite(Math.max(...ratios)) : null;
-  const skipped = unbounded.reduce((sum, result) => sum + result.skipped, 0);
-  const record = { families, trials: testCaseCount, ...largestSizes(sizes), maxRatio, ...(skipped > 0 && { skipped }) };
-  const result = { highest, refuted, open, record, farRatios, unbounded };
+
+  const record = summarizeSearches(searches);
+  const { farRatios, unbounded } = far;
+  const result = { highest: adversarial.highest, refuted, open, record, farRatios, unbounded };
   if (refuted.size > 0) return { outcome: 'violated', ...result };
   const [why] = open.values();
   if (why !== undefined) return { outcome: 'inconclusive', why, ...result };
-  if (testCaseCount > 0) return { outcome: 'holds', ...result };
+  if (record.trials > 0) return { outcome: 'holds', ...result };
   return { outcome: 'not-applicable', why: 'no test case could be evaluated without sampling', ...result };
+}
+
+/** Chooses the claims that can be searched, and the work of the adversarial search. */
+function planSearch({ underTest: { theorem }, effort }: TestRunner, hasWorstCase: boolean) {
+  const minWork = theorem.method?.outside ? MIN_WORK_IF_EXTERNAL : 0;
+  const sharedWork = Math.max(minWork, effort.search * (hasWorstCase ? 1 : effort.alone));
+  const allTargets = targets(theorem.claims, effort.isOfUser || sharedWork >= MIN_WIDE_WORK);
+  // A short search cannot be divided among several claims.
+  const workPerClaim = theorem.method ? effort.search : QUICK_WORK_OF_LEMMA;
+  const isQuick = effort.isOfUser && !effort.isThorough;
+  const fullWork = isQuick ? Math.max(sharedWork, allTargets.length * workPerClaim) : sharedWork;
+  return { allTargets, fullWork };
+}
+
+/** Returns the number of test cases, the largest sizes and the largest ratio, for the verdict. */
+function summarizeSearches({ longRuns, far, adversarial }: ReturnType<typeof runSearches>): SearchRecord {
+  const adversarialRatios = [...adversarial.highest.values()].map(({ comparison }) => comparison.ratio);
+  const ratios = [...adversarialRatios, ...far.farRatios.values()];
+  const skipped = far.unbounded.reduce((sum, result) => sum + result.skipped, 0);
+  return {
+    families: adversarial.families.size,
+    trials: longRuns.sizes.length + far.testCaseCount + adversarial.testCaseCount,
+    ...largestSizes([...far.sizes, adversarial.sizes, ...longRuns.sizes]),
+    maxRatio: ratios.length > 0 ? finite(Math.max(...ratios)) : null,
+    ...(skipped > 0 && { skipped }),
+  };
 }
 
 /** The claims that are not refuted yet, those of them that are not proved, and the planned work for the latter. */
 interface Goals {
-  readonly left: readonly Target[];
+  readonly unrefuted: readonly Target[];
   readonly unproved: readonly Target[];
   readonly fullWork: number;
   readonly pool: readonly Entry[];
@@ -140,58 +156,72 @@ interface Goals {
 
 /** Runs the long runs, the search at large sizes and the adversarial search, each on the claims that remain. */
 function runSearches(runner: TestRunner, goals: Goals, options: SearchStageOptions) {
-  const { underTest, seed, effort } = runner;
-  const { budget, helper, onProgress, onResult } = options;
+  const { budget } = options;
   const { pool } = goals;
   // The plan assumes that nothing is refuted. Other threads start on it while this one does the long runs.
-  const planned = { far: farTasks(runner, goals), halves: halfTasks(runner, goals) };
-  const tasks: readonly SearchTask[] = [...planned.far, ...planned.halves];
-  const isLong = planned.halves.length > 0;
+  const plannedFar = farTasks(runner, goals);
+  const plannedHalves = halfTasks(runner, goals);
+  const { run, report, stop } = startTasks(runner, [...plannedFar, ...plannedHalves], options);
+  try {
+    const longRuns = budget.run('long runs', () =>
+      goals.unproved.length > 0
+        ? testLongRuns(runner, goals.unproved, pool)
+        : testLongRuns(runner, goals.unrefuted, pool, { work: LONG_RUNS_IF_PROVED }),
+    );
+    report('long runs', longRuns.sizes.length, longRuns.refuted.size > 0);
+
+    const farGoals = withoutRefuted(goals, longRuns.refuted);
+    const remainingFar = farGoals === goals ? plannedFar : farTasks(runner, farGoals);
+    const far = searchFar(runner, remainingFar, pool, { budget, run });
+
+    const lastGoals = withoutRefuted(farGoals, far.refuted);
+    const halves = lastGoals === goals ? plannedHalves : halfTasks(runner, lastGoals);
+    const shortSearch = () => search(runner, lastGoals.unrefuted, { work: searchWork(runner, lastGoals), seen: pool });
+    const adversarial =
+      halves.length > 0 ? searchHalves(halves, { budget, run }) : budget.run('adversarial search', shortSearch);
+    return { longRuns, far, adversarial };
+  } finally {
+    stop();
+  }
+}
+
+/**
+ * Offers the planned tasks of a long search to other threads. Of the returned functions, `run` takes a task's result
+ * from these threads or computes it, `report` passes a result to the listener, and `stop` releases the threads.
+ */
+function startTasks(runner: TestRunner, tasks: readonly SearchTask[], options: SearchStageOptions) {
+  const { underTest, seed, effort } = runner;
+  const { helper, onProgress, onResult } = options;
+  const isLong = tasks.some(({ kind }) => kind === 'half');
   // Another thread would start an external optimizer again.
-  const helping = isLong && !underTest.theorem.method?.outside ? helper?.({ seed, effort, tasks }) : undefined;
+  const threads = isLong && !underTest.theorem.method?.outside ? helper?.({ seed, effort, tasks }) : undefined;
   const report = (part: string, count: number, isRefuted: boolean): void => {
     if (isLong && count > 0)
       onResult?.(`${part}: ${isRefuted ? 'a' : 'no'} counterexample in ${plural(count, 'test case')}`);
   };
-  let finished = 0;
+  let startedCount = 0;
   const run: TaskRunner = (task) => {
     const part = task.kind === 'far' ? 'search at large sizes' : `adversarial search, part ${task.half + 1} of 2`;
-    const fraction = ++finished / (tasks.length + 1);
+    startedCount++;
+    const fraction = startedCount / (tasks.length + 1);
     onProgress?.(part, fraction);
-    const shared = tasks.includes(task) ? helping?.take(tasks.indexOf(task)) : undefined;
+    const fromThread = tasks.includes(task) ? threads?.take(tasks.indexOf(task)) : undefined;
     const result: TaskResult =
-      shared ?? runSearchTask(runner, task, (count) => onProgress?.(`${part}: ${count} test cases`, fraction));
+      fromThread ?? runSearchTask(runner, task, (count) => onProgress?.(`${part}: ${count} test cases`, fraction));
     const { value } = result;
     if (value && 'evaluations' in value) report(part, value.evaluations, value.violation !== undefined);
     else if (value) report(part, value.testCaseCount, value.refuted.size > 0);
     return result as TaskResult<typeof task>;
   };
-  try {
-    const longRuns = budget.run('long runs', () =>
-      goals.unproved.length > 0
-        ? testLongRuns(runner, goals.unproved, pool)
-        : testLongRuns(runner, goals.left, pool, { work: LONG_RUNS_IF_PROVED }),
-    );
-    report('long runs', longRuns.sizes.length, longRuns.refuted.size > 0);
-    const farGoals = withoutRefuted(goals, longRuns.refuted);
-    const far = searchFar(runner, farGoals === goals ? planned.far : farTasks(runner, farGoals), pool, { budget, run });
-    const lastGoals = withoutRefuted(farGoals, far.refuted);
-    const halves = lastGoals === goals ? planned.halves : halfTasks(runner, lastGoals);
-    const shortSearch = () => search(runner, lastGoals.left, { work: searchWork(runner, lastGoals), seen: pool });
-    const found =
-      halves.length > 0 ? searchHalves(halves, { budget, run }) : budget.run('adversarial search', shortSearch);
-    return { longRuns, far, found };
-  } finally {
-    helping?.stop();
-  }
+  return { run, report, stop: () => threads?.stop() };
 }
 
 /** Returns the same object if nothing is refuted. */
 function withoutRefuted(goals: Goals, refuted: ReadonlyMap<number, Violation>): Goals {
-  const isLeft = ({ index }: Target): boolean => !refuted.has(index);
+  const isUnrefuted = ({ index }: Target): boolean => !refuted.has(index);
   return refuted.size === 0
     ? goals
-    : { ...goals, left: goals.left.filter(isLeft), unproved: goals.unproved.filter(isLeft) };
+    : { ...goals, unrefuted: goals.unrefuted.filter(isUnrefuted), unproved: goals.unproved.filter(isUnrefuted) };
 }
 
 const searchWork = ({ effort }: TestRunner, { unproved, fullWork }: Goals): number =>
@@ -211,7 +241,7 @@ interface Execution {
 
 /** Splits a long search into two tasks, also if there is only one thread. A short search is not split. */
 function halfTasks(runner: TestRunner, goals: Goals): HalfTask[] {
-  const { left: claims, pool: seen } = goals;
+  const { unrefuted: claims, pool: seen } = goals;
   const work = searchWork(runner, goals);
   if (claims.length === 0 || work / 2 < MIN_WIDE_WORK) return [];
   const budget = shareOf(runner.effort, 'adversarial search') / 2;
@@ -227,17 +257,25 @@ function searchHalves(tasks: readonly HalfTask[], { budget, run }: Execution): S
   const first = budget.record('adversarial search', run(tasks[0]));
   if (first.refuted.size === tasks[0].claims.length) return first;
   const second = budget.record('adversarial search', run(tasks[1]));
-  const byRatio = <T>(a: ReadonlyMap<number, T>, b: ReadonlyMap<number, T>, ratioOf: (value: T) => number) =>
-    new Map([...b, ...a].sort(([, x], [, y]) => ratioOf(x) - ratioOf(y) || 0));
   return {
-    highest: byRatio(first.highest, second.highest, ({ comparison }) => comparison.ratio),
-    lateRatios: byRatio(first.lateRatios, second.lateRatios, (ratio) => ratio),
+    highest: mergeByLargerRatio(first.highest, second.highest, ({ comparison }) => comparison.ratio),
+    lateRatios: mergeByLargerRatio(first.lateRatios, second.lateRatios, (ratio) => ratio),
     refuted: new Map([...second.refuted, ...first.refuted]),
     open: new Map([...second.open, ...first.open]),
     families: new Set([...first.families, ...second.families]),
     testCaseCount: first.testCaseCount + second.testCaseCount,
     sizes: largestSizes([first.sizes, second.sizes]),
   };
+}
+
+function mergeByLargerRatio<T>(
+  first: ReadonlyMap<number, T>,
+  second: ReadonlyMap<number, T>,
+  ratioOf: (value: T) => number,
+): Map<number, T> {
+  // A map keeps the last entry for each key.
+  const ascending = [...second, ...first].sort(([, a], [, b]) => ratioOf(a) - ratioOf(b) || 0);
+  return new Map(ascending);
 }
 
 /** Searches at long horizons, at large sizes and in unbounded ranges. The results are by claim index. */

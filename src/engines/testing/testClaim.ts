@@ -3,34 +3,16 @@
 import { UnsupportedError } from '../../common/errors.js';
 import { isOutOfWork, withBudget, workLeft } from '../../common/work.js';
 import { averagedIn, type Claim, isConditional, isQualitativeLimit } from '../../model/definitions/claim.js';
-import {
-  type ComparisonMode,
-  type ComparisonRecord,
-  comparisonRecords,
-  leastOf,
-} from '../../model/simulation/comparisonRecords.js';
+import { leastOf } from '../../model/simulation/comparisonRecords.js';
 import { isNoisy } from '../../model/simulation/missingOracles.js';
 import { MAX_TESTS } from '../../model/simulation/samplingSchedule.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
 import type { Entry, TestRunner } from '../../model/simulation/testRunner.js';
-import { auditTestCase } from '../../model/simulation/validateScenario.js';
-import {
-  type ClaimResult,
-  FLOAT_DIGITS,
-  OUT_OF_WORK,
-  type ScenarioTally,
-  tallyFor,
-  UNMET,
-  type Violation,
-} from './claimResult.js';
-import { decide, PRECISE_DIGITS } from './confirm.js';
+import { type ClaimResult, type ScenarioTally, UNMET } from './claimResult.js';
 import { hasExactProbability } from './confirmProbability.js';
-import { VISIBLE } from './earliestViolation.js';
-import { runProperty } from './runProperty.js';
 import { testBySampling } from './sampled.js';
+import { testDirectly } from './testDirectly.js';
 import { BY_HISTORY } from './verdict.js';
-
-export const EXACT_PROBABILITY = 'exact probability by enumeration';
 
 const UNDECIDED_LIMIT =
   'a finite run cannot decide a limit. State a rate, such as O(1/k), or give the claim a condition such as "when k >= 1000" and a `tolerance`';
@@ -45,28 +27,32 @@ export function testClaim(runner: TestRunner, claim: Claim, entries: readonly En
     case 'every-run':
     case 'limit':
       return testDirectly(runner, claim, entries, 'every-run');
-    case 'in-expectation': {
-      const { exact, others } = splitByExactness(
-        entries,
-        ({ testCase }) => !(runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError),
-      );
-      const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
-      if (direct?.verdict === 'violated') return direct;
-      if (isConditional(claim)) {
-        // Without noise, E_k[X] is just X.
-        const lacksNoise = others.length > 0 && !exact.some(({ testCase }) => isNoisy(runner.underTest, testCase));
-        const isTested = direct?.testMethods.includes(BY_HISTORY) && !lacksNoise;
-        return direct && isTested ? direct : { ...UNTESTED, ...direct, ...NO_HISTORY };
-      }
-      const sampled = sampleMeans(runner, claim, samplingOrder(others));
-      if (!sampled) return direct ?? UNTESTED;
-      return direct && !direct.unmet ? combineResults(direct, sampled) : sampled;
-    }
+    case 'in-expectation':
+      return testExpectationClaim(runner, claim, entries);
     case 'with-probability':
       return testProbabilityClaim(runner, claim, entries);
     case 'almost-surely':
       return testBySampling(runner, claim, samplingOrder(entries), runner.effort.sampled) ?? UNTESTED;
   }
+}
+
+/** Compares exact expectations on the test cases that allow it, and samples the others. */
+function testExpectationClaim(runner: TestRunner, claim: Claim, entries: readonly Entry[]): ClaimResult {
+  const { exact, others } = splitByExactness(
+    entries,
+    ({ testCase }) => !(runner.exact(testCase, averagedIn(claim)) instanceof UnsupportedError),
+  );
+  const direct = exact.length > 0 ? testDirectly(runner, claim, exact, 'expectation') : undefined;
+  if (direct?.verdict === 'violated') return direct;
+  if (isConditional(claim)) {
+    // Without noise, E_k[X] is just X.
+    const lacksNoise = others.length > 0 && !exact.some(({ testCase }) => isNoisy(runner.underTest, testCase));
+    const isTested = direct?.testMethods.includes(BY_HISTORY) && !lacksNoise;
+    return direct && isTested ? direct : { ...UNTESTED, ...direct, ...NO_HISTORY };
+  }
+  const sampled = sampleMeans(runner, claim, samplingOrder(others));
+  if (!sampled) return direct ?? UNTESTED;
+  return direct && !direct.unmet ? combineResults(direct, sampled) : sampled;
 }
 
 /** The means of both sides can refute a conditional claim, but cannot support it. */
@@ -83,7 +69,8 @@ function splitByExactness(entries: readonly Entry[], isExact: (entry: Entry) => 
   withBudget(workLeft() / 2, () => {
     for (const entry of entries) {
       if (exact.length + others.length > 0 && isOutOfWork()) break;
-      (isExact(entry) ? exact : others).push(entry);
+      if (isExact(entry)) exact.push(entry);
+      else others.push(entry);
     }
   });
   return { exact, others };
@@ -159,8 +146,7 @@ function samplingOrder(entries: readonly Entry[]): Entry[] {
 }
 
 function combineResults(direct: ClaimResult, sampled: ClaimResult): ClaimResult {
-  const verdict =
-    sampled.verdict === 'violated' ? 'violated' : sampled.verdict === 'holds' ? direct.verdict : 'inconclusive';
+  const verdict = sampled.verdict === 'holds' ? direct.verdict : sampled.verdict;
   return {
     verdict,
     testMethods: [...direct.testMethods, ...sampled.testMethods],
@@ -186,171 +172,4 @@ function mergeTallies(exact: ClaimResult['tallies'], sampled: ClaimResult['talli
     });
   }
   return all;
-}
-
-/** Compares both sides without sampling, and repeats near ties and violations in high precision. */
-function testDirectly(runner: TestRunner, claim: Claim, entries: readonly Entry[], mode: ComparisonMode): ClaimResult {
-  const tallies = new Map<string, ScenarioTally>();
-  const testMethods = new Set<string>();
-  const suspected: ComparisonRecord[] = [];
-  const close: ComparisonRecord[] = [];
-  let best: ComparisonRecord | undefined;
-  let skipped: ComparisonRecord | undefined;
-  let comparisons = 0;
-  const tallyRecord = (record: ComparisonRecord, tally: ScenarioTally): void => {
-    const { outcome, ratio } = record.comparison;
-    if (outcome === 'skipped') {
-      skipped = record;
-      return;
-    }
-    if (outcome === 'undefined') {
-      suspected.push(record);
-      return;
-    }
-    // An infinite bound can't fail.
-    if (Number.isFinite(record.comparison.right)) comparisons++;
-    tally.comparisons++;
-    if (outcome === 'violated') suspected.push(record);
-    else if (record.at.k !== 0) tally.maxRatio = Math.max(tally.maxRatio, ratio);
-    if (outcome === 'close') close.push(record);
-    // At k = 0 many bounds are attained by definition, which is no evidence of tightness.
-    if (outcome !== 'violated' && record.at.k !== 0 && !(ratio <= (best?.comparison.ratio ?? -1))) best = record;
-  };
-  const record = (entry: Entry): void => {
-    const runs = mode === 'every-run' && runner.isRandom(entry.testCase) ? runner.effort.runs : 1;
-    testMethods.add(describeTestMethod(runner, claim, entry, mode));
-    const tally = tallyFor(tallies, entry);
-    tally.instances++;
-    for (let run = 0; run < runs; run++) {
-      tally.runs++;
-      for (const record of comparisonRecords(runner, claim, entry, { run, mode })) tallyRecord(record, tally);
-    }
-  };
-  const entryOf = new Map(smallestFirst(entries).map((entry) => [entry.testCase, entry]));
-  let falsified: Violation | undefined;
-  let confirmations = runner.effort.precise;
-  // The property fails on a clear violation. Marginal ones are decided afterwards, the largest first.
-  runProperty(runner.underTest, [...entryOf.keys()], (testCase) => {
-    if (comparisons > 0 && isOutOfWork()) return true;
-    const earlierCount = suspected.length;
-    record(entryOf.get(testCase)!);
-    const first = suspected.slice(earlierCount).find(({ comparison }) => comparison.ratio >= VISIBLE);
-    if (!first || confirmations-- <= 0) return true;
-    const decision = decide(runner, claim, [first], mode);
-    if (decision.outcome === 'violated' && decision.violation.digits > FLOAT_DIGITS) falsified = decision.violation;
-    return falsified === undefined;
-  });
-  const result = { testMethods: [...testMethods], best, tallies };
-  if (falsified) return { ...result, verdict: 'violated', violation: falsified, flags: [] };
-  const flags: string[] = [];
-  const decided = decideSuspects(runner, claim, suspected, mode);
-  const { violation, roundingErrors } = decided;
-  let { inconclusiveReason } = decided;
-  if (violation) return { ...result, verdict: 'violated', violation, flags };
-  if (roundingErrors > 0)
-    flags.push(`${roundingErrors} float64 excesses were rounding, decided with ${PRECISE_DIGITS} digits`);
-
-  const borderline = [...close.sort(byRatio).slice(0, runner.effort.precise), ...(skipped ? [skipped] : [])];
-  for (const record of borderline) {
-    if (comparisons > 0 && isOutOfWork()) break;
-    const decision = decide(runner, claim, [record], mode);
-    if (decision.outcome === 'violated')
-      return { ...result, verdict: 'violated', violation: decision.violation, flags };
-    if (decision.outcome !== 'unknown') continue;
-    flags.push(decision.reason);
-    if (comparisons === 0) inconclusiveReason ??= decision.reason;
-  }
-  // An invalid scenario may have caused the NaN.
-  const notANumber = inconclusiveReason && suspected.find(({ comparison }) => comparison.outcome === 'undefined');
-  if (notANumber && notANumber.entry.origin !== 'case') auditTestCase(runner.underTest, notANumber.entry.testCase);
-  if (inconclusiveReason)
-    return { ...result, verdict: 'inconclusive', flags: unique(flags), reason: inconclusiveReason };
-  if (comparisons + roundingErrors === 0 && borderline.length === 0) return { ...result, flags, ...UNMET };
-  return { ...result, verdict: 'holds', flags: unique(flags) };
-}
-
-/** What high precision says about the comparisons that failed in float64. */
-interface DecidedSuspects {
-  readonly violation?: Violation;
-  readonly inconclusiveReason?: string;
-  /** The number of failures that were only rounding errors. */
-  readonly roundingErrors: number;
-}
-
-/** Repeats failed comparisons in high precision, the largest excess first. It sorts `suspected` in place. */
-function decideSuspects(
-  runner: TestRunner,
-  claim: Claim,
-  suspected: ComparisonRecord[],
-  mode: ComparisonMode,
-): DecidedSuspects {
-  const { suspects: limit, precise } = runner.effort;
-  let inconclusiveReason: string | undefined;
-  let violation: Violation | undefined;
-  let roundingErrors = 0;
-  let notFinite = 0;
-  const runs = groupByRun(suspected.sort(byRatio));
-  const batches = runs
-    .slice(0, limit)
-    .flatMap(([worst, ...others]) => [[worst], others].map((suspects) => ({ worst, suspects })))
-    .filter(({ suspects }) => suspects.length > 0);
-  for (const [i, { worst, suspects }] of batches.entries()) {
-    if (i > 0 && isOutOfWork()) {
-      inconclusiveReason ??= `some runs that exceed the bound in float64 were not examined: ${OUT_OF_WORK}`;
-      break;
-    }
-    // Runs without a finite excess come last. Once the result is inconclusive, only a few of them are repeated:
-    // one suffices to resolve an overflow, and NaN remains NaN.
-    if (inconclusiveReason && worst.comparison.outcome === 'undefined' && ++notFinite > precise) continue;
-    const decision = decide(runner, claim, suspects, mode);
-    if (decision.outcome === 'violated') {
-      // Prefer a violation that is confirmed in high precision to a larger one in float64.
-      if (decision.violation.digits > FLOAT_DIGITS) return { violation: decision.violation, roundingErrors };
-      violation ??= decision.violation;
-    } else if (decision.outcome === 'holds') roundingErrors += suspects.length;
-    else inconclusiveReason ??= decision.reason;
-  }
-  if (runs.length > limit && !inconclusiveReason)
-    inconclusiveReason = `${runs.length} runs exceed the bound in float64, and the ${limit} that do most by rounding only; a higher --level looks at more of them`;
-  return { violation, inconclusiveReason, roundingErrors };
-}
-
-const byRatio = (a: ComparisonRecord, b: ComparisonRecord): number => b.comparison.ratio - a.comparison.ratio || 0;
-
-/** Puts the theorem's examples first, and then sorts by the size of the instance, so that the first failure is easy to read. */
-function smallestFirst(entries: readonly Entry[]): Entry[] {
-  const sizeOf = (data: unknown): number =>
-    typeof data === 'object' && data !== null ? Object.values(data).reduce((sum, item) => sum + sizeOf(item), 0) : 1;
-  return entries
-    .map((entry) => ({ entry, size: entry.origin === 'tight' ? 0 : sizeOf(entry.testCase.instance) }))
-    .sort((a, b) => a.size - b.size)
-    .map(({ entry }) => entry);
-}
-
-/** Groups comparisons by run, in order of first occurrence. */
-function groupByRun(records: readonly ComparisonRecord[]): ComparisonRecord[][] {
-  const groups: ComparisonRecord[][] = [];
-  const runsByEntry = new Map<Entry, ComparisonRecord[][]>();
-  for (const record of records) {
-    const { entry, run } = record;
-    const runs = runsByEntry.get(entry) ?? [];
-    runsByEntry.set(entry, runs);
-    if (!runs[run]) groups.push((runs[run] = []));
-    runs[run].push(record);
-  }
-  return groups;
-}
-
-function unique(flags: readonly string[]): string[] {
-  return [...new Set(flags)];
-}
-
-function describeTestMethod(runner: TestRunner, claim: Claim, { testCase }: Entry, mode: ComparisonMode): string {
-  if (mode === 'every-run') return 'every run';
-  if (mode === 'probability') return EXACT_PROBABILITY;
-  const exact = runner.exact(testCase, averagedIn(claim));
-  if (exact instanceof UnsupportedError) return 'sampled';
-  return isConditional(claim) && exact.technique === 'enumeration'
-    ? BY_HISTORY
-    : `exact expectation by ${exact.technique}`;
 }

@@ -39,38 +39,35 @@ export function checkWellFormed(underTest: TheoremUnderTest, pool: readonly Entr
   const runner = new TestRunner(underTest, 0, effortOf({}));
   const constants = ({ testCase }: Entry): Measurements =>
     scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
-  const everything = (entry: Entry): Measurements => {
+  const valuesAfterRun = (entry: Entry): Measurements => {
     const observed = runner.direct(entry.testCase, 0);
     return { ...constants(entry), ...observed.scope, ...observed.rows.at(-1) };
   };
-  const supplied = theorem.measures.map(({ symbol }) => symbol);
-  for (const symbol of supplied) if (symbol in constants(pool[0])) throw duplicate(where, symbol);
+  for (const { symbol } of theorem.measures) if (symbol in constants(pool[0])) throw nameClashError(where, symbol);
+  // Evaluating a formula throws if one of its symbols has no value.
   for (const claim of theorem.claims) {
     const assumed = claim.assumes.map(assumedName);
-    const entry = pool.find(
-      (candidate, i) => (i === 0 && assumed.length === 0) || holds(assumed, constants(candidate)),
-    );
+    const entry = assumed.length === 0 ? pool[0] : pool.find((candidate) => definesAll(constants(candidate), assumed));
     if (!entry) throw noScenarioError(where, claim);
-    for (const formula of claimFormulas(claim)) compile(formula, floatField)(everything(entry) as never);
+    for (const formula of claimFormulas(claim)) compile(formula, floatField)(valuesAfterRun(entry) as never);
   }
-  for (const condition of theorem.where) compile(condition, floatField)(everything(pool[0]) as never);
+  for (const condition of theorem.where) compile(condition, floatField)(valuesAfterRun(pool[0]) as never);
   checkOraclesAreUsed(underTest, pool);
 }
 
-function holds(assumed: readonly string[], scope: Measurements): boolean {
-  return assumed.every((name) => name in scope);
+function definesAll(scope: Measurements, names: readonly string[]): boolean {
+  return names.every((name) => name in scope);
 }
 
 function noScenarioError(where: string, claim: Claim): NoTestCase {
   return new NoTestCase({
     where,
     problem: `no scenario of the theorem satisfies the assumptions of the claim on "${formulaText(claim.left, claim.notation)}": ${textsOf(claim.assumes).join(', ')}`,
-
     advice: 'Add one, or check the spelling of the assumptions.',
   });
 }
 
-function duplicate(where: string, symbol: string): DefinitionError {
+function nameClashError(where: string, symbol: string): DefinitionError {
   return new DefinitionError({
     where,
     problem: `"${symbol}" is both a measure and a constant or parameter`,

@@ -106,55 +106,62 @@ export function worstCaseStage(
   const { claims } = runner.underTest.theorem;
   if (claims.length === 0) return withoutWorstCases('the theorem has no claim about runs with an explicit bound');
   const aboutClaim = (index: number, text?: string): string => `claim ${claimIndices?.[index] ?? index}: ${text}`;
-  const found = answers.flatMap((answer, claim) =>
-    'verdict' in answer ? [confirmed(runner, { ...answer, claim })] : [],
+  const results = answers.flatMap((answer, claim) =>
+    'verdict' in answer ? [confirmViolation(runner, { ...answer, claim })] : [],
   );
-  if (found.length === 0) {
+  if (results.length === 0) {
     const reasons = answers.flatMap((answer) => ('why' in answer ? [answer.why] : []));
     const ofAsserted = reasons.filter((_, index) => claims[index].expected === 'holds');
     return withoutWorstCases(noPepReason(ofAsserted.length > 0 ? ofAsserted : reasons));
   }
-  const modelErrors = found.flatMap(({ claim, modelError }) => (modelError ? [aboutClaim(claim, modelError)] : []));
+  const modelErrors = results.flatMap(({ claim, modelError }) => (modelError ? [aboutClaim(claim, modelError)] : []));
   if (modelErrors.length > 0) {
     const why = `the PEP does not model the theorem correctly (a custom assumption is wrong, or boundlab has a bug): ${modelErrors.join('; ')}`;
     return { ...withoutWorstCases(why), outcome: 'violated' };
   }
-  const unsupported = found.filter(({ claim, verdict }) => verdict !== 'holds' && claims[claim].expected === 'holds');
-  const withoutResult = unsupported.filter(
+
+  const asserted = results.filter(({ claim }) => claims[claim].expected === 'holds');
+  const notWithinBound = asserted.filter(({ verdict }) => verdict !== 'holds');
+  // An unresolved worst case counts against a claim only if it suggests a violation, and the claim is not proved.
+  const excused = notWithinBound.filter(
     ({ claim, unresolved }) => unresolved && (!unresolved.hasSignOfViolation || provedClaims.includes(claim)),
   );
-  const failing = unsupported.filter((result) => !withoutResult.includes(result));
-  const remarks = found.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);
-  const reported = failing.length > 0 ? failing : [...withoutResult, ...remarks];
+  const failing = notWithinBound.filter((result) => !excused.includes(result));
+  const remarks = results.filter(({ verdict, reason }) => verdict === 'holds' && reason !== undefined);
+  const reported = failing.length > 0 ? failing : [...excused, ...remarks];
   return {
-    outcome: stageOutcome(failing, withoutResult),
+    outcome: stageOutcome(failing, excused),
     why: reported.length > 0 ? reported.map(({ claim, reason }) => aboutClaim(claim, reason)).join('; ') : undefined,
-    refuted: new Map(
-      found.flatMap(({ claim, reason, violation }) =>
-        violation ? [[claim, { reason: `worst case (PEP): ${reason}`, violation }] as const] : [],
-      ),
-    ),
-    open: new Map(
-      failing.flatMap(({ claim, verdict, reason }) =>
-        verdict === 'inconclusive' && reason !== undefined ? [[claim, `worst case (PEP): ${reason}`] as const] : [],
-      ),
-    ),
-    suspicions: new Map(found.flatMap(({ claim, suspicion }) => (suspicion ? [[claim, suspicion] as const] : []))),
-    worst: found.flatMap(({ worst }) => worst),
-    certified: certifiedStage(found.filter(({ claim }) => claims[claim].expected === 'holds')),
+    ...findingsByClaim(results, failing),
+    worst: results.flatMap(({ worst }) => worst),
+    certified: certificateStage(asserted),
   };
 }
 
-type Confirmed = WorstCaseResult & { readonly claim: number; readonly violation?: Violation };
+type ConfirmedResult = WorstCaseResult & { readonly claim: number; readonly violation?: Violation };
 
-function stageOutcome(failing: readonly Confirmed[], withoutResult: readonly Confirmed[]): StageOutcome {
+/** Indexes by claim what the later stages need. */
+function findingsByClaim(results: readonly ConfirmedResult[], failing: readonly ConfirmedResult[]) {
+  const refuted = new Map<number, { reason: string; violation: Violation }>();
+  const suspicions = new Map<number, Suspicion>();
+  for (const { claim, reason, violation, suspicion } of results) {
+    if (violation) refuted.set(claim, { reason: `worst case (PEP): ${reason}`, violation });
+    if (suspicion) suspicions.set(claim, suspicion);
+  }
+  const open = new Map<number, string>();
+  for (const { claim, verdict, reason } of failing)
+    if (verdict === 'inconclusive' && reason !== undefined) open.set(claim, `worst case (PEP): ${reason}`);
+  return { refuted, open, suspicions };
+}
+
+function stageOutcome(failing: readonly ConfirmedResult[], excused: readonly ConfirmedResult[]): StageOutcome {
   if (failing.some(({ verdict }) => verdict === 'violated')) return 'violated';
   if (failing.length > 0) return 'inconclusive';
-  return withoutResult.length > 0 ? 'not-applicable' : 'holds';
+  return excused.length > 0 ? 'not-applicable' : 'holds';
 }
 
 /** Confirms a violation by running the method on the worst-case function, in high precision if possible. */
-function confirmed(runner: TestRunner, result: WorstCaseResult & { claim: number }): Confirmed {
+function confirmViolation(runner: TestRunner, result: WorstCaseResult & { claim: number }): ConfirmedResult {
   const { verdict, witness, claim: index } = result;
   if (verdict !== 'violated') return result;
   const claim = runner.underTest.theorem.claims[index];
@@ -175,8 +182,8 @@ function nothingCertified(why: string): WorstCaseStage['certified'] {
   return { outcome: 'not-applicable', why, records: [] };
 }
 
-function certifiedStage(found: readonly Confirmed[]): WorstCaseStage['certified'] {
-  const certificates = found.flatMap(({ certified }) => certified ?? []);
+function certificateStage(results: readonly ConfirmedResult[]): WorstCaseStage['certified'] {
+  const certificates = results.flatMap(({ certified }) => certified ?? []);
   const attempts = certificates.reduce((sum, certificate) => sum + certificate.attempts, 0);
   const records = certificates.flatMap((certificate) => certificate.records);
   const reason = certificates.find((certificate) => certificate.reason)?.reason;
