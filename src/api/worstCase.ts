@@ -5,7 +5,7 @@ import { InstanceError, UnsupportedError } from '../common/errors.js';
 import { questionOf } from '../engines/inference/query.js';
 import type { Certificate } from '../engines/pep/certificate/certificate.js';
 import { type Certified, certify } from '../engines/pep/certificate/certify.js';
-import { confirmedVerdict } from '../engines/pep/evidence.js';
+import { confirmedVerdict } from '../engines/pep/compareWithBound.js';
 import { exactnessOf } from '../engines/pep/exactness.js';
 import type { FormulatedPep } from '../engines/pep/formulate.js';
 import { toSdpa } from '../engines/pep/gram/sdpa.js';

@@ -1,7 +1,7 @@
 /** Compares the bound that a theorem states with the worst cases that `ask` has computed for it. */
 
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { confirmedVerdict } from '../pep/evidence.js';
+import { confirmedVerdict } from '../pep/compareWithBound.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { worstCase } from '../pep/worstCase.js';
 import type { Answer, PublishedBound } from './answer.js';

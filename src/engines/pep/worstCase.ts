@@ -70,7 +70,7 @@ export interface WorstCaseOptions {
   readonly lowDimension?: boolean;
 }
 
-const ACCURACY = { most: 1e-10, least: 1e-4 };
+const ACCURACY_RANGE = { min: 1e-10, max: 1e-4 };
 
 /** Callbacks for the progress of the solver: one before it starts, and one after each iteration. */
 export interface SolvingWatch {
@@ -107,7 +107,7 @@ export function answer(
   options: SolveOptions = {},
 ): SolvedWorstCase {
   const { construct = false, displayName, now = () => 0, watch, accuracy, lowDimension } = options;
-  if (accuracy !== undefined && !(accuracy >= ACCURACY.most && accuracy <= ACCURACY.least))
+  if (accuracy !== undefined && !(accuracy >= ACCURACY_RANGE.min && accuracy <= ACCURACY_RANGE.max))
     throw new InstanceError({ where: 'accuracy', expected: 'a number from 1e-10 to 1e-4', received: String(accuracy) });
   const started = now();
   const programs = formulateTerms(underTest, question);
@@ -116,8 +116,8 @@ export function answer(
     watch?.onProgram(sdp);
     return solved(sdp, { gap: accuracy, iterated: watch?.iterated });
   });
-  const isLow = lowDimension && solution.status === 'solved';
-  const toConstruct = isLow ? lowRank(pep.sdp, solution, { iterated: watch?.iterated }) : solution;
+  const reducesRank = lowDimension && solution.status === 'solved';
+  const toConstruct = reducesRank ? lowRank(pep.sdp, solution, { iterated: watch?.iterated }) : solution;
   const finished = now();
   const ends = [pep.left(solution.lower), pep.left(solution.upper)];
   const [lower, upper] = pep.least ? ends.reverse() : ends;
@@ -141,10 +141,8 @@ export function answer(
     classes: pep.classes,
     relaxationReason: pep.relaxed,
     reason: solution.reason,
-    ...(construct
-      ? constructed(underTest, pep, toConstruct, { displayName: displayName, rough: construct === 'rough' })
-      : {}),
-    ...(lowDimension ? { lowDimension: pointsOf(pep, toConstruct) } : {}),
+    ...(construct ? constructFunction(underTest, pep, toConstruct, { displayName, rough: construct === 'rough' }) : {}),
+    ...(lowDimension ? { lowDimension: constructPoints(pep, toConstruct) } : {}),
   };
   return { worst: Object.assign(worst, exactnessOf(worst)), pep, solution };
 }
@@ -182,7 +180,7 @@ export function worstCase(
   return answer(underTest, question, options).worst;
 }
 
-function constructed(
+function constructFunction(
   underTest: TheoremUnderTest,
   pep: FormulatedPep,
   solution: Solution,
@@ -192,7 +190,7 @@ function constructed(
   return typeof found === 'string' ? { whyNoFunction: found } : { worstFunction: found };
 }
 
-function pointsOf(pep: FormulatedPep, solution: Solution): WorstCase['lowDimension'] {
+function constructPoints(pep: FormulatedPep, solution: Solution): WorstCase['lowDimension'] {
   const found = constructOrReason(solution, () => worstPoints(pep, solution));
   return typeof found === 'string' ? { why: found } : found;
 }

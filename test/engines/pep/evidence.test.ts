@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/engines/check/check.js';
-import { exactEvidence, verdictOf } from '../../../src/engines/pep/evidence.js';
+import { verdictOf } from '../../../src/engines/pep/compareWithBound.js';
+import { exactEvidence } from '../../../src/engines/pep/evidence.js';
 import { worstCase } from '../../../src/engines/pep/worstCase.js';
 import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../src/model/reader/theorem.js';

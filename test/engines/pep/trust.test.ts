@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { certify } from '../../../src/engines/pep/certificate/certify.js';
-import { exactEvidence, verdictOf } from '../../../src/engines/pep/evidence.js';
+import { verdictOf } from '../../../src/engines/pep/compareWithBound.js';
+import { exactEvidence } from '../../../src/engines/pep/evidence.js';
 import { exactnessOf } from '../../../src/engines/pep/exactness.js';
 import { answer, worstCase } from '../../../src/engines/pep/worstCase.js';
 import { operation } from '../../../src/language/ir/formula.js';
