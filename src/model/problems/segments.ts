@@ -23,7 +23,7 @@ export const SEGMENT_FIELDS: Readonly<Record<string, Exponents>> = Object.fromEn
   SEGMENTS.flatMap((i) => Object.entries(EXPONENTS).map(([name, range]) => [name + i, range])),
 );
 
-/** Builds the sequence with `length` entries from the values of {@link SEGMENT_FIELDS}. */
+/** Builds the sequence with `length` entries from the values of `SEGMENT_FIELDS`. */
 export function segmentSequence(fields: Readonly<Record<string, number>>, length: number): number[] {
   const totalLength = SEGMENTS.reduce((sum, i) => sum + fields[`length${i}`], 0);
   const topLevel = Math.max(...SEGMENTS.map((i) => fields[`level${i}`]));
