@@ -38,10 +38,8 @@ export type AxisScale = 'log' | 'linear';
  * An experiment: a problem and a sweep that replace those which `reproduce` would choose.
  *
  * @example
- * demo: {
- *   on: on(spectralDented({ d: 100, spread: 4, start: 1 }), coordinateSigns({ size: 1 }), { h: 1, c: 1 }),
- *   sweep: { T: [100, 1e5] },
- * }
+ * const problem = spectralQuadratic({ d: 100, spread: 1e4, start: 1 });
+ * reproduce('gd/convex-last-iterate-exact', { demo: { on: on(problem, { h: 1 }), sweep: { k: [10, 1000] } } });
  */
 export interface DemoSpec {
   /** The test case, or a function of the swept variable that returns it. Required without `observe`. */
