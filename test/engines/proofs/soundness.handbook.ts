@@ -6,6 +6,8 @@ import { byRun, everyNth } from '../../support/nightly.js';
 import { falseVariants, mutated } from './mutations.js';
 
 const variants = falseVariants();
+const BATCH_SIZE = 100;
+const batches = Array.from({ length: byRun({ regular: 1, nightly: 100 }) }, (_, batch) => batch);
 
 describe('a false variant of a theorem', { timeout: 1_800_000 }, () => {
   it('is not proved by the proof of the theorem', () => {
@@ -16,8 +18,9 @@ describe('a false variant of a theorem', { timeout: 1_800_000 }, () => {
     expect(accepted.map(({ name }) => name)).toEqual([]);
   });
 
-  it('is not proved by a mutation of that proof', () => {
-    const accepted = Array.from({ length: byRun({ regular: 100, nightly: 10_000 }) }, (_, i) => i).filter((i) => {
+  it.each(batches)('is not proved by a mutation of that proof, in batch %i', (batch) => {
+    const indices = Array.from({ length: BATCH_SIZE }, (_, i) => batch * BATCH_SIZE + i);
+    const accepted = indices.filter((i) => {
       const { theorem, claim, proof } = variants[(7 * i) % variants.length];
       return checkClaim(theorem, { ...claim, proof: mutated(proof, String(i)) }).status === 'proved';
     });
