@@ -18,4 +18,4 @@ export function runLogged(line: string, { cwd, env }: { cwd: string; env: NodeJS
 }
 
 /** Removes the mark that `survey` gives to the results that it read from a folder. */
-export const withoutStoredMark = (jsonLines: string): string => jsonLines.replaceAll(',"stored":true}\n', '}\n');
+export const withoutStoredMark = (jsonLines: string): string => jsonLines.replaceAll(',"stored":true', '');
