@@ -7,6 +7,7 @@ it('names the claim that has a malformed assumption', () => {
     theorem({
       assumes: ['convex', 'smooth(L)'],
       method: 'x+ = x - ∇f(x)/L',
+      // @ts-expect-error The closing parenthesis is missing.
       claims: { bounded: { claim: '|∇f(x)| <= G', assumes: ['lipschitz(G'] } },
     });
   expect(read).toThrow(/claims\.bounded\.assumes: .*"lipschitz\(G"/);
