@@ -2,8 +2,10 @@
 import { expect, it } from 'vitest';
 import { method, theorem } from '../../../src/api/definers.js';
 import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { gradientDescent, smoothOut } from '../../../src/methods.js';
+import { TextPrinter } from '../../../src/language/print/text.js';
+import { gradientDescent, smoothOut, stochasticGradientDescent } from '../../../src/methods.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { runCoupler } from '../../../src/model/reader/coupledRuns.js';
 
 const SGD = 'x+ = x - eta*g(x)';
 const GD = 'x+ = x - eta*∇f(x)';
@@ -50,6 +52,11 @@ it.each([
 it.each([
   ['half the bound', { claim: 'E[argStability] <= G*eta*k/n' }],
   ['every run', { claim: 'argStability <= 2*G*eta*k/n' }],
+  [
+    'every run of SGD, as if it were GD',
+    { method: stochasticGradientDescent, claim: 'argStability <= 2*G*eta*k/n', proof: OF_GD },
+  ],
+  ['momentum', { method: 'x+ = x - eta*g(x) + (x - x-)/2' }],
   ['long steps', { where: ['0 < eta <= 3/L'] }],
   ['non-convex losses', { assumes: ['smooth(L)@each', 'lipschitz(G)@each'] }],
   ['ascent', { method: 'x+ = x + eta*∇f_i(x)' }],
@@ -74,9 +81,16 @@ it('does not apply a proof to a copy with another method', () => {
   expect(outcomeOf({ ...stability({ proof: OF_SGD }), method: ascent }).status).toBe('not found');
 });
 
+it('does not depend on the printout of the theorem', () => {
+  const ascent = stability({ proof: OF_SGD, method: 'x+ = x + eta*g(x)' });
+  const misprinted = { ...ascent, reading: stability({}).reading };
+  expect(outcomeOf({ ...misprinted, coupledRuns: runCoupler(misprinted) }).why).toContain('was rejected');
+});
+
 it('gives both runs the same perturbation', () => {
   const stated = stability({ method: smoothOut, where: ['0 < eta <= 2/L', 'a >= 0'] });
-  const [rule] = stated.coupledRuns!(stated, stated.claims[0]).reading();
+  const coupled = stated.coupledRuns!(stated, stated.claims[0]).method!.checked!;
+  const rule = new TextPrinter(coupled.notation, () => false).rule(coupled).join('; ');
   expect(rule).toMatch(/\(x_k \+ a\*\(2\*u_k - 1\)\).*\(y_k \+ a\*\(2\*u_k - 1\)\)/);
 });
 
