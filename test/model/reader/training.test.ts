@@ -1,5 +1,6 @@
 /** Tests how a claim about generalization is read, and which ones are refused. */
 import { expect, it } from 'vitest';
+import { stochasticGradientDescent } from '../../../src/methods.js';
 import { computation } from '../../../src/model/library/computations/computation.js';
 import { parseReading } from '../../../src/model/reader/parseReading.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
@@ -19,6 +20,33 @@ it('defines the quantity in a reading that can be read back', () => {
       .reading()
       .slice(-2),
   ).toEqual(reading.slice(-2));
+});
+
+it.each([
+  { method: stochasticGradientDescent, claim: 'argStability <= k/n' },
+  { method: 'x+ = x - eta*g(x)', claim: 'argStability <= k/n' },
+  { method: 'x+ = x - eta*g(x)', where: ['eta > 0', 's = argStability'], claim: 's <= k/n' },
+])('reads a sampled gradient in the claim $claim about every run', (changes) => {
+  expect(theorem({ ...SGD, ...changes }).reading()[0]).toContain('g(x_k)');
+});
+
+const withSample = (line: string) => theorem({ ...SGD, method: `${line}; x+ = x - eta*∇f(x; xi)` });
+
+it.each(['xi ~ 1..n', 'xi ~ D'])('reads %s as a sample of the training set', (line) => {
+  expect(withSample(line).reading()[0]).toContain('g(x_k)');
+});
+
+it.each([
+  ['xi ~ 1..2', /all components/],
+  ['xi in 1..2', /all components/],
+  ['xi ~ 1..k', /all components/],
+  ['xi ~ 1..m', /all components/],
+  ['xi ~ 2..n', /numbered from 1/],
+  ['xi ~ k + 1..n', /numbered from 1/],
+  ['xi ~ 1..n; xi ~ 1..2', /drawn twice/],
+  ['xi ~ normal', /this distribution/],
+])('refuses the sample %s instead of dropping its range', (line, problem) => {
+  expect(() => withSample(line)).toThrow(problem);
 });
 
 it('admits a written condition on each loss', () => {
