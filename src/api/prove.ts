@@ -2,6 +2,7 @@
 
 import { type Control, reporter } from '../common/control.js';
 import { InstanceError, UnsupportedError } from '../common/errors.js';
+import { failsRandomTests } from '../engines/check/check.js';
 import { proofLatex } from '../engines/proofs/latex.js';
 import { leanFile, theoremText } from '../engines/proofs/lean/file.js';
 import { proveClaim } from '../engines/proofs/prove.js';
@@ -70,7 +71,8 @@ const OPTION_NAMES = ['claimIndex', 'timeLimit', 'latex', 'lean', 'standalone', 
  * Proves a claim for every k, every dimension and a region of parameters.
  *
  * Checks the proof in the theorem if there is one, and otherwise searches for a Lyapunov function. The status is
- * `proved` only after a check in exact arithmetic.
+ * `proved` only after a check in exact arithmetic. A claim that is not in the handbook then gets the quick random
+ * tests, and a counterexample is thrown as an internal error.
  *
  * @param theorem - The id of a handbook theorem, or a theorem.
  * @param options - The claim, and the formats to export the proof in: LaTeX, Lean or a proof file.
@@ -92,6 +94,12 @@ export function prove(theorem: TheoremInput, options: ProveOptions = {}, control
     seconds: timeLimit,
     report: (message) => progress(`Proof search: ${message}`),
   });
+  if (outcome.status === 'proved' && loaded.isUserTheorem) {
+    // The tests do not share the prover's model of the theorem, so they can expose a proof of another statement.
+    progress('Random tests');
+    if (failsRandomTests(underTest, claim))
+      throw new Error(`a proof of ${claimStatement(claim)} was accepted, but the random tests refute this claim`);
+  }
   const seconds = (Date.now() - started) / 1000;
   const otherClaims = underTest.theorem.claims.flatMap(({ expected }, i) =>
     i !== index && expected === 'holds' ? i : [],

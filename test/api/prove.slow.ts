@@ -1,0 +1,34 @@
+/** Tests that `prove` compares a proof with the random tests, and that its LaTeX states what was proved. */
+
+import { expect, it } from 'vitest';
+import { theorem } from '../../src/api/definers.js';
+import { prove } from '../../src/api/prove.js';
+import { BoundlabError } from '../../src/common/errors.js';
+
+const descent = (method: string) => theorem({ assumes: ['smooth(L)'], method, claim: 'f(x_{k+1}) <= f(x_k)' });
+
+it('throws an internal error if the tests refute a proved claim', () => {
+  const stated = descent('x+ = x - ∇f(x)/L');
+  expect(prove(stated).status).toBe('proved');
+  // The prover reads the rule, and the tests run `init`.
+  const misread = { ...stated, method: { ...stated.method!, init: descent('x+ = x + ∇f(x)/L').method!.init } };
+  expect(() => prove(misread)).toThrow(/the random tests refute/);
+  expect(() => prove(misread)).not.toThrow(BoundlabError);
+});
+
+it('prints the step size in the proposition', () => {
+  const { files } = prove('sgd/bottou-curtis-nocedal-decaying', { latex: true });
+  expect(files!.latex).toMatch(/Consider the method .*\\eta(_k)? = \\frac\{\\beta\}/);
+});
+
+it('prints an inequality between norms in the form that its multiplier refers to', () => {
+  const squared = theorem({
+    assumes: ['smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: '|∇f(x)|^2 <= L^2*|x - x*|^2',
+    proof: { conclusion: { 'smooth(x, x*)': '1' } },
+  });
+  expect(prove(squared, { latex: true }).files!.latex).toContain(String.raw`\nabla f(y)\|^{2} \le (L \|x - y\|)^{2}`);
+  const withNorms = prove('stability/gd-convex', { claimIndex: 1, latex: true });
+  expect(withNorms.files!.latex).toContain(String.raw`\| \le \|x - y\| \text{ if }`);
+});
