@@ -97,7 +97,9 @@ export class TexDocument {
       });
     this.countFile(text, where);
     this.loading.push(file);
-    this.visit(parsed(text, file), file);
+    const nodes = parsed(text, file);
+    expectColons(nodes, file);
+    this.visit(nodes, file);
     this.loading.pop();
   }
 
@@ -239,6 +241,22 @@ export function annotationOf(node: TexNode): Annotation | undefined {
   const [, keyword, text] =
     (node.type === 'comment' && /^[%\s]*boundlab:\s*(\w*)(.*)$/.exec(node.content.trimEnd())) || [];
   return keyword === undefined ? undefined : { keyword, text: text.trim() };
+}
+
+/** A comment that only resembles an annotation would leave its statement unchecked without a word. */
+function expectColons(nodes: readonly TexNode[], file: string): void {
+  for (const node of nodes) {
+    expectColons(childrenOf(node), file);
+    if (node.type !== 'comment' || annotationOf(node) || !/^[%\s]*boundlab\b/i.test(node.content)) continue;
+    // The parser may include the line break before a comment in its position.
+    const { line, column } = node.position!.start;
+    throw new BoundlabError({
+      where: `${file}:${!node.sameline && column > 1 ? line + 1 : line}`,
+      problem: `the comment "${node.content.trim()}" does not start with "boundlab:"`,
+      advice:
+        'Write an annotation with its colon, as in % boundlab: assume convex. Start other comments with another word.',
+    });
+  }
 }
 
 export const annotationsIn = (nodes: readonly TexNode[]): Annotation[] =>

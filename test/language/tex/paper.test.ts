@@ -349,3 +349,11 @@ it("computes a step size after the algorithm's gradient if it sums that gradient
   const body = tex`Let $\eta_t = 1/\sqrt{1 + \sum_{s=0}^t \|g_s\|^2}$. Then \[${BOUND}\]`;
   expect(readingOf(theorem(body, `${ASSUME}${method}\n`))[0]).toMatch(/g_t = .*; eta_t = .*; x_/);
 });
+
+it.each(['% boundlab assume convex', '%% Boundlab: assume convex', '  % boundlab : assume convex'])(
+  'refuses the comment "%s" above and inside a statement',
+  (comment) => {
+    expect(() => statementsOf(theorem(undefined, `${comment}\n`))).toThrow(/paper.tex:3: .*start with "boundlab:"/);
+    expect(() => statementsOf(theorem(`\\[${BOUND}\n${comment}\n\\]`))).toThrow(/paper.tex:6: /);
+  },
+);
