@@ -49,9 +49,11 @@ export async function planProve(
 
 /** Proves the selected claims and returns the exit status. */
 export async function proveAll(args: string[], options: Options): Promise<number> {
-  const { workers, shard, out, json, quiet = false } = options;
+  const { workers, shard, out, json, timeLimit, quiet = false } = options;
   const { workspace, plan } = await planProve(args, options);
-  const results = out ? ResultFolder.open<ProveResult>(out, plan, fingerprintOf(workspace.inputs)) : undefined;
+  const results = out
+    ? ResultFolder.open<ProveResult>(out, plan, fingerprintOf(workspace.inputs, { timeLimit }))
+    : undefined;
   const found = new Map<string, ProveResult>();
   const nameOf = ({ id, claim }: Task): string => `${id}, claim ${claim}`;
   const tasks = selectShard(listTasks(plan), shard);
@@ -63,7 +65,7 @@ export async function proveAll(args: string[], options: Options): Promise<number
     workers,
     quiet,
     run: (executor, { id, claim = 0 }) =>
-      executor.prove({ id, inputs: workspace.inputs, options: { claim, timeLimit: options.timeLimit } }),
+      executor.prove({ id, inputs: workspace.inputs, options: { claim, timeLimit } }),
     onOutcome(task, outcome) {
       const name = nameOf(task);
       if ('value' in outcome) found.set(name, outcome.value);

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import {
   BOUND,
   boundlab,
+  CHEAP_THEOREM,
   type Edit,
   emptyFolder,
   jsonLines,
@@ -239,4 +240,16 @@ describe('several theorems in a file', () => {
         './two.ts: error: this command takes one theorem, but 2 match, including claim-a, claim-b\n  hint: Write ./two.ts#claim-a for one of them.\n',
     });
   });
+});
+
+it.each(['1', '2'])('reports each import that never finishes, with %s workers', async (workers) => {
+  const folder = emptyFolder();
+  const stuck = ['a.ts', 'b.ts'].map((name) =>
+    writeText(folder, name, `await new Promise(() => {});\n${CHEAP_THEOREM}`),
+  );
+  const files = [...stuck, writeText(folder, 'c.ts', CHEAP_THEOREM)];
+  const { status, stdout, stderr } = await start(['check', ...files, '--quick', '--workers', workers], folder).ended;
+  expect(status).toBe(2);
+  expect(stdout).toContain('1 passed');
+  for (const name of stuck) expect(stdout + stderr).toMatch(new RegExp(`${name}.*top-level await never finishes`));
 });

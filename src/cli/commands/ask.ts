@@ -29,7 +29,8 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
       problem: `"${argument}" is not a .ts or .js file`,
       advice: 'Pass the path of a theorem file that contains a ?, or remove --write.',
     });
-  const cache = out === undefined ? undefined : new ResultLog(out, [fingerprintOf(workspace.inputs), selected.id, set]);
+  const source = out === undefined ? undefined : fingerprintOf(workspace.inputs);
+  const cache = source?.isComplete ? new ResultLog(out!, [source.hash, selected.id, set]) : undefined;
   if (cache?.size && !quiet) stderr().write(`Resuming: ${cache.size} results are in ${out}.\n`);
   const answers = printAnswers(selected, { ...options, cache });
   if (write) for (const answer of answers) writeAnswer(selected, answer);
