@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { theorem } from '../../src/api/definers.js';
 import { prove } from '../../src/api/prove.js';
 import { BoundlabError } from '../../src/common/errors.js';
+import { gradientDescent } from '../../src/methods.js';
 
 const descent = (method: string) => theorem({ assumes: ['smooth(L)'], method, claim: 'f(x_{k+1}) <= f(x_k)' });
 
@@ -19,6 +20,12 @@ it('throws an internal error if the tests refute a proved claim', () => {
 it('prints the step size in the proposition', () => {
   const { files } = prove('sgd/bottou-curtis-nocedal-decaying', { latex: true });
   expect(files!.latex).toMatch(/Consider the method .*\\eta(_k)? = \\frac\{\\beta\}/);
+});
+
+it('keeps a parameter of the method apart from a symbol with the same name', () => {
+  const method = gradientDescent({ eta: 'eta/L' });
+  const stated = theorem({ assumes: ['smooth(L)'], method, where: ['0 < eta <= 1'], claim: 'f(x_{k+1}) <= f(x_k)' });
+  expect(prove(stated, { latex: true }).files!.latex).toContain(String.raw`x_k - \frac{\eta}{L} \nabla f(x_k)$.`);
 });
 
 it('prints an inequality between norms in the form that its multiplier refers to', () => {
