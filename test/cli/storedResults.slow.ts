@@ -51,7 +51,7 @@ async function rerun(command: string, claim: string, changedRule: string) {
 
 it.each([
   ['check --quick', 1],
-  ['check --evaluations 100', 1],
+  ['check --evaluations 1000', 1],
   ['prove --shard 1/1', 3],
 ])('%s notices that a data file has changed', async (command, status) => {
   expect(await rerun(command, 'f(x_{k+1}) <= f(x_k)', 'x+ = x + ∇f(x)/L')).toMatchObject({ status });
