@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.js';
 
-it.each([
+it.each<readonly [string, boolean]>([
   ["import 'boundlab/methods'; export const c = Math.sqrt(2);", true],
   ["export { default as data } from './data.json';", true],
   ["export const c = (process) => process.env + 'import(fetch)';", true],
