@@ -19,6 +19,7 @@ import { AXES } from '../../model/problems/assumption.js';
 import { edgeCaseNear } from '../../model/problems/edgeCases.js';
 import { admissible } from '../../model/simulation/admissibility.js';
 import { NeverFits } from '../../model/simulation/generateTestCase.js';
+import { meetEquations } from '../../model/simulation/meetEquations.js';
 import {
   buildSetup,
   type ComposedInstance,
@@ -118,7 +119,8 @@ function withParameters(
 ): TestCase | undefined {
   return attempt(() => {
     // An ablation may override the true constants of its problem. Such values need not be valid for a changed problem.
-    const { overrides: _, ...free } = instance;
+    const { overrides: _, ...changed } = instance;
+    const free = meetEquations(underTest, changed);
     const next = { instance: free, parameters: perturbParameters(underTest, free, old, random, radius) };
     return admissible(underTest, next) ? next : undefined;
   });

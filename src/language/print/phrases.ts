@@ -10,8 +10,8 @@ export const PHRASES = {
   notation: 'with the ',
   estimated: ' (estimated)',
   ofClaim: ', also assuming ',
-  /** Starts the last line, which only explains the conditional expectations. */
-  conditioning: 'here ',
+  /** Starts a line after the claims, which only explains symbols. */
+  explanation: 'here ',
   /** Starts a line after all others, which only defines the measures of generalization. */
   training: 'here f is the mean loss on a training set of ',
   defaults: ' [by default: ',

@@ -179,9 +179,21 @@ export class NumericalHypotheses {
     // The hypotheses on the parameter x0 are printed with the initial point.
     const symbols = new Map([...this.ofWhere.symbols].filter(([symbol]) => symbol !== 'x0' || !this.setting.runs));
     const print = (expr: Expr): string => printer.expression(expr);
+    // Among the ranges, `D = 1` would look like a parameter.
+    const equations = this.ofWhere.hypotheses.filter(({ original, restricts }) => {
+      const [left] = original.args;
+      return (
+        isApply(original, '=') &&
+        !restricts &&
+        left.op === 'variable' &&
+        left.args.length === 0 &&
+        left.variable !== HORIZON
+      );
+    });
+    const hypotheses = this.ofWhere.hypotheses.filter((hypothesis) => !equations.includes(hypothesis));
     return {
-      where: statementTexts({ ...this.ofWhere, symbols }, print, this.setting.notation.counter),
-      when: ofWhen.map(({ original }) => print(original)),
+      where: statementTexts({ hypotheses, symbols }, print, this.setting.notation.counter),
+      when: [...equations, ...ofWhen].map(({ original }) => print(original)),
     };
   }
 
@@ -279,7 +291,13 @@ export class NumericalHypotheses {
     const { holds, restricts } = hypothesis;
     const isReal = ({ variable: { symbol, isInteger } }: { variable: Variable }): boolean =>
       !isInteger && !['integer', 'choice', 'defined'].includes(this.statement.symbols.get(symbol)?.kind ?? 'real');
-    if (isApply(holds, '=') && !restricts && references(holds).some(isReal)) rejectEquation(hypothesis);
+    // The tests can move a problem onto an equation between its constants.
+    const isOfProblem = (): boolean =>
+      (this.spec.method ?? this.spec.system) !== undefined &&
+      this.isConstant(holds) &&
+      !references(holds).some(({ variable }) => variable === HORIZON || this.statement.symbols.has(variable.symbol));
+    if (isApply(holds, '=') && !restricts && references(holds).some(isReal) && !isOfProblem())
+      rejectEquation(hypothesis);
     if (!this.setting.runs || !restricts || this.isConstant(holds)) return;
     const name = userName(restricts);
     const { fixed, horizonOffset } = availableAfter(holds);

@@ -24,6 +24,7 @@ export const ANY_HORIZON = '1..inf';
 const LOOP = /, for (\S+) = (0(?=, 1)|1(?=, 2)), [12], \.\.\.$/;
 /** A system of indexed equations ends with the range of its counter, as a line of its own. */
 const RANGE_OF_COUNTER = /; \S+ = -?\d+, -?\d+, \.\.\.$/;
+const EXPLANATION = new RegExp(`^${PHRASES.explanation}(E_|\\w+ is the )`);
 const POINTS = /^[\w']+(, [\w']+)*$/;
 const SEQUENCE = /^(\S+)_(\w) any (nonincreasing )?sequence in (.*)$/;
 const RANGE = /^([A-Za-z][\w']*\*?) (in|=) (.*)$/;
@@ -48,8 +49,7 @@ export function parseReading(text: string): ReadingFields {
   const roles = splitItems(take(PHRASES.notation)).map((item) => item.split(' '));
   for (const role of roles) if (role.length !== 2) reject(role.join(' '), 'a role and its symbol');
   const notation: ReadingFields['notation'] = { ...counting, ...recordOfEntries(roles as [string, string][]) };
-  if (lines.length > 1 && lines.at(-1)!.startsWith(PHRASES.training)) lines.pop();
-  if (lines.length > 1 && lines.at(-1)!.startsWith(`${PHRASES.conditioning}E_`)) lines.pop();
+  while (lines.length > 1 && EXPLANATION.test(lines.at(-1)!)) lines.pop();
   const claims = lines.map((line) => {
     const [claim, ...lists] = line.split(PHRASES.ofClaim);
     const assumes = lists.join(', ');
@@ -156,12 +156,14 @@ function hypothesisFields(
   // Only a list of hypotheses can have a constant with the letter of a sequence, as in eta_k = eta/k.
   const equations = [...method.split('; '), ...definitions];
   const sharesLetter = (item: string): boolean => equations.some((line) => line.startsWith(`${item.split(' ')[0]}_`));
+  const hasRange = (item: string): boolean =>
+    numerical.some((other) => other.startsWith(`${item.split(' = ')[0]} in `));
   const end = numerical.findIndex(
     (item) =>
       !RANGE.test(item) ||
+      hasRange(item) ||
       (isInterval(item) && sharesLetter(item)) ||
-      item.startsWith(`${horizon} =`) ||
-      item.startsWith('d ='),
+      item.startsWith(`${horizon} =`),
   );
   const ranges = end < 0 ? numerical : numerical.slice(0, end);
   const conditions = numerical.slice(ranges.length);

@@ -5,11 +5,12 @@ import { type CheckedClaim, checkClaim } from '../../language/check/claim.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { apply, COUNTER, HORIZON, oracle, POINT, SCALAR } from '../../language/ir/build.js';
 import { expand } from '../../language/ir/expand.js';
-import { directLimit } from '../../language/ir/inequalities.js';
+import { directLimit, usesSymbol } from '../../language/ir/inequalities.js';
 import type { Expr, UpdateRule, Variable } from '../../language/ir/nodes.js';
 import { withoutRows, withRandomIterates } from '../../language/ir/rewrites.js';
 import type { Hypothesis } from '../../language/ir/statement.js';
 import { userName } from '../../language/ir/symbols.js';
+import { standardSymbol } from '../../language/ir/symbolTable.js';
 import {
   constantIndex,
   contains,
@@ -111,11 +112,22 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
     ...context.claims.map(({ name, spec: { assumes = [] } }, i) =>
       [printer.claim(claims[i]), ...listed(PHRASES.ofClaim, name === undefined ? [] : assumes, ', ')].join(''),
     ),
-    ...listed(PHRASES.conditioning, conditionTexts(context, printer), '; '),
+    ...listed(PHRASES.explanation, [...restrictedTexts(context), ...conditionTexts(context, printer)], '; '),
   ];
 }
 
 const isConditional = ({ sense }: CheckedClaim): boolean => sense.kind === 'expectation' && sense.given !== undefined;
+
+/** Says what a symbol of the problem means if a hypothesis restricts it, since `D <= 1` may have been meant to declare it. */
+function restrictedTexts({ run, numbers: { statement } }: CheckedTheorem): string[] {
+  const isRestricted = (symbol: string): boolean =>
+    !statement.symbols.has(symbol) &&
+    statement.hypotheses.some(({ original, restricts }) => !restricts && usesSymbol(original, symbol));
+  const symbols = ['D', 'Delta', 'kappa', 'd'].filter(
+    (symbol) => run && !run.spec.constants.includes(symbol) && !(symbol in run.spec.where),
+  );
+  return symbols.filter(isRestricted).map((symbol) => `${symbol} is the ${standardSymbol(symbol, {})!.description}`);
+}
 
 /** Says what the conditional expectations are conditional on. */
 function conditionTexts({ run, system, claims, notation }: CheckedTheorem, printer: TextPrinter): string[] {
@@ -244,6 +256,8 @@ function definitionTexts(
     });
   const texts = [...Object.values(numbers.declared).map(String), ...lines];
   const used = new Set([
+    // A line such as `n = 200` is shown even if nothing uses it.
+    ...(definition.unusedDefinitions ?? []),
     ...claims.flatMap(({ left, right }) => [left, right]).flatMap(namesIn),
     ...numbers.statement.hypotheses.flatMap(({ original }) => namesIn(original)),
     ...texts.flatMap((text) => tokenize({ text, where: 'where' })).map((token) => token.text),

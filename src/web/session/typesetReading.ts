@@ -22,7 +22,7 @@ export function typesetReading(theorem: Theorem): ReadingLine[] {
   const lines = theorem.reading();
   return lines.map((line, i) => {
     const [text, mark] = line.split(PHRASES.defaults);
-    const isClaim = i === lines.findLastIndex((other) => !other.startsWith(PHRASES.conditioning));
+    const isClaim = i === lines.findLastIndex((other) => !other.startsWith(PHRASES.explanation));
     return { html: typesetLine(text), defaults: mark && typesetLine(mark.slice(0, -1)), isClaim };
   });
 }

@@ -4,7 +4,6 @@
  */
 
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { DIMENSION } from '../../../language/ir/build.js';
 import { isReserved } from '../../../language/ir/symbols.js';
 import {
   allNodes,
@@ -17,9 +16,10 @@ import {
   type SetNode,
   ungrouped,
 } from '../../../language/syntax/ast.js';
-import { adding, fail, replacing, type Span, spanText } from '../../../language/syntax/source.js';
+import { fail, replacing, type Span, spanText } from '../../../language/syntax/source.js';
 import type { FreeSymbol, WrittenCondition } from '../theoremSpec.js';
 import type { Equations, RelationSetting } from './equations.js';
+import { numberedTerm } from './initialParameters.js';
 import { Quantifiers } from './quantifiers.js';
 import { comparison, headOf, NUMBER_SETS, numeral, type Relation, sidesOf } from './relations.js';
 import { checkNumbers, symbolOf, symbolsIn } from './scalars.js';
@@ -203,9 +203,8 @@ export class Conditions {
   /** With the author's own function, the initial point is a parameter. */
   private isOwnStart(node: Node): boolean {
     const { notation, hasOptimum } = this.setting;
-    if (!notation || hasOptimum || node.kind !== 'name' || node.name !== this.equations.iterate) return false;
-    const [index] = node.subscripts;
-    return !node.mark && index?.kind === 'number' && Number(index.digits) === notation.first;
+    const term = numberedTerm(node);
+    return !hasOptimum && term !== undefined && term.name === this.equations.iterate && term.index === notation?.first;
   }
 
   /** Tests for the η_1 of a sequence η_t, unless η_1 is a constant in the formula of the sequence. */
@@ -222,26 +221,10 @@ export class Conditions {
     return !isConstant && !equations.constant.has(node.name) && parts.some(isTimed);
   }
 
-  /** A condition introduces any other symbol as a parameter, but the dimension only has its name from ℝ^d. */
-  private mayBeDimension(node: Node): boolean {
-    const isDimension = (symbol: Node): boolean => bareName(symbol) === DIMENSION.name;
-    const isNamed = this.relations.some(
-      (other) => other.kind === 'member' && other.set.kind === 'named' && other.set.sizes.some(isDimension),
-    );
-    return isDimension(node) && this.setting.isDimensionBuiltIn && !isNamed;
-  }
-
   /** Rejects what can only be recognized when all free symbols are known. */
   private expectUnambiguous(relation: Relation): void {
     const { left, span } = relation;
     const name = bareName(left);
-    if (mayDeclareReal(relation) && [left, ...sidesOf(relation)].some((side) => this.mayBeDimension(side)))
-      fail(
-        span,
-        'it is not clear whether d is the dimension or a parameter',
-        'A parameter needs another name.',
-        adding('where', 'x ∈ ℝ^d', 'if it is the dimension'),
-      );
     if (relation.kind === 'equation' && name?.length === 2 && [...name].every((factor) => this.symbols.has(factor)))
       fail(
         left.span,
@@ -263,18 +246,6 @@ export class Conditions {
     if (isOfNumbers(left) || isFormulaInSet) rejectSet(set, span);
   }
 }
-
-/** Tests whether a relation may declare d as a real number, unlike `d ∈ ℕ` and `d = 2`. */
-function mayDeclareReal(relation: Relation): boolean {
-  if (relation.kind === 'equation')
-    return bareName(relation.left) === DIMENSION.name && !isPositiveInteger(relation.right);
-  if (relation.kind !== 'member') return relation.kind === 'inequality';
-  const { set } = relation;
-  return set.kind === 'named' && NUMBER_SETS.includes(set.name) && set.name !== 'Naturals' && set.sizes.length === 0;
-}
-
-const isPositiveInteger = (node: Node): boolean =>
-  node.kind === 'number' && Number.isInteger(Number(node.digits)) && Number(node.digits) > 0;
 
 const isInfinity = (node: Node): boolean => bareName(node) === 'Infinity' || bareName(node) === 'inf';
 

@@ -1,14 +1,19 @@
 /** Gives L, mu, G and beta their usual meaning in a theorem that is given on a command line or in a form. */
 
+import { requirement } from '../../problems/assumption.js';
 import type { Default } from '../defaults.js';
 import { namedSystemOf } from '../system/namedSystem.js';
 import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
 import { isDefined, undefinedSymbols } from './openSymbols.js';
-import { sortHypotheses } from './sort.js';
+import { type SortedTheorem, sortHypotheses } from './sort.js';
+import { abbreviates, limitedSymbols, relationsOf } from './suppliedSymbols.js';
 
 /** The assumptions that the standard constants belong to. */
 const CONSTANTS: Readonly<Record<string, string>> = { L: 'smooth(L)', mu: 'strongly-convex(mu)', G: 'lipschitz(G)' };
+
+/** In a method, these are also the usual names of a momentum or a weight decay, and of a clipping threshold. */
+const ALSO_PARAMETERS = ['mu', 'G'];
 
 /** The usual names of momentum parameters. */
 const MOMENTUM = ['beta', 'beta1', 'beta2', 'theta'];
@@ -24,16 +29,22 @@ const isSystem = (spec: TheoremSpec<Rules>): boolean =>
 export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<Rules>): {
   declared: TheoremSpec<Rules>;
   defaults: Default[];
+  /** The assumptions whose constants were read as the author's own symbols, but may be meant as usual. */
+  alternatives?: AssumptionText[];
 } {
   if (!standardSymbols || isSystem(given)) return { declared: given, defaults: [] };
   const spec = withStatedParameters(given);
-  const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(sortHypotheses(spec, (field) => field));
+  const sorted = sortHypotheses(spec, (field) => field);
+  const { symbols, steps, lacksScale, isInUse } = undefinedSymbols(sorted);
+  const limited = limitedConstants(sorted);
+  const own = limited.filter((name) => mayBeOwnSymbol(sorted, name));
+  const restricted = limited.filter((name) => !own.includes(name));
   const used =
     spec.method === undefined && !spec.assumes?.length
       ? []
       : [...(lacksScale && !spec.strict ? ['L'] : []), ...symbols];
   const assumptions = Object.keys(CONSTANTS).flatMap((name) =>
-    used.includes(name) && !isInUse(name) ? CONSTANTS[name] : [],
+    restricted.includes(name) || (used.includes(name) && !isInUse(name)) ? CONSTANTS[name] : [],
   );
   const momenta = symbols.filter(
     (name) => spec.method && MOMENTUM.includes(name) && !steps.includes(name) && !isInUse(name),
@@ -48,7 +59,25 @@ export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<R
       }),
     },
     defaults: texts.map((text) => ({ id: 'standard symbol', text })),
+    alternatives: own.map((name) => CONSTANTS[name] as AssumptionText),
   };
+}
+
+/** Returns the standard constants that `where` limits, as `L/mu <= 10` does, although no assumption is of their kind. */
+function limitedConstants(sorted: SortedTheorem): string[] {
+  const { spec, parsed, given, conditions } = sorted;
+  if (parsed.subject !== 'method' || spec.strict) return [];
+  const stated = given.flatMap((other) => (typeof other !== 'string' && other.constants.length > 0 ? other.name : []));
+  return limitedSymbols(sorted)
+    .filter((name) => Object.hasOwn(CONSTANTS, name) && !conditions.symbols.get(name)?.isInteger)
+    .filter((name) => isDefined(sorted, name) && !stated.includes(requirement(CONSTANTS[name]).property));
+}
+
+/** Tests for an abbreviation such as `mu = L/100`, and for a parameter of the method. */
+function mayBeOwnSymbol(sorted: SortedTheorem, name: string): boolean {
+  const ofMethod = new Set(sorted.rule?.parameters.map((parameter) => parameter.name));
+  const isParameter = ALSO_PARAMETERS.includes(name) && sorted.equations.isNeededBy(ofMethod, name);
+  return isParameter || relationsOf(sorted).some((relation) => abbreviates(relation, name));
 }
 
 /** A method that is given by its name takes a parameter from the hypotheses, even if it has a default such as lambda = 0. */

@@ -69,7 +69,9 @@ class Proposer {
   ) {
     const { hypotheses, symbols } = statement;
     this.symbols = [...symbols.keys()];
-    this.constraints = hypotheses.flatMap((hypothesis) => this.constraintOf(hypothesis) ?? []);
+    this.constraints = hypotheses.flatMap(
+      (hypothesis) => this.constraintOf(hypothesis) ?? this.sidesOfEquation(hypothesis),
+    );
     this.intervals = narrowIntervals(this.constraints, this.symbols, setting.intervals);
     this.proposal = { ranges: {}, testRanges: {}, families: new Map(), filters: new Set(hypotheses) };
   }
@@ -87,6 +89,12 @@ class Proposer {
       return asInequality(this.isSequence(restricts) ? holds : IR.substitute(holds, COUNTER, literal(0)));
     const inequality = asInequality(ofAnyEntry(holds, this.symbols.includes('x0')));
     return inequality && { ...inequality, hypothesis };
+  }
+
+  /** An equation such as `n = 200` limits an integer from both sides. */
+  private sidesOfEquation({ holds, restricts = '' }: Hypothesis): Constraint[] {
+    if (!IR.isApply(holds, '=') || this.statement.symbols.get(restricts)?.kind !== 'integer') return [];
+    return [holds.args, holds.args.toReversed()].map(([lesser, greater]) => ({ lesser, greater, isStrict: false }));
   }
 
   private isSequence(symbol = ''): boolean {
@@ -245,7 +253,7 @@ export const rejectEquation = ({ holds }: Hypothesis): never =>
   fail(
     holds.span,
     'this equation defines no new symbol, and a random test would never meet it',
-    'Write it as an inequality, or put the value into the assumption, as in smooth(1).',
+    'Write it as an inequality.',
   );
 
 function integerRange({ lower, upper }: Ends): string {

@@ -1,0 +1,59 @@
+/** Tests that `where` restricts the symbols of the problem, and never declares others of the same name. */
+import { expect, it } from 'vitest';
+import { meetEquations } from '../../../src/model/simulation/meetEquations.js';
+import { roundTripChanges } from '../../support/roundTrip.js';
+import { stated, type TestText } from '../../support/stated.js';
+
+const define = (fields: TestText) =>
+  stated({
+    assumes: ['strongly-convex(mu)', 'smooth(L)', 'finite-sum'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: 'gap <= d*n*kappa*L*D^2 + Delta',
+    ...fields,
+  });
+
+it.each(['D <= 1', 'D = 1', 'Delta > 0', 'kappa = 10', 'L = 10*mu', 'n = 200', 'n >= 2', 'd = 2', 'd <= n'])(
+  'reads %s as a condition on the problem',
+  (text) => {
+    const { theorem } = define({ where: [text] });
+    expect(theorem.parameters).toEqual({});
+    expect(theorem.where).toHaveLength(1);
+    expect(theorem.reading()[1]).toContain(text);
+    expect(roundTripChanges(theorem)).toEqual([]);
+  },
+);
+
+it('reads an entry of a record like one of a list, and says what the symbol means', () => {
+  const reading = define({ where: { D: '1' } }).theorem.reading();
+  expect(reading).toEqual(define({ where: ['D = 1'] }).theorem.reading());
+  expect(reading.at(-1)).toBe('here D is the initial distance to the minimizer');
+});
+
+it.each(['d ∈ ℝ', 'd ∈ ℝ_+', 'd = 1/2', 'd = 0', 'd = 2*L', '0 < d < 1/2', 'D ∈ ℝ', 'D = 2/L', 'kappa = mu/L'])(
+  'rejects %s, which reads like a declaration',
+  (text) => {
+    expect(() => define({ where: [text] })).toThrow('cannot be declared again');
+  },
+);
+
+it.each<TestText>([
+  { where: ['|x_0 - x*| <= D'] },
+  { where: ['R = |x_0 - x*|', 'R <= D'] },
+  { where: ['Delta = f(x_0) - f*', 'kappa = L/mu'] },
+  { parameters: { D: '(0, 1]' } },
+])('lets %j name the symbol', (fields) => {
+  expect(define(fields).theorem.reading().join()).not.toContain(' is the ');
+});
+
+it('rejects a parameter d if an assumption uses the dimension', () => {
+  const assumes = ['smooth(L)', '|∇f(x)|^2 <= d*(f(x) - f*)'];
+  const fields = { parameters: { d: '[1, 2]' }, claim: 'gap <= d*Delta' };
+  expect(() => define(fields)).not.toThrow();
+  expect(() => define({ ...fields, assumes })).toThrow('d is the dimension in the assumption');
+});
+
+it('moves an instance onto two equations', () => {
+  const underTest = define({ assumes: ['convex', 'smooth(L)'], where: ['D = 1', 'L = 3'], claim: 'gap <= 2' });
+  const objective = { scenario: 'convex/huber', instance: { L: 2, kink: 1, start: 3 } };
+  expect(meetEquations(underTest, { objective }).objective!.instance).toEqual({ L: 3, kink: 1, start: 1 });
+});
