@@ -18,7 +18,9 @@ import {
 import { testBound } from '../../engines/reproduce/rules.js';
 import { shortValue } from '../../engines/reproduce/setting.js';
 import { Sweep } from '../../engines/reproduce/sweep.js';
+import { isSame } from '../../language/ir/traverse.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
+import { hypothesisOf } from '../../model/simulation/hypotheses.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import type { DataWithLoss } from '../data.js';
 import { loadFashionMnist } from '../node/fashionMnist.js';
@@ -95,7 +97,9 @@ export function sweepTraining(underTest: TheoremUnderTest, options: DemoOptions,
 /** Tests whether the size of the training set can be swept. */
 export function hasFreeSize({ training, parameters, fixedValues = {} }: Theorem): boolean {
   const size = training?.hasWorkers ? 'm' : 'n';
-  return size in parameters && parameters[size].kind !== 'formula' && !(size in fixedValues);
+  if (!(size in parameters) || size in fixedValues) return false;
+  const rule = hypothesisOf(parameters[size]);
+  return rule.kind === 'range' && !isSame(rule.low, rule.high);
 }
 
 const withoutBound = (measurement: Measurement): Measurement => ({

@@ -1,5 +1,6 @@
 /** Tests that `where` restricts the symbols of the problem, and never declares others of the same name. */
 import { expect, it } from 'vitest';
+import { hasFreeSize } from '../../../src/api/experiments/reproduceOnData.js';
 import { meetEquations } from '../../../src/model/simulation/meetEquations.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
 import { stated, type TestText } from '../../support/stated.js';
@@ -56,4 +57,10 @@ it('moves an instance onto two equations', () => {
   const underTest = define({ assumes: ['convex', 'smooth(L)'], where: ['D = 1', 'L = 3'], claim: 'gap <= 2' });
   const objective = { scenario: 'convex/huber', instance: { L: 2, kink: 1, start: 3 } };
   expect(meetEquations(underTest, { objective }).objective!.instance).toEqual({ L: 3, kink: 1, start: 1 });
+});
+
+it('does not sweep a size of the training set that a hypothesis fixes', () => {
+  const text = { assumes: ['smooth(L)@each', 'lipschitz(G)@each'], claim: 'E[genGap] <= G^2*k/(L*n)' };
+  expect(hasFreeSize(define({ ...text, where: ['n >= 2'] }).theorem)).toBe(true);
+  expect(hasFreeSize(define({ ...text, where: ['n = 200'] }).theorem)).toBe(false);
 });

@@ -1,8 +1,10 @@
 /** Prepares a curve whose runs each draw a training set from the examples of a problem. */
 
 import { InstanceError } from '../../../common/errors.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
+import { constantValue } from '../../../language/ir/intervals.js';
+import type { ParameterRule, Theorem } from '../../../model/definitions/theorem.js';
 import type { Problem } from '../../../model/problems/problem.js';
+import { hypothesisOf } from '../../../model/simulation/hypotheses.js';
 import { buildSetup, floatField, scopeOf } from '../../../model/simulation/prepareTestCase.js';
 import { trainingSizes } from '../../../model/simulation/training.js';
 import type { Prices } from '../cost.js';
@@ -49,7 +51,14 @@ export function onPopulation({ loaded, values }: Curve, given: ProblemParts): Tr
   const open = usual.filter(
     ([name]) => name in parameters && parameters[name].kind !== 'formula' && !(name in fixedValues),
   );
-  return { parts, values: { ...Object.fromEntries(open), ...values }, training };
+  const sizes = open.map(([name, value]) => [name, nearestIn(hypothesisOf(parameters[name]), value)]);
+  return { parts, values: { ...Object.fromEntries(sizes), ...values }, training };
+}
+
+/** A hypothesis such as `n = 200` overrides the usual size. */
+function nearestIn(rule: ParameterRule, size: number): number {
+  if (rule.kind !== 'range') return size;
+  return Math.min(Math.max(size, constantValue(rule.low) ?? 0), constantValue(rule.high) ?? Infinity);
 }
 
 function poolWorkers({ pooled, library, instance: { network } }: ProblemParts): ProblemParts {
