@@ -1,5 +1,5 @@
 /** The survey's results on neural networks and on training. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { testResults } from './results.js';
 
@@ -26,14 +26,15 @@ describe('a chain of sigmoid units', () => {
       return Math.abs(derivative) <= (1 + ROUNDING) * bound(layers.length, { largestWeight });
     });
 
-  it('multiplies the gradient by at most a quarter of the largest weight in each layer', () => {
+  it('multiplies the gradient by at most a quarter of the largest weight in each layer', async () => {
     const bound: Bound = (depth, { largestWeight }) => (largestWeight / 4) ** depth;
-    fc.assert(staysBelow(bound));
+    await fc.assert(staysBelow(bound));
   });
 
-  it('may multiply it by more than an eighth', () => {
+  it('may multiply it by more than an eighth', async () => {
     const falseBound: Bound = (depth, { largestWeight }) => (largestWeight / 8) ** depth;
-    expect(fc.check(staysBelow(falseBound)).failed).toBe(true);
+    const { failed } = await fc.check(staysBelow(falseBound));
+    expect(failed).toBe(true);
   });
 });
 
