@@ -11,11 +11,11 @@ export const worstOverBound = (boundOverWorst: number): number =>
 
 /**
  * Returns the largest measured/bound that a run or an exact worst case attains. Relaxations do not count, because no
- * function may attain them.
+ * function may attain them. Neither does the worst difference of the two sides, which is 0 for a run at rest.
  */
 export function largestRatio({ claims, tightness, worstCases }: Verdict): number {
   const exact = worstCases
-    .filter(({ relaxationReason }) => relaxationReason === undefined)
+    .filter(({ relaxationReason, isDifference }) => relaxationReason === undefined && !isDifference)
     .map(({ boundOverWorst }) => worstOverBound(boundOverWorst));
   return Math.max(tightness?.ratio ?? 0, ...claims.map((claim) => claim.tightness ?? 0), ...exact);
 }

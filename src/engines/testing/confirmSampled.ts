@@ -25,16 +25,11 @@ export function confirmViolation(
   runner: TestRunner,
   claim: Claim,
   cell: Cell,
-): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'isOff'> {
+): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'hasExcess'> {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
-  if (!repeated)
-    return {
-      verdict: 'inconclusive',
-      reason: 'new seeds do not confirm the violation; check the random number generator',
-    };
+  if (!repeated) return unconfirmed('new seeds do not confirm the violation; check the random number generator');
   if (isRoundingError(runner, claim, cell)) return { verdict: 'holds' };
-  if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry))
-    return { verdict: 'inconclusive', reason: UNKNOWN_SIGN, isOff: true };
+  if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry)) return unconfirmed(UNKNOWN_SIGN);
   // As for mutants, float64 is enough for a claim that is expected to fail.
   const { isConfirmed, isPrecise } =
     claim.expected === 'holds' ? repeatAdverseRuns(runner, claim, cell) : { isConfirmed: true, isPrecise: false };
@@ -45,10 +40,13 @@ export function confirmViolation(
     };
   const precision = isPrecise && ({ digits: PRECISE_DIGITS, arithmetic: 'stochastic' } as const);
   const violation = { ...toViolation(repeated), ...precision };
-  if (testHypotheses(runner, violation.record))
-    return { verdict: 'inconclusive', reason: 'the bound is exceeded on a test case that may violate a hypothesis' };
-  return { verdict: 'violated', violation };
+  const objection = testHypotheses(runner, violation.record);
+  if (!objection) return { verdict: 'violated', violation };
+  const reason = 'the bound is exceeded on a test case that may violate a hypothesis';
+  return { verdict: 'inconclusive', reason, hasExcess: objection.outcome === 'unknown' };
 }
+
+const unconfirmed = (reason: string) => ({ verdict: 'inconclusive', reason, hasExcess: true }) as const;
 
 const UNKNOWN_SIGN =
   'the sample mean exceeds the bound, but rare negative values could offset it; ' +

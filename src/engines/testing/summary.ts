@@ -4,7 +4,6 @@
  */
 
 import type { Claim } from '../../model/definitions/claim.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import type { Effort } from '../../model/simulation/effort.js';
 import type { ClaimResult } from './claimResult.js';
@@ -58,12 +57,12 @@ export function tightnessOf(
  * @param further - For each claim, as in `tightnessOf`.
  */
 export function tightnessRecord(
-  theorem: Theorem,
+  claims: readonly ClaimVerdict[],
   results: readonly ClaimResult[],
   further: readonly (ComparisonRecord | undefined)[],
 ): TightnessRecord | null {
   const candidates = results.flatMap(({ best }, claim) =>
-    ['=', '<=>'].includes(theorem.claims[claim].is)
+    claims[claim].relation === '=' || claims[claim].tightness === null
       ? []
       : [best, further[claim]].flatMap((record) => (record ? [{ claim, record }] : [])),
   );

@@ -145,7 +145,7 @@ function decideInHighPrecision(comparisons: FloatComparisons): Omit<ClaimResult,
     // An invalid scenario may have caused a NaN.
     const notANumber = suspects.find(({ comparison }) => comparison.outcome === 'undefined');
     if (notANumber && notANumber.entry.origin !== 'case') auditTestCase(runner.underTest, notANumber.entry.testCase);
-    return { verdict: 'inconclusive', flags: unique(flags), reason };
+    return { verdict: 'inconclusive', flags: unique(flags), reason, hasExcess: inconclusiveReason !== undefined };
   }
   if (finiteCount + roundingErrors === 0 && borderline.length === 0) return { flags, ...UNMET };
   return { verdict: 'holds', flags: unique(flags) };

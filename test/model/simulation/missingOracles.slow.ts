@@ -22,7 +22,16 @@ describe('a conditional expectation over a batch', { timeout: 120_000 }, () => {
     const { verdict, stageReasons, skippedTests } = verdictWith(9);
     expect(verdict).toBe('inconclusive');
     expect(stageReasons.randomTests).toContain('only instances without noise');
-    expect(skippedTests?.join()).toContain('a high cost');
+    expect(skippedTests?.join()).toMatch(/at least [\d,]+ instances: .* a high cost/);
+  });
+
+  it('reports no skipped instances if there are none', () => {
+    const coin = theorem({
+      assumes: ['smooth(L)'],
+      method: ['s_k ~ Bernoulli(1/2)', 'g_k = s_k*∇f(x_k)', 'x_{k+1} = x_k - g_k/L'],
+      claim: 'E_k[|g_k|^2] <= 3*|E_k[g_k]|^2',
+    });
+    expect(check(coin, { quick: true }).skippedTests?.join()).not.toContain('a high cost');
   });
 
   it('does not hold either if it is computed for each history of an update rule', () => {
